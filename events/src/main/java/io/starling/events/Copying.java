@@ -11,6 +11,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,6 +23,9 @@ import org.slf4j.LoggerFactory;
  * <p>Publishers wait until enough nodes have an event. They do not wait for a node that has so much
  * to catch up that it does not fit into a message.
  *
+ * <p>A log may be an older state of itself, and have given new events the numbers of lost ones. So
+ * what a node has at first counts only when its last event has turned out to be the same as here.
+ *
  * <p>Threads: safe for all. {@link #proceed} and what calls it may wait for the disk.
  */
 final class Copying {
@@ -30,6 +34,9 @@ final class Copying {
 
   /** Instead of the number of a node's last event. */
   private static final long UNKNOWN = -2;
+
+  /** What a node answers whose copy has other events under the same numbers. */
+  static final long DIVERGED = -3;
 
   /** The other nodes. */
   interface Nodes {
@@ -56,7 +63,7 @@ final class Copying {
     /** Is told of events that are on so many nodes, or on all that can be reached. */
     void copied(Batch batch);
 
-    /** Is told that a node has later events of the log than the log itself. */
+    /** Is told that a node has events of the log that the log itself has lost. */
     void outdated(EventLog log);
   }
 
@@ -73,12 +80,22 @@ final class Copying {
   private static final class Holder {
     private final RemoteNode node;
     private long last = UNKNOWN;
+
+    /** The number of its last event while that is yet to be compared; otherwise 0. */
+    private long claimed;
+
+    private boolean isCompared;
     private boolean isToBeAsked = true;
     private boolean isBusy;
     private boolean isAwaited = true;
 
     private Holder(RemoteNode node) {
       this.node = node;
+    }
+
+    /** Returns whether it may count soon: when it has answered, or the log is a new sequence. */
+    private boolean isUnsettled() {
+      return last == UNKNOWN || last == DIVERGED;
     }
   }
 
@@ -144,11 +161,12 @@ final class Copying {
   private void proceed() {
     try {
       EventLog log = original.log();
-      if (isOutdated(log)) {
+      List<Holder> next = next(log);
+      if (next == null) {
         original.outdated(log);
         return; // Those events would pass for copies of new ones.
       }
-      for (Holder holder : next(log)) {
+      for (Holder holder : next) {
         send(log, holder);
       }
     } catch (IOException _) {
@@ -157,8 +175,11 @@ final class Copying {
     settle();
   }
 
-  /** Returns the nodes that are to be told something, each once until it has answered. */
-  private synchronized List<Holder> next(EventLog log) {
+  /**
+   * Returns the nodes that are to be told something, each once until it has answered; null when the
+   * log has lost events: it is an older state of itself, or its disk lied.
+   */
+  private synchronized @Nullable List<Holder> next(EventLog log) {
     if (original.copies() > copies) {
       needed = 0; // What was on enough nodes is not any more.
     }
@@ -169,6 +190,9 @@ final class Copying {
       holders.clear();
     }
     last = log.latest();
+    if (holders.stream().anyMatch(this::hasWhatIsLost)) {
+      return null;
+    }
     long oldest = log.oldest();
     needed = Math.max(needed, oldest); // What is forgotten needs no copies.
     meet();
@@ -177,7 +201,8 @@ final class Copying {
     for (Holder holder : holders) {
       boolean lacksEvents = firstFor(holder, oldest) <= last;
       holder.isAwaited |= !lacksEvents;
-      if (!holder.isBusy && (holder.isToBeAsked || (lacksEvents && chosen.contains(holder)))) {
+      boolean isAsked = holder.isToBeAsked || holder.claimed > 0;
+      if (!holder.isBusy && (isAsked || (lacksEvents && chosen.contains(holder)))) {
         holder.isBusy = true;
         next.add(holder);
       }
@@ -218,16 +243,15 @@ final class Copying {
     return 31 * holder.node.name().hashCode() + Long.hashCode(sequence);
   }
 
-  /** Returns whether the log has lost events: it is an older state of itself, or its disk lied. */
-  private synchronized boolean isOutdated(EventLog log) {
-    return log.sequence() == sequence
-        && holders.stream().anyMatch(holder -> holder.last > log.latest());
+  private boolean hasWhatIsLost(Holder holder) {
+    return holder.last == DIVERGED || Math.max(holder.last, holder.claimed) > last;
   }
 
   private void send(EventLog log, Holder holder) {
     try {
-      CopyPage page = page(log, holder);
-      boolean isQuestion = page.events().isEmpty();
+      CopyPage question = question(log, holder);
+      CopyPage page = question == null ? page(log, holder) : question;
+      boolean isQuestion = question != null || page.events().isEmpty();
       if (!isQuestion && missing != 0 && !holder.node.keepsUp()) {
         answered(holder, false, HistoryStorage.REFUSED); // Other histories catch up: soon again.
         return;
@@ -239,14 +263,23 @@ final class Copying {
     }
   }
 
+  /** Asks a node how far it is, or whether its last event is this one; null when all is known. */
+  private @Nullable CopyPage question(EventLog log, Holder holder) throws IOException {
+    long claimed;
+    synchronized (this) {
+      claimed = holder.claimed;
+      if (claimed == 0 && !holder.isToBeAsked) {
+        return null;
+      }
+      holder.isToBeAsked = false;
+    }
+    return new CopyPage(log.sequence(), log.oldest(), claimed, log.only(claimed));
+  }
+
   private CopyPage page(EventLog log, Holder holder) throws IOException {
     long oldest = log.oldest();
     long first;
     synchronized (this) {
-      if (holder.isToBeAsked) {
-        holder.isToBeAsked = false;
-        return new CopyPage(sequence, oldest, 0, List.of());
-      }
       first = firstFor(holder, oldest);
     }
     List<JournalEntry> events = log.page(first);
@@ -260,10 +293,12 @@ final class Copying {
 
   private void answered(Holder holder, boolean wasQuestion, long reached) {
     synchronized (this) {
-      holder.last = reached;
+      holder.isCompared |= reached == 0 || (reached > 0 && holder.claimed > 0);
+      holder.claimed = holder.isCompared ? 0 : Math.max(reached, 0);
+      holder.last = holder.claimed > 0 ? UNKNOWN : reached;
       holder.isBusy = false;
     }
-    if (!wasQuestion && reached != HistoryStorage.REFUSED) {
+    if (!wasQuestion && reached >= 0) {
       settle(); // Otherwise it is yet to be seen who gets what.
     }
     readers.execute(this::proceed);
@@ -286,7 +321,7 @@ final class Copying {
       meet();
       List<Holder> awaited = chosen().stream().filter(holder -> holder.isAwaited).toList();
       int absent = original.copies() - awaited.size();
-      if (absent > 0 && holders.stream().anyMatch(holder -> holder.last == UNKNOWN)) {
+      if (absent > 0 && holders.stream().anyMatch(Holder::isUnsettled)) {
         return;
       }
       missing = absent;

@@ -131,7 +131,8 @@ final class EventFiles {
    * Keeps events of another node that follow those which are here, and returns when they are on the
    * medium.
    *
-   * @return the number of the last one that is here; 0 when there is none
+   * @return the number of the last one that is here; 0 when there is none; or {@link
+   *     Copying#DIVERGED}
    */
   long keep(CopyPage page, HistorySettings bounds, long unixMillis) throws IOException {
     EventLog copy = copy(page, bounds);
@@ -139,6 +140,9 @@ final class EventFiles {
       return 0;
     }
     synchronized (copy) {
+      if (copy.differs(page.first(), page.events())) {
+        return Copying.DIVERGED;
+      }
       copy.follow(page.first(), page.events());
       copy.forget(page.oldest());
       copy.trim(bounds, unixMillis);

@@ -149,6 +149,17 @@ final class EventLog implements Closeable {
     }
   }
 
+  /** Returns whether the first of some events is another one than this log has by its number. */
+  boolean differs(long first, List<JournalEntry> events) throws IOException {
+    List<JournalEntry> here = events.isEmpty() ? List.of() : only(first);
+    if (here.isEmpty()) {
+      return false;
+    }
+    long one = here.getFirst().id();
+    long other = events.getFirst().id();
+    return one != other && one != LOST.id() && other != LOST.id();
+  }
+
   private void append(List<JournalEntry> events) throws IOException {
     journal.append(events);
     long first = times.isEmpty() ? events.getFirst().millis() : times.getFirst();
@@ -180,6 +191,13 @@ final class EventLog implements Closeable {
   /** Returns some events from a number on as they are on disk, none left out. */
   List<JournalEntry> page(long from) throws IOException {
     return page(from, BYTES_AT_ONCE);
+  }
+
+  /** Returns one event as it is on disk; none when it is forgotten or has yet to come. */
+  List<JournalEntry> only(long number) throws IOException {
+    return number < oldest() || number > latest()
+        ? List.of()
+        : page(number, 1).stream().limit(1).toList();
   }
 
   private List<JournalEntry> page(long from, long bytes) throws IOException {

@@ -224,22 +224,38 @@ class CopyingTest {
 
   @Test
   void whatIsNewGetsCopiesThoughTheDiskWasSetBack() {
+    setTheDiskBackFrom20To10(() -> {});
+
+    publisher.publish(21, 25);
+
+    assertThat(publisher.published()).isEmpty();
+    assertThat(other.ids()).containsAll(ids(11, 25));
+  }
+
+  @Test
+  void whatADiskHasLostDoesNotPassForACopyOfWhatCameSince() {
+    setTheDiskBackFrom20To10(other::leave);
+    publisher.publish(21, 35);
+    assertThat(publisher.published()).isEmpty();
+
+    other.comeBack();
+
+    await().untilAsserted(() -> assertThat(other.ids()).containsAll(ids(11, 35)));
+  }
+
+  private void setTheDiskBackFrom20To10(Runnable meanwhile) {
     Path saved = folder.resolve("saved");
     publisher.publish(1, 10);
     assertThat(publisher.published()).isEmpty();
     publisher.restart(disk -> copy(disk, saved));
     publisher.publish(11, 20);
     assertThat(publisher.published()).isEmpty();
-
     publisher.restart(
         disk -> {
+          meanwhile.run();
           HistoryFolders.delete(disk);
           copy(saved, disk);
         });
-    publisher.publish(21, 25);
-
-    assertThat(publisher.published()).isEmpty();
-    assertThat(other.ids()).containsAll(ids(11, 25));
   }
 
   private static void copy(Path from, Path to) {
