@@ -39,8 +39,7 @@ record CopyPage(long sequence, long oldest, long first, List<JournalEntry> event
     return out.array();
   }
 
-  static CopyPage read(byte[] written) {
-    ByteBuffer in = ByteBuffer.wrap(written);
+  static CopyPage read(ByteBuffer in) {
     long sequence = in.getLong();
     long oldest = in.getLong();
     long first = in.getLong();

@@ -52,8 +52,7 @@ record DiskRun(long sequence, boolean isOwn, long from, long last, List<JournalE
   }
 
   /** Reads what another node has written. */
-  static List<DiskRun> read(byte[] written) {
-    ByteBuffer in = ByteBuffer.wrap(written);
+  static List<DiskRun> read(ByteBuffer in) {
     List<DiskRun> runs = new ArrayList<>();
     while (in.hasRemaining()) {
       long sequence = in.getLong();

@@ -15,6 +15,7 @@ import io.starling.router.port.Outlet.Taken;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -51,6 +52,7 @@ final class DurableHistory implements NumberedHistory {
   private static final long BYTES_AT_ONCE = 4 << 20;
 
   private final String name;
+  private final Incarnation incarnation;
   private final EventWork work;
   private final EventFiles files;
   private final Copying copying;
@@ -87,12 +89,14 @@ final class DurableHistory implements NumberedHistory {
    */
   DurableHistory(
       String name,
+      Incarnation incarnation,
       HistorySettings settings,
       Stamps stamps,
       EventWork work,
       EventFiles files,
       Copying.Nodes nodes) {
     this.name = name;
+    this.incarnation = incarnation;
     this.settings = settings;
     this.stamps = stamps;
     this.work = work;
@@ -415,13 +419,18 @@ final class DurableHistory implements NumberedHistory {
   @Override
   public EventPage next(Place place, int bytes, List<byte[]> others, boolean isWhole) {
     List<EventRun> runs = new ArrayList<>(runs(place, bytes));
-    others.forEach(part -> runs.addAll(DiskRun.read(part)));
+    for (byte[] part : others) {
+      ByteBuffer ours = incarnation.open(part);
+      if (ours != null) {
+        runs.addAll(DiskRun.read(ours));
+      }
+    }
     return EventPage.of(place, runs, isWhole);
   }
 
   @Override
   public byte[] part(Place place, int bytes) {
-    return DiskRun.write(runs(place, bytes));
+    return incarnation.mark(DiskRun.write(runs(place, bytes)));
   }
 
   private List<DiskRun> runs(Place place, int bytes) {
@@ -499,7 +508,8 @@ final class DurableHistory implements NumberedHistory {
 
   /** Keeps events of another node; see {@link HistoryStorage#keep}. */
   void keep(byte[] events, LongConsumer then) {
-    if (!work.takeCopy(events.length)) {
+    ByteBuffer ours = incarnation.open(events);
+    if (ours == null || !work.takeCopy(events.length)) {
       then.accept(HistoryStorage.REFUSED);
       return;
     }
@@ -507,7 +517,7 @@ final class DurableHistory implements NumberedHistory {
         () -> {
           long last = HistoryStorage.REFUSED;
           try {
-            CopyPage page = CopyPage.read(events);
+            CopyPage page = CopyPage.read(ours);
             stamps.seen(page.position());
             last = files.keep(page, settings, work.unixMillis());
           } catch (IOException | RuntimeException failure) {

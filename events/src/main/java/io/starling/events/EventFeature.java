@@ -31,7 +31,16 @@ public final class EventFeature implements Feature {
     this.directory = node.directory();
     this.storage =
         new EventStorage(
-            node.data().resolve("events"), settings, node.journalKeys(), Clock.systemUTC());
+            node.data().resolve("events"),
+            settings,
+            node.journalKeys(),
+            Clock.systemUTC(),
+            new HistoryContext() {
+              @Override
+              public int incarnation(Uri realm) {
+                return node.secrets().incarnation(realm);
+              }
+            });
     this.folder = node.data().resolve("events").toString();
     storage.readRetained(directory.realms().stream().map(Realm::uri).toList());
   }

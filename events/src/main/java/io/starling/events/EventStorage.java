@@ -64,6 +64,7 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
 
   private final HistoryFolders folders;
   private final Clock clock;
+  private final HistoryContext context;
   private final EventWork work;
   private final JournalKeys keys;
   private final RetainedOnDisk retained;
@@ -71,13 +72,20 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
   private volatile @Nullable Copier copier;
   private volatile @Nullable Supplier<Collection<Name>> named;
 
+  /** Makes a storage without a node around it. */
+  public EventStorage(Path folder, EventSettings settings, JournalKeys keys, Clock clock) {
+    this(folder, settings, keys, clock, HistoryContext.NONE);
+  }
+
   /**
    * Makes a storage; the folder is made when there is something to keep.
    *
    * @param folder of its own
    * @param keys encrypt the events
    */
-  public EventStorage(Path folder, EventSettings settings, JournalKeys keys, Clock clock) {
+  public EventStorage(
+      Path folder, EventSettings settings, JournalKeys keys, Clock clock, HistoryContext context) {
+    this.context = context;
     this.keys = keys;
     this.folders = new HistoryFolders(folder);
     this.clock = clock;
@@ -96,9 +104,11 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
             return present;
           }
           EventFiles files = new EventFiles(folders.of(name), realm, keys);
+          Incarnation incarnation = new Incarnation(context.incarnation(realm));
+          OtherNodes others = new OtherNodes(name, incarnation);
           DurableHistory made =
               new DurableHistory(
-                  name.toString(), settings, stamps, work, files, new OtherNodes(name));
+                  name.toString(), incarnation, settings, stamps, work, files, others);
           made.tidy(); // Opens the files.
           return made;
         });
@@ -108,9 +118,11 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
   private final class OtherNodes implements Copying.Nodes {
 
     private final Name name;
+    private final Incarnation incarnation;
 
-    OtherNodes(Name name) {
+    OtherNodes(Name name, Incarnation incarnation) {
       this.name = name;
+      this.incarnation = incarnation;
     }
 
     @Override
@@ -122,7 +134,7 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
     @Override
     public void send(RemoteNode to, byte[] page, LongConsumer then) {
       Objects.requireNonNull(copier)
-          .copy(to, new Copy(name.realm, name.match, name.uri, page), then);
+          .copy(to, new Copy(name.realm, name.match, name.uri, incarnation.mark(page)), then);
     }
   }
 

@@ -30,7 +30,7 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 /** A node with one durable history, whose copies go to others without any network. */
-final class CopiedNode implements RemoteNode, RemoteRoutes, AutoCloseable {
+final class CopiedNode implements RemoteNode, RemoteRoutes, HistoryContext, AutoCloseable {
 
   private static final Uri REALM = Uri.of("realm1");
 
@@ -42,6 +42,7 @@ final class CopiedNode implements RemoteNode, RemoteRoutes, AutoCloseable {
   private EventStorage storage;
   private EventHistory history;
   private volatile boolean isAway;
+  private int incarnation;
 
   /** Starts a node, and adds it to a cluster. */
   CopiedNode(List<CopiedNode> cluster, Path parent, HistorySettings settings) {
@@ -56,7 +57,7 @@ final class CopiedNode implements RemoteNode, RemoteRoutes, AutoCloseable {
 
   private EventStorage open() {
     EventStorage opened =
-        new EventStorage(folder, EventSettings.DEFAULT, JournalKeys.NONE, Clock.systemUTC());
+        new EventStorage(folder, EventSettings.DEFAULT, JournalKeys.NONE, Clock.systemUTC(), this);
     opened.copyBy(
         new HistoryStorage.Copier() {
           @Override
@@ -87,6 +88,18 @@ final class CopiedNode implements RemoteNode, RemoteRoutes, AutoCloseable {
     meanwhile.accept(folder);
     storage = open();
     history = storage.open(REALM, settings, new Stamps(this));
+  }
+
+  /** Removes the realm, and makes another one of its name. */
+  void makeRealmAnew() {
+    storage.removeRealm(REALM);
+    incarnation++;
+    history = storage.open(REALM, settings, new Stamps(this));
+  }
+
+  @Override
+  public int incarnation(Uri realm) {
+    return incarnation;
   }
 
   /** Cuts the node off from all others. */

@@ -3,6 +3,9 @@ package io.starling.events;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.starling.router.memory.EventPage;
+import io.starling.router.memory.NumberedHistory;
+import io.starling.router.memory.Place;
 import io.starling.router.port.HistorySettings;
 import io.starling.router.port.HistorySettings.MissingCopies;
 import io.starling.wamp.uri.MatchPolicy;
@@ -241,6 +244,21 @@ class CopyingTest {
     other.comeBack();
 
     await().untilAsserted(() -> assertThat(other.ids()).containsAll(ids(11, 35)));
+  }
+
+  @Test
+  void aRealmThatWasMadeAnewGetsNothingOfTheOldOneFromANodeThatWasAway() {
+    publisher.leave();
+    other.makeRealmAnew();
+    publisher.comeBack();
+
+    publisher.publish(1, 10);
+
+    assertThat(publisher.published()).isEmpty();
+    assertThat(other.ids()).isEmpty();
+    byte[] part = ((NumberedHistory) publisher.history()).part(Place.START, 1 << 20);
+    EventPage page = ((NumberedHistory) other.history()).next(Place.START, 1, List.of(part), true);
+    assertThat(page.events()).isEmpty();
   }
 
   private void setTheDiskBackFrom20To10(Runnable meanwhile) {

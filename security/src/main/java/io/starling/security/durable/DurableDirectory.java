@@ -263,6 +263,10 @@ public final class DurableDirectory implements Changes {
     return follower;
   }
 
+  int incarnation(Uri realm) {
+    return store.view().incarnation(realm.text());
+  }
+
   // ---------------------------------------------------------------------------- transient users
 
   private boolean isKept(Key key) {

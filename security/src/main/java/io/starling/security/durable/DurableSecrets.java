@@ -2,6 +2,7 @@ package io.starling.security.durable;
 
 import io.starling.security.directory.Change;
 import io.starling.security.token.SecretStore;
+import io.starling.wamp.uri.Uri;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,11 @@ public final class DurableSecrets implements SecretStore {
   /** Keeps them where a directory is kept. */
   public DurableSecrets(DurableDirectory durable) {
     this.durable = durable;
+  }
+
+  @Override
+  public int incarnation(Uri realm) {
+    return durable.incarnation(realm);
   }
 
   @Override

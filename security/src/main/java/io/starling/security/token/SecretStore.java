@@ -60,6 +60,11 @@ public interface SecretStore {
     void remove(Uri realm, String kind, String id);
   }
 
+  /** Returns how often a realm of this name was removed, as far as this node knows. */
+  default int incarnation(Uri realm) {
+    return 0;
+  }
+
   /** Tells a follower of what is kept of a kind: of all at once, and then of each change. */
   void follow(String kind, Follower follower);
 
