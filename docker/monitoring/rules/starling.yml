@@ -132,6 +132,11 @@ groups:
         expr: starling_alarm{name="events_without_room"} == 1
         labels: {severity: critical}
         annotations: {summary: "{{ $labels.instance }} has no room for events in {{ $labels.subject }}: publications to durable topics are refused"}
+      - alert: StarlingHistoryFull
+        expr: starling_alarm{name="history_full"} == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations: {summary: "{{ $labels.instance }} refuses publications until consumers catch up: {{ $labels.subject }}"}
       - alert: StarlingConsumerBehind
         expr: starling_alarm{name="consumer_behind"} == 1
         for: 5m

@@ -38,6 +38,7 @@ node:
 #         durable: false               # or true: on disk, see docs/durable-events.md
 #         copies: 2                    # on how many nodes then
 #         copies_missing: accept       # or refuse: no publications while too few nodes are there
+#         full: drop_oldest            # or refuse: no publications while consumers are too far behind
 #     is_prototype: false              # or true: others inherit from it
 #     prototype_uri: com.example.base  # the prototype to inherit from; none by default
 #     is_sso_realm: false              # or true: keeps passwords and keys for other realms

@@ -9,6 +9,7 @@ import io.starling.router.memory.KeptEvent;
 import io.starling.router.memory.NumberedHistory;
 import io.starling.router.memory.Place;
 import io.starling.router.port.HistorySettings;
+import io.starling.router.port.HistorySettings.Full;
 import io.starling.router.port.HistorySettings.MissingCopies;
 import io.starling.router.port.Outlet.Failure;
 import io.starling.router.port.Outlet.Taken;
@@ -76,6 +77,9 @@ final class DurableHistory implements NumberedHistory {
   private volatile Stamps stamps;
   private volatile @Nullable String trouble;
 
+  /** How many more events may come before it is full of unread ones; written under the lock. */
+  private volatile long room = Long.MAX_VALUE;
+
   /** A log of which other nodes have later events. */
   private volatile @Nullable EventLog outdated;
 
@@ -122,7 +126,12 @@ final class DurableHistory implements NumberedHistory {
 
   @Override
   public boolean hasRoom() {
-    return trouble == null && work.hasRoom() && (copying.hasNodes() || !isStrict());
+    return trouble == null && !isFull() && work.hasRoom() && (copying.hasNodes() || !isStrict());
+  }
+
+  /** Returns whether it takes no more events until consumers have done some. */
+  boolean isFull() {
+    return room <= 0;
   }
 
   private boolean isStrict() {
@@ -138,6 +147,7 @@ final class DurableHistory implements NumberedHistory {
       work.take(event.bytes());
       queue.add(new Entry(stamps.next(unixMillis), unixMillis, event));
       added++;
+      room = room - 1;
       begin();
     }
     return new Added(true, 0, 0, 0);
@@ -177,11 +187,12 @@ final class DurableHistory implements NumberedHistory {
       clearIfAsked();
       renewIfOutdated();
       EventLog log = open();
-      log.trim(settings, work.unixMillis());
+      files.trim(log, settings, work.unixMillis());
       List<Entry> next = next();
       if (!next.isEmpty()) {
         log.add(next);
       }
+      measureRoom(log, next.size());
       if (trouble != null) {
         trouble = null;
         LOG.atInfo().addKeyValue("history", name).log("events are written to disk again");
@@ -189,6 +200,18 @@ final class DurableHistory implements NumberedHistory {
       written(next.size(), log.latest());
     } catch (IOException | RuntimeException | Error failure) { // Somebody waits in any case.
       failed(failure);
+    }
+  }
+
+  /** Finds out how many may follow the events that wait, of which some were just written. */
+  private void measureRoom(EventLog log, int justWritten) {
+    try {
+      long left = log.room(settings);
+      synchronized (queueing) {
+        room = left - Math.max(0, queue.size() - justWritten);
+      }
+    } catch (IOException unreadable) { // What is unread stays anyway.
+      LOG.atWarn().addKeyValue("history", name).addKeyValue("error", unreadable).log("no size");
     }
   }
 
@@ -495,8 +518,13 @@ final class DurableHistory implements NumberedHistory {
 
   // ------------------------------------------------------------------------------- the rest
 
-  /** Looks for nodes that can have copies, when there are too few. */
-  void findNodes() {
+  /** Looks how far consumers are, and for nodes that can have copies when there are too few. */
+  void findRoom() {
+    if (settings.full() == Full.REFUSE || isFull()) {
+      synchronized (queueing) {
+        begin();
+      }
+    }
     if (copying.hasNodes()) {
       return;
     }

@@ -7,6 +7,7 @@ import io.starling.administration.feature.FeatureContext;
 import io.starling.events.EventStorage.Name;
 import io.starling.router.Router;
 import io.starling.router.memory.HistoryStorage;
+import io.starling.router.memory.Place;
 import io.starling.router.port.HistorySettings;
 import io.starling.security.directory.Realm;
 import io.starling.security.directory.SecurityDirectory;
@@ -15,6 +16,7 @@ import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /**
  * The part of a node that keeps retained events and those of durable histories, in the folder
@@ -26,8 +28,13 @@ public final class EventFeature implements Feature {
   private final EventStorage storage;
   private final String folder;
 
-  /** Makes the feature of a node, and reads the retained events. */
-  public EventFeature(EventSettings settings, FeatureContext node) {
+  /**
+   * Makes the feature of a node, and reads the retained events.
+   *
+   * @param readers see {@link HistoryContext#readers}
+   */
+  public EventFeature(
+      EventSettings settings, FeatureContext node, Function<Name, List<Place>> readers) {
     this.directory = node.directory();
     this.storage =
         new EventStorage(
@@ -39,6 +46,11 @@ public final class EventFeature implements Feature {
               @Override
               public int incarnation(Uri realm) {
                 return node.secrets().incarnation(realm);
+              }
+
+              @Override
+              public List<Place> readers(Name history) {
+                return readers.apply(history);
               }
             });
     this.folder = node.data().resolve("events").toString();
@@ -72,6 +84,7 @@ public final class EventFeature implements Feature {
     return List.of(
         new Condition("events_unwritten", Severity.CRITICAL, storage::troubles),
         new Condition("event_copies_missing", Severity.WARNING, storage::copiesMissing),
+        new Condition("history_full", Severity.CRITICAL, storage::full),
         new Condition(
             "events_without_room",
             Severity.CRITICAL,

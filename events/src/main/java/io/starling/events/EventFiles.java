@@ -4,6 +4,7 @@ import io.starling.events.EventLog.Numbers;
 import io.starling.router.memory.EventHistory.Entry;
 import io.starling.router.memory.Place;
 import io.starling.router.port.HistorySettings;
+import io.starling.router.port.HistorySettings.Full;
 import io.starling.store.disk.FileDisk;
 import io.starling.store.log.JournalKeys;
 import io.starling.wamp.uri.Uri;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -47,13 +49,20 @@ final class EventFiles {
   private final Path folder;
   private final Uri realm;
   private final JournalKeys keys;
+  private final Supplier<List<Place>> readers;
 
   // Written under the lock of this.
   private volatile @Nullable EventLog own;
   private @Nullable Map<Long, EventLog> copies;
   private boolean hasEnded;
 
-  EventFiles(Path folder, Uri realm, JournalKeys keys) {
+  /**
+   * Opens nothing yet.
+   *
+   * @param readers see {@link HistoryContext#readers}
+   */
+  EventFiles(Path folder, Uri realm, JournalKeys keys, Supplier<List<Place>> readers) {
+    this.readers = readers;
     this.folder = folder;
     this.realm = realm;
     this.keys = keys;
@@ -87,7 +96,19 @@ final class EventFiles {
     if (hasEnded) {
       throw new IOException("the history has ended");
     }
-    return EventLog.open(FileDisk.open(where), realm, bounds, keys, numbers);
+    EventLog log = EventLog.open(FileDisk.open(where), realm, bounds, keys, numbers);
+    hold(log, bounds);
+    return log;
+  }
+
+  /** Has a log forget what its bounds leave no room for. */
+  void trim(EventLog log, HistorySettings bounds, long unixMillis) throws IOException {
+    hold(log, bounds);
+    log.trim(bounds, unixMillis);
+  }
+
+  private void hold(EventLog log, HistorySettings bounds) {
+    log.holdFor(bounds.full() == Full.REFUSE ? readers.get() : List.of());
   }
 
   private synchronized Map<Long, EventLog> copies(HistorySettings bounds) throws IOException {
@@ -145,7 +166,7 @@ final class EventFiles {
       }
       copy.follow(page.first(), page.events());
       copy.forget(page.oldest());
-      copy.trim(bounds, unixMillis);
+      trim(copy, bounds, unixMillis);
       return copy.latest();
     }
   }
@@ -278,7 +299,8 @@ final class EventFiles {
       Map.Entry<Long, EventLog> copy = all.next();
       EventLog log = copy.getValue();
       synchronized (log) {
-        if (isOver(log, bounds, unixMillis)) {
+        hold(log, bounds);
+        if (log.unread() == 0 && isOver(log, bounds, unixMillis)) {
           all.remove();
           log.close(); // Who is about to add to it fails, and says so.
           HistoryFolders.delete(folderOf(copy.getKey()));

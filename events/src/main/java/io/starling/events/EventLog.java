@@ -57,6 +57,11 @@ final class EventLog implements Closeable {
   /** The most events that are shown; on disk a segment more may be left. */
   private volatile int shownMax;
 
+  /** The number of the first event that stays whatever the bounds say, and for whom. */
+  private volatile long held = Long.MAX_VALUE;
+
+  private List<Place> readers = List.of();
+
   /** Where the latest search has stopped: the next one most often goes on there. */
   private volatile Stop stop = new Stop(0, 0);
 
@@ -226,8 +231,47 @@ final class EventLog implements Closeable {
   void trim(HistorySettings bounds, long unixMillis) throws IOException {
     shownMax = bounds.events();
     journal.setBounds(journalSettings(bounds, segment));
-    journal.trim(unixMillis);
+    journal.trim(unixMillis, held);
     note();
+  }
+
+  /** Keeps the events behind these places beyond all bounds. */
+  void holdFor(List<Place> places) {
+    if (places.equals(readers)) {
+      return;
+    }
+    try {
+      long first = Long.MAX_VALUE;
+      for (Place place : places) {
+        first = Math.min(first, next(place));
+      }
+      held = first;
+      readers = places;
+    } catch (IOException unreadable) {
+      held = 0; // All, until it can be told.
+      readers = List.of(Place.START);
+    }
+  }
+
+  /** Returns the number of the first event behind a place. */
+  private long next(Place place) throws IOException {
+    return place.has(sequence) ? place.of(sequence) + 1 : journal.since(place.since());
+  }
+
+  /** Returns how many events are held for readers. */
+  long unread() {
+    return Math.max(0, journal.last() - Math.max(held, journal.first()) + 1);
+  }
+
+  /** Returns how many more events may come before those that are held reach a bound. */
+  long room(HistorySettings bounds) throws IOException {
+    if (held == Long.MAX_VALUE) {
+      return Long.MAX_VALUE;
+    }
+    if (journal.bytes() >= bounds.bytes() && journal.bytesFrom(held) >= bounds.bytes()) {
+      return 0;
+    }
+    return bounds.events() == 0 ? Long.MAX_VALUE : bounds.events() - unread();
   }
 
   /** Returns the latest event, or null. */
@@ -287,7 +331,8 @@ final class EventLog implements Closeable {
 
   private long first() {
     int shown = shownMax;
-    return shown == 0 ? journal.first() : Math.max(journal.first(), journal.last() - shown + 1);
+    long bound = shown == 0 ? 0 : journal.last() - shown + 1;
+    return Math.max(journal.first(), Math.min(bound, held));
   }
 
   /** Returns the number of the first event behind a position, which may have yet to come. */
@@ -352,13 +397,12 @@ final class EventLog implements Closeable {
    * @param since the time of the oldest that is shown, in milliseconds since 1970
    */
   DiskRun behind(Place place, boolean isOwn, long bytes, long since) throws IOException {
-    long next = place.has(sequence) ? place.of(sequence) + 1 : journal.since(place.since());
-    long from = Math.max(next, first());
+    long from = Math.max(next(place), first());
     long last = journal.last(); // Before reading: there may be more by then.
     List<JournalEntry> events = page(from, bytes);
     if (events.isEmpty() ? first() > from : events.getFirst().millis() < since) {
       // Those before are forgotten, or over. One that is lost has no time: never back from it.
-      from = Math.max(Math.max(from, first()), journal.since(since));
+      from = Math.max(Math.max(from, first()), Math.min(held, journal.since(since)));
       events = page(from, bytes);
     }
     return new DiskRun(sequence, isOwn, from, last, events);

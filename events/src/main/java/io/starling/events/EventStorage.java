@@ -95,7 +95,7 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
 
   @Override
   public EventHistory open(Uri realm, HistorySettings settings, Stamps stamps) {
-    work.start(() -> open.values().forEach(DurableHistory::findNodes), this::tidy);
+    work.start(() -> open.values().forEach(DurableHistory::findRoom), this::tidy);
     return open.compute(
         new Name(realm, settings.match(), settings.uri()),
         (name, present) -> {
@@ -103,7 +103,8 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
             present.use(settings, stamps);
             return present;
           }
-          EventFiles files = new EventFiles(folders.of(name), realm, keys);
+          EventFiles files =
+              new EventFiles(folders.of(name), realm, keys, () -> context.readers(name));
           Incarnation incarnation = new Incarnation(context.incarnation(realm));
           OtherNodes others = new OtherNodes(name, incarnation);
           DurableHistory made =
@@ -183,16 +184,27 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
 
   /** Returns the histories whose latest events are on fewer nodes than they shall be. */
   public Map<String, String> copiesMissing() {
-    Map<String, String> missing = new TreeMap<>();
+    return those(
+        DurableHistory::lacksCopies,
+        "its events are on fewer nodes than `copies` says: too few can be reached");
+  }
+
+  /** Returns the histories that refuse publications until consumers have done more. */
+  public Map<String, String> full() {
+    return those(
+        DurableHistory::isFull,
+        "it is full of events that a consumer has yet to do: publications are refused");
+  }
+
+  private Map<String, String> those(Predicate<DurableHistory> which, String reason) {
+    Map<String, String> found = new TreeMap<>();
     open.forEach(
         (name, history) -> {
-          if (history.lacksCopies()) {
-            missing.put(
-                name.toString(),
-                "its events are on fewer nodes than `copies` says: too few can be reached");
+          if (which.test(history)) {
+            found.put(name.toString(), reason);
           }
         });
-    return missing;
+    return found;
   }
 
   /** Returns whether the disk has as much room as the settings want to be left. */

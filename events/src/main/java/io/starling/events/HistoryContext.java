@@ -1,6 +1,9 @@
 package io.starling.events;
 
+import io.starling.events.EventStorage.Name;
+import io.starling.router.memory.Place;
 import io.starling.wamp.uri.Uri;
+import java.util.List;
 
 /**
  * What the rest of a node knows of its durable histories.
@@ -15,5 +18,10 @@ public interface HistoryContext {
   /** Returns how often a realm of this name was removed. */
   default int incarnation(Uri realm) {
     return 0;
+  }
+
+  /** Returns the places behind which consumers have yet to do the events of a history. */
+  default List<Place> readers(Name history) {
+    return List.of();
   }
 }

@@ -6,6 +6,7 @@ import io.starling.router.memory.EventHistory.Entry;
 import io.starling.router.memory.HistoryStorage;
 import io.starling.router.memory.HistoryStorage.Copy;
 import io.starling.router.memory.KeptEvent;
+import io.starling.router.memory.Place;
 import io.starling.router.port.HistorySettings;
 import io.starling.router.port.NodeMessage;
 import io.starling.router.port.Outlet.Failure;
@@ -42,6 +43,7 @@ final class CopiedNode implements RemoteNode, RemoteRoutes, HistoryContext, Auto
   private EventStorage storage;
   private EventHistory history;
   private volatile boolean isAway;
+  private volatile List<Place> readers = List.of();
   private int incarnation;
 
   /** Starts a node, and adds it to a cluster. */
@@ -100,6 +102,15 @@ final class CopiedNode implements RemoteNode, RemoteRoutes, HistoryContext, Auto
   @Override
   public int incarnation(Uri realm) {
     return incarnation;
+  }
+
+  void readersAreAt(Place... places) {
+    readers = List.of(places);
+  }
+
+  @Override
+  public List<Place> readers(EventStorage.Name history) {
+    return readers;
   }
 
   /** Cuts the node off from all others. */

@@ -79,7 +79,12 @@ final class HistoryCommand {
               names = "--copies-missing",
               paramLabel = "accept|refuse",
               description = "Whether publications are accepted while fewer nodes can have them.")
-          @Nullable String copiesMissing) {
+          @Nullable String copiesMissing,
+      @Option(
+              names = "--full",
+              paramLabel = "drop_oldest|refuse",
+              description = "What gives way at a bound while consumers have yet to do the events.")
+          @Nullable String full) {
     return admin.run(
         "history.set",
         List.of(
@@ -92,7 +97,8 @@ final class HistoryCommand {
                 "time", time,
                 "durable", durable,
                 "copies", copies,
-                "copies_missing", copiesMissing)));
+                "copies_missing", copiesMissing,
+                "full", full)));
   }
 
   @Command(

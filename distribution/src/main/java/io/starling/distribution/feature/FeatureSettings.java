@@ -38,10 +38,11 @@ public record FeatureSettings(
   public List<Feature> open(FeatureContext node, Collection<String> taken, List<Cidr> reachable) {
     Feature traces = telemetry.open(node);
     GatewaySettings reaching = gateway.withReachable(reachable);
+    ConsumerFeature readers = new ConsumerFeature(consumers, node);
     return List.of(
         traces,
-        new EventFeature(events, node),
-        new ConsumerFeature(consumers, node),
+        new EventFeature(events, node, readers::places),
+        readers,
         new GatewayFeature(reaching, node, taken, traces.tracer()),
         new AgentFeature(agents, node, reaching.door(node), traces.tracer()),
         new KafkaFeature(kafka, node, traces.tracer()),

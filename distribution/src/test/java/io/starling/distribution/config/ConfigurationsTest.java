@@ -567,6 +567,7 @@ class ConfigurationsTest {
                     durable: false
                     copies: 1
                     copies_missing: accept
+                    full: drop_oldest
                 description: ""
                 is_prototype: false
                 is_sso_realm: false

@@ -1,6 +1,7 @@
 package io.starling.distribution.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.starling.client.InvocationHandler;
@@ -43,6 +44,8 @@ class DurableConsumersTest {
 
   private static final Map<String, Object> BILLING =
       Map.of("name", "billing", "topic", "com.shop.sold", "procedure", "com.billing.on_sold");
+
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   private static WampClient join(TestNode node) {
     return node.join("shop", Authentication.anonymous());
@@ -100,6 +103,47 @@ class DurableConsumersTest {
   }
 
   @Test
+  void aFullHistoryRefusesUntilItsConsumerHasCaughtUp(@TempDir Path directory) throws IOException {
+    String realms = REALMS.replace("durable: true", "durable: true, events: 20, full: refuse");
+    List<Object> done = new CopyOnWriteArrayList<>();
+    try (TestNode node = TestNode.start(directory, realms)) {
+      admin(node, "create", BILLING);
+      publish(join(node), 1, 20);
+    }
+    try (TestNode node = TestNode.start(directory, realms)) {
+      WampClient shop = join(node);
+      await().until(() -> !isTaken(shop, "com.shop.seen"));
+      assertThatThrownBy(() -> publish(shop, 21, 21)).hasMessageContaining("unavailable");
+
+      register(join(node), invocation -> done.add(invocation.args().getFirst()));
+
+      await().atMost(PATIENCE).until(() -> isTaken(shop, "com.shop.seen"));
+      assertThat(done).isEqualTo(numbers(1, 20));
+      assertThat(admin(node, "get", "billing").get("missed")).isEqualTo(0L);
+    }
+  }
+
+  @Test
+  void eventsOfOtherTopicsDoNotFillAHistoryForEver(@TempDir Path directory) throws IOException {
+    String realms = REALMS.replace("durable: true", "durable: true, events: 5, full: refuse");
+    try (TestNode node = TestNode.start(directory, realms)) {
+      register(join(node), _ -> null);
+      admin(node, "create", BILLING);
+      WampClient shop = join(node);
+      await().pollInterval(Duration.ofMillis(1)).until(() -> !isTaken(shop, "com.shop.seen"));
+
+      await().atMost(PATIENCE).until(() -> isTaken(shop, "com.shop.seen"));
+    }
+  }
+
+  private static boolean isTaken(WampClient client, String topic) {
+    return client
+        .publish(PublishRequest.to(topic).withAcknowledge())
+        .handle((_, refusal) -> refusal == null)
+        .join();
+  }
+
+  @Test
   void anotherNodeGoesOnWhenOneIsLost(@TempDir Path first, @TempDir Path second)
       throws IOException {
     Set<Object> done = new TreeSet<>();
@@ -119,7 +163,7 @@ class DurableConsumersTest {
       publish(join(other), 51, 100);
 
       await()
-          .atMost(Duration.ofSeconds(30))
+          .atMost(PATIENCE)
           .untilAsserted(
               () -> {
                 synchronized (done) {

@@ -68,6 +68,23 @@ final class Acknowledgements {
     return sequence.open.contains(number);
   }
 
+  /** All events up to a place have come that ever will; returns whether that is new. */
+  boolean passed(Place place) {
+    boolean hasMoved = false;
+    for (Map.Entry<Long, Long> reached : place.numbers().entrySet()) {
+      hasMoved |= !sequences.containsKey(reached.getKey());
+      Sequence sequence = sequences.computeIfAbsent(reached.getKey(), _ -> new Sequence());
+      long number = reached.getValue();
+      if (number > sequence.come) {
+        sequence.open.subSet(sequence.come, false, number, true).clear(); // They are forgotten.
+        sequence.come = number;
+        sequence.read = Math.max(sequence.read, number);
+        hasMoved = true;
+      }
+    }
+    return hasMoved;
+  }
+
   /** An event is done. */
   void done(PlacedEvent event) {
     Objects.requireNonNull(sequences.get(event.sequence())).open.remove(event.number());

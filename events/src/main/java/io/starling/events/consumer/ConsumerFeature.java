@@ -5,10 +5,11 @@ import io.starling.administration.feature.Condition;
 import io.starling.administration.feature.Condition.Severity;
 import io.starling.administration.feature.Feature;
 import io.starling.administration.feature.FeatureContext;
+import io.starling.events.EventStorage.Name;
 import io.starling.events.consumer.Report.State;
 import io.starling.router.Router;
+import io.starling.router.memory.Place;
 import io.starling.router.port.Authorizer;
-import io.starling.security.authorization.DirectoryAuthorizer;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,12 +33,12 @@ public final class ConsumerFeature implements Feature {
     this.node = node;
     this.guard = new HandlerGuard(node.directory());
     this.consumers =
-        new Consumers(
-            node.name(),
-            node::nodes,
-            node.secrets(),
-            new DirectoryAuthorizer(node.directory()),
-            guard);
+        new Consumers(node.name(), node::nodes, node.secrets(), node.directory(), guard);
+  }
+
+  /** Returns the places behind which consumers have yet to do the events of a history. */
+  public List<Place> places(Name history) {
+    return consumers.unread().places(history);
   }
 
   @Override

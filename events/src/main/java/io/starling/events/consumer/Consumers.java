@@ -4,7 +4,9 @@ import io.starling.events.consumer.Definition.Creator;
 import io.starling.events.consumer.DurableConsumer.FullName;
 import io.starling.router.Router;
 import io.starling.router.port.Authorizer;
+import io.starling.security.authorization.DirectoryAuthorizer;
 import io.starling.security.directory.Change;
+import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.token.SecretStore;
 import io.starling.security.token.SecretStore.Kept;
 import io.starling.wamp.uri.Uri;
@@ -62,6 +64,7 @@ final class Consumers implements Surroundings, AutoCloseable {
   private final Authorizer rights;
   private final HandlerGuard guard;
   private final Map<FullName, DurableConsumer> all = new ConcurrentHashMap<>();
+  private final Unread unread;
   private final Map<Uri, Traffic> traffic = new ConcurrentHashMap<>();
 
   /** What waits for a new consumer to begin, by {@link Definition#made}. */
@@ -101,19 +104,20 @@ final class Consumers implements Surroundings, AutoCloseable {
    *
    * @param node the name of this node
    * @param members gives the names of the nodes that are up
-   * @param rights what users have been granted
+   * @param directory has the histories, and what users have been granted
    * @param guard is told which procedures are called
    */
   Consumers(
       String node,
       Supplier<Set<String>> members,
       SecretStore store,
-      Authorizer rights,
+      SecurityDirectory directory,
       HandlerGuard guard) {
     this.node = node;
     this.members = members;
     this.store = store;
-    this.rights = rights;
+    this.rights = new DirectoryAuthorizer(directory);
+    this.unread = new Unread(directory, all.values());
     this.guard = guard;
     store.follow(Definition.KIND, this::takeDefinitions);
     store.follow(Report.KIND, this::takeReports);
@@ -180,6 +184,7 @@ final class Consumers implements Surroundings, AutoCloseable {
                   news.accept(consumer);
                   return consumer;
                 })));
+    unread.changed();
   }
 
   /** Begins to drive consumers. */
@@ -234,6 +239,10 @@ final class Consumers implements Surroundings, AutoCloseable {
   @Nullable DurableConsumer find(Uri realm, String name) {
     DurableConsumer found = all.get(new FullName(realm, name));
     return found == null || found.definition() == null ? null : found;
+  }
+
+  Unread unread() {
+    return unread;
   }
 
   Map<Uri, Traffic> traffic() {
@@ -414,6 +423,11 @@ final class Consumers implements Surroundings, AutoCloseable {
   @Override
   public CreatorRights rightsOf(Definition definition) {
     return new CreatorRights(rights.in(definition.realm()), definition);
+  }
+
+  @Override
+  public boolean keepsUnread(Definition definition) {
+    return unread.isKeptFor(definition);
   }
 
   @Override

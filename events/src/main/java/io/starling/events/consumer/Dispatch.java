@@ -164,7 +164,20 @@ final class Dispatch implements EventReader {
       proceed = more;
       state = state.waiting(null);
     }
+    listener.progressed(); // Events that are skipped are done, and others wait from now on.
     goOn();
+  }
+
+  /** Events of other topics are worth a report only to a history that waits for it. */
+  @Override
+  public void passed(Place place) {
+    boolean hasMoved;
+    synchronized (lock) {
+      hasMoved = window != null && window.passed(place);
+    }
+    if (hasMoved && surroundings.keepsUnread(definition)) {
+      listener.progressed();
+    }
   }
 
   private boolean isForCreator(KeptEvent event) {

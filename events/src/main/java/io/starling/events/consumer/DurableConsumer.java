@@ -182,6 +182,15 @@ final class DurableConsumer {
         .orElse(null);
   }
 
+  /** Returns what nodes have written to be done; null when it has not begun. From any thread. */
+  @Nullable Acknowledged reported(Definition said) {
+    return reports.values().stream()
+        .filter(report -> report.made() == said.made())
+        .map(Report::acknowledged)
+        .reduce(Acknowledged::merged)
+        .orElse(null);
+  }
+
   /** Returns whether it is known where a consumer begins. */
   boolean hasBegun(Definition said) {
     return reports.values().stream().anyMatch(report -> report.made() == said.made());

@@ -28,6 +28,9 @@ interface Surroundings {
 
   CreatorRights rightsOf(Definition definition);
 
+  /** Returns whether the history of a consumer keeps the events that it has yet to do. */
+  boolean keepsUnread(Definition definition);
+
   Traffic trafficIn(Uri realm);
 
   /** Runs something that must not wait, after some nanoseconds. */

@@ -1,5 +1,6 @@
 package io.starling.events.consumer;
 
+import io.starling.router.memory.Place;
 import io.starling.router.memory.PlacedEvent;
 import java.util.ArrayDeque;
 import java.util.Comparator;
@@ -66,6 +67,11 @@ final class Window {
   /** Returns whether an event that has come is not done yet: then {@link #take} is to follow. */
   boolean isNew(PlacedEvent event) {
     return acknowledgements.isNew(event);
+  }
+
+  /** No more events come up to a place; returns whether that is new. */
+  boolean passed(Place place) {
+    return acknowledgements.passed(place);
   }
 
   /**

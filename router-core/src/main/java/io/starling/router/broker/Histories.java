@@ -103,17 +103,8 @@ public final class Histories {
    * which covers all its topics, else null.
    */
   @Nullable History covering(MatchPolicy match, Uri uri) {
-    History found = find(match, uri);
-    if (found != null) {
-      return found;
-    }
-    for (History other : byId.values()) {
-      boolean longer = found == null || other.uri().length() > found.uri().length();
-      if (longer && TopicMatch.covers(other.match(), other.uri(), match, uri)) {
-        found = other;
-      }
-    }
-    return found;
+    History own = find(match, uri);
+    return own == null ? TopicMatch.closest(byId.values(), match, uri) : own;
   }
 
   /** Returns the number of events in all histories; one in several counts as often. */

@@ -2,6 +2,7 @@ package io.starling.router.broker;
 
 import io.starling.router.memory.EventHistory;
 import io.starling.router.memory.NumberedHistory;
+import io.starling.router.port.TopicPattern;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param isDurable whether the events are to outlive the node
  * @param events what was published to it
  */
-record History(long id, MatchPolicy match, Uri uri, boolean isDurable, EventHistory events) {
+record History(long id, MatchPolicy match, Uri uri, boolean isDurable, EventHistory events)
+    implements TopicPattern {
 
   /** Returns the events for somebody who reads on from a place; null when they have no numbers. */
   @Nullable NumberedHistory numbered() {

@@ -46,6 +46,7 @@ final class InsideFollower extends Follower {
   @Override
   void proceed() {
     if (events.isEmpty()) {
+      reader.passed(place());
       tail.read(this);
       return;
     }

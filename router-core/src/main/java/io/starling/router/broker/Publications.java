@@ -339,7 +339,7 @@ final class Publications implements MetaEvents {
       return "this realm discloses no publisher";
     }
     return error.equals(WampUris.UNAVAILABLE)
-        ? "the system that gets the events of " + topic + " has no room for more"
+        ? "what keeps or gets the events of " + topic + " has no room for more; an alarm tells why"
         : "may not publish to " + topic;
   }
 

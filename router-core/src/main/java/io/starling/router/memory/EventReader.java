@@ -20,6 +20,9 @@ public interface EventReader {
    */
   void take(List<PlacedEvent> events, Runnable proceed);
 
+  /** Is told that it has been given all its events up to a place: the rest has other topics. */
+  default void passed(Place place) {}
+
   /** Is told how many events were forgotten before it could read them; later ones follow. */
   void missed(long events);
 

@@ -1,7 +1,10 @@
 package io.starling.router.memory;
 
+import io.starling.router.port.TopicPattern;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
+import java.util.Collection;
+import org.jspecify.annotations.Nullable;
 
 /** Whether a pattern matches a topic, for topics that are searched by pattern. */
 public final class TopicMatch {
@@ -60,6 +63,22 @@ public final class TopicMatch {
             case WILDCARD -> matches(match, pattern, covered);
           };
     };
+  }
+
+  /** Returns what has the same pattern, else the first longest that covers it, else null. */
+  public static <T extends TopicPattern> @Nullable T closest(
+      Collection<T> all, MatchPolicy match, Uri pattern) {
+    T found = null;
+    for (T one : all) {
+      if (one.match() == match && one.uri().equals(pattern)) {
+        return one;
+      }
+      boolean isLonger = found == null || one.uri().length() > found.uri().length();
+      if (isLonger && covers(one.match(), one.uri(), match, pattern)) {
+        found = one;
+      }
+    }
+    return found;
   }
 
   /** Returns what all topics that match begin with: a range of a sorted table. */

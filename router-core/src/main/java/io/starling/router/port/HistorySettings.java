@@ -6,10 +6,11 @@ import io.starling.settings.Key;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
+import java.util.Locale;
 
 /**
  * A topic or pattern whose events a realm remembers (WAMP, "Event History"), and how many of them.
- * At a bound the oldest events are forgotten.
+ * At a bound the oldest events are forgotten, unless {@code full} says otherwise.
  *
  * @param match how topics are matched
  * @param uri the topic or pattern
@@ -21,6 +22,7 @@ import java.time.Duration;
  * @param durable whether the events are on disk, and outlive the node
  * @param copies the number of nodes that shall have each event on disk
  * @param copiesMissing what becomes of publications while fewer nodes can have them
+ * @param full what gives way at a bound while consumers have yet to do the oldest events
  */
 public record HistorySettings(
     @Key(fallback = "exact", doc = "How topics are matched.") MatchPolicy match,
@@ -68,8 +70,14 @@ public record HistorySettings(
             doc =
                 "If `durable`, whether publications are accepted or refused while fewer nodes than"
                     + " `copies` can have them.")
-        MissingCopies copiesMissing)
-    implements Checked {
+        MissingCopies copiesMissing,
+    @Key(
+            fallback = "drop_oldest",
+            doc =
+                "If `durable`, whether events that consumers have yet to do are forgotten at a"
+                    + " bound, or stay while publications are refused.")
+        Full full)
+    implements Checked, TopicPattern {
 
   /** What becomes of publications that too few nodes can have on disk. */
   public enum MissingCopies {
@@ -77,6 +85,19 @@ public record HistorySettings(
     ACCEPT,
     /** Nobody gets them. */
     REFUSE
+  }
+
+  /** What gives way when a history is full of events that consumers have yet to do. */
+  public enum Full {
+    /** The oldest events; consumers count them as missed. */
+    DROP_OLDEST,
+    /** New events: nobody gets them. */
+    REFUSE;
+
+    @Override
+    public String toString() {
+      return name().toLowerCase(Locale.ROOT);
+    }
   }
 
   private static final int EVENTS_IN_MEMORY = 10_000;
@@ -93,6 +114,7 @@ public record HistorySettings(
     if (!durable) {
       copies = 1;
       copiesMissing = MissingCopies.ACCEPT;
+      full = Full.DROP_OLDEST;
     }
     if (bytes == 0) {
       bytes = durable ? BYTES_ON_DISK : BYTES_IN_MEMORY;
@@ -103,6 +125,19 @@ public record HistorySettings(
     if (events < 0 || bytes < 1 || time.isNegative()) {
       throw new IllegalArgumentException("history of " + uri + ": a bound is not positive");
     }
+  }
+
+  /** Forgets the oldest events at a bound. */
+  public HistorySettings(
+      MatchPolicy match,
+      Uri uri,
+      int events,
+      long bytes,
+      Duration time,
+      boolean durable,
+      int copies,
+      MissingCopies copiesMissing) {
+    this(match, uri, events, bytes, time, durable, copies, copiesMissing, Full.DROP_OLDEST);
   }
 
   /** Remembers events in memory. */

@@ -1,6 +1,7 @@
 package io.starling.security.document;
 
 import io.starling.router.port.HistorySettings;
+import io.starling.router.port.HistorySettings.Full;
 import io.starling.router.port.HistorySettings.MissingCopies;
 import io.starling.router.port.RealmSettings.Disclosure;
 import io.starling.router.port.RoutingSettings;
@@ -35,6 +36,7 @@ public final class RoutingDocument {
   private static final String HISTORY = "event_history";
   private static final String DURABLE_HISTORY = "durable_history";
   private static final String COPIES_MISSING = "copies_missing";
+  private static final String FULL = "full";
 
   private RoutingDocument() {}
 
@@ -82,6 +84,7 @@ public final class RoutingDocument {
       form.put("durable", true);
       form.put("copies", history.copies());
       form.put(COPIES_MISSING, text(history.copiesMissing()));
+      form.put(FULL, text(history.full()));
     }
     return form;
   }
@@ -129,7 +132,8 @@ public final class RoutingDocument {
         form.containsKey("copies") ? Math.toIntExact(number(form, "copies")) : 1,
         form.containsKey(COPIES_MISSING)
             ? constant(MissingCopies.class, form, COPIES_MISSING)
-            : MissingCopies.ACCEPT);
+            : MissingCopies.ACCEPT,
+        form.containsKey(FULL) ? constant(Full.class, form, FULL) : Full.DROP_OLDEST);
   }
 
   private static <E extends Enum<E>> E constant(Class<E> of, Map<?, ?> all, String key) {

@@ -116,7 +116,17 @@ public final class Journal implements Closeable {
    * @param millis the time, since 1970
    */
   public void trim(long millis) throws IOException {
-    removeWhile(segment -> isBeyondBounds(segment, millis));
+    trim(millis, Long.MAX_VALUE);
+  }
+
+  /**
+   * Removes the oldest segments that the bounds leave no room for, as far as nobody needs them.
+   *
+   * @param millis the time, since 1970
+   * @param needed the number of the first entry that stays in any case
+   */
+  public void trim(long millis, long needed) throws IOException {
+    removeWhile(segment -> segment.end() <= needed && isBeyondBounds(segment, millis));
   }
 
   private boolean isBeyondBounds(Summary oldest, long millis) {
@@ -170,6 +180,22 @@ public final class Journal implements Closeable {
   /** Returns the size of its segments. */
   public long bytes() {
     return parts.bytes();
+  }
+
+  /** Returns how many bytes the entries from a number on take. */
+  public long bytesFrom(long number) throws IOException {
+    Parts present = parts;
+    long first = present.from(number);
+    Summary segment = present.segmentOf(first);
+    if (segment == null) {
+      return 0;
+    }
+    long before =
+        present.full().stream()
+            .filter(earlier -> earlier.base() < segment.base())
+            .mapToLong(Summary::bytes)
+            .sum();
+    return present.bytes() - before - position(segment, first);
   }
 
   /** Returns the number of the first entry that is left, or that will come. */
