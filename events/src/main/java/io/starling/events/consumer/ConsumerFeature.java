@@ -78,7 +78,7 @@ public final class ConsumerFeature implements Feature {
   private Map<String, String> behind() {
     long limit = System.currentTimeMillis() - settings.lateAfter().toMillis();
     Map<String, String> behind = new TreeMap<>();
-    for (DurableConsumer consumer : consumers.all()) {
+    for (DurableConsumer consumer : consumers.busy()) {
       Report latest = consumer.latest();
       Definition definition = consumer.definition();
       if (definition != null

@@ -70,6 +70,9 @@ final class Consumers implements Surroundings, AutoCloseable {
   /** What waits for a new consumer to begin, by {@link Definition#made}. */
   private final Map<Long, CompletableFuture<@Nullable Void>> beginning = new ConcurrentHashMap<>();
 
+  /** The consumers of which this node has written that they wait, or have events to do. */
+  private final Set<DurableConsumer> busy = ConcurrentHashMap.newKeySet();
+
   /** The consumers of which there is more to write. */
   private final Set<DurableConsumer> changed = ConcurrentHashMap.newKeySet();
 
@@ -182,9 +185,19 @@ final class Consumers implements Surroundings, AutoCloseable {
                   DurableConsumer consumer =
                       known == null ? new DurableConsumer(name, node) : known;
                   news.accept(consumer);
+                  noteIfBusy(consumer);
                   return consumer;
                 })));
     unread.changed();
+  }
+
+  private void noteIfBusy(DurableConsumer consumer) {
+    Report ours = consumer.reports().get(node);
+    if (ours == null || ours.state().isResting()) {
+      busy.remove(consumer);
+    } else {
+      busy.add(consumer);
+    }
   }
 
   /** Begins to drive consumers. */
@@ -213,6 +226,11 @@ final class Consumers implements Surroundings, AutoCloseable {
   /** Returns the consumers that there are. */
   Collection<DurableConsumer> all() {
     return all.values();
+  }
+
+  /** Returns those that may be behind: who looks every second need not look at the rest. */
+  Collection<DurableConsumer> busy() {
+    return busy;
   }
 
   /** Returns what was said of the consumers of a realm. */

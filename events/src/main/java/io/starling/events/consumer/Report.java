@@ -48,6 +48,10 @@ record Report(
 
     static final State NEW = new State(0, 0, null, null);
 
+    boolean isResting() {
+      return behindSince == 0 && waits == null;
+    }
+
     State waiting(@Nullable String reason) {
       return new State(behindSince, missed, reason, lastError);
     }

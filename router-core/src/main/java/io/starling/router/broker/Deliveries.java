@@ -267,7 +267,7 @@ final class Deliveries {
       Subscriber subscriber = group.get(i);
       Follower follower = mayBeFollowing ? group.follower(i) : null;
       if (follower != null) {
-        follower.tail.wake();
+        follower.tail.wake(follower);
         continue;
       }
       if (mayBePast && group.isPast(i, position)) {

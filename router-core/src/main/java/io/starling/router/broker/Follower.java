@@ -21,8 +21,8 @@ import io.starling.wamp.uri.Uri;
 abstract class Follower extends Timer {
 
   final HistoryTail tail;
-  private final MatchPolicy match;
-  private final Uri uri;
+  final MatchPolicy match;
+  final Uri uri;
   private Place place;
 
   /**
@@ -62,6 +62,9 @@ abstract class Follower extends Timer {
   final void end(Place next) {
     place = next;
   }
+
+  /** Is told how far the history has come with other topics while it rests. */
+  void passed(Place reached) {}
 
   /** Is told why nothing can be read now. */
   void waits(String reason) {}

@@ -22,9 +22,9 @@ import org.slf4j.LoggerFactory;
  * Those who follow a durable history on a loop. Who is at the same place shares what is read, and
  * that are all who have caught up. So an event is read once, however many follow.
  *
- * <p>Who has caught up rests until a live event wakes all. These may be lost where too much is
- * queued, and nobody tells of the events that come with a node that was cut off. So they look by
- * themselves now and then.
+ * <p>Who has caught up rests until a live event of its topic wakes it. These may be lost where too
+ * much is queued, and nobody tells of the events that come with a node that was cut off. So the
+ * history is read now and then for all who rest.
  *
  * <p>Threads: belongs to one loop.
  */
@@ -43,10 +43,16 @@ final class HistoryTail extends Timer {
   private final HistoryPages pages;
   private final Set<Follower> followers = new LinkedHashSet<>();
   private final Map<Place, Reading> readings = new HashMap<>();
-  private final Set<Follower> resting = new LinkedHashSet<>();
+  private final RestingFollowers resting = new RestingFollowers();
+
+  /** Those who were told that nothing can be read: each has to hear when it can again. */
+  private final Set<Follower> waiting = new LinkedHashSet<>();
 
   /** How many live events have come. */
   private long heard;
+
+  /** Those who rest hear how far they are once for each look, not for each event. */
+  private boolean isTimeToTell;
 
   private boolean hasFailed;
   private boolean hasEnded;
@@ -76,12 +82,27 @@ final class HistoryTail extends Timer {
       }
       readings.remove(place);
       readers.retainAll(followers);
-      deliver(page, readers);
+      List<Follower> others = new ArrayList<>();
+      for (Follower woken : concerned(page)) {
+        (woken.place().equals(place) ? readers : others).add(woken);
+      }
+      Place next = deliver(page, readers);
+      boolean haveMoved = resting.move(place, next);
       if (isEnd) {
         rest(readers);
+      } else if (haveMoved && readers.isEmpty()) {
+        reading(next);
       } else {
         readers.forEach(Follower::proceed);
       }
+      others.forEach(Follower::proceed);
+    }
+
+    /** Wakes all when events are missed, or each has to say where a new sequence begins for it. */
+    private List<Follower> concerned(EventPage page) {
+      return page.start().equals(place)
+          ? resting.wakeFor(place, page.events())
+          : resting.wakeAll(place);
     }
 
     private void failed(Refusal refusal) {
@@ -91,8 +112,10 @@ final class HistoryTail extends Timer {
         hasFailed = true;
         LOG.atError().addKeyValue("error", refusal.text()).log("a history cannot be read");
       }
+      readers.addAll(resting.wakeAll(place));
       readers.forEach(reader -> reader.waits(refusal.text()));
-      rest(readers);
+      waiting.addAll(readers);
+      lookLater();
     }
   }
 
@@ -111,6 +134,7 @@ final class HistoryTail extends Timer {
       follower.ended();
     } else {
       followers.add(follower);
+      resting.meet(follower);
       follower.proceed();
     }
   }
@@ -118,7 +142,8 @@ final class HistoryTail extends Timer {
   /** Reads no more for a follower. */
   void remove(Follower follower) {
     followers.remove(follower);
-    resting.remove(follower);
+    resting.forget(follower);
+    waiting.remove(follower);
     loop.timers().cancel(follower);
     if (followers.isEmpty()) {
       loop.timers().cancel(this);
@@ -127,20 +152,27 @@ final class HistoryTail extends Timer {
 
   /** Reads the next events for a follower, or lets it rest until there are some. */
   void read(Follower follower) {
-    if (!followers.contains(follower)) {
-      return;
+    if (followers.contains(follower)) {
+      reading(follower.place()).readers.add(follower);
     }
-    Reading reading = readings.get(follower.place());
-    if (reading == null) {
-      reading = new Reading(follower.place());
-      readings.put(follower.place(), reading);
-      reading.begin();
-    }
-    reading.readers.add(follower);
   }
 
-  /** One event after the other, so that what several get is encoded once. */
-  private static void deliver(EventPage page, List<Follower> readers) {
+  /** Returns what is read at a place; begins it, unless somebody has. */
+  private Reading reading(Place place) {
+    Reading reading = readings.get(place);
+    if (reading == null) {
+      reading = new Reading(place);
+      readings.put(place, reading);
+      reading.begin();
+    }
+    return reading;
+  }
+
+  /**
+   * One event after the other, so that what several get is encoded once. Returns the place behind
+   * the page.
+   */
+  private static Place deliver(EventPage page, List<Follower> readers) {
     List<Follower> willing = readers.stream().filter(reader -> reader.begin(page)).toList();
     SortedMap<Long, Long> reached = new TreeMap<>(page.start().numbers());
     for (PlacedEvent event : page.events()) {
@@ -157,27 +189,37 @@ final class HistoryTail extends Timer {
     for (Follower reader : willing) {
       reader.end(place);
     }
+    return place;
   }
 
   private void rest(List<Follower> readers) {
-    resting.addAll(readers);
-    if (!resting.isEmpty() && !isScheduled()) {
+    readers.stream().filter(followers::contains).forEach(resting::add);
+    if (isTimeToTell) {
+      isTimeToTell = false;
+      resting.tell();
+    }
+    lookLater();
+  }
+
+  private void lookLater() {
+    if (!(resting.isEmpty() && waiting.isEmpty()) && !isScheduled()) {
       loop.timers().schedule(this, loop.now() + REST_NANOS);
     }
   }
 
   @Override
   public void expired(long nowNanos) {
-    wake();
+    isTimeToTell = true;
+    resting.places().forEach(this::reading);
+    List.copyOf(waiting).forEach(this::wake);
+    lookLater();
   }
 
-  /** A live event has come, and is on a disk. */
-  void wake() {
+  /** A live event of a follower's topic has come, and is on a disk. */
+  void wake(Follower follower) {
     heard++;
-    if (!resting.isEmpty()) {
-      List<Follower> woken = List.copyOf(resting);
-      resting.clear();
-      woken.forEach(Follower::proceed);
+    if (resting.wake(follower) || waiting.remove(follower)) {
+      follower.proceed();
     }
   }
 

@@ -74,6 +74,11 @@ final class InsideFollower extends Follower {
   }
 
   @Override
+  void passed(Place reached) {
+    reader.passed(reached);
+  }
+
+  @Override
   void waits(String reason) {
     isWaiting = true;
     reader.waits(reason);

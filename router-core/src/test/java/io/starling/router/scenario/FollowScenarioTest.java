@@ -3,6 +3,7 @@ package io.starling.router.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.router.GoodbyeNotice;
+import io.starling.router.Seeds;
 import io.starling.router.memory.EventReader;
 import io.starling.router.memory.Following;
 import io.starling.router.memory.Place;
@@ -19,6 +20,7 @@ import io.starling.wamp.uri.Uri;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -72,6 +74,14 @@ class FollowScenarioTest extends ScenarioTest {
     private final List<Object> events = new ArrayList<>();
     private final List<String> reasons = new ArrayList<>();
     private long missed;
+    private int told;
+    private Place passed = Place.START;
+
+    @Override
+    public void passed(Place place) {
+      told++;
+      passed = place;
+    }
 
     @Override
     public void begins(Place place) {
@@ -96,8 +106,12 @@ class FollowScenarioTest extends ScenarioTest {
   }
 
   private Following follow(Start start, Reader reader) {
+    return follow(TOPIC, start, reader);
+  }
+
+  private Following follow(Uri topic, Start start, Reader reader) {
     Following following =
-        scenario().router().router().follow(REALM, MatchPolicy.EXACT, TOPIC, start, reader);
+        scenario().router().router().follow(REALM, MatchPolicy.EXACT, topic, start, reader);
     scenario().cluster().run();
     return following;
   }
@@ -120,6 +134,73 @@ class FollowScenarioTest extends ScenarioTest {
     following.close();
     publish("P", 7, 7);
     assertThat(reader.events).hasSize(6);
+  }
+
+  @Test
+  void whoRestsHasNoWorkWithOtherTopicsAndDoesNotFallBehind() {
+    publish("P", 1, 1);
+    Reader quiet = new Reader();
+    Following one = follow(Uri.of("com.quiet"), new Start.Now(), quiet);
+    play("after 120000 ms"); // So they have begun at different times.
+    Reader busy = new Reader();
+    Following other = follow(new Start.Now(), busy);
+    int told = quiet.told;
+
+    publish("P", 2, 20);
+
+    assertThat(busy.events).hasSize(19);
+    assertThat(quiet.told - told).isLessThan(2);
+    play("after 5000 ms\nafter 5000 ms");
+    assertThat(quiet.passed.numbers().values()).contains(20L);
+    play(
+        """
+        P -> [16, 21, {'acknowledge': true}, 'com.quiet', []]
+        P <- [17, 21, $P21]
+        after 1 ms
+        """);
+    assertThat(quiet.events).isEqualTo(ids("P21"));
+    assertThat(busy.events).hasSize(19);
+    one.close();
+    other.close();
+    scenario().cluster().run();
+  }
+
+  @Test
+  void eachOfManyGetsTheEventsOfItsTopicSinceItHasBegun() {
+    Seeds.check(this::publishAndFollow);
+  }
+
+  private void publishAndFollow(RandomGenerator random) {
+    record Expecting(Uri topic, Reader reader, Following following, List<Object> events) {}
+    List<Expecting> all = new ArrayList<>();
+    int[] requests = new int[2];
+    for (int step = 0; step < 200; step++) {
+      Uri topic = Uri.of("com.t" + random.nextInt(6));
+      if (random.nextInt(8) == 0) {
+        play("after %d ms".formatted(1 + random.nextInt(90_000)));
+        Reader reader = new Reader();
+        all.add(
+            new Expecting(
+                topic, reader, follow(topic, new Start.Now(), reader), new ArrayList<>()));
+        continue;
+      }
+      int who = random.nextInt(2);
+      play(
+          """
+          %1$s -> [16, %2$d, {'acknowledge': true}, '%3$s', []]
+          %1$s <- [17, %2$d, $E%4$d]
+          after 1 ms
+          """
+              .formatted(who == 0 ? "P" : "Q", ++requests[who], topic, step));
+      for (Expecting one : all) {
+        if (one.topic.equals(topic)) {
+          one.events.add(scenario().variable("E" + step));
+        }
+        assertThat(one.reader.events).isEqualTo(one.events);
+      }
+    }
+    all.forEach(one -> one.following.close());
+    scenario().cluster().run();
   }
 
   @Test
