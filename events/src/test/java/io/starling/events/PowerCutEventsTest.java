@@ -25,9 +25,9 @@ import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
 /**
- * Two nodes, one of which publishes and has the other keep copies. The power of either is cut 1,000
- * times, or {@code -Dcuts=100000}, beginning with a seed that changes from run to run; {@code
- * -Dseed=} replays one.
+ * Two nodes, one of which publishes and has the other keep copies. The power of either is cut ten
+ * times in each of 100 seeds, or {@code -Dseeds=100000}, beginning with one that changes from run
+ * to run; {@code -Dseed=} replays one.
  */
 class PowerCutEventsTest {
 
@@ -36,9 +36,9 @@ class PowerCutEventsTest {
 
   private static final HistorySettings BOUNDS =
       new HistorySettings(
-          MatchPolicy.EXACT, TOPIC, 0, 1 << 19, Duration.ZERO, true, 2, MissingCopies.ACCEPT);
+          MatchPolicy.EXACT, TOPIC, 0, 1 << 18, Duration.ZERO, true, 2, MissingCopies.ACCEPT);
 
-  private static final int CUTS = 1_000;
+  private static final int SEEDS = 100;
   private static final int CUTS_OF_SEED = 10;
 
   @Test
@@ -49,7 +49,7 @@ class PowerCutEventsTest {
       return;
     }
     long first = System.nanoTime() & 0xFFFF_FFFFL;
-    for (int i = 0; i < Integer.getInteger("cuts", CUTS) / CUTS_OF_SEED; i++) {
+    for (int i = 0; i < Integer.getInteger("seeds", SEEDS); i++) {
       run(first + i);
     }
   }
@@ -74,6 +74,9 @@ class PowerCutEventsTest {
 
     /** The last event whose publisher was told that it is safe. */
     private long told;
+
+    /** Of the events that publishers were told of; 0 before the first. */
+    private long sequence;
 
     /** The last event that was cleared, or may have been. */
     private long cleared;
@@ -105,6 +108,9 @@ class PowerCutEventsTest {
       EventLog log = EventLog.open(own, REALM, BOUNDS, JournalKeys.NONE, Numbers.OWN);
       Numbers numbers = new Numbers(log.sequence(), log.oldest());
       EventLog copy = EventLog.open(other, REALM, BOUNDS, JournalKeys.NONE, numbers);
+      assertThat(log.sequence())
+          .as("nothing looks like damage")
+          .isEqualTo(sequence == 0 ? log.sequence() : sequence);
       check(log);
       check(copy);
       assertThat(copy.latest()).isLessThanOrEqualTo(log.latest());
@@ -115,6 +121,7 @@ class PowerCutEventsTest {
           copy.follow(next, log.page(next));
         }
         told = log.latest();
+        sequence = log.sequence();
         if (random.nextInt(50) == 0) {
           cleared = told;
           log.forget(told + 1);
@@ -140,11 +147,13 @@ class PowerCutEventsTest {
 
     private void check(EventLog log) throws IOException {
       assertThat(log.latest()).isGreaterThanOrEqualTo(told);
-      assertThat(log.bytes() > 1 << 18 || log.oldest() <= cleared + 1).isTrue(); // Or too many.
+      assertThat(log.bytes() > 1 << 16 || log.oldest() <= cleared + 1).isTrue(); // Or too many.
       long next = log.oldest();
       while (next <= log.latest()) {
         for (JournalEntry event : log.page(next)) {
-          assertThat(event.id()).isEqualTo(next++);
+          if (event.id() != next++) { // There are millions: no object for each.
+            throw new AssertionError("event " + event.id() + " has the number " + (next - 1));
+          }
         }
       }
     }

@@ -3,12 +3,12 @@ package io.starling.store;
 import org.junit.jupiter.api.Test;
 
 /**
- * Cuts the power 1,000 times, or {@code -Dcuts=100000}, beginning with a seed that changes from run
- * to run; {@code -Dseed=} replays one.
+ * Cuts the power ten times in each of 100 seeds, or {@code -Dseeds=100000}, beginning with one that
+ * changes from run to run; {@code -Dseed=} replays one.
  */
 class PowerCutTest {
 
-  private static final int CUTS = 1000;
+  private static final int SEEDS = 100;
 
   @Test
   void nothingAcknowledgedIsLostAndNothingOpensHalf() {
@@ -18,7 +18,7 @@ class PowerCutTest {
       return;
     }
     long first = System.nanoTime() & 0xFFFF_FFFFL;
-    for (int i = 0; i < Integer.getInteger("cuts", CUTS) / PowerCuts.CUTS; i++) {
+    for (int i = 0; i < Integer.getInteger("seeds", SEEDS); i++) {
       PowerCuts.run(first + i);
     }
   }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class PowerCuts {
 
   /** How often the power of one store is cut. */
-  static final int CUTS = 10;
+  private static final int CUTS = 10;
 
   private static final int OPERATIONS = 300;
 

@@ -1,10 +1,11 @@
 package io.starling.store;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
@@ -38,7 +39,9 @@ final class StoreModel {
 
   /** Forgets what came after a transaction. */
   void backTo(long version) {
-    states.keySet().removeIf(later -> later > version);
+    for (long later = version + 1; later <= last; later++) {
+      states.remove(later);
+    }
     last = version;
   }
 
@@ -84,7 +87,7 @@ final class StoreModel {
         } else if (set.value() == null) {
           fields.remove(set.field());
         } else {
-          fields.put(set.field(), Arrays.toString(set.value()));
+          fields.put(set.field(), text(set.value()));
         }
         if (fields.isEmpty()) {
           state.remove(set.key());
@@ -96,6 +99,10 @@ final class StoreModel {
     };
   }
 
+  private static String text(byte[] value) {
+    return new String(value, StandardCharsets.ISO_8859_1);
+  }
+
   /** Returns what a store holds, in the form of the model. */
   static Map<Key, Item> read(View view) {
     Map<Key, Item> state = new TreeMap<>();
@@ -104,7 +111,7 @@ final class StoreModel {
             entry -> {
               Map<String, String> fields = new TreeMap<>();
               for (String field : entry.fields()) {
-                fields.put(field, Arrays.toString(entry.value(field)));
+                fields.put(field, text(Objects.requireNonNull(entry.value(field))));
               }
               state.put(entry.key(), new Item(entry.version(), fields));
             });

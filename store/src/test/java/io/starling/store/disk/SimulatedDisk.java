@@ -40,19 +40,56 @@ public final class SimulatedDisk implements Disk {
 
   private record Truncated(long size) implements Change {}
 
+  /** Bytes that are changed where they are; all behind their length are 0. */
+  private static final class Bytes {
+    private byte[] array = new byte[0];
+    private int length;
+
+    Bytes copy() {
+      Bytes copy = new Bytes();
+      copy.array = Arrays.copyOf(array, length);
+      copy.length = length;
+      return copy;
+    }
+
+    void extendTo(long end) {
+      if (end > array.length) {
+        array = Arrays.copyOf(array, Math.toIntExact(end + end / 2));
+      }
+      length = (int) Math.max(length, end);
+    }
+
+    void apply(Change change) {
+      switch (change) {
+        case Written(long position, byte[] written) -> {
+          extendTo(position + written.length);
+          System.arraycopy(written, 0, array, (int) position, written.length);
+        }
+        case Truncated(long size) -> {
+          int left = (int) Math.min(size, length);
+          Arrays.fill(array, left, length, (byte) 0);
+          length = left;
+        }
+      }
+    }
+  }
+
   /** A file without its name. */
   private static final class Content {
-    private byte[] bytes = new byte[0];
-    private byte[] onMedium = new byte[0];
+    private Bytes bytes = new Bytes();
+    private Bytes onMedium = new Bytes();
     private final List<Change> unsynced = new ArrayList<>();
 
     void apply(Change change) {
-      bytes = applied(bytes, change);
+      bytes.apply(change);
       unsynced.add(change);
     }
 
+    /** Brings the length to the medium, but no bytes that a sync has failed to bring. */
     void sync() {
-      onMedium = bytes;
+      unsynced.forEach(onMedium::apply);
+      onMedium.apply(new Truncated(bytes.length));
+      onMedium.extendTo(bytes.length);
       unsynced.clear();
     }
   }
@@ -118,16 +155,15 @@ public final class SimulatedDisk implements Disk {
   /** Changes one bit on the medium. */
   public synchronized void flipBit(String name, long offset, int bit) throws IOException {
     Content content = content(name);
-    content.bytes = content.bytes.clone();
-    content.bytes[(int) offset] ^= (byte) (1 << bit);
+    content.apply(
+        new Written(offset, new byte[] {(byte) (content.bytes.array[(int) offset] ^ (1 << bit))}));
     content.sync();
   }
 
   /** Overwrites a part of a file with zeros. */
   public synchronized void zero(String name, long from, long to) throws IOException {
     Content content = content(name);
-    content.bytes = content.bytes.clone();
-    Arrays.fill(content.bytes, (int) from, (int) to, (byte) 0);
+    content.apply(new Written(from, new byte[(int) (to - from)]));
     content.sync();
   }
 
@@ -155,23 +191,20 @@ public final class SimulatedDisk implements Disk {
 
   private Content survivor(Content content, int survival) {
     Content found = new Content();
-    byte[] bytes = content.onMedium;
+    found.onMedium = content.onMedium.copy();
     for (Change change : content.unsynced) {
-      bytes =
-          switch (change) {
-            case Written written -> survivor(bytes, written, content.onMedium.length, survival);
-            case Truncated truncated ->
-                random.nextInt(4) < survival ? applied(bytes, truncated) : bytes;
-          };
+      if (change instanceof Written written) {
+        survive(found.onMedium, written, content.onMedium.length, survival);
+      } else if (random.nextInt(4) < survival) {
+        found.onMedium.apply(change);
+      }
     }
-    found.bytes = bytes;
-    found.sync();
+    found.bytes = found.onMedium.copy();
     return found;
   }
 
   /** A sector that is overwritten has its old or its new content; a new one may have any. */
-  private byte[] survivor(byte[] before, Written written, long oldLength, int survival) {
-    byte[] bytes = before;
+  private void survive(Bytes bytes, Written written, long oldLength, int survival) {
     int from = 0;
     while (from < written.bytes.length) {
       long sectorEnd = (written.position + from) / SECTOR * SECTOR + SECTOR;
@@ -184,27 +217,12 @@ public final class SimulatedDisk implements Disk {
         } else if (survival < 4 && random.nextInt(16) == 0) {
           sector = Arrays.copyOf(sector, random.nextInt(sector.length + 1));
         }
-        bytes = applied(bytes, new Written(written.position + from, sector));
+        bytes.apply(new Written(written.position + from, sector));
       } else if (random.nextInt(4) < survival) {
         // The length of the file survives where its content does not.
-        bytes = Arrays.copyOf(bytes, (int) Math.max(bytes.length, written.position + to));
+        bytes.extendTo(written.position + to);
       }
       from = to;
-    }
-    return bytes;
-  }
-
-  private static byte[] applied(byte[] bytes, Change change) {
-    switch (change) {
-      case Written(long position, byte[] written) -> {
-        int end = Math.toIntExact(position + written.length);
-        byte[] result = Arrays.copyOf(bytes, Math.max(bytes.length, end));
-        System.arraycopy(written, 0, result, (int) position, written.length);
-        return result;
-      }
-      case Truncated(long size) -> {
-        return size < bytes.length ? Arrays.copyOf(bytes, (int) size) : bytes;
-      }
     }
   }
 
@@ -327,7 +345,7 @@ public final class SimulatedDisk implements Disk {
       synchronized (SimulatedDisk.this) {
         int length = (int) Math.min(into.remaining(), content.bytes.length - position);
         if (length > 0) {
-          into.put(content.bytes, (int) position, length);
+          into.put(content.bytes.array, (int) position, length);
         }
       }
     }
@@ -337,7 +355,7 @@ public final class SimulatedDisk implements Disk {
       synchronized (SimulatedDisk.this) {
         begin();
         long grows = Math.max(0, position + from.remaining() - content.bytes.length);
-        long room = Math.max(0, limit - used());
+        long room = limit == Long.MAX_VALUE ? limit : Math.max(0, limit - used());
         byte[] bytes = new byte[(int) Math.max(0, from.remaining() - Math.max(0, grows - room))];
         from.get(bytes);
         content.apply(new Written(position, bytes));
@@ -364,7 +382,7 @@ public final class SimulatedDisk implements Disk {
         end();
         if (operations > syncFailsAfter) {
           syncFailsAfter = NEVER;
-          content.onMedium = survivor(content, random.nextInt(5)).bytes;
+          content.onMedium = survivor(content, random.nextInt(5)).onMedium;
           content.unsynced.clear();
           throw new IOException("Input/output error");
         }
