@@ -95,6 +95,7 @@ public final class Journal implements Closeable {
       IndexFile.write(disk, present.open()); // First, since nothing may fail behind the entries.
     }
     long last = log.append(sealing == null ? CLEAR : SEALED, payloads);
+    log.mentionAcknowledged();
     present = present.rolledTo(log.all().getLast().base());
     for (ByteBuffer payload : payloads) {
       present.open().add(payload.getLong(0), payload.getLong(8), Frame.HEADER + payload.limit());

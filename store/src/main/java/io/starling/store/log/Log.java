@@ -300,6 +300,18 @@ public final class Log implements Closeable {
     acknowledged = last;
   }
 
+  /**
+   * Tells the superblock which records are on the medium, without waiting: so that their loss will
+   * be noticed after a kill, and most often after a power cut. For logs that are never replayed.
+   */
+  void mentionAcknowledged() {
+    try {
+      superblock.mention(last);
+    } catch (IOException failure) { // The records are safe without it.
+      LOG.atDebug().addKeyValue("error", failure).log("the superblock is not written");
+    }
+  }
+
   /** Notes that records were lost, as when the log is cut off. */
   void beginGeneration() throws IOException {
     generation++;

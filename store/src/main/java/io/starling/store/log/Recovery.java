@@ -91,6 +91,8 @@ final class Recovery {
     writeAgain();
     if (superblock == null) {
       superblock = createSuperblock();
+    } else if (replay == null) {
+      superblock.confirm();
     }
     epoch++;
     // Both slots, so that none that is spoiled later leads back to an older epoch.

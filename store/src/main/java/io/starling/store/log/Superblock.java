@@ -5,6 +5,7 @@ import io.starling.store.disk.DiskFile;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -70,13 +71,38 @@ final class Superblock implements Closeable {
   void write(UUID node, int generation, long epoch, long acknowledged) throws IOException {
     long sequence = facts == null ? 1 : facts.sequence + 1;
     facts = new Facts(sequence, node, generation, epoch, acknowledged);
-    ByteBuffer slot = ByteBuffer.allocate(SLOT);
-    slot.putLong(MAGIC).putLong(sequence);
-    slot.putLong(node.getMostSignificantBits()).putLong(node.getLeastSignificantBits());
-    slot.putInt(generation).putLong(epoch).putLong(acknowledged);
-    slot.putInt(checksum(slot));
-    file.write(sequence % 2 * SLOT, slot.clear());
+    put(facts, SLOT);
     file.sync();
+  }
+
+  /**
+   * Writes that more is acknowledged, without waiting for the medium: always into the slot that is
+   * next, so that a power cut leaves the other one.
+   */
+  void mention(long acknowledged) throws IOException {
+    Facts last = Objects.requireNonNull(facts);
+    put(
+        new Facts(last.sequence + 1, last.node, last.generation, last.epoch, acknowledged),
+        LENGTH + Integer.BYTES);
+  }
+
+  private void put(Facts some, int bytes) throws IOException {
+    ByteBuffer slot = ByteBuffer.allocate(bytes);
+    slot.putLong(MAGIC).putLong(some.sequence);
+    slot.putLong(some.node.getMostSignificantBits()).putLong(some.node.getLeastSignificantBits());
+    slot.putInt(some.generation).putLong(some.epoch).putLong(some.acknowledged);
+    slot.putInt(checksum(slot));
+    file.write(some.sequence % 2 * SLOT, slot.clear());
+  }
+
+  /**
+   * Brings to the medium what was read, which may have been a mention, before the other slot goes.
+   */
+  void confirm() throws IOException {
+    if (facts != null) {
+      put(facts, SLOT);
+      file.sync();
+    }
   }
 
   private @Nullable Facts read(int number) throws IOException {

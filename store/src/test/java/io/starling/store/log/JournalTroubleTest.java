@@ -86,6 +86,16 @@ class JournalTroubleTest {
     }
   }
 
+  @Test
+  void theEndOfAJournalThatWasNotClosedIsMissedToo() throws IOException {
+    fill(Journal.open(disk, UNBOUND), 1, 10); // Its process is killed.
+    try (var file = disk.open(new Segment(1).name())) {
+      file.truncate(file.size() - 1);
+    }
+
+    assertThatThrownBy(() -> Journal.open(disk, UNBOUND)).isInstanceOf(DamagedException.class);
+  }
+
   /** Whoever copies, cleans or restores a folder may leave a part of a file, or none. */
   @Test
   void whatOthersCutOffOrRemoveIsToldAndTheRestIsRead() throws IOException {
