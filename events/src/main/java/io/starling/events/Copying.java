@@ -188,6 +188,7 @@ final class Copying {
       sequence = log.sequence();
       needed = 0;
       holders.clear();
+      forgetNumbersBehind(log.latest());
     }
     last = log.latest();
     if (holders.stream().anyMatch(this::hasWhatIsLost)) {
@@ -208,6 +209,16 @@ final class Copying {
       }
     }
     return next;
+  }
+
+  /**
+   * The log has failed and lost events, which their publishers were told: nobody waits for them.
+   */
+  private void forgetNumbersBehind(long latest) {
+    for (int left = waiting.size(); left > 0; left--) {
+      Batch batch = waiting.remove();
+      waiting.add(new Batch(batch.count, batch.bytes, Math.min(batch.last, latest)));
+    }
   }
 
   /** Returns the number of the first event that a node is to get. */

@@ -30,6 +30,29 @@ record DiskRun(long sequence, boolean isOwn, long from, long last, List<JournalE
     return entries.stream().<@Nullable Entry>map(reader::read).toList();
   }
 
+  /**
+   * Leaves out runs that begin with damaged events, which another log has or may have.
+   *
+   * @param areAll whether no node is away that could have them
+   */
+  static List<EventRun> readable(List<DiskRun> runs, boolean areAll) {
+    return runs.stream()
+        .filter(run -> !run.isDamaged() || (areAll && runs.stream().noneMatch(run::yieldsTo)))
+        .map(EventRun.class::cast)
+        .toList();
+  }
+
+  private boolean isDamaged() {
+    return !entries.isEmpty() && entries.getFirst().bytes().length == 0;
+  }
+
+  private boolean yieldsTo(DiskRun other) {
+    return other.sequence == sequence
+        && other.from <= to()
+        && !other.entries.isEmpty()
+        && !other.isDamaged();
+  }
+
   /** Writes runs for another node. */
   static byte[] write(List<DiskRun> runs) {
     int length = 0;

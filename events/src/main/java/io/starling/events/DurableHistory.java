@@ -3,7 +3,6 @@ package io.starling.events;
 import io.starling.events.Copying.Batch;
 import io.starling.router.loop.Stamps;
 import io.starling.router.memory.EventPage;
-import io.starling.router.memory.EventRun;
 import io.starling.router.memory.HistoryStorage;
 import io.starling.router.memory.KeptEvent;
 import io.starling.router.memory.NumberedHistory;
@@ -441,14 +440,14 @@ final class DurableHistory implements NumberedHistory {
 
   @Override
   public EventPage next(Place place, int bytes, List<byte[]> others, boolean isWhole) {
-    List<EventRun> runs = new ArrayList<>(runs(place, bytes));
+    List<DiskRun> runs = new ArrayList<>(runs(place, bytes));
     for (byte[] part : others) {
       ByteBuffer ours = incarnation.open(part);
       if (ours != null) {
         runs.addAll(DiskRun.read(ours));
       }
     }
-    return EventPage.of(place, runs, isWhole);
+    return EventPage.of(place, DiskRun.readable(runs, isWhole || settings.copies() == 1), isWhole);
   }
 
   @Override

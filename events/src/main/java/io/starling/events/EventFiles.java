@@ -9,7 +9,6 @@ import io.starling.store.disk.FileDisk;
 import io.starling.store.log.JournalKeys;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -50,6 +49,7 @@ final class EventFiles {
   private final Uri realm;
   private final JournalKeys keys;
   private final Supplier<List<Place>> readers;
+  private final OwnSequence ownSequence;
 
   // Written under the lock of this.
   private volatile @Nullable EventLog own;
@@ -66,6 +66,7 @@ final class EventFiles {
     this.folder = folder;
     this.realm = realm;
     this.keys = keys;
+    this.ownSequence = new OwnSequence(folder, this::folderOf);
   }
 
   /** Returns this node's own events; opened anew when the disk has failed. */
@@ -78,14 +79,35 @@ final class EventFiles {
       own = null;
       present.close();
     }
-    EventLog opened = open(folder, bounds, Numbers.OWN);
+    EventLog opened = openOwn(bounds);
     own = opened;
+    if (copies != null) {
+      openMissing(copies, bounds); // What was this node's own may be among them now.
+    }
     return opened;
+  }
+
+  private EventLog openOwn(HistorySettings bounds) throws IOException {
+    requireGoingOn();
+    ownSequence.finishEnding();
+    EventLog opened = open(folder, bounds, Numbers.OWN);
+    try {
+      if (ownSequence.note(opened)) {
+        return opened;
+      }
+    } catch (IOException | RuntimeException failure) {
+      opened.close();
+      throw failure;
+    }
+    opened.close();
+    ownSequence.end();
+    return openOwn(bounds);
   }
 
   /** Has this node's own events go on as another sequence, unless the log was replaced. */
   synchronized void renew(EventLog log) throws IOException {
     if (log.equals(own)) {
+      ownSequence.forget(); // Its latest events may have the numbers of others: all come again.
       log.renew();
       own = null;
       log.close();
@@ -93,12 +115,16 @@ final class EventFiles {
   }
 
   private EventLog open(Path where, HistorySettings bounds, Numbers numbers) throws IOException {
-    if (hasEnded) {
-      throw new IOException("the history has ended");
-    }
+    requireGoingOn();
     EventLog log = EventLog.open(FileDisk.open(where), realm, bounds, keys, numbers);
     hold(log, bounds);
     return log;
+  }
+
+  private void requireGoingOn() throws IOException {
+    if (hasEnded) {
+      throw new IOException("the history has ended");
+    }
   }
 
   /** Has a log forget what its bounds leave no room for. */
@@ -136,16 +162,7 @@ final class EventFiles {
   }
 
   private List<Long> sequences() throws IOException {
-    List<Long> sequences = new ArrayList<>();
-    if (Files.isDirectory(folder)) {
-      try (DirectoryStream<Path> found = Files.newDirectoryStream(folder, COPY + "*")) {
-        for (Path copy : found) {
-          String name = String.valueOf(copy.getFileName()).substring(COPY.length());
-          sequences.add(HexFormat.fromHexDigitsToLong(name));
-        }
-      }
-    }
-    return sequences;
+    return HistoryFolders.sequences(folder, COPY);
   }
 
   /**
@@ -211,8 +228,9 @@ final class EventFiles {
   }
 
   private synchronized List<EventLog> all(HistorySettings bounds) throws IOException {
+    EventLog mine = own(bounds); // First: opening it may make a copy.
     List<EventLog> all = new ArrayList<>(copies(bounds).values());
-    all.add(own(bounds));
+    all.add(mine);
     return all;
   }
 
@@ -352,6 +370,7 @@ final class EventFiles {
 
   /** Deletes all events, also those of other nodes. This node's go on with the next number. */
   synchronized void clear(HistorySettings bounds) throws IOException {
+    EventLog log = own(bounds); // First: opening it may make a copy.
     for (long sequence : sequences()) {
       EventLog copy = copies(bounds).remove(sequence);
       if (copy != null) {
@@ -359,7 +378,6 @@ final class EventFiles {
       }
       HistoryFolders.delete(folderOf(sequence));
     }
-    EventLog log = own(bounds);
     log.forget(log.latest() + 1);
   }
 

@@ -4,6 +4,7 @@ import io.starling.events.EventStorage.Name;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -80,6 +81,20 @@ record HistoryFolders(Path folder) {
     }
     all.removeIf(history -> history.endsWith(RETAINED));
     return all;
+  }
+
+  /** Returns the sequences that the names in a history's folder have behind a prefix. */
+  static List<Long> sequences(Path folder, String prefix) throws IOException {
+    List<Long> sequences = new ArrayList<>();
+    if (Files.isDirectory(folder)) {
+      try (DirectoryStream<Path> found = Files.newDirectoryStream(folder, prefix + "*")) {
+        for (Path one : found) {
+          String name = String.valueOf(one.getFileName()).substring(prefix.length());
+          sequences.add(HexFormat.fromHexDigitsToLong(name));
+        }
+      }
+    }
+    return sequences;
   }
 
   /** Deletes a folder with all that is in it. */

@@ -164,7 +164,8 @@ public final class FileDisk implements Disk {
     sync(directory);
   }
 
-  private static void sync(Path directory) throws IOException {
+  /** Waits until the names in any directory are on the medium. */
+  public static void sync(Path directory) throws IOException {
     try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
       channel.force(true);
     }
