@@ -1,0 +1,105 @@
+"""Clusters on hosts of their own, with bridges between them."""
+
+import concurrent.futures
+import contextlib
+import json
+import os
+import pathlib
+import time
+
+from work import LOST, administration, answer, make_operator  # before anything else of Autobahn: it chooses the framework
+from asyncio_session import run
+from cluster import AGREEMENT_DEADLINE
+from hosts import CLUSTER_PORT, REALM, Host, Network, command
+from toolchain import jdk
+
+HTTP_PORT = 18080
+DURABLE = 'durable.'  # what topics on disk begin with
+USER, PASSWORD = 'site', 'open sesame'
+SHARED_REALM = {
+    'uri': REALM,
+    'authmethods': ['anonymous', 'wampcra', 'cryptosign'],
+    'event_history': [{'uri': DURABLE, 'match': 'prefix', 'durable': True}],
+    'users': [{'username': USER, 'password': PASSWORD}],
+    'sources': [{'usernames': ['anonymous'], 'authmethod': 'anonymous'}, *({'usernames': 'all', 'authmethod': it} for it in ('wampcra', 'cryptosign'))],
+    'grants': [{'permissions': ['wamp.publish', 'wamp.subscribe', 'wamp.call', 'wamp.register'], 'roles': 'all', 'uri': '', 'match': 'prefix'}],
+}
+
+
+def until(holds, what, deadline=AGREEMENT_DEADLINE):
+    """Waits for a condition; returns how many seconds that took."""
+    begun = time.monotonic()
+    while not holds():
+        assert time.monotonic() < begun + deadline, f'not within {deadline:.0f} s: {what}'
+        time.sleep(0.1)
+    return time.monotonic() - begun
+
+
+def ask(host, procedure, *args, **kwargs):
+    """Calls as an administrator."""
+    results = []
+
+    async def call():
+        async with administration(host) as administrator:
+            results.extend((await answer(administrator, f'starling.{procedure}', *args, **kwargs)).results)
+    run(call())
+    return results[0]
+
+
+def processor_seconds(host):
+    user, system = pathlib.Path(f'/proc/{host.process.pid}/stat').read_text(encoding='utf-8').rsplit(')', 1)[1].split()[11:13]
+    return (int(user) + int(system)) / os.sysconf('SC_CLK_TCK')
+
+
+def heap_megabytes(host):
+    """What is left after a full collection."""
+    return int(command(jdk().with_name('jcmd'), str(host.process.pid), 'GC.class_histogram').stdout.split()[-1]) / 1e6
+
+
+class Site:
+    """A cluster, whose nodes have its name and a number."""
+
+    def __init__(self, network, name, size):
+        self.name, self.names = name, [f'{name}{number + 1}' for number in range(size)]
+        for each in self.names:
+            network.add(each)
+        addresses = [network.address(each) for each in self.names]
+        self.urls = [f'ws://{address}:{HTTP_PORT}/ws' for address in addresses]
+        self.hosts = [Host(network, each, [f'{address}:{CLUSTER_PORT}' for address in addresses]) for each in self.names]
+        for host, address in zip(self.hosts, addresses):
+            host.settings.update({'cluster.name': name, 'listeners.http.bind': f'{address}:{HTTP_PORT}', 'realms': json.dumps([SHARED_REALM])})
+
+    def is_whole(self):
+        try:
+            return all([node['state'] for node in ask(host, 'cluster.status')['nodes']] == ['up'] * len(self.hosts) for host in self.hosts)
+        except LOST:  # it does not know the administrator yet
+            return False
+
+    def bridge_to(self, urls, **shared):
+        """Loads a bridge, and waits until it is open."""
+        realm = {'uri': REALM, 'authid': USER, 'password': PASSWORD, **shared}
+        ask(self.hosts[0], 'bridge.load', {'name': 'bridge', 'urls': urls, 'realms': [realm]})
+        until(self.holder, f'the bridge of {self.name} is open')
+
+    def holder(self):
+        """The node whose bridge is open, or None."""
+        running = [host for host in self.hosts if host.process.poll() is None]
+        return next((host for host in running for row in ask(host, 'bridge.status') if row['state'] == 'open'), None)
+
+
+@contextlib.contextmanager
+def sites(**sizes):
+    """Gives a network and clusters of these names and sizes that run in it."""
+    with contextlib.ExitStack() as opened:
+        network = Network('edge')
+        opened.callback(network.remove)
+        made = [Site(network, name, size) for name, size in sizes.items()]
+        hosts = [host for site in made for host in site.hosts]
+        for host in hosts:
+            opened.callback(host.__exit__)
+        with concurrent.futures.ThreadPoolExecutor() as pool:
+            list(pool.map(Host.start, hosts))
+        for site in made:
+            run(make_operator(site.hosts[0]))
+            until(site.is_whole, f'links between the nodes of {site.name}')
+        yield network, *made
