@@ -14,13 +14,16 @@ package io.starling.client;
  *     call before that call is given up; default 65,536
  * @param invocationsOpen how many invocations may wait for their answer before further ones are
  *     answered with {@code wamp.error.unavailable}, default 100,000
+ * @param eventBytesWaiting how much may wait for the handler of one subscription before further
+ *     events are dropped: their arguments as they came, and 256 bytes each; default no bound
  */
 public record ClientLimits(
     int messageBytes,
     int outboundBytes,
     int requestsWaiting,
     int eventsWaiting,
-    int invocationsOpen) {
+    int invocationsOpen,
+    long eventBytesWaiting) {
 
   /** The defaults. */
   public static final ClientLimits DEFAULT =
@@ -36,9 +39,26 @@ public record ClientLimits(
     requirePositive("requestsWaiting", requestsWaiting);
     requirePositive("eventsWaiting", eventsWaiting);
     requirePositive("invocationsOpen", invocationsOpen);
+    requirePositive("eventBytesWaiting", eventBytesWaiting);
   }
 
-  private static void requirePositive(String name, int limit) {
+  /** Bounds the events that wait by their number alone. */
+  public ClientLimits(
+      int messageBytes,
+      int outboundBytes,
+      int requestsWaiting,
+      int eventsWaiting,
+      int invocationsOpen) {
+    this(messageBytes, outboundBytes, requestsWaiting, eventsWaiting, invocationsOpen, Long.MAX_VALUE);
+  }
+
+  /** Returns these bounds with another one for the bytes of events that wait. */
+  public ClientLimits withEventBytesWaiting(long bytes) {
+    return new ClientLimits(
+        messageBytes, outboundBytes, requestsWaiting, eventsWaiting, invocationsOpen, bytes);
+  }
+
+  private static void requirePositive(String name, long limit) {
     if (limit < 1) {
       throw new IllegalArgumentException(name + " " + limit + ", expected 1 or more");
     }

@@ -27,19 +27,19 @@ final class Deliveries {
   private final Subscriptions subscriptions;
   private final Registrations registrations;
   private final SessionNews news;
-  private final int invocationsMax;
+  private final ClientLimits limits;
 
   Deliveries(
       ClientCore core,
       Subscriptions subscriptions,
       Registrations registrations,
       SessionNews news,
-      int invocationsMax) {
+      ClientLimits limits) {
     this.core = core;
     this.subscriptions = subscriptions;
     this.registrations = registrations;
     this.news = news;
-    this.invocationsMax = invocationsMax;
+    this.limits = limits;
   }
 
   /** An event; one that comes after its subscription ended is dropped. */
@@ -70,11 +70,12 @@ final class Deliveries {
               message.publication(),
               message.details(),
               args,
-              kwargs);
+              kwargs,
+              message.payload().size());
       if (member.isBehind()) {
         continue;
       }
-      if (member.lane().offer(() -> handle(event))) {
+      if (member.offer(event, limits.eventBytesWaiting(), Deliveries::handle)) {
         member.took(message.details());
       } else if (member.fallBehind()) {
         member.lane().add(() -> core.execute(() -> catchUp(member)));
@@ -123,7 +124,7 @@ final class Deliveries {
           WampUris.NO_SUCH_REGISTRATION,
           "registration " + message.registration() + " is not ours");
     }
-    if (link.session().openInvocations() > invocationsMax) {
+    if (link.session().openInvocations() > limits.invocationsOpen()) {
       return refuse(link, open, WampUris.UNAVAILABLE, "too many invocations wait for an answer");
     }
     List<Object> args;

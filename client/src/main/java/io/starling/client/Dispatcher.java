@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  */
 record Dispatcher(Executor executor, int waitingMax) {
 
+  /** Runs all where it is. */
+  static final Dispatcher INLINE = new Dispatcher(Runnable::run, Integer.MAX_VALUE);
+
   void run(Runnable task) {
     try {
       executor.execute(task);

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param details publisher, when disclosed, and whether the event was retained
  * @param args the positional arguments, may hold nulls
  * @param kwargs the keyword arguments, may hold null values
+ * @param size how many bytes the arguments had as they came
  */
 public record Event(
     Subscription subscription,
@@ -21,7 +22,19 @@ public record Event(
     long publication,
     EventDetails details,
     List<Object> args,
-    Map<String, Object> kwargs) {
+    Map<String, Object> kwargs,
+    int size) {
+
+  /** Makes an event that has not come over a connection, and so has no size. */
+  public Event(
+      Subscription subscription,
+      String topic,
+      long publication,
+      EventDetails details,
+      List<Object> args,
+      Map<String, Object> kwargs) {
+    this(subscription, topic, publication, details, args, kwargs, 0);
+  }
 
   /** Returns the first positional argument, or null when there is none. */
   public @Nullable Object value() {

@@ -3,6 +3,8 @@ package io.starling.client;
 import io.starling.wamp.message.EventDetails;
 import io.starling.wamp.uri.MatchPolicy;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,10 +15,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Subscription {
 
+  /** About how much an event takes besides its arguments. */
+  private static final int EVENT_BYTES = 256;
+
   private final SubscribeRequest request;
   private final EventHandler handler;
   private final Lane lane;
   private final Verbs verbs;
+  private final AtomicLong waitingBytes = new AtomicLong();
   private volatile long id;
   private volatile boolean active = true;
   private long dropped;
@@ -54,6 +60,11 @@ public final class Subscription {
     return active;
   }
 
+  /** Returns about how many bytes the events have that the handler has not finished with. */
+  public long waitingBytes() {
+    return waitingBytes.get();
+  }
+
   /**
    * Ends the subscription. The handler is called no more from now on, except that a call under way
    * goes on; the future completes when the router has confirmed it.
@@ -73,6 +84,25 @@ public final class Subscription {
 
   Lane lane() {
     return lane;
+  }
+
+  /** Has an event handled, unless too many or too many bytes wait; only on the home loop. */
+  boolean offer(Event event, long bytesMax, Consumer<Event> handle) {
+    long bytes = (long) EVENT_BYTES + event.size();
+    boolean isTaken =
+        waitingBytes.getAndAdd(bytes) < bytesMax
+            && lane.offer(
+                () -> {
+                  try {
+                    handle.accept(event);
+                  } finally {
+                    waitingBytes.addAndGet(-bytes);
+                  }
+                });
+    if (!isTaken) {
+      waitingBytes.addAndGet(-bytes);
+    }
+    return isTaken;
   }
 
   void bind(long newId) {

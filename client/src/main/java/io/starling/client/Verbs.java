@@ -27,6 +27,15 @@ final class Verbs {
   }
 
   CompletableFuture<OptionalLong> publish(PublishRequest request) {
+    return publish(request, core.dispatcher());
+  }
+
+  /**
+   * Publishes.
+   *
+   * @param answers completes the future when the router has answered
+   */
+  CompletableFuture<OptionalLong> publish(PublishRequest request, Dispatcher answers) {
     CompletableFuture<OptionalLong> future = new CompletableFuture<>();
     core.submit(
         future,
@@ -36,13 +45,14 @@ final class Verbs {
                   request.options(),
                   Uri.of(request.topic()),
                   request.payload(),
-                  reply(
-                      link,
+                  new FutureReply<>(
+                      answers,
+                      link.reader(),
                       future,
                       (Published published) -> OptionalLong.of(published.publication()),
                       Verbs::nothing));
           if (!request.options().acknowledge()) {
-            core.dispatcher().complete(future, OptionalLong.empty());
+            answers.complete(future, OptionalLong.empty());
           }
         });
     return future;

@@ -175,6 +175,14 @@ public final class WampClient implements AutoCloseable {
     return core.verbs().publish(request);
   }
 
+  /**
+   * Publishes, and completes the future on the thread that reads the router's answer, which saves
+   * the executor a task for each event. What depends on the future must not block.
+   */
+  public CompletableFuture<OptionalLong> publishInline(PublishRequest request) {
+    return core.verbs().publish(request, Dispatcher.INLINE);
+  }
+
   /** Subscribes to exactly this topic. */
   public CompletableFuture<Subscription> subscribe(String topic, EventHandler handler) {
     return subscribe(SubscribeRequest.to(topic), handler);

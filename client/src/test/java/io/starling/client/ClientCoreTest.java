@@ -21,6 +21,7 @@ import io.starling.wamp.message.MessageType;
 import io.starling.wamp.message.Passthru;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.Publish;
+import io.starling.wamp.message.Published;
 import io.starling.wamp.message.Register;
 import io.starling.wamp.message.Registered;
 import io.starling.wamp.message.Revocation;
@@ -814,6 +815,38 @@ class ClientCoreTest {
 
     assertThat(handled).containsExactly(0, 1);
     assertThat(news).contains("dropped 1", "dropped 2");
+  }
+
+  @Test
+  void eventsBeyondTheBoundOfBytesAreDroppedUntilThereIsRoomAgain() {
+    config = config.limits(ClientLimits.DEFAULT.withEventBytesWaiting(512));
+    List<Object> handled = new ArrayList<>();
+    ClientCore core = joined();
+    Subscription subscription = subscribe(core, "com.t", 5, event -> handled.add(event.value()));
+    handlersWait = true;
+
+    connector.last().receive(event(5, 0), event(5, 1), event(5, 2));
+    assertThat(subscription.waitingBytes()).isEqualTo(512);
+    handlersWait = false;
+    handlers.forEach(Runnable::run);
+    connector.last().receive(event(5, 3));
+
+    assertThat(handled).containsExactly(0, 1, 3);
+    assertThat(news).contains("dropped 1");
+    assertThat(subscription.waitingBytes()).isZero();
+  }
+
+  @Test
+  void anInlinePublicationIsAnsweredWithoutTheExecutor() {
+    ClientCore core = joined();
+    handlersWait = true;
+    CompletableFuture<OptionalLong> answer =
+        core.verbs().publish(PublishRequest.to("com.t").withAcknowledge(), Dispatcher.INLINE);
+    loop.run();
+
+    connector.last().receive(new Published(1, 7));
+
+    assertThat(answer).isCompletedWithValue(OptionalLong.of(7));
   }
 
   private static io.starling.wamp.message.Event placed(long subscription, int number) {
