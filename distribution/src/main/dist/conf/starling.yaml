@@ -413,6 +413,7 @@ kafka:
 
 bridges:
   files: []                            # files with bridges to other clusters, see docs/edge.md
+  backlog: 16MiB                       # events that wait for a slow line, for each entry of topics
 
 # Traces for a collector of OpenTelemetry: docs/tracing.md.
 telemetry:

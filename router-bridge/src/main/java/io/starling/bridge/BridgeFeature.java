@@ -28,7 +28,7 @@ public final class BridgeFeature implements Feature {
   /** Makes it; it has the bridges that the node has kept. */
   public BridgeFeature(BridgeSettings settings, FeatureContext node) {
     this.settings = settings;
-    this.bridges = new Bridges(node);
+    this.bridges = new Bridges(settings, node);
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.starling.bridge;
 
 import io.starling.administration.feature.FeatureContext;
+import io.starling.client.ClientLimits;
 import io.starling.documents.Findings;
 import io.starling.documents.Packed;
 import io.starling.documents.json.Json;
@@ -47,6 +48,7 @@ final class Bridges {
   private record Open(Held held, List<Span> spans) {}
 
   private final FeatureContext node;
+  private final ClientLimits limits;
   private final Places places;
   private final Semaphore news = new Semaphore(0);
   private final Thread thread = Thread.ofVirtual().name("starling-bridges").unstarted(this::run);
@@ -57,8 +59,9 @@ final class Bridges {
   private Set<String> due = Set.of();
 
   /** Has what the store keeps, and does nothing yet. */
-  Bridges(FeatureContext node) {
+  Bridges(BridgeSettings settings, FeatureContext node) {
     this.node = node;
+    this.limits = ClientLimits.DEFAULT.withEventBytesWaiting(settings.backlog().bytes());
     this.places = new Places(node);
     node.secrets().follow(KIND, this::take);
   }
@@ -142,7 +145,7 @@ final class Bridges {
   }
 
   private Span open(BridgeDocument bridge, SpanDocument realm) {
-    return Span.start(bridge, realm, places.of(bridge.name(), realm.realm().text()), node);
+    return Span.start(bridge, realm, places.of(bridge.name(), realm.realm().text()), node, limits);
   }
 
   private void keepPlaces() {

@@ -36,12 +36,15 @@ final class CallCrossing {
     this.way = way;
   }
 
-  /** Registers. Other bridges may offer the same; the first of them is called. */
+  /**
+   * Registers. Other bridges may offer the same. The latest of them is called first: an earlier one
+   * may be this very bridge, on a connection whose end the other side has not noticed yet.
+   */
   CompletableFuture<Registration> begin() {
     RegisterOptions options =
         RegisterOptions.DEFAULT
             .withMatch(way.names().match())
-            .withInvoke(InvocationPolicy.FIRST)
+            .withInvoke(InvocationPolicy.LAST)
             .asLastResort();
     return way.from()
         .client()

@@ -1,13 +1,18 @@
 package io.starling.bridge;
 
 import io.starling.client.SessionInfo;
+import io.starling.client.Subscription;
 import io.starling.client.WampClient;
 import io.starling.wamp.message.Receivers;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,9 +20,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param realm what tells the realm from all others
  * @param receivers who gets the events that the bridge publishes there
- * @param taken is run for each event from disk that has arrived at the other end
+ * @param clock that of its router, as far as it has told
+ * @param pace is told of the subscriptions whose events come from disk
  */
-record End(WampClient client, Object realm, Receivers receivers, Runnable taken) {
+record End(WampClient client, Object realm, Receivers receivers, InstantSource clock, Consumer<Subscription> pace) {
 
   /** Behind which event a subscription can begin again, in the details of events from disk. */
   static final String PLACE = "x_place";
@@ -27,6 +33,9 @@ record End(WampClient client, Object realm, Receivers receivers, Runnable taken)
 
   /** Where a router tells the id of a realm, in the details of WELCOME. */
   private static final String REALM_ID = "x_realm_id";
+
+  /** Where a router tells its time, in milliseconds since 1970, in the details of WELCOME. */
+  private static final String TIME = "x_time";
 
   /** The realms that an event or a call has passed, as a custom option. */
   private static final String VIA = "x_via";
@@ -39,7 +48,7 @@ record End(WampClient client, Object realm, Receivers receivers, Runnable taken)
    *
    * @param place names the realm when the router has no id for it
    */
-  static End of(WampClient client, String place, Runnable taken) {
+  static End of(WampClient client, String place, Consumer<Subscription> pace) {
     SessionInfo session =
         client
             .session()
@@ -47,8 +56,15 @@ record End(WampClient client, Object realm, Receivers receivers, Runnable taken)
     Object id = session.details().get(REALM_ID);
     // Such a router does not tell either what an event has passed, so the bridge's own are refused.
     return id == null
-        ? new End(client, place, exceptFor(session.authid()), taken)
-        : new End(client, id, Receivers.ALL, taken);
+        ? new End(client, place, exceptFor(session.authid()), clock(session), pace)
+        : new End(client, id, Receivers.ALL, clock(session), pace);
+  }
+
+  private static InstantSource clock(SessionInfo session) {
+    InstantSource own = InstantSource.system();
+    return session.details().get(TIME) instanceof Long millis
+        ? InstantSource.offset(own, Duration.between(own.instant(), Instant.ofEpochMilli(millis)))
+        : own;
   }
 
   private static Receivers exceptFor(String authid) {
@@ -69,7 +85,8 @@ record End(WampClient client, Object realm, Receivers receivers, Runnable taken)
     }
     via.add(realm);
     Map<String, Object> next = new HashMap<>(attributes);
-    next.keySet().removeAll(Set.of(PLACE, MISSED));
+    next.remove(PLACE);
+    next.remove(MISSED);
     next.put(VIA, via);
     return next;
   }

@@ -3,7 +3,6 @@ package io.starling.bridge;
 import io.starling.client.Event;
 import io.starling.client.PublishRequest;
 import io.starling.client.SubscribeRequest;
-import io.starling.client.Subscription;
 import io.starling.client.WampException;
 import io.starling.wamp.message.PublishOptions;
 import io.starling.wamp.message.WampUris;
@@ -23,16 +22,20 @@ import org.jspecify.annotations.Nullable;
  * Takes the events of some topics from one end to the other, in their order.
  *
  * <p>Threads: events come one at a time, on a thread that waits when too many are on their way.
+ * Answers come on the loop of the other end, which must not wait.
  */
 final class EventCrossing {
 
+  /** How many events may be on their way; a long one counts once more for each {@link #UNIT}. */
   private static final int OPEN_MAX = 1000;
 
-  /** With which event a subscription begins whose events are on disk. */
-  static final String AFTER = "x_after";
+  private static final int UNIT = 4096;
 
   /** By which name a router recognises an event that was sent before. */
   private static final String ID = "x_id";
+
+  /** Such names are never used again, so the router remembers them through an outage. */
+  private static final String ID_PREFIX = "bridge:";
 
   /** The other side has the event, but not yet on disk or in Kafka. */
   private static final String DEFERRED = "starling.error.deferred";
@@ -44,7 +47,7 @@ final class EventCrossing {
   private static final Duration MOMENT = Duration.ofSeconds(1);
 
   /** An event on its way. */
-  private record Sending(long number, PublishRequest request, Runnable arrived) {}
+  private record Sending(long number, int weight, PublishRequest request, Runnable arrived) {}
 
   private final Way way;
   private final boolean isRetained;
@@ -70,15 +73,16 @@ final class EventCrossing {
   }
 
   /** Subscribes. What has waited comes first. */
-  CompletableFuture<Subscription> begin() {
+  CompletableFuture<?> begin() {
     SubscribeRequest request =
         SubscribeRequest.to(way.names().from()).withMatch(way.names().match());
-    if (progress != null) {
-      request = request.withAttributes(Map.of(AFTER, progress.resume()));
-    } else if (isRetained) {
-      request = request.withRetained();
+    End from = way.from();
+    if (progress == null) {
+      return from.client().subscribe(isRetained ? request.withRetained() : request, this::cross);
     }
-    return way.from().client().subscribe(request, this::cross);
+    return from.client()
+        .subscribe(request.withAfter(progress.resume(from.clock())), this::cross)
+        .thenAccept(from.pace());
   }
 
   private void cross(Event event) throws InterruptedException {
@@ -86,24 +90,20 @@ final class EventCrossing {
     if (attributes.get(End.MISSED) instanceof Long missed) {
       way.traffic().lost(event.topic(), missed, "forgotten before the bridge was back");
     }
-    Runnable arrived = () -> {};
-    if (progress != null && attributes.get(End.PLACE) instanceof String place) {
-      Runnable passed = progress.passing(place);
-      arrived =
-          () -> {
-            way.from().taken().run();
-            passed.run();
-          };
-    }
+    Runnable arrived =
+        progress != null && attributes.get(End.PLACE) instanceof String place
+            ? progress.passing(place)
+            : () -> {};
     Map<String, Object> next = way.from().attributesTo(way.to(), attributes);
     if (next == null) {
       arrived.run();
       return;
     }
     if (progress != null) {
-      next.put(ID, String.valueOf(event.publication()));
+      next.put(ID, ID_PREFIX + event.publication());
     }
-    room.acquire();
+    int weight = Math.min(1 + event.size() / UNIT, OPEN_MAX);
+    room.acquire(weight);
     PublishOptions options =
         PublishOptions.DEFAULT
             .withAcknowledge(true)
@@ -115,7 +115,7 @@ final class EventCrossing {
     PublishRequest request = new PublishRequest(topic, options, event.args(), event.kwargs());
     turn.lock(); // Those that are sent again go first.
     try {
-      send(new Sending(count++, request, arrived));
+      send(new Sending(count++, weight, request, arrived));
     } finally {
       turn.unlock();
     }
@@ -125,7 +125,7 @@ final class EventCrossing {
     CompletableFuture<?> _ =
         way.to()
             .client()
-            .publish(event.request())
+            .publishInline(event.request())
             .whenComplete((_, failure) -> answered(event, failure));
   }
 
@@ -138,7 +138,7 @@ final class EventCrossing {
       }
       return;
     }
-    room.release();
+    room.release(event.weight());
     if (failure == null || error.equals(DEFERRED)) {
       way.traffic().event();
       event.arrived().run();

@@ -2,8 +2,10 @@ package io.starling.bridge;
 
 import io.starling.administration.feature.FeatureContext;
 import io.starling.client.ClientConfig;
+import io.starling.client.ClientLimits;
 import io.starling.client.ClientLoops;
 import io.starling.client.SessionListener;
+import io.starling.client.Subscription;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.client.transport.Connector;
@@ -14,7 +16,6 @@ import io.starling.wamp.auth.ChannelBinding;
 import io.starling.wamp.message.Authenticate;
 import io.starling.wamp.message.Challenge;
 import io.starling.wamp.message.EncodedMessage;
-import io.starling.wamp.message.Event;
 import io.starling.wamp.message.Message;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.SerializerFormat;
@@ -27,10 +28,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,16 +41,12 @@ final class InnerConnection implements Connector, Transport, LocalClient.Receive
 
   private static final String URL = "inner:router";
 
-  /** About how much an event takes besides its arguments. */
-  private static final long EVENT_BYTES = 1024;
-
   /** Reads payloads of all formats. */
   private final Serializer reader = new Serializers().of(SerializerFormat.JSON);
 
-  /** The sizes of events from disk that have not arrived on the other side, and their sum. */
-  private final Queue<Long> waiting = new ConcurrentLinkedQueue<>();
+  /** The subscriptions whose events come from disk. */
+  private final List<Subscription> paced = new CopyOnWriteArrayList<>();
 
-  private final AtomicLong waitingBytes = new AtomicLong();
   private @Nullable LocalClient router;
   private @Nullable TransportListener listener;
 
@@ -61,30 +56,32 @@ final class InnerConnection implements Connector, Transport, LocalClient.Receive
    * @param authid that others see
    */
   CompletableFuture<WampClient> join(
-      FeatureContext node, Uri realm, String authid, SessionListener sessions) {
+      FeatureContext node, Uri realm, String authid, ClientLimits limits, SessionListener sessions) {
     LocalClient connected = node.connect(node.origin(), this);
     router = connected;
     return WampClient.connect(
         ClientConfig.builder(URL, realm.text())
             .authentication(new Trusted(authid))
             .agent("starling")
+            .limits(limits)
             .listener(sessions)
             .loops(ClientLoops.on(connected.eventLoop()))
             .build(),
         this);
   }
 
-  /** An event from disk does not wait any more, so that the router can read on. From any thread. */
-  void taken() {
-    Long bytes = waiting.poll();
-    if (bytes != null) {
-      waitingBytes.addAndGet(-bytes);
-    }
+  /** Has the router read events from disk only as fast as they cross. From any thread. */
+  void pace(Subscription subscription) {
+    paced.add(subscription);
   }
 
   @Override
   public long queuedBytes() {
-    return waitingBytes.get();
+    long bytes = 0;
+    for (Subscription subscription : paced) {
+      bytes += subscription.waitingBytes();
+    }
+    return bytes;
   }
 
   /** The node knows by the origin of the connection who it is. */
@@ -175,11 +172,6 @@ final class InnerConnection implements Connector, Transport, LocalClient.Receive
 
   @Override
   public void received(Message message) {
-    if (message instanceof Event event && event.details().attributes().containsKey(End.PLACE)) {
-      long bytes = EVENT_BYTES + event.payload().size();
-      waiting.add(bytes);
-      waitingBytes.addAndGet(bytes);
-    }
     if (listener != null) {
       listener.received(message);
       listener.burstEnded();

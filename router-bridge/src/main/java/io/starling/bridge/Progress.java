@@ -1,7 +1,9 @@
 package io.starling.bridge;
 
+import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How far the events of a durable topic have crossed. Many are on their way at a time; the place
@@ -22,25 +24,34 @@ final class Progress {
   }
 
   private final Deque<Passing> open = new ArrayDeque<>();
-  private String place;
+  private final long begunNanos = System.nanoTime();
+  private @Nullable String place;
 
   /**
    * Begins behind an event or at a time.
    *
-   * @param place as {@code x_after} of SUBSCRIBE has it
+   * @param place as {@code x_after} of SUBSCRIBE has it; null for now, by a clock that is not known
+   *     yet
    */
-  Progress(String place) {
+  Progress(@Nullable String place) {
     this.place = place;
   }
 
-  /** Returns behind which event to go on. */
-  synchronized String place() {
+  /** Returns behind which event to go on; null while that is not known. */
+  synchronized @Nullable String place() {
     return place;
   }
 
-  /** Goes on over another connection: what has not arrived comes again. */
-  synchronized String resume() {
+  /**
+   * Goes on over another connection: what has not arrived comes again.
+   *
+   * @param clock of the side that has the events
+   */
+  synchronized String resume(InstantSource clock) {
     open.clear();
+    if (place == null) {
+      place = clock.instant().minusNanos(System.nanoTime() - begunNanos).toString();
+    }
     return place;
   }
 

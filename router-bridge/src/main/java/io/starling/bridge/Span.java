@@ -2,6 +2,7 @@ package io.starling.bridge;
 
 import io.starling.administration.feature.FeatureContext;
 import io.starling.client.ClientConfig;
+import io.starling.client.ClientLimits;
 import io.starling.client.ReconnectPolicy;
 import io.starling.client.Registration;
 import io.starling.client.SessionListener;
@@ -47,6 +48,7 @@ final class Span {
   private final BridgeDocument bridge;
   private final SpanDocument shared;
   private final FeatureContext node;
+  private final ClientLimits limits;
   private final Traffic out = new Traffic();
   private final Traffic in = new Traffic();
   private final Map<String, String> refused = new ConcurrentHashMap<>();
@@ -65,17 +67,20 @@ final class Span {
   private volatile String end = "";
 
   private Span(
-      BridgeDocument bridge, SpanDocument shared, Map<String, String> places, FeatureContext node) {
+      BridgeDocument bridge, SpanDocument shared, Map<String, String> places, FeatureContext node, ClientLimits limits) {
+    this.limits = limits;
     this.bridge = bridge;
     this.shared = shared;
     this.node = node;
     this.thread = Thread.ofVirtual().name("starling-bridge-" + bridge.name()).unstarted(this::run);
     for (Share share : shared.topics()) {
       if (share.delivery() == Delivery.DURABLE && share.direction().isOut()) {
-        follow(topics(OUT, share), places);
+        String topics = topics(OUT, share);
+        durable.put(topics, new Progress(places.getOrDefault(topics, since.toString())));
       }
       if (share.delivery() == Delivery.DURABLE && share.direction().isIn()) {
-        follow(topics(IN, share), places);
+        String topics = topics(IN, share);
+        durable.put(topics, new Progress(places.get(topics))); // The clock here may be wrong.
       }
     }
   }
@@ -85,18 +90,14 @@ final class Span {
     return direction + share.names().match().wireName() + " " + share.names().from();
   }
 
-  private void follow(String topics, Map<String, String> places) {
-    durable.put(topics, new Progress(places.getOrDefault(topics, since.toString())));
-  }
-
   /**
    * Begins.
    *
    * @param places how far durable topics have crossed before, as {@link #places} has told
    */
   static Span start(
-      BridgeDocument bridge, SpanDocument shared, Map<String, String> places, FeatureContext node) {
-    Span span = new Span(bridge, shared, places, node);
+      BridgeDocument bridge, SpanDocument shared, Map<String, String> places, FeatureContext node, ClientLimits limits) {
+    Span span = new Span(bridge, shared, places, node, limits);
     span.thread.start();
     return span;
   }
@@ -155,10 +156,10 @@ final class Span {
                     node,
                     shared.realm(),
                     "bridge." + bridge.name(),
-                    new News(out, inner::taken)))) {
+                    limits, new News(out)))) {
       begin(
-          End.of(here, shared.realm().text(), inner::taken),
-          End.of(there, bridge.urls().getFirst() + " " + shared.remoteRealm(), () -> {}));
+          End.of(here, shared.realm().text(), inner::pace),
+          End.of(there, bridge.urls().getFirst() + " " + shared.remoteRealm(), _ -> {}));
       back();
       await(CompletableFuture.anyOf(here.closed(), there.closed()));
       away("the connection is lost: " + end);
@@ -173,7 +174,8 @@ final class Span {
             .trust(bridge.trust())
             .pingInterval(PING_INTERVAL, PING_TIMEOUT)
             .reconnect(ReconnectPolicy.never())
-            .listener(new News(in, () -> {}));
+            .limits(limits)
+            .listener(new News(in));
     bridge.certificate().ifPresent(config::certificate);
     bridge.proxy().ifPresent(config::proxy);
     return config.build();
@@ -261,16 +263,9 @@ final class Span {
   private final class News implements SessionListener {
 
     private final Traffic traffic;
-    private final Runnable taken;
 
-    /**
-     * Makes a listener.
-     *
-     * @param taken as of {@link End}
-     */
-    News(Traffic traffic, Runnable taken) {
+    News(Traffic traffic) {
       this.traffic = traffic;
-      this.taken = taken;
     }
 
     @Override
@@ -292,9 +287,6 @@ final class Span {
 
     @Override
     public void eventDropped(Subscription subscription, long dropped) {
-      if (subscription.request().options().attributes().containsKey(EventCrossing.AFTER)) {
-        taken.run(); // It came from disk, and nobody can read it.
-      }
       traffic.lost(subscription.topic(), 1, "unreadable, or too many wait for the other side");
     }
   }
@@ -330,7 +322,7 @@ final class Span {
   /** Returns how far durable topics have crossed. */
   Map<String, String> places() {
     Map<String, String> places = new TreeMap<>();
-    durable.forEach((topics, progress) -> places.put(topics, progress.place()));
+    durable.forEach((topics, progress) -> places.compute(topics, (_, _) -> progress.place()));
     return places;
   }
 

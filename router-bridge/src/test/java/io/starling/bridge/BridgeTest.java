@@ -55,7 +55,7 @@ class BridgeTest {
   private final SmallNode plant = node();
 
   static Feature feature(Section configuration, FeatureContext node) {
-    return new BridgeFeature(new BridgeSettings(List.of()), node);
+    return new BridgeFeature(configuration.section("bridges").as(BridgeSettings.class), node);
   }
 
   private SmallNode node() {
@@ -270,6 +270,23 @@ class BridgeTest {
     assertThat(here.call("com.price").join().value()).isEqualTo("centre");
     here.register("com.price", invocation -> "own").join();
     assertThat(join(plant).call("com.price").join().value()).isEqualTo("own");
+  }
+
+  @Test
+  void ofTwoSitesWithOneProcedureTheLaterIsCalledAndTheOtherTakesOver() {
+    SmallNode later = node();
+    join(plant).register("com.stock", invocation -> "plant").join();
+    join(later).register("com.stock", invocation -> "later").join();
+    share(plant, centre, "\"procedures\": [{\"uri\": \"com.stock\"}]");
+    share(later, centre, "\"procedures\": [{\"uri\": \"com.stock\"}]");
+    WampClient there = join(centre);
+    assertThat(there.call("com.stock").join().value()).isEqualTo("later");
+
+    later.joinAsRoot().call("starling.bridge.pause", "b").join();
+
+    await()
+        .ignoreExceptions()
+        .until(() -> "plant".equals(there.call("com.stock").join().value()));
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.starling.bridge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.InstantSource;
 import org.junit.jupiter.api.Test;
 
 /** Behind which event a bridge goes on. */
@@ -24,7 +25,7 @@ class ProgressTest {
   @Test
   void anAnswerOfAnEarlierConnectionMovesNothing() {
     Runnable lost = progress.passing("@1");
-    assertThat(progress.resume()).isEqualTo("@0");
+    assertThat(progress.resume(InstantSource.system())).isEqualTo("@0");
     Runnable again = progress.passing("@1");
 
     lost.run();

@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
 
@@ -30,11 +31,25 @@ final class StrangeRouter implements AutoCloseable {
 
   private static final int MESSAGE = 0;
   private static final int LENGTH = 0xFFFFFF;
+  private static final Map<String, Object> ROLES =
+      Map.of("broker", Map.of(), "dealer", Map.of("features", Map.of("call_canceling", true)));
 
   private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+  private final Map<String, Object> welcome =
+      new HashMap<>(Map.of("authid", "plant", "roles", ROLES));
   private final Manners manners;
 
   StrangeRouter(Manners manners) throws IOException {
+    this(Map.of(), manners);
+  }
+
+  /**
+   * Makes one.
+   *
+   * @param told further details of its WELCOME
+   */
+  StrangeRouter(Map<String, Object> told, Manners manners) throws IOException {
+    welcome.putAll(told);
     this.manners = manners;
     Thread.startVirtualThread(this::accept);
   }
@@ -76,19 +91,7 @@ final class StrangeRouter implements AutoCloseable {
 
   private void answer(Message message, Consumer<Message> answer) {
     switch (message) {
-      case Hello _ ->
-          answer.accept(
-              new Welcome(
-                  7,
-                  Map.of(
-                      "authid",
-                      "plant",
-                      "roles",
-                      Map.of(
-                          "broker",
-                          Map.of(),
-                          "dealer",
-                          Map.of("features", Map.of("call_canceling", true))))));
+      case Hello _ -> answer.accept(new Welcome(7, welcome));
       case Goodbye _ -> answer.accept(new Goodbye(Map.of(), WampUris.GOODBYE_AND_OUT));
       default -> manners.take(message, answer);
     }

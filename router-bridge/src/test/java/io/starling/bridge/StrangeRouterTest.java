@@ -3,6 +3,7 @@ package io.starling.bridge;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.starling.client.CallRequest;
 import io.starling.client.PendingCall;
@@ -19,6 +20,11 @@ import io.starling.wamp.message.Publish;
 import io.starling.wamp.message.Published;
 import io.starling.wamp.message.Result;
 import io.starling.wamp.message.ResultDetails;
+import io.starling.wamp.message.Subscribe;
+import io.starling.wamp.message.Subscribed;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -39,7 +45,7 @@ class StrangeRouterTest {
 
   private final BlockingQueue<Publish> published = new LinkedBlockingQueue<>();
   private final SmallNode node =
-      SmallNode.start("realms: [{uri: realm1, security_enabled: false}]", BridgeTest::feature);
+      SmallNode.start("{realms: [{uri: realm1, security_enabled: false}], bridges: {backlog: 1MiB}}", BridgeTest::feature);
   private final WampClient client = node.join("realm1", Authentication.anonymous());
 
   @AfterEach
@@ -47,7 +53,7 @@ class StrangeRouterTest {
     node.close();
   }
 
-  private void publish(int value) {
+  private void publish(Object value) {
     client.publish(PublishRequest.to("com.t").withArgs(value).withAcknowledge()).join();
   }
 
@@ -97,6 +103,41 @@ class StrangeRouterTest {
 
       assertThat(client.call("com.p").join().value()).isEqualTo("done");
       assertThat(published).hasSizeLessThanOrEqualTo(1000);
+    }
+  }
+
+  @Test
+  void longEventsWaitForASlowLineOnlyUpToTheBacklog() throws Exception {
+    try (StrangeRouter other = new StrangeRouter((_, _) -> {})) {
+      BridgeTest.open(node, other.url(), SHARED);
+      for (int i = 0; i < 100; i++) {
+        publish("x".repeat(100_000));
+      }
+
+      // No more than 4 MiB are on their way, and 1 MiB waits.
+      Map<String, String> out = Map.of("bridge", "b", "realm", "realm1", "direction", "out");
+      await().until(() -> node.measured("starling.bridge.events.lost", out) >= 45);
+    }
+  }
+
+  @Test
+  void durableEventsOfTheOtherSideBeginByItsOwnClock() throws Exception {
+    Instant there = Instant.now().plus(Duration.ofDays(400));
+    BlockingQueue<Object> beginnings = new LinkedBlockingQueue<>();
+    try (StrangeRouter other =
+        new StrangeRouter(
+            Map.of("x_time", there.toEpochMilli()),
+            (message, answer) -> {
+              if (message instanceof Subscribe subscribe) {
+                beginnings.add(subscribe.options().attributes().get("x_after"));
+                answer.accept(new Subscribed(subscribe.request(), 1));
+              }
+            })) {
+      String durable = "\"com.t\", \"direction\": \"in\", \"durable\": true";
+      BridgeTest.open(node, other.url(), SHARED.replace("\"com.t\"", durable));
+
+      assertThat(Instant.parse((String) beginnings.remove()))
+          .isBetween(there.minus(Duration.ofMinutes(5)), there);
     }
   }
 
