@@ -6,8 +6,10 @@
 # WAMPLOAD_JAR  the load generator (not part of this repository)
 # REPETITIONS   runs of each case and peer after the warm-up (5)
 # DURATION      seconds of each run (3), and WARMUP before it (2)
-# FLOOR         "no" leaves the bare wire out
+# FLOOR         "no" leaves both relays out, "wamp" the one that only copies bytes
 # CASES         names of cases, all by default: see the list below
+# TRANSPORTS    such as "rs:msgpack": only these, of those that a case has
+# BEFORE        the packaged tree of an earlier version, which is measured in turn with this one
 # LOOPS         event loops of the node (the default of the node)
 #
 # The default limits are on, but for pending-calls: one case keeps 1024 calls open in a session.
@@ -29,6 +31,12 @@ free_port() { python3 -c 'import socket; s = socket.socket(); s.bind(("127.0.0.1
 
 loops=()
 [ -z "${LOOPS:-}" ] || loops=(--set "transport.loops=$LOOPS")
+before_pid=
+if [ -n "${BEFORE:-}" ]; then
+  node=$BEFORE start_node "${loops[@]}"
+  before_pid=$starling_pid
+  before_rs=$rs
+fi
 start_node "${loops[@]}"
 start_nats
 
@@ -40,6 +48,8 @@ if [ "${FLOOR:-yes}" = yes ]; then
   relay_pid=$!
   pids+=("$relay_pid")
   await listens "$relay_port"
+fi
+if [ "${FLOOR:-yes}" != no ]; then
   floor_port=$(free_port)
   generate relay-server --port "$floor_port" --io epoll --coalesce true --mode wamp > "$work/floor.log" 2>&1 &
   floor_pid=$!
@@ -60,6 +70,7 @@ cases=(
   "rpc-8x8|rpc --callers 8 --callees 8 --procs 8 --window 16 --payload 256|rs:msgpack rs:json ws:msgpack ws:json"
   "rpc-64x64|rpc --callers 64 --callees 64 --procs 64 --window 1 --payload 256|rs:msgpack ws:msgpack"
   "rpc-4k|rpc --window 64 --payload 4096|rs:msgpack rs:json ws:msgpack ws:json"
+  "rpc-1m|rpc --window 4 --payload 1000000|rs:msgpack"
   "rpc-transcoded|rpc --window 64 --payload 256 --ser2 msgpack|rs:json"
   "pubsub-1-1|pubsub --publishers 1 --subscribers 1 --window 64 --payload 256|rs:msgpack rs:json"
   "pubsub-1-100|pubsub --publishers 1 --subscribers 100 --window 8 --payload 256|rs:msgpack rs:json"
@@ -74,29 +85,34 @@ peer() { # peer LABEL PID URL SERIALIZER OPTIONS...
   run "$label" "$pid" "$@" --url "$url" --ser "$serializer"
 }
 
+url_of() { if [ "${1%%:*}" = rs ]; then echo "$rs"; else echo "$ws"; fi; }
+
 measure() { # measure NAME OPTIONS TRANSPORTS
-  local name=$1 transports=$3 transport serializer url
+  local name=$1 transports=$3 transport
   local -a options
   read -ra options <<< "$2"
   for transport in $transports; do
-    serializer=${transport#*:}
-    url=$rs
-    [ "${transport%%:*}" = rs ] || url=$ws
-    peer "$name|starling|$transport" "$starling_pid" "$url" "$serializer" "${options[@]}"
+    [[ " ${TRANSPORTS:-$transport} " == *" $transport "* ]] || continue
+    peer "$name|starling|$transport" "$starling_pid" "$(url_of "$transport")" "${transport#*:}" "${options[@]}"
   done
   read -ra options <<< "$(sed -E 's/--(ser2|mix) [^ ]+//' <<< "$2")"
+  [ -z "$before_pid" ] || peer "$name|before|rs:msgpack" "$before_pid" "$before_rs" msgpack "${options[@]}"
   [ -z "$nats_pid" ] || peer "$name|nats|" "$nats_pid" "$nats" json "${options[@]}"
   [ -z "$relay_pid" ] || peer "$name|relay|" "$relay_pid" "raw://127.0.0.1:$relay_port" json "${options[@]}"
   [ -z "$floor_pid" ] || peer "$name|wampfloor|" "$floor_pid" "rs://127.0.0.1:$floor_port" msgpack "${options[@]}"
 }
 
+warm() { # warm PID URL SERIALIZER
+  run warm "$1" rpc --window 64 --payload 256 --url "$2" --ser "$3" --warmup 8
+  run warm "$1" pubsub --subscribers 100 --window 8 --payload 256 --url "$2" --ser "$3" --warmup 2
+}
+
 : > "$results"
-for url in "$rs" "$ws"; do
-  for serializer in msgpack json; do
-    run warm "$starling_pid" rpc --window 64 --payload 256 --url "$url" --ser "$serializer" --warmup 6
-    run warm "$starling_pid" pubsub --subscribers 100 --window 8 --payload 256 --url "$url" --ser "$serializer" --warmup 2
-  done
+for transport in ${TRANSPORTS:-rs:msgpack rs:json ws:msgpack ws:json}; do
+  warm "$starling_pid" "$(url_of "$transport")" "${transport#*:}"
 done
+[ -z "$before_pid" ] || warm "$before_pid" "$before_rs" msgpack
+[ -z "$floor_pid" ] || warm "$floor_pid" "rs://127.0.0.1:$floor_port" msgpack
 for ((i = 1; i <= repetitions; i++)); do
   for entry in "${cases[@]}"; do
     IFS='|' read -r name options transports <<< "$entry"

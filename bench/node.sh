@@ -1,8 +1,8 @@
 # Sourced by the scripts that measure a packaged node: starts one on free ports of loopback and drives it with the load generator.
-# Needs WAMPLOAD_JAR. All that was started is stopped when the script ends.
+# Needs WAMPLOAD_JAR; STARLING_HOME names another packaged tree. All that was started is stopped when the script ends.
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 jar=${WAMPLOAD_JAR:?WAMPLOAD_JAR is not set}
-node=$here/distribution/target/starling
+node=${STARLING_HOME:-$here/distribution/target/starling}
 java=$node/runtime/bin/java
 work=$(mktemp -d)
 pids=()
