@@ -11,12 +11,13 @@ import java.util.List;
  *
  * @param sequence tells where the events come from, whatever becomes of the node's name
  * @param oldest the number of the oldest event that is not forgotten
+ * @param latest the number of the last event that there is
  * @param first the number of the first of these events
  * @param events some that follow each other; none when the other node is only asked how far it is
  */
-record CopyPage(long sequence, long oldest, long first, List<JournalEntry> events) {
+record CopyPage(long sequence, long oldest, long latest, long first, List<JournalEntry> events) {
 
-  private static final int HEADER = 3 * Long.BYTES;
+  private static final int HEADER = 4 * Long.BYTES;
   private static final int EVENT_HEADER = 2 * Long.BYTES + Integer.BYTES;
 
   /** Returns the position of the last event, 0 when there is none. */
@@ -31,7 +32,7 @@ record CopyPage(long sequence, long oldest, long first, List<JournalEntry> event
   byte[] write() {
     int length = events.stream().mapToInt(event -> EVENT_HEADER + event.bytes().length).sum();
     ByteBuffer out = ByteBuffer.allocate(HEADER + length);
-    out.putLong(sequence).putLong(oldest).putLong(first);
+    out.putLong(sequence).putLong(oldest).putLong(latest).putLong(first);
     for (JournalEntry event : events) {
       out.putLong(event.id()).putLong(event.millis()).putInt(event.bytes().length);
       out.put(event.bytes());
@@ -42,6 +43,7 @@ record CopyPage(long sequence, long oldest, long first, List<JournalEntry> event
   static CopyPage read(ByteBuffer in) {
     long sequence = in.getLong();
     long oldest = in.getLong();
+    long latest = in.getLong();
     long first = in.getLong();
     List<JournalEntry> events = new ArrayList<>();
     while (in.hasRemaining()) {
@@ -51,6 +53,6 @@ record CopyPage(long sequence, long oldest, long first, List<JournalEntry> event
       in.get(bytes);
       events.add(new JournalEntry(id, millis, bytes));
     }
-    return new CopyPage(sequence, oldest, first, events);
+    return new CopyPage(sequence, oldest, latest, first, events);
   }
 }

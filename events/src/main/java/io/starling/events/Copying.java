@@ -44,6 +44,11 @@ final class Copying {
     /** Returns those that can be reached and keep events. */
     List<RemoteNode> reachable();
 
+    /** Returns whether all members of the cluster can be reached. */
+    default boolean isWhole() {
+      return true;
+    }
+
     /** Sends a {@link CopyPage}; see {@link HistoryStorage.Copier#copy}. */
     void send(RemoteNode to, byte[] page, LongConsumer then);
   }
@@ -284,7 +289,7 @@ final class Copying {
       }
       holder.isToBeAsked = false;
     }
-    return new CopyPage(log.sequence(), log.oldest(), claimed, log.only(claimed));
+    return new CopyPage(log.sequence(), log.oldest(), log.latest(), claimed, log.only(claimed));
   }
 
   private CopyPage page(EventLog log, Holder holder) throws IOException {
@@ -299,7 +304,7 @@ final class Copying {
       long awaited = next == null ? last + 1 : next.last - next.count + 1;
       holder.isAwaited = first >= awaited || first + events.size() > last;
     }
-    return new CopyPage(log.sequence(), oldest, first, events);
+    return new CopyPage(log.sequence(), oldest, log.latest(), first, events);
   }
 
   private void answered(Holder holder, boolean wasQuestion, long reached) {

@@ -20,6 +20,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -55,7 +56,9 @@ final class DurableHistory implements NumberedHistory {
   private final Incarnation incarnation;
   private final EventWork work;
   private final EventFiles files;
+  private final Copying.Nodes nodes;
   private final Copying copying;
+  private final Horizon horizon = new Horizon();
 
   /** How many events are on this node's disk. */
   private final Progress written = new Progress();
@@ -82,6 +85,9 @@ final class DurableHistory implements NumberedHistory {
   /** A log of which other nodes have later events. */
   private volatile @Nullable EventLog outdated;
 
+  /** Whether there are events of which not all nodes have heard. */
+  private volatile boolean hasNews;
+
   private volatile boolean hasEnded;
 
   /**
@@ -104,6 +110,7 @@ final class DurableHistory implements NumberedHistory {
     this.stamps = stamps;
     this.work = work;
     this.files = files;
+    this.nodes = nodes;
     this.copying = new Copying(nodes, new Original(), work::read);
   }
 
@@ -189,7 +196,9 @@ final class DurableHistory implements NumberedHistory {
       files.trim(log, settings, work.unixMillis());
       List<Entry> next = next();
       if (!next.isEmpty()) {
-        log.add(next);
+        horizon.look(work.unixMillis(), nodes.isWhole());
+        log.add(next, horizon);
+        hasNews = true;
       }
       measureRoom(log, next.size());
       if (trouble != null) {
@@ -392,6 +401,7 @@ final class DurableHistory implements NumberedHistory {
     Entry last = log.last();
     long end = last == null ? 0 : last.position();
     stamps.seen(files.latest(settings));
+    horizon.resume(Objects.requireNonNullElse(log.horizon(log.latest()), Place.START));
     List<Entry> there = List.of();
     synchronized (queueing) {
       if (opened != null) {
@@ -517,20 +527,23 @@ final class DurableHistory implements NumberedHistory {
 
   // ------------------------------------------------------------------------------- the rest
 
-  /** Looks how far consumers are, and for nodes that can have copies when there are too few. */
-  void findRoom() {
+  /** Looks how far consumers are, and which nodes are there; once a second. */
+  void lookAround() {
     if (settings.full() == Full.REFUSE || isFull()) {
       synchronized (queueing) {
         begin();
       }
     }
-    if (copying.hasNodes()) {
-      return;
-    }
-    if (isStrict()) {
+    long now = work.unixMillis();
+    horizon.look(now, nodes.isWhole());
+    boolean lacksNodes = !copying.hasNodes();
+    if (lacksNodes && isStrict()) {
       safe.disappoint(deferred("too few nodes can be reached"));
     }
-    work.read(copying::ask);
+    if (lacksNodes || (hasNews && horizon.isApart(now))) { // Others note how far this one is.
+      hasNews = false;
+      work.read(copying::ask);
+    }
   }
 
   /** Keeps events of another node; see {@link HistoryStorage#keep}. */
@@ -546,6 +559,7 @@ final class DurableHistory implements NumberedHistory {
           try {
             CopyPage page = CopyPage.read(ours);
             stamps.seen(page.position());
+            horizon.heard(page.sequence(), page.latest());
             last = files.keep(page, settings, work.unixMillis());
           } catch (IOException | RuntimeException failure) {
             LOG.atWarn()

@@ -42,9 +42,6 @@ final class EventFiles {
   /** A log that is full has a part free that is less than this one. */
   private static final int SPARE = 8;
 
-  /** By how much clocks of nodes may differ, and how long an event may be under way. */
-  private static final long OTHERS_MILLIS = 10_000;
-
   private final Path folder;
   private final Uri realm;
   private final JournalKeys keys;
@@ -248,10 +245,10 @@ final class EventFiles {
   /** Returns the place behind an event; null when it is not or no longer there. */
   @Nullable Place behind(long publication, HistorySettings bounds) throws IOException {
     for (EventLog log : all(bounds)) {
-      Entry found = log.find(publication);
-      if (found != null) {
-        return Place.at(found.unixMillis() - OTHERS_MILLIS)
-            .with(log.sequence(), log.number(publication));
+      long number = log.number(publication);
+      Place horizon = log.horizon(number);
+      if (horizon != null) {
+        return horizon.with(log.sequence(), number);
       }
     }
     return null;

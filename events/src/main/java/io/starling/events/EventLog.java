@@ -137,8 +137,9 @@ final class EventLog implements Closeable {
   }
 
   /** Adds events, and returns when all are on the medium. */
-  void add(List<Entry> events) throws IOException {
-    append(events.stream().map(writer::write).toList());
+  void add(List<Entry> events, Horizon horizon) throws IOException {
+    append(
+        events.stream().map(entry -> writer.write(entry, horizon.of(entry.unixMillis()))).toList());
   }
 
   /**
@@ -277,6 +278,11 @@ final class EventLog implements Closeable {
   /** Returns the latest event, or null. */
   @Nullable Entry last() throws IOException {
     return read(journal.last());
+  }
+
+  /** Returns the {@link Horizon} of an event; null when the event is not or no longer there. */
+  @Nullable Place horizon(long number) throws IOException {
+    return only(number).stream().map(EventReader::horizon).findFirst().orElse(null);
   }
 
   /** Returns the event of a publication, or null when it is not or no longer there. */

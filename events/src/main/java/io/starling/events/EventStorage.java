@@ -95,7 +95,7 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
 
   @Override
   public EventHistory open(Uri realm, HistorySettings settings, Stamps stamps) {
-    work.start(() -> open.values().forEach(DurableHistory::findRoom), this::tidy);
+    work.start(() -> open.values().forEach(DurableHistory::lookAround), this::tidy);
     return open.compute(
         new Name(realm, settings.match(), settings.uri()),
         (name, present) -> {
@@ -130,6 +130,12 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
     public List<RemoteNode> reachable() {
       Copier present = copier;
       return present == null ? List.of() : present.nodes();
+    }
+
+    @Override
+    public boolean isWhole() {
+      Copier present = copier;
+      return present == null || present.isWhole();
     }
 
     @Override

@@ -68,6 +68,11 @@ final class CopiedNode implements RemoteNode, RemoteRoutes, HistoryContext, Auto
           }
 
           @Override
+          public boolean isWhole() {
+            return CopiedNode.this.nodes().size() + 1 == cluster.size();
+          }
+
+          @Override
           public void copy(RemoteNode to, Copy copy, LongConsumer then) {
             sent.incrementAndGet();
             if (nodes().contains(to)) {
@@ -137,6 +142,11 @@ final class CopiedNode implements RemoteNode, RemoteRoutes, HistoryContext, Auto
 
   /** Publishes events with these ids. */
   void publish(long from, long to) {
+    publish(from, to, System.currentTimeMillis());
+  }
+
+  /** Publishes events with these ids at a time. */
+  void publish(long from, long to, long unixMillis) {
     for (long id = from; id <= to; id++) {
       KeptEvent event =
           new KeptEvent(
@@ -150,7 +160,7 @@ final class CopiedNode implements RemoteNode, RemoteRoutes, HistoryContext, Auto
               null,
               Map.of(),
               Payload.of(id).onHeap());
-      history.add(event, System.currentTimeMillis(), 0);
+      history.add(event, unixMillis, 0);
     }
   }
 

@@ -261,6 +261,23 @@ class CopyingTest {
     assertThat(page.events()).isEmpty();
   }
 
+  @Test
+  void whoNamesAnEventOfASplitGetsWhatTheOtherSidePublishedLongBefore() {
+    other.leave();
+    publisher.restart(); // It has not seen the other one since.
+    other.publish(1, 3, System.currentTimeMillis() - 600_000);
+    assertThat(other.published()).isEmpty();
+    publisher.publish(4, 6);
+    assertThat(publisher.published()).isEmpty();
+
+    other.comeBack();
+    awaitIds(publisher, 1, 6);
+
+    NumberedHistory history = (NumberedHistory) publisher.history();
+    EventPage page = history.next(history.behind(5), 1 << 20, List.of(), true);
+    assertThat(page.events()).extracting(next -> next.event().id()).containsExactly(1L, 2L, 3L, 6L);
+  }
+
   private void setTheDiskBackFrom20To10(Runnable meanwhile) {
     Path saved = folder.resolve("saved");
     publisher.publish(1, 10);

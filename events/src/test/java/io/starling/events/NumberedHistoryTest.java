@@ -225,7 +225,7 @@ class NumberedHistoryTest {
       for (long id = 1; id <= 3; id++) {
         KeptEvent event =
             new KeptEvent(id, TOPIC, 0, false, Receivers.ALL, null, -1, null, Map.of(), large);
-        log.add(List.of(new Entry(id, START, event)));
+        log.add(List.of(new Entry(id, START, event)), new Horizon());
       }
     }
     try (DirectoryStream<Path> second = Files.newDirectoryStream(files, "log-*2")) {

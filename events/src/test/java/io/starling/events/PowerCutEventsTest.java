@@ -136,7 +136,7 @@ class PowerCutEventsTest {
       for (long id = log.latest() + 1 + random.nextInt(4); id > log.latest(); id--) {
         events.addFirst(new Entry(id, id, event(id)));
       }
-      log.add(events);
+      log.add(events, new Horizon());
     }
 
     private KeptEvent event(long id) {

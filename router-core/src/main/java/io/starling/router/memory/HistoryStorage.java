@@ -35,6 +35,11 @@ public interface HistoryStorage {
     /** Returns the nodes that can keep some now. */
     List<RemoteNode> nodes();
 
+    /** Returns whether all members of the cluster can be reached. */
+    default boolean isWhole() {
+      return true;
+    }
+
     /**
      * Sends a copy.
      *

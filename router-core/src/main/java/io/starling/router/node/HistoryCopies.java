@@ -50,6 +50,11 @@ final class HistoryCopies {
         .toList();
   }
 
+  /** Returns whether all members can be reached; from any thread. */
+  boolean isWhole() {
+    return loop.nodes().isWhole();
+  }
+
   /** Sends a copy; see {@link HistoryStorage.Copier#copy}. */
   void copy(RemoteNode to, Copy copy, LongConsumer then) {
     questions.ask(

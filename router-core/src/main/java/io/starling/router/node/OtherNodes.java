@@ -78,6 +78,11 @@ public final class OtherNodes implements NodeListener {
           }
 
           @Override
+          public boolean isWhole() {
+            return inboxes.getFirst().copies.isWhole();
+          }
+
+          @Override
           public void copy(RemoteNode to, Copy copy, LongConsumer then) {
             int loop = Math.floorMod(copy.uri().hashCode(), inboxes.size());
             inboxes.get(loop).post(inbox -> inbox.copies.copy(to, copy, then));
