@@ -26,7 +26,10 @@ final class GroupProcedures extends MemberProcedures<Group> {
   @Override
   List<Map<String, @Nullable Object>> list(AdminCall call) {
     return Pages.of(
-        call, call.realm().rules().groups().values().stream(), Group::name, Views::group);
+        call,
+        call.realm().rules().groups().values().stream().filter(listed(call)),
+        Group::name,
+        Views::group);
   }
 
   @Override

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -66,6 +67,12 @@ abstract class MemberProcedures<T> {
 
   abstract void remove(SecurityDirectory draft, Uri realm, String name);
 
+  /** Returns which of them a list has: with the keyword {@code group} those that name it. */
+  final Predicate<T> listed(AdminCall call) {
+    String group = call.textKeyword("group");
+    return member -> group == null || groupsOf(member).contains(group);
+  }
+
   /** Returns the procedures. */
   List<AdminProcedure> all() {
     String changed = kind + ".updated";
@@ -81,7 +88,8 @@ abstract class MemberProcedures<T> {
             .formerly("security.find_" + kind),
         of("list", this::list)
             .inPages()
-            .at("GET " + members + HttpPath.LIST, key)
+            .keywords(text("group"))
+            .at("GET " + members + HttpPath.LIST + "&group", key)
             .formerly("security.list_" + kind + "s"),
         of("update", call -> update(call, call.dict(1)), text("name"), object("changes"))
             .tells(changed)

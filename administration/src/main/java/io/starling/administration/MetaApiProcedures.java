@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class MetaApiProcedures {
 
   private static final String SESSION = "wamp.session.";
+  private static final String AUTHID = "authid";
   private static final Uri TRAFFIC = Uri.of("starling.traffic");
 
   /** The keyword arguments of a list of ids that is read in parts. */
@@ -54,7 +55,8 @@ final class MetaApiProcedures {
         ofSession("session.self", this::self).at("GET /session"),
         ofRealm("session.list", this::sessions)
             .inPages(number("after"))
-            .at("GET " + sessions + HttpPath.LIST, "session"),
+            .keywords(text(AUTHID))
+            .at("GET " + sessions + HttpPath.LIST + "&authid", "session"),
         ofOne("session.get", SESSION + "get").at("GET " + sessions + "/{id}"),
         ofOne("session.kill", SESSION + "kill")
             .keywords(farewell)
@@ -132,12 +134,15 @@ final class MetaApiProcedures {
     };
   }
 
-  /** Returns what the meta API lists, without the other keywords of the call. */
+  /** Returns what the meta API lists, without the keywords that it does not know. */
   private @Nullable Object ids(
       AdminCall call, String namespace, @Nullable Object after, long limit) {
     Map<String, Object> part = new HashMap<>(Map.of("limit", limit));
     if (after != null) {
       part.put("after", after);
+    }
+    if (namespace.equals(SESSION) && call.textKeyword(AUTHID) instanceof String authid) {
+      part.put(AUTHID, authid);
     }
     return answer(meta.call(call.realm().uri(), Uri.of(namespace + "list"), List.of(), part));
   }
@@ -178,11 +183,18 @@ final class MetaApiProcedures {
         : List.of(principal.authrole().split(","));
   }
 
+  /** Nodes of an older version name the sessions of all users, whoever is asked for. */
   private Object sessions(AdminCall call) {
+    String authid = call.textKeyword(AUTHID);
     return Pages.ofIds(
         call,
         (after, limit) -> asIds(ids(call, SESSION, after, limit)),
-        id -> findObject(call, SESSION + "get", id));
+        id -> {
+          Map<String, @Nullable Object> session = findObject(call, SESSION + "get", id);
+          return session == null || authid == null || authid.equals(session.get(AUTHID))
+              ? session
+              : null;
+        });
   }
 
   private Object objects(AdminCall call, String namespace, String members) {

@@ -6,9 +6,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +27,10 @@ public final class Pages {
   private static final String AFTER = "after";
 
   /** So many ids are asked for at once. */
-  private static final int IDS = 1_000;
+  private static final int IDS = 10_000;
+
+  /** So many objects are asked for side by side, since each may be on another node. */
+  private static final int OBJECTS_AT_ONCE = 32;
 
   private record Named<T>(String name, T item) {}
 
@@ -92,7 +97,7 @@ public final class Pages {
   /**
    * Of objects with ids, in the order of these.
    *
-   * @param find returns the object of an id; null when it is gone
+   * @param find returns the object of an id, on any thread; null when it is gone or not wanted
    */
   static List<Map<String, ?>> ofIds(
       AdminCall call, Ids ids, Function<Long, @Nullable Map<String, ?>> find) {
@@ -106,8 +111,9 @@ public final class Pages {
                 some -> !some.isEmpty(),
                 some -> some.size() < part ? List.of() : ids.behind(some.getLast(), part))
             .flatMap(List::stream)
-            .map(find)
-            .filter(Objects::nonNull);
+            .gather(
+                Gatherers.mapConcurrent(OBJECTS_AT_ONCE, id -> Optional.ofNullable(find.apply(id))))
+            .flatMap(Optional::stream);
     Stream<Map<String, ?>> found = Search.in(call, all, object -> object);
     return AnswerSize.collect(
         order == null ? found.limit(limit(call)) : sorted(call, order, found), call.call());

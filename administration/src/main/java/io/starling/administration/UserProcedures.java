@@ -81,7 +81,8 @@ final class UserProcedures extends MemberProcedures<User> {
 
   @Override
   List<Map<String, @Nullable Object>> list(AdminCall call) {
-    return Pages.ofOrdered(call, name -> call.realm().usersBehind(name).stream(), Views::user);
+    return Pages.ofOrdered(
+        call, name -> call.realm().usersBehind(name).stream().filter(listed(call)), Views::user);
   }
 
   @Override

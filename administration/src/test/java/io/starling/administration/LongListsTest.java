@@ -165,6 +165,14 @@ class LongListsTest {
         .isSortedAccordingTo(Comparator.reverseOrder());
   }
 
+  @ParameterizedTest
+  @CsvSource({"administrators, 1", "administrator, 0", "group1, 0"})
+  void theUsersOfAGroupAreThoseThatAreInIt(String group, int number) {
+    TestCall call = new TestCall(MASTER, "admin", "starling.user.list", Map.of("group", group));
+
+    assertThat((List<?>) answer(call)).hasSize(number);
+  }
+
   @Test
   void aListThatDoesNotFitTellsHowToAskForParts() {
     Object answer =

@@ -318,6 +318,10 @@ class HttpAdministrationTest {
       assertThat(root.tells("GET", sessions + "?search=BOB", null))
           .contains("bob")
           .doesNotContain("ann");
+      for (String name : List.of("ann", "bob")) {
+        assertThat(root.tells("GET", sessions + "?limit=1&authid=" + name, null)).contains(name);
+      }
+      assertThat(root.tells("GET", sessions + "?authid=bo", null)).isEqualTo("200 []");
       assertThat(root.tells("GET", sessions + "?sort=authid", null)).matches(".*ann.*bob.*");
       assertThat(root.tells("GET", sessions + "?sort=-authid", null)).matches(".*bob.*ann.*");
       assertThat(root.tells("GET", "/realms/com.shop/registrations?sort=uri", null))
