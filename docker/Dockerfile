@@ -6,9 +6,11 @@
 # same image out of a tree that is built already, without the first stage and without a network.
 FROM eclipse-temurin:25-jdk AS root
 RUN apt-get update && apt-get install --yes --no-install-recommends binutils unzip
+# Node.js with npm makes the console. With CI, the build fails rather than leaves it out.
+COPY --from=node:22-bookworm-slim /usr/local /usr/local
 COPY . /source
 WORKDIR /source
-RUN ./mvnw -B -ntp -Dquick -DskipTests package && docker/make-root /image
+RUN CI=true ./mvnw -B -ntp -Dquick -DskipTests package && docker/make-root /image
 
 FROM scratch
 COPY --from=root /image /
