@@ -17,6 +17,8 @@ export interface Login {
   /** Whose user it is; empty for the master realm. */
   realm: string
   authorization: string
+  /** Known when the node has let them in. */
+  groups?: string[]
 }
 
 /** What the node answers, with remarks for people. */
@@ -27,6 +29,15 @@ export interface Answer<T> {
 
 type Arguments = unknown[]
 type Keywords = Record<string, unknown>
+
+interface Asked {
+  procedure: string
+  args: Arguments
+  kwargs: Keywords
+}
+
+const EVENTS = 'text/event-stream'
+const DATA = 'data:'
 
 /** What it means that a change says `durability: local`. */
 const ALONE = 'Only this node has the change so far: too few others can be reached.'
@@ -52,23 +63,8 @@ export async function call<T>(procedure: string, args: Arguments = [], kwargs: K
 }
 
 /** Does the same for an answer with remarks. */
-export async function ask<T>(
-  procedure: string,
-  args: Arguments = [],
-  kwargs: Keywords = {},
-): Promise<Answer<T>> {
-  if (!login) {
-    throw new Refusal(401, 'authentication_required', 'Log in first.')
-  }
-  const who = login
-  try {
-    return await request<T>(who, procedure, args, kwargs)
-  } catch (failure) {
-    if (failure instanceof Refusal && failure.status === 401 && who === login) {
-      onRefused(failure)
-    }
-    throw failure
-  }
+export function ask<T>(procedure: string, args: Arguments = [], kwargs: Keywords = {}): Promise<Answer<T>> {
+  return asUser((who) => request<T>(who, procedure, args, kwargs))
 }
 
 /** Calls a procedure as somebody who may not be let in. */
@@ -78,14 +74,76 @@ export async function request<T>(
   args: Arguments = [],
   kwargs: Keywords = {},
 ): Promise<Answer<T>> {
-  let response: Response
+  const asked = { procedure, args, kwargs }
+  return answerOf(await send(who, asked, 'application/json', AbortSignal.timeout(PATIENCE)))
+}
+
+/**
+ * Calls a procedure that tells things while it runs, until it ends or is stopped.
+ *
+ * @param tell gets what has come at once, each as its JSON text; nothing when the call just goes on
+ * @returns the remarks at its end
+ */
+export function follow(asked: Asked, stop: AbortSignal, tell: (texts: string[]) => void): Promise<string[]> {
+  return asUser(async (who) => {
+    const response = await send(who, asked, EVENTS, stop)
+    if (!response.body || !response.headers.get('Content-Type')?.startsWith(EVENTS)) {
+      return (await answerOf(response)).warnings
+    }
+    for await (const texts of eventsOf(response.body)) {
+      const end = JSON.parse(texts.at(-1) ?? '{}')
+      tell(end.details || end.code ? texts.slice(0, -1) : texts)
+      if (end.code) {
+        throw new Refusal(0, end.code, end.message)
+      }
+      if (end.details) {
+        return end.kwargs.warnings ?? []
+      }
+    }
+    throw unreachable()
+  })
+}
+
+/** Returns the data of server-sent events, as many as have come at a time, until the connection ends. */
+async function* eventsOf(body: NonNullable<Response['body']>): AsyncGenerator<string[]> {
+  const reader = body.pipeThrough(new TextDecoderStream()).getReader()
+  let rest = ''
+  for (;;) {
+    const { value } = await reader.read().catch(() => ({ value: undefined }))
+    if (value === undefined) {
+      return
+    }
+    const lines = (rest + value).split('\n')
+    rest = lines.pop() ?? ''
+    yield lines.filter((line) => line.startsWith(DATA)).map((line) => line.slice(DATA.length).trim())
+  }
+}
+
+async function asUser<T>(act: (who: Login) => Promise<T>): Promise<T> {
+  if (!login) {
+    throw new Refusal(401, 'authentication_required', 'Log in first.')
+  }
+  const who = login
   try {
-    response = await fetch(SERVICE, {
+    return await act(who)
+  } catch (failure) {
+    if (failure instanceof Refusal && failure.status === 401 && who === login) {
+      onRefused(failure)
+    }
+    throw failure
+  }
+}
+
+async function send(who: Login, asked: Asked, accept: string, signal: AbortSignal): Promise<Response> {
+  const { procedure, args, kwargs } = asked
+  try {
+    return await fetch(SERVICE, {
       method: 'POST',
-      signal: AbortSignal.timeout(PATIENCE),
+      signal,
       // With others, a browser would ask for a password itself.
       credentials: 'omit',
       headers: {
+        Accept: accept,
         Authorization: who.authorization,
         'Content-Type': 'application/json',
         ...(who.realm && { 'Starling-Realm': who.realm }),
@@ -93,12 +151,14 @@ export async function request<T>(
       body: JSON.stringify({ procedure: `starling.${procedure}`, args, kwargs: without(kwargs) }),
     })
   } catch {
-    throw new Refusal(
-      0,
-      'unreachable',
-      'The node does not answer. It may be stopped, or the network is down.',
-    )
+    throw unreachable()
   }
+}
+
+const unreachable = () =>
+  new Refusal(0, 'unreachable', 'The node does not answer. It may be stopped, or the network is down.')
+
+async function answerOf<T>(response: Response): Promise<Answer<T>> {
   const body = await response.json().catch(() => undefined)
   if (!response.ok || !body) {
     const text = body?.message ?? `The answer was ${response.status}, and no text.`

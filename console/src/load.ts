@@ -55,3 +55,6 @@ export function asRefusal(failure: unknown): Refusal {
 
 /** So many seconds a page shows something that can be edited before it asks again: others edit it, too. */
 export const FRESH = 10
+
+/** The same for a page that tells how something goes, which a change reaches a moment later. */
+export const LIVE = 2

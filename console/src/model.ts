@@ -147,3 +147,138 @@ export interface Explanation {
   rule: { grant: Grant; via: string[] } | null
   near_misses: { grant: Grant; differs: string }[]
 }
+
+export interface History {
+  uri: string
+  match: string
+  durable: boolean
+  events: number
+  size: string | number
+  time?: string
+  full: string
+  copies: number
+  copies_missing: string
+  stored_events: number
+  stored_bytes: number
+  oldest_at: number | null
+  latest_at: number | null
+}
+
+export interface Consumer {
+  name: string
+  topic: string
+  match: string
+  procedure: string
+  start: string
+  window: number | null
+  key: string | null
+  timeout: string
+  attempts: number | null
+  dead_letter: string | null
+  details_arg: string | null
+  created_by: string
+  paused: boolean
+  node: string | null
+  behind_since: string | null
+  missed: number
+  waits: string | null
+  last_error: string | null
+}
+
+export interface Api {
+  id: string
+  name?: string
+  realm_uri: string
+  versions?: Record<string, { base_path?: string; paths?: Record<string, object> }>
+  /** Paths that others had first. */
+  refused?: string[]
+}
+
+/** A document with rules for Kafka. */
+export interface Rules {
+  id: string
+}
+
+export interface RulesStatus {
+  id: string
+  paused: boolean
+  sent: number
+  received: number
+  send_errors: number
+  unreadable: number
+  last_error: string | null
+  consumers: { topics: string[]; group: string; state: string; lag: number }[]
+  connections: Record<string, { spool_bytes: number; away: boolean } | string>
+}
+
+export interface Bridge {
+  name: string
+  urls: string[]
+  realms: { uri: string }[]
+}
+
+export interface Crossed {
+  events: number
+  calls: number
+  lost: number
+}
+
+/** A realm of a bridge; or the bridge as a whole, when it is paused or on another node. */
+export interface Span {
+  bridge: string
+  node: string | null
+  state: string
+  realm?: string
+  since?: string
+  problem?: string | null
+  /** Why something does not cross, by its name. */
+  refused?: Record<string, string>
+  out?: Crossed
+  in?: Crossed
+}
+
+/** Whether a message would arrive. */
+export interface Verdict {
+  arrives: boolean
+  verdict: string
+  rules: { rule: string; holds: boolean; text: string; remedy: string }[]
+}
+
+/** A message that passes, or was lost. */
+export interface Passage {
+  time: number
+  node: string
+  realm: string
+  type: string
+  uri: string | null
+  /** Such as `4711 (ann)` or `the router`. */
+  from: string | null
+  to: string
+  outcome?: string
+  cause?: string
+  text?: string
+  args?: unknown[]
+  kwargs?: object
+  /** In place of messages: so many were too many. */
+  left_out?: number
+}
+
+export interface Loss extends Passage {
+  remedy: string
+  number: number
+}
+
+/** The traffic of something in the last minute; each kind has some of the names and measures. */
+export type Busy = {
+  realm: string
+  uri?: string
+  session?: number
+  authid?: string
+  address?: string | null
+} & Partial<Record<Measure, number>>
+
+export type Measure = 'calls' | 'events' | 'bytes' | 'errors' | 'drops' | 'queue' | 'time_ms'
+
+export type Top = Record<'procedures' | 'topics' | 'sessions' | 'users' | 'addresses', Busy[]> & {
+  unreachable: string[]
+}

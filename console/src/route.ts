@@ -16,6 +16,18 @@ export function to(...segments: (string | number)[]): string {
   return `#/${segments.map((segment) => encodeURIComponent(segment)).join('/')}`
 }
 
+/** Returns an address with what its page is to show; empty values are left out. */
+export function showing(address: string, query: Record<string, string | number>): string {
+  const said = Object.entries(query).filter(([, value]) => value !== '')
+  const kept = new URLSearchParams(said.map(([name, value]) => [name, String(value)]))
+  return kept.size ? `${address}?${kept}` : address
+}
+
+/** Goes to a place. */
+export function go(address: string): void {
+  location.hash = address
+}
+
 function here(): Place {
   const [path = '', query = ''] = location.hash.replace(/^#\/?/, '').split('?', 2)
   return {
@@ -44,9 +56,20 @@ export function usePlace(): Place {
   return place
 }
 
-/** Notes in the address how a list is shown, so that one can come back to it. */
-export function note(query: Record<string, string>): void {
-  const kept = new URLSearchParams(Object.entries(query).filter(([, value]) => value))
+/** Notes in the address how a page is shown, so that one can come back to it. */
+function note(query: Record<string, string>): void {
   const [path] = location.hash.split('?', 1)
-  history.replaceState(null, '', `${path || '#/'}${kept.size ? `?${kept}` : ''}`)
+  history.replaceState(null, '', showing(path || '#/', { ...Object.fromEntries(here().query), ...query }))
+}
+
+/** Returns a value of the address, which the page may change. */
+export function useNoted(name: string, usual = ''): [string, (value: string) => void] {
+  const [value, setValue] = useState(() => here().query.get(name) ?? usual)
+  return [
+    value,
+    (next) => {
+      setValue(next)
+      note({ [name]: next })
+    },
+  ]
 }

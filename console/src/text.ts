@@ -14,6 +14,20 @@ export const time = (seconds: number) => at.format(seconds * 1000)
 
 export const timeOfDay = (millis: number) => clock.format(millis)
 
+/** A time that is mostly of today. */
+export const when = (millis: number) =>
+  new Date(millis).toDateString() === new Date().toDateString() ? timeOfDay(millis) : time(millis / 1000)
+
+export const moment = (millis: number) => `${timeOfDay(millis)}.${String(millis % 1000).padStart(3, '0')}`
+
+/** A time as ISO 8601 has it. */
+export const instant = (text: string) => time(Date.parse(text) / 1000)
+
+export function bytes(number: number): string {
+  const power = Math.min(4, Math.floor(Math.log2(number || 1) / 10))
+  return `${rate(number / 1024 ** power)} ${['B', 'KiB', 'MiB', 'GiB', 'TiB'][power]}`
+}
+
 export const mebibytes = (bytes: number) => `${whole.format(bytes / 2 ** 20)} MiB`
 
 export const millis = (micros: number) =>
@@ -30,9 +44,9 @@ export function duration(seconds: number): string {
   return `${Math.floor(seconds / size)} ${unit}`
 }
 
-/** What the node says, as a sentence. */
+/** What the node says, as a sentence; a URI or a key at its beginning stays as it is. */
 export const sentence = (text: string) =>
-  `${text.charAt(0).toUpperCase()}${text.slice(1)}${/[.!?]$/.test(text) ? '' : '.'}`
+  `${text.replace(/^[a-z](?=[a-z]* )/, (first) => first.toUpperCase())}${/[.!?]$/.test(text) ? '' : '.'}`
 
 /** A value of any kind in a line. */
 export function plain(value: unknown): string {

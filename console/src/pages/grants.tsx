@@ -1,16 +1,17 @@
 import { useState } from 'preact/hooks'
 import { ask, call } from '../api'
 import type { Grant } from '../model'
-import { Change, Opener } from '../parts/change'
+import { Act, Change, Opener } from '../parts/change'
 import { Choice, Choices, Text } from '../parts/fields'
-import { type Column, List } from '../parts/list'
+import { List } from '../parts/list'
 import { Heading, Tag } from '../parts/page'
+import { type Column, Table } from '../parts/table'
 import { plain } from '../text'
 
 /** What the router asks for. */
 export const PERMISSIONS = ['wamp.call', 'wamp.register', 'wamp.subscribe', 'wamp.publish']
 
-const MATCHES: [string, string][] = [
+export const MATCHES: [string, string][] = [
   ['exact', 'exactly this URI'],
   ['prefix', 'all that begin with it'],
   ['wildcard', 'a pattern, such as com..name'],
@@ -42,13 +43,24 @@ const columns = (realm: string, onChange: () => void): Column<Grant>[] => [
   },
   {
     title: 'Change',
+    isAct: true,
     cell: (grant) => (
-      <Opener label="Revoke" isDanger>
-        {(close) => <Revoke realm={realm} grant={grant} close={close} onDone={onChange} />}
-      </Opener>
+      <Act
+        label="Revoke"
+        does="grant.revoke"
+        args={[realm, grant]}
+        title={grant.effect === 'deny' ? 'Revoke this denial?' : 'Revoke this grant?'}
+        isDanger
+        before={{ ...grant, resources: grant.resources.map(resource) }}
+        onDone={onChange}
+      >
+        <p>It applies to the next message of open sessions.</p>
+      </Act>
     ),
   },
 ]
+
+export const resource = ({ uri, match }: Grant['resources'][number]) => `${uri || '(everything)'} (${match})`
 
 export function Grants({ realm }: { realm: string }) {
   const [version, setVersion] = useState(0)
@@ -56,7 +68,7 @@ export function Grants({ realm }: { realm: string }) {
   return (
     <>
       <Heading text="Grants">
-        <Opener label="Add a grant">
+        <Opener label="Add a grant" does="grant.create">
           {(close) => <NewGrant realm={realm} of="" close={close} onDone={reload} />}
         </Opener>
       </Heading>
@@ -81,55 +93,7 @@ export function GrantTable({
   grants: Grant[]
   onChange: () => void
 }) {
-  const all = columns(realm, onChange)
-  return (
-    <table>
-      <thead>
-        <tr>
-          {all.map((column) => (
-            <th key={column.title} scope="col">
-              {column.title}
-            </th>
-          ))}
-        </tr>
-      </thead>
-      <tbody>
-        {grants.map((grant) => (
-          <tr key={JSON.stringify(grant)}>
-            {all.map((column) => (
-              <td key={column.title}>{column.cell(grant)}</td>
-            ))}
-          </tr>
-        ))}
-      </tbody>
-    </table>
-  )
-}
-
-function Revoke({
-  realm,
-  grant,
-  close,
-  onDone,
-}: {
-  realm: string
-  grant: Grant
-  close: () => void
-  onDone: () => void
-}) {
-  return (
-    <Change
-      title={grant.effect === 'deny' ? 'Revoke this denial?' : 'Revoke this grant?'}
-      verb="Revoke"
-      isDanger
-      before={grant}
-      apply={() => ask('grant.revoke', [realm, grant])}
-      onDone={onDone}
-      close={close}
-    >
-      <p>It applies to the next message of open sessions.</p>
-    </Change>
-  )
+  return <Table columns={columns(realm, onChange)} rows={grants} />
 }
 
 export function NewGrant({

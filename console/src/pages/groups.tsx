@@ -1,21 +1,21 @@
 import { useState } from 'preact/hooks'
 import { ask, call } from '../api'
 import { FRESH, useLoad } from '../load'
-import type { Group, User } from '../model'
-import { Change, Opener } from '../parts/change'
+import type { Group } from '../model'
+import { Act, Change, Opener } from '../parts/change'
 import { Choices, Text } from '../parts/fields'
 import { List } from '../parts/list'
 import { Facts, Heading, Of, Section } from '../parts/page'
-import { to } from '../route'
+import { go, to } from '../route'
 import { plain } from '../text'
-import { Granted, useGroups } from './users'
+import { Granted, UserList, useGroups } from './users'
 
 export function Groups({ realm }: { realm: string }) {
   const [version, setVersion] = useState(0)
   return (
     <>
       <Heading text="Groups">
-        <Opener label="Add a group">
+        <Opener label="Add a group" does="group.add">
           {(close) => <EditGroup realm={realm} close={close} onDone={() => setVersion(version + 1)} />}
         </Opener>
       </Heading>
@@ -89,28 +89,22 @@ export function GroupPage({ realm, name }: { realm: string; name: string }) {
       <Heading text={name}>
         {group.value && (
           <>
-            <Opener label="Edit">
+            <Opener label="Edit" does="group.update">
               {(close) => (
                 <EditGroup realm={realm} group={group.value as Group} close={close} onDone={reload} />
               )}
             </Opener>
-            <Opener label="Delete" isDanger>
-              {(close) => (
-                <Change
-                  title={`Delete the group ${name}?`}
-                  verb="Delete"
-                  isDanger
-                  before={{ name, groups: group.value?.groups }}
-                  apply={() => ask('group.delete', [realm, name])}
-                  onDone={() => {
-                    location.hash = to('realms', realm, 'groups')
-                  }}
-                  close={close}
-                >
-                  <p>Its members stay, and lose what the group grants them.</p>
-                </Change>
-              )}
-            </Opener>
+            <Act
+              label="Delete"
+              does="group.delete"
+              args={[realm, name]}
+              title={`Delete the group ${name}?`}
+              isDanger
+              before={{ name, groups: group.value.groups }}
+              onDone={() => go(to('realms', realm, 'groups'))}
+            >
+              <p>Its members stay, and lose what the group grants them.</p>
+            </Act>
           </>
         )}
       </Heading>
@@ -128,40 +122,10 @@ export function GroupPage({ realm, name }: { realm: string; name: string }) {
         <>
           <Granted realm={realm} name={name} kind="group" version={version} onChange={reload} />
           <Section title="Members">
-            <Members realm={realm} name={name} />
+            <UserList realm={realm} group={name} />
           </Section>
         </>
       )}
     </>
-  )
-}
-
-/** So many users are looked at, of those that have the name of the group in them. */
-const USERS = 1000
-
-function Members({ realm, name }: { realm: string; name: string }) {
-  const users = useLoad(
-    () => call<User[]>('user.list', [realm], { search: name, limit: USERS }),
-    [realm, name],
-  )
-  return (
-    <Of loaded={users}>
-      {(all) => {
-        const members = all.filter((user) => user.groups.includes(name))
-        return (
-          <>
-            <ul class="plain flowing">
-              {members.map((user) => (
-                <li key={user.username}>
-                  <a href={to('realms', realm, 'users', user.username)}>{user.username}</a>
-                </li>
-              ))}
-            </ul>
-            {!members.length && <p class="quiet">Nobody is in this group.</p>}
-            {all.length === USERS && <p class="quiet">There may be more.</p>}
-          </>
-        )
-      }}
-    </Of>
   )
 }

@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
-import { type Login, type Refusal, request } from '../api'
+import { type Login, Refusal, request } from '../api'
 import { asRefusal } from '../load'
 import { Text } from '../parts/fields'
 import { Heading } from '../parts/page'
@@ -17,8 +17,16 @@ export function loginOf(user: string, secret: string, realm = ''): Login {
 
 /** Proves who somebody is, and returns who the node says it is. */
 export async function enter(login: Login): Promise<Login> {
-  const session = await request<{ authid: string }>(login, 'session.self')
-  return { ...login, user: session.value.authid }
+  try {
+    const { value } = await request<{ authid: string; x_authroles: string[] }>(login, 'session.self')
+    return { ...login, user: value.authid, groups: value.x_authroles }
+  } catch (failure) {
+    // The login was right then, and they may have a grant on something else.
+    if (failure instanceof Refusal && failure.code === 'not_authorized') {
+      return login
+    }
+    throw failure
+  }
 }
 
 export function LoginPage({
@@ -37,6 +45,8 @@ export function LoginPage({
 
   const form = useRef<HTMLFormElement>(null)
   useEffect(() => form.current?.querySelector('input')?.focus(), [])
+
+  const wrong = isByTicket ? 'The ticket is not valid.' : 'The user or the password is wrong.'
 
   const submit = async (event: Event) => {
     event.preventDefault()
@@ -89,7 +99,7 @@ export function LoginPage({
         </details>
         {failure && (
           <p class="note bad" role="alert">
-            {failure.status === 401 ? 'The user or the password is wrong.' : sentence(failure.message)}
+            {failure.status === 401 ? wrong : sentence(failure.message)}
           </p>
         )}
         <button type="submit" class="main" disabled={isBusy}>

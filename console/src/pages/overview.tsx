@@ -6,6 +6,7 @@ import type { Alarm, Cluster, ClusterNode, Member, Samples, Status } from '../mo
 import { Links } from '../parts/links'
 import { Facts, Heading, type Mood, Of, Section, Tag } from '../parts/page'
 import { Plot } from '../parts/plot'
+import { Table } from '../parts/table'
 import { LastHour, rates } from '../samples'
 import { count, duration, mebibytes, millis, rate, sentence, time, timeOfDay } from '../text'
 
@@ -20,7 +21,11 @@ export function Overview() {
   return (
     <>
       <Heading text="Overview">
-        {status.value && <span class="quiet">as of {timeOfDay(status.value.time_ms)}</span>}
+        {status.value && (
+          <span class="quiet">
+            of the node {status.value.node}, at {timeOfDay(status.value.time_ms)}
+          </span>
+        )}
       </Heading>
       <Of loaded={alarms}>
         {(wrong) => (
@@ -80,7 +85,6 @@ function Node({ status }: { status: Status }) {
   return (
     <Facts
       of={[
-        ['Node', status.node],
         ['State', <Tag mood={status.state === 'ready' ? 'good' : 'warning'}>{status.state}</Tag>],
         ['Up for', duration(status.time_ms / 1000 - status.started_at)],
         ['Version', status.version],
@@ -173,37 +177,42 @@ function Nodes() {
 
 function NodeTable({ nodes }: { nodes: ClusterNode[] }) {
   return (
-    <table>
-      <thead>
-        <tr>
-          <th scope="col">Node</th>
-          <th scope="col">State</th>
-          <th scope="col">Sessions</th>
-          <th scope="col">Link</th>
-          <th scope="col" class="minor">
-            Up for
-          </th>
-          <th scope="col" class="minor">
-            Version
-          </th>
-        </tr>
-      </thead>
-      <tbody>
-        {nodes.map((node) => (
-          <tr key={node.id ?? node.address ?? node.name}>
-            <td>
+    <Table
+      rows={nodes}
+      columns={[
+        {
+          title: 'Node',
+          cell: (node) => (
+            <>
               {node.name} {node.self && <span class="quiet">(this one)</span>}
-            </td>
-            <td>
+            </>
+          ),
+        },
+        {
+          title: 'State',
+          cell: (node) => (
+            <>
               <Tag mood={node.state === 'up' ? 'good' : 'bad'}>{node.state}</Tag> {node.refused}
-            </td>
-            <td>{node.sessions === null ? '–' : count(node.sessions)}</td>
-            <td>{node.round_trip_us === null ? '–' : millis(node.round_trip_us)}</td>
-            <td class="minor">{node.started_at ? duration(Date.now() / 1000 - node.started_at) : '–'}</td>
-            <td class="minor">{node.version ?? '–'}</td>
-          </tr>
-        ))}
-      </tbody>
-    </table>
+            </>
+          ),
+        },
+        {
+          title: 'Sessions',
+          isNumber: true,
+          cell: (node) => (node.sessions === null ? '–' : count(node.sessions)),
+        },
+        {
+          title: 'Link',
+          isNumber: true,
+          cell: (node) => (node.round_trip_us === null ? '–' : millis(node.round_trip_us)),
+        },
+        {
+          title: 'Up for',
+          isMinor: true,
+          cell: (node) => (node.started_at ? duration(Date.now() / 1000 - node.started_at) : '–'),
+        },
+        { title: 'Version', isMinor: true, cell: (node) => node.version ?? '–' },
+      ]}
+    />
   )
 }

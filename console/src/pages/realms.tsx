@@ -2,11 +2,11 @@ import { useState } from 'preact/hooks'
 import { ask, call } from '../api'
 import { FRESH, useLoad } from '../load'
 import type { Realm } from '../model'
-import { Change, changed, Opener } from '../parts/change'
+import { Act, Change, changed, Opener } from '../parts/change'
 import { Choice, Choices, Text } from '../parts/fields'
 import { List } from '../parts/list'
 import { Facts, Heading, Of, Section, Tag } from '../parts/page'
-import { to } from '../route'
+import { go, to } from '../route'
 import { count, plain } from '../text'
 import { METHODS } from './sources'
 
@@ -22,7 +22,7 @@ export function Realms() {
   return (
     <>
       <Heading text="Realms">
-        <Opener label="Add a realm">
+        <Opener label="Add a realm" does="realm.create">
           {(close) => <NewRealm close={close} onDone={() => setVersion(version + 1)} />}
         </Opener>
       </Heading>
@@ -89,12 +89,8 @@ export function RealmPage({ realm: uri }: { realm: string }) {
                 ['Security', security(value)],
                 ['New sessions', value.allow_connections ? 'are let in' : 'are refused'],
                 ['Logins', plain(value.authmethods)],
-                ...(value.prototype_uri
-                  ? ([['Inherits from', value.prototype_uri]] as [string, string][])
-                  : []),
-                ...(value.sso_realm_uri
-                  ? ([['Single sign-on', value.sso_realm_uri]] as [string, string][])
-                  : []),
+                ['Inherits from', value.prototype_uri ?? undefined],
+                ['Single sign-on', value.sso_realm_uri ?? undefined],
                 [
                   'Sessions',
                   <a href={to('realms', uri, 'sessions')}>
@@ -120,24 +116,20 @@ export function RealmPage({ realm: uri }: { realm: string }) {
 function Acts({ realm, reload }: { realm: Realm; reload: () => void }) {
   return (
     <>
-      <Opener label="Edit">{(close) => <EditRealm realm={realm} close={close} onDone={reload} />}</Opener>
-      <Opener label="Delete" isDanger>
-        {(close) => (
-          <Change
-            title={`Delete the realm ${realm.uri}?`}
-            verb="Delete"
-            isDanger
-            before={{ uri: realm.uri, description: realm.description }}
-            apply={() => ask('realm.delete', [realm.uri])}
-            onDone={() => {
-              location.hash = to('realms')
-            }}
-            close={close}
-          >
-            <p>All its sessions end. A realm that has users is not deleted: delete them first.</p>
-          </Change>
-        )}
+      <Opener label="Edit" does="realm.update">
+        {(close) => <EditRealm realm={realm} close={close} onDone={reload} />}
       </Opener>
+      <Act
+        label="Delete"
+        does="realm.delete"
+        args={[realm.uri]}
+        title={`Delete the realm ${realm.uri}?`}
+        isDanger
+        before={{ uri: realm.uri, description: realm.description }}
+        onDone={() => go(to('realms'))}
+      >
+        <p>All its sessions end. A realm that has users is not deleted: delete them first.</p>
+      </Act>
     </>
   )
 }

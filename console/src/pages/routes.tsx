@@ -4,8 +4,8 @@ import { useLoad } from '../load'
 import type { Route, Session } from '../model'
 import { List } from '../parts/list'
 import { Facts, Heading, Of, Section } from '../parts/page'
-import { to } from '../route'
-import { count, time } from '../text'
+import { showing, to } from '../route'
+import { count, instant } from '../text'
 
 interface Kind {
   /** As in the names of procedures. */
@@ -66,14 +66,15 @@ function Routes({ realm, kind }: { realm: string; kind: Kind }) {
           { title: 'Match', sort: 'match', isMinor: true, cell: (route) => route.match },
           {
             title: kind.members === 'callees' ? 'Callees' : 'Subscribers',
-            sort: `-${kind.members}`.slice(1),
+            sort: kind.members,
+            isNumber: true,
             cell: (route) => count(route[kind.members] ?? 0),
           },
           {
             title: 'Since',
             sort: 'created',
             isMinor: true,
-            cell: (route) => time(Date.parse(route.created) / 1000),
+            cell: (route) => instant(route.created),
           },
         ]}
         load={(part) => call<Route[]>(`${kind.name}.list`, [realm], { ...part, sort: part.sort || 'uri' })}
@@ -81,6 +82,17 @@ function Routes({ realm, kind }: { realm: string; kind: Kind }) {
       />
     </>
   )
+}
+
+/** Returns a pattern as traces take it, where a star stands for any characters. */
+function starred({ uri, match }: Route): string {
+  if (match === 'wildcard') {
+    return uri
+      .split('.')
+      .map((part) => part || '*')
+      .join('.')
+  }
+  return match === 'prefix' ? `${uri}*` : uri
 }
 
 function RoutePage({ realm, id, kind }: { realm: string; id: string; kind: Kind }) {
@@ -100,18 +112,20 @@ function RoutePage({ realm, id, kind }: { realm: string; id: string; kind: Kind 
   }, [realm, id])
   return (
     <>
-      <Heading text={route.value?.uri || (route.value ? '(everything)' : kind.title)} />
+      <Heading text={route.value?.uri || (route.value ? '(everything)' : kind.title)}>
+        {route.value && (
+          <a class="button" href={showing(to('why', 'trace'), { realm, uri: starred(route.value) })}>
+            See its messages
+          </a>
+        )}
+      </Heading>
       <Of loaded={route}>
-        {({ uri, match, created, invoke }) => (
+        {({ match, created, invoke }) => (
           <Facts
             of={[
-              [
-                kind.name === 'registration' ? 'Procedure' : 'Topic',
-                <span class="uri">{uri || '(everything)'}</span>,
-              ],
               ['Match', match],
-              ...(invoke ? ([['Invokes', invoke]] as [string, string][]) : []),
-              ['Since', time(Date.parse(created) / 1000)],
+              ['Invokes', invoke],
+              ['Since', instant(created)],
             ]}
           />
         )}

@@ -1,13 +1,15 @@
 import { useState } from 'preact/hooks'
 import { ask, call } from '../api'
-import { useLoad } from '../load'
+import { FRESH, useLoad } from '../load'
 import type { Session } from '../model'
 import { Change, Opener } from '../parts/change'
 import { Text } from '../parts/fields'
-import { type Column, List } from '../parts/list'
-import { Facts, Heading, Of } from '../parts/page'
-import { to } from '../route'
+import { List } from '../parts/list'
+import { Facts, Heading, Of, Section } from '../parts/page'
+import type { Column } from '../parts/table'
+import { go, showing, to } from '../route'
 import { count, plain } from '../text'
+import { LossesOf } from './losses'
 
 const address = (session: Session) => session.transport.peer ?? `${session.transport.type}, on this machine`
 
@@ -27,20 +29,28 @@ const columns = (realm: string): Column<Session>[] => [
 ]
 
 export function Sessions({ realm }: { realm: string }) {
-  const all = useLoad(() => call<number>('session.count', [realm]), [realm])
+  const all = useLoad(() => call<number>('session.count', [realm]), [realm], FRESH)
   return (
     <>
       <Heading text="Sessions">
         {all.value !== undefined && <span class="quiet">{count(all.value)} in all</span>}
       </Heading>
-      <List
-        of="sessions"
-        columns={columns(realm)}
-        load={(part) => call<Session[]>('session.list', [realm], { ...part })}
-        name={(session) => session.session}
-        empty="Nobody is connected to this realm."
-      />
+      <SessionList realm={realm} />
     </>
+  )
+}
+
+/** The sessions of a realm, or those of a user. */
+export function SessionList({ realm, user }: { realm: string; user?: string }) {
+  return (
+    <List
+      of="sessions"
+      isInside={user !== undefined}
+      columns={columns(realm)}
+      load={(part) => call<Session[]>('session.list', [realm], { ...part, authid: user })}
+      name={(session) => session.session}
+      empty={user === undefined ? 'Nobody is connected to this realm.' : `${user} is not connected.`}
+    />
   )
 }
 
@@ -50,19 +60,26 @@ export function SessionPage({ realm, id }: { realm: string; id: string }) {
     <>
       <Heading text={session.value ? `Session of ${session.value.authid}` : 'Session'}>
         {session.value && (
-          <Opener label="Disconnect" isDanger>
+          <a class="button" href={showing(to('why', 'trace'), { realm, session: id })}>
+            See its messages
+          </a>
+        )}
+        {session.value && (
+          <Opener label="Disconnect" does="session.kill" isDanger>
             {(close) => <Disconnect realm={realm} session={session.value as Session} close={close} />}
           </Opener>
         )}
       </Heading>
       <Of loaded={session}>{(value) => <Details realm={realm} session={value} />}</Of>
+      <Section title="Lost and refused messages">
+        <LossesOf realm={realm} session={Number(id)} />
+      </Section>
     </>
   )
 }
 
 /** Where the sessions are listed that have a text in them. */
-const found = (realm: string, text: string) =>
-  `${to('realms', realm, 'sessions')}?${new URLSearchParams({ search: text })}`
+const found = (realm: string, search: string) => showing(to('realms', realm, 'sessions'), { search })
 
 function Details({ realm, session }: { realm: string; session: Session }) {
   const { session: id, authid, authrole: _, authmethod, authprovider, transport, ...more } = session
@@ -76,7 +93,7 @@ function Details({ realm, session }: { realm: string; session: Session }) {
           ['Transport', transport.type],
           ['Groups', groups(session)],
           ['Login', `${authmethod}, by ${authprovider}`],
-          ['Session', id],
+          ['Session', <span class="uri">{id}</span>],
           ...Object.entries(more).map(([name, value]): [string, string] => [name, plain(value)]),
         ]}
       />
@@ -103,9 +120,7 @@ function Disconnect({ realm, session, close }: { realm: string; session: Session
       isDanger
       before={{ session: session.session, user: session.authid, address: address(session) }}
       apply={() => ask('session.kill', [realm, session.session], { message })}
-      onDone={() => {
-        location.hash = to('realms', realm, 'sessions')
-      }}
+      onDone={() => go(to('realms', realm, 'sessions'))}
       close={close}
     >
       <p>

@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks'
 import { ask, call } from '../api'
 import type { Source } from '../model'
-import { Change, Opener } from '../parts/change'
+import { Act, Change, Opener } from '../parts/change'
 import { Choice, Text } from '../parts/fields'
 import { List } from '../parts/list'
 import { Heading } from '../parts/page'
@@ -22,7 +22,7 @@ export const METHODS = [
 
 const EVERYWHERE = '0.0.0.0/0'
 
-const from = (cidr: string) => (cidr === EVERYWHERE ? 'everywhere' : cidr)
+export const from = (cidr: string) => (cidr === EVERYWHERE ? 'everywhere' : cidr)
 
 export function Sources({ realm }: { realm: string }) {
   const [version, setVersion] = useState(0)
@@ -30,7 +30,7 @@ export function Sources({ realm }: { realm: string }) {
   return (
     <>
       <Heading text="Sources">
-        <Opener label="Add a source">
+        <Opener label="Add a source" does="source.add">
           {(close) => <NewSource realm={realm} close={close} onDone={reload} />}
         </Opener>
       </Heading>
@@ -44,29 +44,19 @@ export function Sources({ realm }: { realm: string }) {
           { title: 'From', sort: 'cidr', cell: (source) => from(source.cidr) },
           {
             title: 'Change',
+            isAct: true,
             cell: (source) => (
-              <Opener label="Delete" isDanger>
-                {(close) => (
-                  <Change
-                    title="Delete this source?"
-                    verb="Delete"
-                    isDanger
-                    before={{ users: source.usernames, login: source.authmethod, from: from(source.cidr) }}
-                    apply={() =>
-                      ask('source.delete', [
-                        realm,
-                        ...[source.usernames].flat(),
-                        source.cidr,
-                        source.authmethod,
-                      ])
-                    }
-                    onDone={reload}
-                    close={close}
-                  >
-                    <p>Open sessions stay; new ones need another source.</p>
-                  </Change>
-                )}
-              </Opener>
+              <Act
+                label="Delete"
+                does="source.delete"
+                args={[realm, ...[source.usernames].flat(), source.cidr, source.authmethod]}
+                title="Delete this source?"
+                isDanger
+                before={{ users: source.usernames, login: source.authmethod, from: from(source.cidr) }}
+                onDone={reload}
+              >
+                <p>Open sessions stay; new ones need another source.</p>
+              </Act>
             ),
           },
         ]}

@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks'
-import { ask, call } from '../api'
+import { call } from '../api'
 import type { Ticket } from '../model'
-import { Change, Opener } from '../parts/change'
+import { Act } from '../parts/change'
 import { List } from '../parts/list'
 import { Heading } from '../parts/page'
 import { to } from '../route'
@@ -24,6 +24,7 @@ export function TicketList({ realm, name }: { realm: string; name: string }) {
   return (
     <List
       of="tickets"
+      isInside={name !== ALL}
       version={version}
       columns={[
         {
@@ -40,22 +41,19 @@ export function TicketList({ realm, name }: { realm: string; name: string }) {
         },
         {
           title: 'Change',
+          isAct: true,
           cell: (ticket) => (
-            <Opener label="Revoke" isDanger>
-              {(close) => (
-                <Change
-                  title={`Revoke this ticket of ${ticket.authid}?`}
-                  verb="Revoke"
-                  isDanger
-                  before={{ user: ticket.authid, issued: time(ticket.issued_at), ticket: ticket.id }}
-                  apply={() => ask('ticket.revoke', [realm, ticket.id])}
-                  onDone={() => setVersion(version + 1)}
-                  close={close}
-                >
-                  <p>Sessions that have logged in with it end.</p>
-                </Change>
-              )}
-            </Opener>
+            <Act
+              label="Revoke"
+              does="ticket.revoke"
+              args={[realm, ticket.id]}
+              title={`Revoke this ticket of ${ticket.authid}?`}
+              isDanger
+              before={{ user: ticket.authid, issued: time(ticket.issued_at), ticket: ticket.id }}
+              onDone={() => setVersion(version + 1)}
+            >
+              <p>Sessions that have logged in with it end.</p>
+            </Act>
           ),
         },
       ]}

@@ -1,14 +1,16 @@
 import { useState } from 'preact/hooks'
 import { ask, call } from '../api'
 import { FRESH, useLoad } from '../load'
-import type { Explanation, Grant, Group, Session, User } from '../model'
-import { Change, changed, Opener } from '../parts/change'
-import { Choice, Choices, Text } from '../parts/fields'
+import type { Grant, Group, User } from '../model'
+import { Act, Change, changed, Opener } from '../parts/change'
+import { Choices, Text } from '../parts/fields'
 import { List } from '../parts/list'
 import { Facts, Heading, Of, Section, Tag } from '../parts/page'
-import { to } from '../route'
+import { go, showing, to } from '../route'
 import { plain } from '../text'
-import { GrantTable, NewGrant, PERMISSIONS } from './grants'
+import { GrantTable, NewGrant } from './grants'
+import { Permission } from './may'
+import { SessionList } from './sessions'
 import { TicketList } from './tickets'
 
 const state = (user: User) => (
@@ -20,33 +22,41 @@ export function Users({ realm }: { realm: string }) {
   return (
     <>
       <Heading text="Users">
-        <Opener label="Add a user">
+        <Opener label="Add a user" does="user.add">
           {(close) => <NewUser realm={realm} close={close} onDone={() => setVersion(version + 1)} />}
         </Opener>
       </Heading>
-      <List
-        of="users"
-        version={version}
-        columns={[
-          {
-            title: 'Name',
-            sort: 'username',
-            cell: (user: User) => <a href={to('realms', realm, 'users', user.username)}>{user.username}</a>,
-          },
-          { title: 'Groups', cell: (user) => plain(user.groups) },
-          { title: 'State', sort: 'enabled', cell: state },
-          {
-            title: 'Password',
-            sort: 'has_password',
-            isMinor: true,
-            cell: (user) => (user.has_password ? 'yes' : 'no'),
-          },
-        ]}
-        load={(part) => call<User[]>('user.list', [realm], { ...part })}
-        name={(user) => user.username}
-        empty="This realm has no users."
-      />
+      <UserList realm={realm} version={version} />
     </>
+  )
+}
+
+/** The users of a realm, or those of a group. */
+export function UserList({ realm, group, version = 0 }: { realm: string; group?: string; version?: number }) {
+  return (
+    <List
+      of="users"
+      isInside={group !== undefined}
+      version={version}
+      columns={[
+        {
+          title: 'Name',
+          sort: 'username',
+          cell: (user: User) => <a href={to('realms', realm, 'users', user.username)}>{user.username}</a>,
+        },
+        { title: 'Groups', cell: (user) => plain(user.groups) },
+        { title: 'State', sort: 'enabled', cell: state },
+        {
+          title: 'Password',
+          sort: 'has_password',
+          isMinor: true,
+          cell: (user) => (user.has_password ? 'yes' : 'no'),
+        },
+      ]}
+      load={(part) => call<User[]>('user.list', [realm], { ...part, group })}
+      name={(user) => user.username}
+      empty={group === undefined ? 'This realm has no users.' : 'Nobody is in this group.'}
+    />
   )
 }
 
@@ -116,9 +126,7 @@ export function UserPage({ realm, name }: { realm: string; name: string }) {
               ['Password', value.has_password ? 'yes' : 'no'],
               ['Keys', value.has_authorized_keys ? 'yes' : 'no'],
               ['Aliases', plain(value.aliases)],
-              ...(value.sso_realm_uri
-                ? ([['Logs in through', value.sso_realm_uri]] as [string, string][])
-                : []),
+              ['Logs in through', value.sso_realm_uri ?? undefined],
               ...Object.entries(value.meta).map(([key, each]): [string, string] => [key, plain(each)]),
             ]}
           />
@@ -126,10 +134,12 @@ export function UserPage({ realm, name }: { realm: string; name: string }) {
       </Of>
       {user.value && (
         <>
-          <Question realm={realm} name={name} version={version} />
+          <Section title="May they?">
+            <Permission realm={realm} user={name} version={version} />
+          </Section>
           <Granted realm={realm} name={name} kind="user" version={version} onChange={reload} />
           <Section title="Sessions">
-            <UserSessions realm={realm} name={name} />
+            <SessionList realm={realm} user={name} />
           </Section>
           <Section title="Tickets">
             <TicketList realm={realm} name={name} />
@@ -147,61 +157,40 @@ const GroupLink = ({ realm, name }: { realm: string; name: string }) => (
 )
 
 function Acts({ realm, user, reload }: { realm: string; user: User; reload: () => void }) {
-  const { username } = user
+  const { username, enabled } = user
+  const label = enabled ? 'Disable' : 'Enable'
   return (
     <>
-      <Opener label="Edit">
+      <a class="button" href={showing(to('why', 'trace'), { realm, user: username })}>
+        See their messages
+      </a>
+      <Opener label="Edit" does="user.update">
         {(close) => <EditUser realm={realm} user={user} close={close} onDone={reload} />}
       </Opener>
-      <Opener label={user.enabled ? 'Disable' : 'Enable'}>
-        {(close) => <SwitchUser realm={realm} user={user} close={close} onDone={reload} />}
-      </Opener>
-      <Opener label="Delete" isDanger>
-        {(close) => (
-          <Change
-            title={`Delete ${username}?`}
-            verb="Delete"
-            isDanger
-            before={{ username, groups: user.groups, aliases: user.aliases, meta: user.meta }}
-            apply={() => ask('user.delete', [realm, username])}
-            onDone={() => {
-              location.hash = to('realms', realm, 'users')
-            }}
-            close={close}
-          >
-            <p>All sessions of this user end. This cannot be undone.</p>
-          </Change>
-        )}
-      </Opener>
+      <Act
+        key={label}
+        label={label}
+        does={enabled ? 'user.disable' : 'user.enable'}
+        args={[realm, username]}
+        title={`${label} ${username}?`}
+        before={{ enabled }}
+        after={{ enabled: !enabled }}
+        onDone={reload}
+      >
+        {enabled && <p>All sessions of this user end, and their tickets are revoked.</p>}
+      </Act>
+      <Act
+        label="Delete"
+        does="user.delete"
+        args={[realm, username]}
+        title={`Delete ${username}?`}
+        isDanger
+        before={{ username, groups: user.groups, aliases: user.aliases, meta: user.meta }}
+        onDone={() => go(to('realms', realm, 'users'))}
+      >
+        <p>All sessions of this user end. This cannot be undone.</p>
+      </Act>
     </>
-  )
-}
-
-/** Disables a user, or enables them: what it said when it was opened, whatever others do meanwhile. */
-function SwitchUser({
-  realm,
-  user,
-  close,
-  onDone,
-}: {
-  realm: string
-  user: User
-  close: () => void
-  onDone: () => void
-}) {
-  const [{ username, enabled }] = useState(user)
-  return (
-    <Change
-      title={enabled ? `Disable ${username}?` : `Enable ${username}?`}
-      verb={enabled ? 'Disable' : 'Enable'}
-      before={{ enabled }}
-      after={{ enabled: !enabled }}
-      apply={() => ask(enabled ? 'user.disable' : 'user.enable', [realm, username])}
-      onDone={onDone}
-      close={close}
-    >
-      {enabled && <p>All sessions of this user end, and their tickets are revoked.</p>}
-    </Change>
   )
 }
 
@@ -251,37 +240,6 @@ function EditUser({
   )
 }
 
-function UserSessions({ realm, name }: { realm: string; name: string }) {
-  const sessions = useLoad(async () => {
-    // Others may have the name in them as well, such as in a group: it begins where those of the user do.
-    const found = await call<Session[]>('session.list', [realm], {
-      search: name,
-      sort: 'authid',
-      after: { '!': '', authid: name },
-      limit: 100,
-    })
-    return found.filter((session) => session.authid === name)
-  }, [realm, name])
-  return (
-    <Of loaded={sessions}>
-      {(all) =>
-        all.length ? (
-          <ul class="plain">
-            {all.map((session) => (
-              <li key={session.session}>
-                <a href={to('realms', realm, 'sessions', session.session)}>{session.session}</a>{' '}
-                <span class="quiet">{session.transport.peer}</span>
-              </li>
-            ))}
-          </ul>
-        ) : (
-          <p class="quiet">{name} is not connected.</p>
-        )
-      }
-    </Of>
-  )
-}
-
 /** What a user or group is granted, also by the groups around it. */
 export function Granted({
   realm,
@@ -301,7 +259,7 @@ export function Granted({
     <Section
       title="Grants"
       actions={
-        <Opener label="Add a grant">
+        <Opener label="Add a grant" does="grant.create">
           {(close) => <NewGrant realm={realm} of={name} close={close} onDone={onChange} />}
         </Opener>
       }
@@ -316,63 +274,5 @@ export function Granted({
         }
       </Of>
     </Section>
-  )
-}
-
-const OUTCOMES: Record<string, string> = {
-  denied: 'A denial forbids it.',
-  not_granted: 'No grant allows it.',
-  malformed: 'No URI looks like this.',
-  security_off: 'This realm allows everything to everybody.',
-  no_such_user: 'The user is disabled.',
-}
-
-/** Asks whether a user may do something, and which rule decides. */
-function Question({ realm, name, version }: { realm: string; name: string; version: number }) {
-  const [permission, setPermission] = useState('wamp.call')
-  const [uri, setUri] = useState('')
-  const [asked, setAsked] = useState<string[]>()
-  const answer = useLoad(
-    async () =>
-      asked ? { asked, why: await call<Explanation>('rbac.explain', [realm, name, ...asked]) } : null,
-    [realm, name, asked, version],
-  )
-  return (
-    <Section title="May they?">
-      <form
-        class="tools"
-        onSubmit={(event) => {
-          event.preventDefault()
-          setAsked([permission, uri])
-        }}
-      >
-        <Choice label="Permission" of={PERMISSIONS} value={permission} onChoose={setPermission} />
-        <Text label="URI" value={uri} onInput={setUri} />
-        <button type="submit">Ask</button>
-      </form>
-      {asked && <Of loaded={answer}>{(told) => told && <Why {...told} />}</Of>}
-    </Section>
-  )
-}
-
-function Why({ why, asked }: { why: Explanation; asked: string[] }) {
-  const grant = why.rule?.grant
-  return (
-    <div class={`note ${why.allowed ? 'good' : 'warning'}`} role="status">
-      <p>
-        <Tag mood={why.allowed ? 'good' : 'warning'}>{why.allowed ? 'allowed' : 'refused'}</Tag>{' '}
-        <span class="uri">{asked.join(' ')}</span>
-      </p>
-      {OUTCOMES[why.outcome] && <p>{OUTCOMES[why.outcome]}</p>}
-      {grant && (
-        <p>
-          The rule: {grant.effect} {plain(grant.permissions)} on{' '}
-          <span class="uri">
-            {grant.resources.map(({ uri, match }) => `${uri || '(everything)'} (${match})`).join(', ')}
-          </span>{' '}
-          for {plain(grant.roles)}.
-        </p>
-      )}
-    </div>
   )
 }

@@ -1,29 +1,92 @@
 // Whatever changes something shows first what will be different.
 import type { ComponentChildren } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
-import type { Answer, Refusal } from '../api'
+import { type Answer, ask, type Refusal } from '../api'
 import { asRefusal } from '../load'
+import { useMay } from '../rights'
 import { plain } from '../text'
 import { Failure } from './page'
 
-/** A button that opens a dialog. */
+/** A button that opens a dialog, for those who may do what it is for. */
 export function Opener({
   label,
+  does,
   isDanger = false,
   children,
 }: {
   label: string
+  /** The procedure, such as `user.add`. */
+  does: string
   isDanger?: boolean
   children: (close: () => void) => ComponentChildren
 }) {
   const [isOpen, setOpen] = useState(false)
   return (
-    <>
-      <button type="button" class={isDanger ? 'danger' : ''} onClick={() => setOpen(true)}>
-        {label}
-      </button>
-      {isOpen && children(() => setOpen(false))}
-    </>
+    useMay(does) && (
+      <>
+        <button type="button" class={isDanger ? 'danger' : ''} onClick={() => setOpen(true)}>
+          {label}
+        </button>
+        {isOpen && children(() => setOpen(false))}
+      </>
+    )
+  )
+}
+
+/** A button for a change that needs nothing but to be confirmed. */
+export function Act({
+  label,
+  does,
+  args,
+  ...change
+}: {
+  label: string
+  does: string
+  args: unknown[]
+  title: string
+  isDanger?: boolean
+  before?: object
+  after?: object
+  onDone: () => void
+  children?: ComponentChildren
+}) {
+  return (
+    <Opener label={label} does={does} isDanger={change.isDanger ?? false}>
+      {(close) => <Change {...change} verb={label} apply={() => ask(does, args)} close={close} />}
+    </Opener>
+  )
+}
+
+/** Pauses a thing or resumes it, by the procedures of its kind. */
+export function Pause({
+  kind,
+  args,
+  isPaused,
+  onDone,
+  children,
+}: {
+  kind: string
+  /** The last one is its name. */
+  args: string[]
+  isPaused: boolean
+  onDone: () => void
+  /** What a pause means. */
+  children: ComponentChildren
+}) {
+  const label = isPaused ? 'Resume' : 'Pause'
+  return (
+    <Act
+      key={label} // An open dialog does not turn into its opposite when somebody else is quicker.
+      label={label}
+      does={`${kind}.${label.toLowerCase()}`}
+      args={args}
+      title={`${label} ${args.at(-1)}?`}
+      before={{ paused: isPaused }}
+      after={{ paused: !isPaused }}
+      onDone={onDone}
+    >
+      {!isPaused && children}
+    </Act>
   )
 }
 
@@ -34,6 +97,7 @@ export function Change({
   isDanger = false,
   before,
   after,
+  difference,
   apply,
   onDone,
   close,
@@ -47,6 +111,8 @@ export function Change({
   before?: object
   /** The object as it will be; empty when it will be gone. */
   after?: object
+  /** Shows what changes, in place of these two. */
+  difference?: ComponentChildren
   apply: () => Promise<Answer<unknown>>
   onDone: () => void
   close: () => void
@@ -66,6 +132,7 @@ export function Change({
       const answer = await apply()
       setWarnings(answer.warnings)
       if (!answer.warnings.length) {
+        dialog.current?.close() // It gives the focus back to its button.
         onDone()
         close()
       }
@@ -102,7 +169,7 @@ export function Change({
         ) : (
           <>
             {children}
-            <Difference before={before ?? {}} after={after ?? {}} />
+            {difference ?? <Difference before={before ?? {}} after={after ?? {}} />}
           </>
         )}
         {failure && <Failure refusal={failure} />}

@@ -5,6 +5,7 @@ import { useId } from 'preact/hooks'
 export function Text({
   label,
   hint,
+  placeholder = '',
   value,
   onInput,
   isSecret = false,
@@ -13,6 +14,7 @@ export function Text({
 }: {
   label: string
   hint?: string
+  placeholder?: string
   value: string
   onInput: (value: string) => void
   isSecret?: boolean
@@ -27,6 +29,7 @@ export function Text({
         id={id}
         {...(isSecret ? { type: 'password' } : {})}
         value={value}
+        placeholder={placeholder}
         required={!isOptional}
         autocomplete={autocomplete}
         autocapitalize="none"

@@ -1,8 +1,9 @@
-import type { ComponentChildren } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { useLoad } from '../load'
-import { note, usePlace } from '../route'
+import { useNoted } from '../route'
+import { count } from '../text'
 import { Failure } from './page'
+import { type Column, Table } from './table'
 
 /** Which part of a list the node is asked for. */
 export interface Part {
@@ -10,15 +11,6 @@ export interface Part {
   sort?: string
   limit: number
   after?: unknown
-}
-
-export interface Column<T> {
-  title: string
-  /** The key that the node sorts by; without one it cannot. */
-  sort?: string
-  /** Left out where there is no room for it. */
-  isMinor?: boolean
-  cell: (row: T) => ComponentChildren
 }
 
 const ROWS = 50
@@ -32,6 +24,7 @@ export function List<T extends object>({
   name,
   empty,
   version = 0,
+  isInside = false,
 }: {
   /** What is in it, such as `users`. */
   of: string
@@ -42,10 +35,11 @@ export function List<T extends object>({
   empty: string
   /** Another one has the list loaded again. */
   version?: number
+  /** Whether it is a part of a page, which may have other lists. */
+  isInside?: boolean
 }) {
-  const { query } = usePlace()
-  const [search, setSearch] = useState(query.get('search') ?? '')
-  const [sort, setSort] = useState(query.get('sort') ?? '')
+  const [search, setSearch] = useNoted(isInside ? `${of}.search` : 'search')
+  const [sort, setSort] = useNoted(isInside ? `${of}.sort` : 'sort')
   const [before, setBefore] = useState<unknown[]>([])
   const wanted = usePause(search)
   const after = before.at(-1)
@@ -57,69 +51,56 @@ export function List<T extends object>({
   const last = rows.at(-1)
   const first = before.length * ROWS
 
-  const show = (query: { search?: string; sort?: string }) => {
-    const all = { search, sort, ...query }
+  const hasMore = (page.value?.length ?? 0) > ROWS
+  /** A few rows among other things need no tools. */
+  const isPlain = isInside && !hasMore && !search && !before.length
+
+  const fromStart = (set: (value: string) => void) => (value: string) => {
     setBefore([])
-    setSearch(all.search)
-    setSort(all.sort)
-    note(all)
+    set(value)
+  }
+
+  const summary = () => {
+    if (page.isLoading || page.failure) {
+      return page.isLoading ? 'Loading …' : ''
+    }
+    if (rows.length) {
+      return isPlain ? '' : `${count(first + 1)} to ${count(first + rows.length)}`
+    }
+    return wanted ? `Nothing here has “${wanted}” in it.` : empty
   }
 
   return (
     <div class="list">
-      <div class="tools">
-        <input
-          type="search"
-          aria-label={`Search ${of}`}
-          placeholder={`Search ${of}`}
-          value={search}
-          onInput={(event) => show({ search: event.currentTarget.value })}
-        />
-        <button type="button" onClick={page.reload}>
-          Refresh
-        </button>
-      </div>
-      {page.failure && <Failure refusal={page.failure} retry={page.reload} />}
-      {rows.length > 0 && (
-        <table aria-busy={page.isLoading}>
-          <thead>
-            <tr>
-              {columns.map((column) => (
-                <Title key={column.title} column={column} sort={sort} onSort={(to) => show({ sort: to })} />
-              ))}
-            </tr>
-          </thead>
-          <tbody>
-            {rows.map((row) => (
-              <tr key={JSON.stringify(row)}>
-                {columns.map((column) => (
-                  <td key={column.title} class={column.isMinor ? 'minor' : ''}>
-                    {column.cell(row)}
-                  </td>
-                ))}
-              </tr>
-            ))}
-          </tbody>
-        </table>
+      {!isPlain && (
+        <div class="tools">
+          <input
+            type="search"
+            aria-label={`Search ${of}`}
+            placeholder={`Search ${of}`}
+            value={search}
+            onInput={(event) => fromStart(setSearch)(event.currentTarget.value)}
+          />
+          <button type="button" onClick={page.reload}>
+            Refresh
+          </button>
+        </div>
       )}
+      {page.failure && <Failure refusal={page.failure} retry={page.reload} />}
+      <Table
+        columns={columns}
+        rows={rows}
+        order={{ sort, onSort: fromStart(setSort) }}
+        isBusy={page.isLoading}
+      />
       <div class="tools" role="status">
-        <span class="quiet">
-          {page.isLoading
-            ? 'Loading …'
-            : page.failure
-              ? ''
-              : rows.length
-                ? `${first + 1} to ${first + rows.length}`
-                : wanted
-                  ? `Nothing here has “${wanted}” in it.`
-                  : empty}
-        </span>
+        <span class="quiet">{summary()}</span>
         {before.length > 0 && (
           <button type="button" onClick={() => setBefore(before.slice(0, -1))}>
             Previous
           </button>
         )}
-        {last && !page.failure && (page.value?.length ?? 0) > ROWS && (
+        {last && !page.failure && hasMore && (
           <button
             type="button"
             onClick={() => page.isLoading || setBefore([...before, name && !sort ? name(last) : last])}
@@ -129,40 +110,6 @@ export function List<T extends object>({
         )}
       </div>
     </div>
-  )
-}
-
-function Title<T>({
-  column,
-  sort,
-  onSort,
-}: {
-  column: Column<T>
-  sort: string
-  onSort: (sort: string) => void
-}) {
-  const key = column.sort
-  const isRising = sort === key
-  const isFalling = sort === `-${key}`
-  return (
-    <th
-      scope="col"
-      class={column.isMinor ? 'minor' : ''}
-      aria-sort={key && isRising ? 'ascending' : key && isFalling ? 'descending' : undefined}
-    >
-      {key ? (
-        <button
-          type="button"
-          class="sort"
-          onClick={() => onSort(isRising ? `-${key}` : isFalling ? '' : key)}
-        >
-          {column.title}
-          <span aria-hidden="true">{isRising ? ' ↑' : isFalling ? ' ↓' : ''}</span>
-        </button>
-      ) : (
-        column.title
-      )}
-    </th>
   )
 }
 

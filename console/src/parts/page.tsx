@@ -41,14 +41,24 @@ export function Section({
   )
 }
 
+/** What a node need not have: nothing has failed then. */
+const ABSENT = ['no_kafka']
+
 export function Failure({ refusal, retry }: { refusal: Refusal; retry?: () => void }) {
+  if (ABSENT.includes(refusal.code)) {
+    return (
+      <p class="note" role="status">
+        {sentence(refusal.message)}
+      </p>
+    )
+  }
   const isRight = refusal.status === 403
   return (
     <div class="note bad" role="alert">
       <p>
         <strong>{isRight ? 'You may not do this.' : 'That did not work.'}</strong> {sentence(refusal.message)}
       </p>
-      {retry && !isRight && (
+      {retry && !isRight && refusal.status !== 404 && (
         <button type="button" onClick={retry}>
           Try again
         </button>
@@ -56,6 +66,22 @@ export function Failure({ refusal, retry }: { refusal: Refusal; retry?: () => vo
     </div>
   )
 }
+
+/** What the node remarks on an answer, such as that others do not answer. */
+export const Remarks = ({ of }: { of: string[] }) => (
+  <>
+    {of.map((text) => (
+      <p key={text} class="note warning" role="status">
+        {sentence(text)}
+      </p>
+    ))}
+  </>
+)
+
+/** A text of the node, which has commands and keys in backquotes. */
+export const Advice = ({ text }: { text: string }) => (
+  <>{text.split('`').map((part, i) => (i % 2 ? <code key={i}>{part}</code> : part))}</>
+)
 
 /** Shows what was asked for, or why it is not there. */
 export function Of<T>({
@@ -78,16 +104,18 @@ export function Of<T>({
   )
 }
 
-/** Names and values. */
+/** Names and values; those that are undefined are left out. */
 export function Facts({ of }: { of: [string, ComponentChildren][] }) {
   return (
     <dl class="facts">
-      {of.map(([name, value]) => (
-        <div key={name}>
-          <dt>{name}</dt>
-          <dd>{value}</dd>
-        </div>
-      ))}
+      {of
+        .filter(([, value]) => value !== undefined)
+        .map(([name, value]) => (
+          <div key={name}>
+            <dt>{name}</dt>
+            <dd>{value}</dd>
+          </div>
+        ))}
     </dl>
   )
 }

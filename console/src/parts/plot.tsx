@@ -6,7 +6,7 @@ export interface Line {
   values: number[]
 }
 
-const HOUR = 3_600_000
+const MINUTE = 60_000
 const WIDTH = 360
 const HEIGHT = 80
 
@@ -34,16 +34,19 @@ export function Plot({
 }) {
   const [pointed, setPointed] = useState<number>()
   const end = times.at(-1) ?? 0
+  // A node that has just started has less than an hour to show.
+  const minutes = Math.min(60, Math.max(5, Math.ceil((end - (times[0] ?? end)) / MINUTE)))
+  const span = minutes * MINUTE
   const highest = Math.max(...lines.flatMap((line) => line.values), 0)
   const top = most ?? (highest || 1)
-  const x = (time: number) => WIDTH - ((end - time) / HOUR) * WIDTH
+  const x = (time: number) => WIDTH - ((end - time) / span) * WIDTH
   const height = (value: number) => (isWide ? Math.log10(1 + value / SMALL) : value)
   const y = (value: number) => HEIGHT - (height(Math.min(value, top)) / height(top)) * HEIGHT
   const shown = pointed ?? times.length - 1
 
   const point = (event: PointerEvent & { currentTarget: SVGSVGElement }) => {
     const box = event.currentTarget.getBoundingClientRect()
-    const time = end - HOUR * (1 - (event.clientX - box.left) / box.width)
+    const time = end - span * (1 - (event.clientX - box.left) / box.width)
     const next = times.findIndex((each) => each >= time)
     setPointed(next < 0 ? undefined : next)
   }
@@ -62,7 +65,7 @@ export function Plot({
         viewBox={`0 0 ${WIDTH} ${HEIGHT}`}
         preserveAspectRatio="none"
         role="img"
-        aria-label={`${title}: at most ${text(highest)} in the last hour`}
+        aria-label={`${title}: at most ${text(highest)} in the last ${minutes} minutes`}
         onPointerMove={point}
         onPointerLeave={() => setPointed(undefined)}
       >
@@ -80,7 +83,7 @@ export function Plot({
         )}
       </svg>
       <p class="axis quiet" aria-hidden="true">
-        <span>1 h ago</span>
+        <span>{minutes} min ago</span>
         <span>{pointed === undefined ? `at most ${text(highest)}` : timeOfDay(times[pointed] ?? 0)}</span>
         <span>now</span>
       </p>

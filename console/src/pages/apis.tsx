@@ -1,0 +1,143 @@
+import { useState } from 'preact/hooks'
+import { call } from '../api'
+import { present } from '../few'
+import { FRESH, useLoad } from '../load'
+import type { Api } from '../model'
+import { Act, Opener } from '../parts/change'
+import { Document, EditDocument } from '../parts/document'
+import { List } from '../parts/list'
+import { Heading, Of, Remarks, Section, Tag } from '../parts/page'
+import { Table } from '../parts/table'
+import { go, to } from '../route'
+import { count, plain } from '../text'
+
+const METHODS = ['get', 'head', 'post', 'put', 'patch', 'delete', 'options']
+
+const example = (realm: string) => ({
+  id: 'hello',
+  realm_uri: realm,
+  versions: {
+    '1.0': {
+      base_path: '/api',
+      paths: { '/hello': { get: { action: { type: 'wamp_call', procedure: 'com.example.hello' } } } },
+    },
+  },
+})
+
+const pathsOf = ({ versions = {} }: Api) =>
+  Object.entries(versions).flatMap(([version, { base_path = '', paths = {} }]) =>
+    Object.entries(paths).map(([path, content]) => ({
+      version,
+      path: base_path + path,
+      methods: METHODS.filter((method) => method in content).map((method) => method.toUpperCase()),
+    })),
+  )
+
+/** Returns what was loaded, without what the node says of it. */
+const documentOf = ({ refused: _, ...document }: Api) => document
+
+/** The master realm lists the APIs of all realms. */
+const isOf = (realm: string) => (api: Api) => api.realm_uri === realm
+
+const findApi = async (realm: string, id: string) =>
+  (await call<Api[]>('api.list', [realm], { search: id })).filter(isOf(realm)).find((api) => api.id === id)
+
+function Edit({ realm, api, onDone }: { realm: string; api?: Api; onDone: () => void }) {
+  return (
+    <Opener label={api ? 'Edit' : 'Load an API'} does="api.load">
+      {(close) => (
+        <EditDocument
+          title={api ? `Edit ${api.id}` : 'Load an API'}
+          does="api.load"
+          args={[realm]}
+          nameKey="id"
+          {...(api ? { present: documentOf(api) } : { example: example(realm) })}
+          find={(id) => findApi(realm, id).then((found) => found && documentOf(found))}
+          onDone={onDone}
+          close={close}
+        />
+      )}
+    </Opener>
+  )
+}
+
+export function Apis({ realm }: { realm: string }) {
+  const [version, setVersion] = useState(0)
+  return (
+    <>
+      <Heading text="APIs">
+        <Edit realm={realm} onDone={() => setVersion(version + 1)} />
+      </Heading>
+      <p class="quiet">Specifications by which the gateway turns HTTP requests into calls and events.</p>
+      <List
+        of="APIs"
+        version={version}
+        columns={[
+          {
+            title: 'Id',
+            sort: 'id',
+            cell: (api: Api) => <a href={to('realms', api.realm_uri, 'apis', api.id)}>{api.id}</a>,
+          },
+          { title: 'Name', sort: 'name', isMinor: true, cell: (api) => plain(api.name) },
+          { title: 'Versions', isMinor: true, cell: (api) => plain(Object.keys(api.versions ?? {})) },
+          {
+            title: 'State',
+            cell: (api) =>
+              api.refused ? <Tag mood="warning">served in part</Tag> : <Tag mood="good">served</Tag>,
+          },
+          { title: 'Paths', isNumber: true, cell: (api) => count(pathsOf(api).length) },
+        ]}
+        load={(part) => call<Api[]>('api.list', [realm], { ...part })}
+        name={(api) => api.id}
+        empty="This realm has no APIs."
+      />
+    </>
+  )
+}
+
+export function ApiPage({ realm, id }: { realm: string; id: string }) {
+  const api = useLoad(async () => present(await findApi(realm, id), `API ${id}`), [realm, id], FRESH)
+  return (
+    <>
+      <Heading text={id}>
+        {api.value && (
+          <>
+            <Edit realm={realm} api={api.value} onDone={api.reload} />
+            <Act
+              label="Delete"
+              does="api.delete"
+              args={[realm, id]}
+              title={`Delete the API ${id}?`}
+              isDanger
+              before={{ id, paths: pathsOf(api.value).map(({ path }) => path) }}
+              onDone={() => go(to('realms', realm, 'apis'))}
+            >
+              <p>No node serves its paths any more.</p>
+            </Act>
+          </>
+        )}
+      </Heading>
+      <Of loaded={api}>
+        {(value) => (
+          <>
+            <Remarks of={value.refused ?? []} />
+            <Section title="Paths">
+              <Table
+                rows={pathsOf(value)}
+                columns={[
+                  { title: 'Path', cell: ({ path }) => <span class="uri">{path}</span> },
+                  { title: 'Methods', cell: ({ methods }) => plain(methods) },
+                  { title: 'Version', isMinor: true, cell: ({ version }) => version },
+                ]}
+                empty="It has no paths."
+              />
+            </Section>
+            <Section title="Specification">
+              <Document of={documentOf(value)} />
+            </Section>
+          </>
+        )}
+      </Of>
+    </>
+  )
+}

@@ -1,0 +1,167 @@
+import { useState } from 'preact/hooks'
+import { call } from '../api'
+import { find, present } from '../few'
+import { LIVE, useLoad } from '../load'
+import type { Bridge, Crossed, Span } from '../model'
+import { Act, Opener, Pause } from '../parts/change'
+import { Document, EditDocument } from '../parts/document'
+import { List, type Part } from '../parts/list'
+import { Facts, Heading, type Mood, Of, Remarks, Section, Tag } from '../parts/page'
+import { useWho } from '../rights'
+import { go, to } from '../route'
+import { count, instant, plain } from '../text'
+
+const MOODS: Record<string, Mood> = { open: 'good', down: 'bad', paused: 'warning' }
+
+const example = (realm: string) => ({
+  name: 'centre',
+  urls: ['wss://centre.example.com/ws'],
+  realms: [{ uri: realm, authid: 'plant-7', password: '', topics: [{ uri: 'com.heat.', match: 'prefix' }] }],
+})
+
+const findBridge = (name: string) => find<Bridge>('bridge.list', [], 'name', name)
+
+const allSpans = () => call<Span[]>('bridge.status')
+
+const State = ({ state }: { state: string }) => <Tag mood={MOODS[state] ?? 'plain'}>{state}</Tag>
+
+function Edit({ bridge, onDone }: { bridge?: Bridge; onDone: () => void }) {
+  const { realm } = useWho()
+  return (
+    <Opener label={bridge ? 'Edit' : 'Load a bridge'} does="bridge.load">
+      {(close) => (
+        <EditDocument
+          title={bridge ? `Edit ${bridge.name}` : 'Load a bridge'}
+          does="bridge.load"
+          nameKey="name"
+          {...(bridge ? { present: bridge } : { example: example(realm) })}
+          find={findBridge}
+          onDone={onDone}
+          close={close}
+        >
+          {bridge && <p>The node shows no secrets: write them again where it says “(hidden)”.</p>}
+        </EditDocument>
+      )}
+    </Opener>
+  )
+}
+
+export function Bridges() {
+  const [version, setVersion] = useState(0)
+  const [spans, setSpans] = useState<Span[]>([])
+  /** The realm that is down, if there is one. */
+  const worst = ({ name }: Bridge) => {
+    const own = spans.filter(({ bridge }) => bridge === name)
+    return own.find(({ state }) => state === 'down') ?? own[0]
+  }
+  const load = async (part: Part) => {
+    setSpans(await allSpans())
+    return call<Bridge[]>('bridge.list', [], { ...part })
+  }
+  return (
+    <>
+      <Heading text="Bridges">
+        <Edit onDone={() => setVersion(version + 1)} />
+      </Heading>
+      <p class="quiet">Topics and procedures that this cluster shares with others.</p>
+      <List
+        of="bridges"
+        version={version}
+        columns={[
+          {
+            title: 'Name',
+            sort: 'name',
+            cell: ({ name }: Bridge) => <a href={to('bridges', name)}>{name}</a>,
+          },
+          {
+            title: 'To',
+            sort: 'urls',
+            isMinor: true,
+            cell: ({ urls }) => <span class="uri">{plain(urls)}</span>,
+          },
+          { title: 'State', cell: (bridge) => <State state={worst(bridge)?.state ?? 'new'} /> },
+          { title: 'Node', cell: (bridge) => plain(worst(bridge)?.node) },
+        ]}
+        load={load}
+        name={(bridge) => bridge.name}
+        empty="There are no bridges."
+      />
+    </>
+  )
+}
+
+export function BridgePage({ name }: { name: string }) {
+  const loaded = useLoad(
+    async () => ({
+      bridge: present(await findBridge(name), `bridge ${name}`),
+      spans: (await allSpans()).filter(({ bridge }) => bridge === name),
+    }),
+    [name],
+    LIVE,
+  )
+  return (
+    <>
+      <Heading text={name}>
+        {loaded.value && (
+          <>
+            <Edit bridge={loaded.value.bridge} onDone={loaded.reload} />
+            <Pause
+              kind="bridge"
+              args={[name]}
+              isPaused={loaded.value.spans.some(({ state }) => state === 'paused')}
+              onDone={loaded.reload}
+            >
+              <p>Its connections close. Only events of durable topics cross later.</p>
+            </Pause>
+            <Act
+              label="Delete"
+              does="bridge.delete"
+              args={[name]}
+              title={`Delete the bridge ${name}?`}
+              isDanger
+              before={{ name, urls: loaded.value.bridge.urls }}
+              onDone={() => go(to('bridges'))}
+            >
+              <p>Its connections close, and nothing crosses any more.</p>
+            </Act>
+          </>
+        )}
+      </Heading>
+      <Of loaded={loaded}>
+        {({ bridge, spans }) => (
+          <>
+            {spans.map((span) => (
+              <Crossing key={span.realm} span={span} />
+            ))}
+            <Section title="Document">
+              <Document of={bridge} />
+            </Section>
+          </>
+        )}
+      </Of>
+    </>
+  )
+}
+
+const crossed = (traffic: Crossed | undefined) =>
+  traffic && `${count(traffic.events)} events, ${count(traffic.calls)} calls, ${count(traffic.lost)} lost`
+
+function Crossing({ span }: { span: Span }) {
+  const refused = Object.entries(span.refused ?? {}).map(([what, why]) => `refused: ${what}: ${why}`)
+  return (
+    <>
+      <Facts
+        of={[
+          ['Realm', span.realm],
+          ['State', <State state={span.state} />],
+          ['Since', span.since && instant(span.since)],
+          ['Node', span.node ?? undefined],
+          ['Out', crossed(span.out)],
+          ['In', crossed(span.in)],
+        ]}
+      />
+      <Remarks of={[...(span.problem ? [span.problem] : []), ...refused]} />
+      {span.state === 'on another node' && <p class="quiet">The console of that node tells what crosses.</p>}
+    </>
+  )
+}

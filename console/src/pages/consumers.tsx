@@ -1,0 +1,230 @@
+import { useState } from 'preact/hooks'
+import { ask, call, Refusal } from '../api'
+import { find, present } from '../few'
+import { LIVE, useLoad } from '../load'
+import type { Consumer } from '../model'
+import { Act, Change, Opener, Pause } from '../parts/change'
+import { Choice, Text } from '../parts/fields'
+import { List } from '../parts/list'
+import { Facts, Heading, Of, Remarks, Section, Tag } from '../parts/page'
+import { go, showing, to } from '../route'
+import { count, instant, plain } from '../text'
+import { MATCHES, resource } from './grants'
+
+const STARTS = 'now, earliest, a publication id, or a time such as 2026-11-20T10:30:00Z.'
+
+/** What a consumer says of how it goes; all else is what was set, where 0 stands for no bound. */
+const TOLD = ['created_by', 'paused', 'node', 'behind_since', 'missed', 'waits', 'last_error']
+
+const settingsOf = (consumer: Consumer): Record<string, unknown> =>
+  Object.fromEntries(Object.entries(consumer).filter(([key, value]) => !TOLD.includes(key) && value !== 0))
+
+function State({ of: { paused, waits, behind_since } }: { of: Consumer }) {
+  if (paused || waits) {
+    return <Tag mood="warning">{paused ? 'paused' : 'waits'}</Tag>
+  }
+  return <Tag mood="good">{behind_since ? 'works' : 'all done'}</Tag>
+}
+
+const behind = ({ behind_since }: Consumer) => (behind_since ? instant(behind_since) : '–')
+
+export function Consumers({ realm }: { realm: string }) {
+  const [version, setVersion] = useState(0)
+  return (
+    <>
+      <Heading text="Consumers">
+        <Opener label="Add a consumer" does="consumer.create">
+          {(close) => <Edit realm={realm} close={close} onDone={() => setVersion(version + 1)} />}
+        </Opener>
+      </Heading>
+      <p class="quiet">
+        A durable consumer calls a procedure with each event of a durable history, until it is done.
+      </p>
+      <List
+        of="consumers"
+        version={version}
+        columns={[
+          {
+            title: 'Name',
+            sort: 'name',
+            cell: ({ name }: Consumer) => <a href={to('realms', realm, 'consumers', name)}>{name}</a>,
+          },
+          { title: 'Topic', sort: 'topic', cell: ({ topic }) => <span class="uri">{topic}</span> },
+          {
+            title: 'Procedure',
+            sort: 'procedure',
+            isMinor: true,
+            cell: ({ procedure }) => <span class="uri">{procedure}</span>,
+          },
+          { title: 'State', sort: 'waits', cell: (consumer) => <State of={consumer} /> },
+          { title: 'Behind since', sort: 'behind_since', isMinor: true, cell: behind },
+        ]}
+        load={(part) => call<Consumer[]>('consumer.list', [realm], { ...part })}
+        name={(consumer) => consumer.name}
+        empty="This realm has no consumers."
+      />
+    </>
+  )
+}
+
+export function ConsumerPage({ realm, name }: { realm: string; name: string }) {
+  const consumer = useLoad(
+    async () => present(await find<Consumer>('consumer.list', [realm], 'name', name), `consumer ${name}`),
+    [realm, name],
+    LIVE,
+  )
+  return (
+    <>
+      <Heading text={name}>
+        {consumer.value && <Acts realm={realm} consumer={consumer.value} reload={consumer.reload} />}
+      </Heading>
+      <Of loaded={consumer}>
+        {(value) => (
+          <>
+            <Remarks
+              of={[
+                value.waits && `it waits ${value.waits}`,
+                value.last_error && `the last error: ${value.last_error}`,
+              ].filter((text) => text !== null)}
+            />
+            <Facts
+              of={[
+                ['State', <State of={value} />],
+                ['Behind since', behind(value)],
+                ['Missed events', count(value.missed)],
+                ['Node', plain(value.node)],
+                ['Created by', value.created_by],
+              ]}
+            />
+            <Section title="Settings">
+              <Facts
+                of={[
+                  ['Topic', <span class="uri">{resource({ uri: value.topic, match: value.match })}</span>],
+                  [
+                    'Procedure',
+                    <a
+                      class="uri"
+                      href={showing(to('realms', realm, 'registrations'), { search: value.procedure })}
+                    >
+                      {value.procedure}
+                    </a>,
+                  ],
+                  ['Start', value.start],
+                  ...OPTIONS.map(({ key, label }): [string, string] => [
+                    label,
+                    plain(settingsOf(value)[key]),
+                  ]),
+                ]}
+              />
+            </Section>
+          </>
+        )}
+      </Of>
+    </>
+  )
+}
+
+function Acts({ realm, consumer, reload }: { realm: string; consumer: Consumer; reload: () => void }) {
+  const { name, topic, procedure } = consumer
+  return (
+    <>
+      <Opener label="Edit" does="consumer.create">
+        {(close) => <Edit realm={realm} consumer={consumer} close={close} onDone={reload} />}
+      </Opener>
+      <Opener label="Seek" does="consumer.seek">
+        {(close) => <Seek realm={realm} consumer={consumer} close={close} onDone={reload} />}
+      </Opener>
+      <Pause kind="consumer" args={[realm, name]} isPaused={consumer.paused} onDone={reload}>
+        <p>Events wait, as long as their history keeps them.</p>
+      </Pause>
+      <Act
+        label="Delete"
+        does="consumer.delete"
+        args={[realm, name]}
+        title={`Delete the consumer ${name}?`}
+        isDanger
+        before={{ name, topic, procedure }}
+        onDone={() => go(to('realms', realm, 'consumers'))}
+      >
+        <p>It forgets where it is. The events stay in their history.</p>
+      </Act>
+    </>
+  )
+}
+
+interface Dialog {
+  realm: string
+  close: () => void
+  onDone: () => void
+}
+
+function Seek({ realm, consumer, close, onDone }: Dialog & { consumer: Consumer }) {
+  const [start, setStart] = useState('')
+  return (
+    <Change
+      title={`Where does ${consumer.name} go on?`}
+      verb="Seek"
+      before={start ? { 'next event': consumer.behind_since ?? 'the next one that is published' } : {}}
+      after={{ 'next event': start }}
+      apply={() => ask('consumer.seek', [realm, consumer.name, start])}
+      onDone={onDone}
+      close={close}
+    >
+      <p>Events from there on are worked on, also those that were done. Those before are skipped.</p>
+      <Text label="Go on from" hint={STARTS} value={start} onInput={setStart} />
+    </Change>
+  )
+}
+
+/** The settings that may be left empty. */
+const OPTIONS = [
+  {
+    key: 'key',
+    label: 'Key',
+    hint: 'Events with the same value, such as {{event.kwargs.customer}}, keep their order.',
+  },
+  { key: 'window', label: 'Events at a time', isNumber: true },
+  { key: 'timeout', label: 'Time for a call', hint: 'Such as 30s.' },
+  { key: 'attempts', label: 'Attempts', isNumber: true },
+  { key: 'dead_letter', label: 'Topic for events that fail' },
+  { key: 'details_arg', label: 'Keyword for details' },
+]
+
+/** Adds a consumer, or edits one, which goes on where it is. */
+function Edit({ realm, consumer, close, onDone }: Dialog & { consumer?: Consumer }) {
+  const [before] = useState(consumer ? settingsOf(consumer) : {})
+  const [after, setAfter] = useState<Record<string, unknown>>({ match: 'exact', ...before })
+  const field = (key: string, isNumber = false) => ({
+    value: String(after[key] ?? ''),
+    onInput: (text: string) => setAfter({ ...after, [key]: (isNumber && Number(text)) || text || null }),
+  })
+  const apply = async () => {
+    if (!consumer && (await find<Consumer>('consumer.list', [realm], 'name', String(after.name)))) {
+      throw new Refusal(409, 'already_exists', `there is a consumer ${after.name} already`)
+    }
+    return ask('consumer.create', [realm, after])
+  }
+  return (
+    <Change
+      title={consumer ? `Edit ${consumer.name}` : 'Add a consumer'}
+      verb={consumer ? 'Save' : 'Add'}
+      before={before}
+      after={after}
+      apply={apply}
+      onDone={onDone}
+      close={close}
+    >
+      {!consumer && <Text label="Name" {...field('name')} />}
+      <Text label="Topic" {...field('topic')} />
+      <Choice label="Match" of={MATCHES} value={field('match').value} onChoose={field('match').onInput} />
+      <Text label="Procedure" {...field('procedure')} />
+      {!consumer && <Text label="Start" hint={STARTS} placeholder="now" {...field('start')} isOptional />}
+      <details>
+        <summary>Order, time and failures</summary>
+        {OPTIONS.map(({ key, isNumber, ...texts }) => (
+          <Text key={key} {...texts} {...field(key, isNumber)} isOptional />
+        ))}
+      </details>
+    </Change>
+  )
+}

@@ -1,0 +1,221 @@
+import { useState } from 'preact/hooks'
+import { ask, call, Refusal } from '../api'
+import { present } from '../few'
+import { FRESH, useLoad } from '../load'
+import type { History } from '../model'
+import { Act, Change, changed, Opener } from '../parts/change'
+import { Choice, Text } from '../parts/fields'
+import { List } from '../parts/list'
+import { Facts, Heading, Of, Section } from '../parts/page'
+import { go, showing, to, useNoted } from '../route'
+import { bytes, count, plain, time } from '../text'
+import { MATCHES } from './grants'
+
+const USUAL = 'the usual'
+
+const PLACES: [string, string][] = [
+  ['true', 'on disk'],
+  ['false', 'in memory'],
+]
+
+const WHEN_FULL: [string, string][] = [
+  ['drop_oldest', 'forget the oldest events'],
+  ['refuse', 'refuse new ones, until consumers have done the oldest'],
+]
+
+const place = ({ durable }: History) => (durable ? 'on disk' : 'in memory')
+
+const findHistory = async (realm: string, uri: string, match: string) =>
+  (await call<History[]>('history.list', [realm], { search: uri })).find(
+    (each) => each.uri === uri && each.match === match,
+  )
+
+export function Histories({ realm }: { realm: string }) {
+  const [version, setVersion] = useState(0)
+  return (
+    <>
+      <Heading text="Histories">
+        <Opener label="Add a history" does="history.set">
+          {(close) => <Edit realm={realm} close={close} onDone={() => setVersion(version + 1)} />}
+        </Opener>
+      </Heading>
+      <p class="quiet">Topics whose events are stored, for consumers and for subscribers who were away.</p>
+      <List
+        of="histories"
+        version={version}
+        columns={[
+          {
+            title: 'Topic',
+            sort: 'uri',
+            cell: ({ uri, match }: History) => (
+              <a class="uri" href={showing(to('realms', realm, 'histories', uri), { match })}>
+                {uri || '(everything)'}
+              </a>
+            ),
+          },
+          { title: 'Match', sort: 'match', isMinor: true, cell: ({ match }) => match },
+          { title: 'Kept', sort: 'durable', cell: place },
+          {
+            title: 'Events',
+            sort: 'stored_events',
+            isNumber: true,
+            cell: (history) => count(history.stored_events),
+          },
+          {
+            title: 'Size',
+            sort: 'stored_bytes',
+            isNumber: true,
+            isMinor: true,
+            cell: (history) => bytes(history.stored_bytes),
+          },
+        ]}
+        load={(part) => call<History[]>('history.list', [realm], { ...part })}
+        empty="This realm stores no events."
+      />
+    </>
+  )
+}
+
+export function HistoryPage({ realm, name: uri }: { realm: string; name: string }) {
+  const [match] = useNoted('match', 'exact')
+  const history = useLoad(
+    async () => present(await findHistory(realm, uri, match), `history ${uri}`),
+    [realm, uri],
+    FRESH,
+  )
+  return (
+    <>
+      <Heading text={uri || '(everything)'}>
+        {history.value && <Acts realm={realm} history={history.value} reload={history.reload} />}
+      </Heading>
+      <Of loaded={history}>
+        {(value) => (
+          <>
+            <Facts
+              of={[
+                ['Events', count(value.stored_events)],
+                ['Size', bytes(value.stored_bytes)],
+                ['Oldest', value.oldest_at ? time(value.oldest_at) : '–'],
+                ['Latest', value.latest_at ? time(value.latest_at) : '–'],
+              ]}
+            />
+            <Section title="Settings">
+              <Facts
+                of={[
+                  ['Match', value.match],
+                  ['Kept', place(value)],
+                  ['Most events', value.events ? count(value.events) : USUAL],
+                  ['Most room', value.size || USUAL],
+                  ['Longest time', value.time ?? USUAL],
+                  ['At a bound', value.durable ? new Map(WHEN_FULL).get(value.full) : undefined],
+                  ['Copies', value.durable ? value.copies : undefined],
+                  ['While copies are missing', value.durable ? plain(value.copies_missing) : undefined],
+                ]}
+              />
+            </Section>
+          </>
+        )}
+      </Of>
+    </>
+  )
+}
+
+function Acts({ realm, history, reload }: { realm: string; history: History; reload: () => void }) {
+  const { uri, match, stored_events: events } = history
+  return (
+    <>
+      <Opener label="Edit" does="history.set">
+        {(close) => <Edit realm={realm} history={history} close={close} onDone={reload} />}
+      </Opener>
+      <Act
+        label="Clear"
+        does="history.clear"
+        args={[realm, uri, match]}
+        title={`Delete the events of ${uri}?`}
+        isDanger
+        before={{ events }}
+        after={{ events: 0 }}
+        onDone={reload}
+      >
+        <p>All nodes forget them, also those that no consumer has done. This cannot be undone.</p>
+      </Act>
+      <Act
+        label="Delete"
+        does="history.delete"
+        args={[realm, uri, match]}
+        title={`Delete the history ${uri}?`}
+        isDanger
+        before={{ uri, match, events }}
+        onDone={() => go(to('realms', realm, 'histories'))}
+      >
+        <p>Its events are deleted with it. This cannot be undone.</p>
+      </Act>
+    </>
+  )
+}
+
+/** Adds a history, or edits one. */
+function Edit({
+  realm,
+  history,
+  close,
+  onDone,
+}: {
+  realm: string
+  history?: History
+  close: () => void
+  onDone: () => void
+}) {
+  const [before] = useState<Record<string, unknown>>({ ...history })
+  const [after, setAfter] = useState<Record<string, unknown>>({ match: 'exact', durable: true, ...before })
+  const set = (key: string, value: unknown) => setAfter({ ...after, [key]: value })
+  const bound = (key: string) => ({
+    value: String(after[key] || ''),
+    onInput: (text: string) => set(key, Number(text) || text || null),
+    placeholder: USUAL,
+    isOptional: true,
+  })
+  const [uri, match] = [String(after.uri ?? ''), String(after.match)]
+  const apply = async () => {
+    if (!history && (await findHistory(realm, uri, match))) {
+      throw new Refusal(409, 'already_exists', `there is a history ${uri} already`)
+    }
+    return ask('history.set', [realm, { ...changed(before, after), uri, match }])
+  }
+  return (
+    <Change
+      title={history ? `Edit ${uri}` : 'Add a history'}
+      verb={history ? 'Save' : 'Add'}
+      before={before}
+      after={after}
+      apply={apply}
+      onDone={onDone}
+      close={close}
+    >
+      {!history && <Text label="Topic" value={uri} onInput={(text) => set('uri', text)} />}
+      {!history && (
+        <Choice label="Match" of={MATCHES} value={match} onChoose={(text) => set('match', text)} />
+      )}
+      {!history && (
+        <Choice
+          label="Kept"
+          of={PLACES}
+          value={String(after.durable)}
+          onChoose={(text) => set('durable', text === 'true')}
+        />
+      )}
+      <Text label="Most events" {...bound('events')} />
+      <Text label="Most room" hint="Such as 64MiB." {...bound('size')} />
+      <Text label="Longest time" hint="Such as 7d, or off for ever." {...bound('time')} />
+      {after.durable === true && (
+        <Choice
+          label="At a bound"
+          of={WHEN_FULL}
+          value={String(after.full ?? 'drop_oldest')}
+          onChoose={(text) => set('full', text)}
+        />
+      )}
+      {after.durable === true && <Text label="Copies" {...bound('copies')} />}
+    </Change>
+  )
+}

@@ -1,0 +1,172 @@
+import { useState } from 'preact/hooks'
+import { call } from '../api'
+import { find, present } from '../few'
+import { LIVE, useLoad } from '../load'
+import type { Rules, RulesStatus } from '../model'
+import { Act, Opener, Pause } from '../parts/change'
+import { Document, EditDocument } from '../parts/document'
+import { List, type Part } from '../parts/list'
+import { Facts, Heading, Of, Remarks, Section, Tag } from '../parts/page'
+import { Table } from '../parts/table'
+import { useWho } from '../rights'
+import { go, to } from '../route'
+import { bytes, count, plain } from '../text'
+
+const example = (realm: string) => ({
+  id: 'shop',
+  subscriptions: [{ match: { realm, topic: 'com.shop.sold' }, action: { topic: 'orders' } }],
+})
+
+const findRules = (id: string) => find<Rules>('kafka.list', [], 'id', id)
+
+const statuses = () => call<RulesStatus[]>('kafka.status')
+
+function State({ status }: { status: RulesStatus | undefined }) {
+  if (!status || status.paused) {
+    return status && <Tag mood="warning">paused</Tag>
+  }
+  const isAway =
+    Object.values(status.connections).some((each) => typeof each === 'object' && each.away) ||
+    status.consumers.some(({ state }) => state === 'Kafka is away')
+  return isAway ? <Tag mood="bad">Kafka is away</Tag> : <Tag mood="good">running</Tag>
+}
+
+function Edit({ rules, onDone }: { rules?: Rules; onDone: () => void }) {
+  const { realm } = useWho()
+  return (
+    <Opener label={rules ? 'Edit' : 'Load rules'} does="kafka.load">
+      {(close) => (
+        <EditDocument
+          title={rules ? `Edit ${rules.id}` : 'Load rules'}
+          does="kafka.load"
+          nameKey="id"
+          {...(rules ? { present: rules } : { example: example(realm) })}
+          find={findRules}
+          onDone={onDone}
+          close={close}
+        />
+      )}
+    </Opener>
+  )
+}
+
+export function KafkaRules() {
+  const [version, setVersion] = useState(0)
+  const [all, setAll] = useState<RulesStatus[]>([])
+  const statusOf = ({ id }: Rules) => all.find((each) => each.id === id)
+  const load = async (part: Part) => {
+    setAll(await statuses())
+    return call<Rules[]>('kafka.list', [], { ...part })
+  }
+  return (
+    <>
+      <Heading text="Kafka rules">
+        <Edit onDone={() => setVersion(version + 1)} />
+      </Heading>
+      <p class="quiet">What goes to Kafka, and what comes from there. The counts are those of this node.</p>
+      <List
+        of="rules"
+        version={version}
+        columns={[
+          { title: 'Id', sort: 'id', cell: ({ id }: Rules) => <a href={to('kafka', id)}>{id}</a> },
+          { title: 'State', cell: (rules) => <State status={statusOf(rules)} /> },
+          { title: 'Sent', isNumber: true, cell: (rules) => count(statusOf(rules)?.sent ?? 0) },
+          {
+            title: 'Received',
+            isNumber: true,
+            isMinor: true,
+            cell: (rules) => count(statusOf(rules)?.received ?? 0),
+          },
+          {
+            title: 'Not sent',
+            isNumber: true,
+            isMinor: true,
+            cell: (rules) => count(statusOf(rules)?.send_errors ?? 0),
+          },
+        ]}
+        load={load}
+        name={(rules) => rules.id}
+        empty="There are no rules."
+      />
+    </>
+  )
+}
+
+export function RulesPage({ id }: { id: string }) {
+  const loaded = useLoad(
+    async () => ({
+      rules: present(await findRules(id), `document ${id} with rules`),
+      status: present(
+        (await statuses()).find((each) => each.id === id),
+        `document ${id} with rules`,
+      ),
+    }),
+    [id],
+    LIVE,
+  )
+  return (
+    <>
+      <Heading text={id}>
+        {loaded.value && (
+          <>
+            <Edit rules={loaded.value.rules} onDone={loaded.reload} />
+            <Pause kind="kafka" args={[id]} isPaused={loaded.value.status.paused} onDone={loaded.reload}>
+              <p>All nodes stop working by these rules.</p>
+            </Pause>
+            <Act
+              label="Delete"
+              does="kafka.delete"
+              args={[id]}
+              title={`Delete the rules ${id}?`}
+              isDanger
+              before={{ id }}
+              onDone={() => go(to('kafka'))}
+            >
+              <p>All nodes stop working by these rules, and forget them.</p>
+            </Act>
+          </>
+        )}
+      </Heading>
+      <Of loaded={loaded}>
+        {({ rules, status }) => (
+          <>
+            <Status status={status} />
+            <Section title="Rules">
+              <Document of={rules} />
+            </Section>
+          </>
+        )}
+      </Of>
+    </>
+  )
+}
+
+function Status({ status }: { status: RulesStatus }) {
+  return (
+    <>
+      <Remarks of={status.last_error ? [`the last error: ${status.last_error}`] : []} />
+      <Facts
+        of={[
+          ['State', <State status={status} />],
+          ['Sent by this node', count(status.sent)],
+          ['Not sent', count(status.send_errors)],
+          ['Received', count(status.received)],
+          ['Unreadable', count(status.unreadable)],
+          ...Object.entries(status.connections).map(([name, each]): [string, string] => [
+            `Spool of ${name}`,
+            typeof each === 'string' ? each : bytes(each.spool_bytes),
+          ]),
+        ]}
+      />
+      <Table
+        rows={status.consumers}
+        columns={[
+          { title: 'Reads', cell: ({ topics }) => <span class="uri">{plain(topics)}</span> },
+          { title: 'Group', isMinor: true, cell: ({ group }) => group },
+          { title: 'State', cell: ({ state }) => state },
+          { title: 'Lag', isNumber: true, cell: ({ lag }) => count(lag) },
+        ]}
+      />
+    </>
+  )
+}

@@ -1,0 +1,110 @@
+import { useState } from 'preact/hooks'
+import { type Answer, ask } from '../api'
+import { FRESH, useLoad } from '../load'
+import type { Loss, Passage } from '../model'
+import { Choice } from '../parts/fields'
+import { Advice, Heading, Of, Remarks } from '../parts/page'
+import { Party, sessionOf, useScope } from '../parts/scope'
+import { type Column, Table } from '../parts/table'
+import { count, sentence, when } from '../text'
+
+/** So many are shown: the latest. */
+const ROWS = 200
+
+/** Whoever stops a trace cancels a call, and has lost nothing. */
+async function lost(args: string[]): Promise<Answer<Loss[]>> {
+  const { value, warnings } = await ask<Loss[]>('why.dropped', args)
+  return {
+    value: value.filter(({ uri, cause }) => uri !== 'starling.trace' || cause !== 'canceled'),
+    warnings,
+  }
+}
+
+/** What a message is, from whom and for whom. */
+export function Message({ of, hasRealm }: { of: Passage; hasRealm: boolean }) {
+  return (
+    <>
+      <span class="quiet">{of.type}</span> <span class="uri">{of.uri}</span>
+      <div>
+        <Party realm={of.realm} party={of.from} /> to <Party realm={of.realm} party={of.to} />
+        {hasRealm && <span class="quiet"> in {of.realm}</span>}
+      </div>
+    </>
+  )
+}
+
+const columns = (hasRealm: boolean): Column<Loss>[] => [
+  { title: 'Last', isMinor: true, cell: (loss) => when(loss.time) },
+  { title: 'Node', isMinor: true, cell: (loss) => loss.node },
+  { title: 'Message', cell: (loss) => <Message of={loss} hasRealm={hasRealm} /> },
+  {
+    title: 'Why, and what to do',
+    cell: (loss) => (
+      <div class="words">
+        {sentence(loss.text ?? '')}
+        <div class="quiet">
+          <Advice text={sentence(loss.remedy)} />
+        </div>
+      </div>
+    ),
+  },
+  { title: 'Times', isNumber: true, cell: (loss) => count(loss.number) },
+]
+
+/** Who has missed events, and whose requests were refused. */
+export function Losses() {
+  const scope = useScope()
+  const [cause, setCause] = useState('')
+  const losses = useLoad(() => lost(scope.args), [scope.realm], FRESH)
+  const causes = new Set([...(losses.value?.value.map((loss) => loss.cause ?? '') ?? []), cause])
+  return (
+    <>
+      <Heading text="Lost messages" />
+      <p class="quiet">
+        Who has missed events, and whose requests were refused, on all nodes. The latest come first.
+      </p>
+      <div class="tools">
+        {scope.choice}
+        <Choice
+          label="Cause"
+          of={[['', 'all causes'], ...[...causes].filter(Boolean).sort()]}
+          value={cause}
+          onChoose={setCause}
+        />
+      </div>
+      <Of loaded={losses}>
+        {({ value, warnings }) => (
+          <>
+            <Remarks of={warnings} />
+            <Latest losses={value.filter((loss) => !cause || loss.cause === cause)} hasRealm={!scope.realm} />
+          </>
+        )}
+      </Of>
+    </>
+  )
+}
+
+/** What one session has lost. */
+export function LossesOf({ realm, session }: { realm: string; session: number }) {
+  const losses = useLoad(() => lost([realm]), [realm], FRESH)
+  const isOwn = ({ from, to }: Loss) => [from, to].map(sessionOf).includes(session)
+  return <Of loaded={losses}>{({ value }) => <Latest losses={value.filter(isOwn)} hasRealm={false} />}</Of>
+}
+
+function Latest({ losses, hasRealm }: { losses: Loss[]; hasRealm: boolean }) {
+  return (
+    <>
+      <Table
+        columns={columns(hasRealm)}
+        rows={losses.slice(0, ROWS)}
+        keyOf={({ node, type, uri, from, to, cause }) => JSON.stringify([node, type, uri, from, to, cause])}
+        empty="Nothing was lost or refused lately."
+      />
+      {losses.length > ROWS && (
+        <p class="quiet">
+          These are the latest {ROWS} of {count(losses.length)}.
+        </p>
+      )}
+    </>
+  )
+}

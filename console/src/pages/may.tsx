@@ -1,0 +1,200 @@
+// Whether something would work, and which rule decides. Nothing is sent.
+import type { ComponentChildren } from 'preact'
+import { useState } from 'preact/hooks'
+import { call } from '../api'
+import { useLoad } from '../load'
+import type { Explanation, Grant, Source, Verdict } from '../model'
+import { Choice, Text } from '../parts/fields'
+import { Advice, Heading, Of, Tag } from '../parts/page'
+import { Table } from '../parts/table'
+import { useMay, useWho } from '../rights'
+import { useNoted } from '../route'
+import { plain } from '../text'
+import { PERMISSIONS, resource } from './grants'
+import { from } from './sources'
+
+interface Question {
+  realm: string
+  user: string
+  action: string
+  uri: string
+  /** Who should get an event. */
+  receiver: string
+  address: string
+}
+
+const ACTIONS: [string, string][] = [
+  ['call', 'call'],
+  ['event', 'publish'],
+]
+
+/** Follows a call or an event on its way: login, right, registration or subscription, receiver. */
+export function MayPage() {
+  const who = useWho()
+  const [chosen, setRealm] = useNoted('realm')
+  const [user, setUser] = useNoted('user')
+  const [action, setAction] = useNoted('action', 'call')
+  const [uri, setUri] = useNoted('uri')
+  const [receiver, setReceiver] = useNoted('to')
+  const [address, setAddress] = useNoted('address')
+  const maySeeSources = useMay('source.match')
+  const realm = chosen || who.realm
+  const [asked, setAsked] = useState<Question>()
+  const answer = useLoad(async () => (asked ? await judge(asked) : null), [asked])
+  return (
+    <>
+      <Heading text="Would it work?" />
+      <p class="quiet">
+        What would become of a call or an event now, rule by rule, on all nodes. Nothing is sent.
+      </p>
+      <Form onAsk={() => setAsked({ realm, user, action, uri, receiver, address })}>
+        {!who.login.realm && <Choice label="Realm" of={who.realms} value={realm} onChoose={setRealm} />}
+        <Text label="User" value={user} onInput={setUser} />
+        {maySeeSources && (
+          <Text label="From the address" placeholder="any" value={address} onInput={setAddress} isOptional />
+        )}
+        <Choice label="Wants to" of={ACTIONS} value={action} onChoose={setAction} />
+        <Text label={action === 'call' ? 'Procedure' : 'Topic'} value={uri} onInput={setUri} />
+        {action === 'event' && (
+          <Text label="For the user or session" value={receiver} onInput={setReceiver} />
+        )}
+      </Form>
+      {asked && <Of loaded={answer}>{(verdict) => verdict && !answer.failure && <Rules {...verdict} />}</Of>}
+    </>
+  )
+}
+
+function Form({ onAsk, children }: { onAsk: () => void; children: ComponentChildren }) {
+  const submit = (event: Event) => {
+    event.preventDefault()
+    onAsk()
+  }
+  return (
+    <form class="fields" onSubmit={submit}>
+      {children}
+      <button type="submit" class="main">
+        Ask
+      </button>
+    </form>
+  )
+}
+
+async function judge(question: Question): Promise<Verdict> {
+  const { realm, user, action, uri, receiver, address } = question
+  const way = await (action === 'call'
+    ? call<Verdict>('why.call', [realm, uri, user])
+    : call<Verdict>('why.event', [realm, uri, user, receiver]))
+  // Without security, nobody logs in; and of whom the realm refuses, the address makes no difference.
+  if (!address || !way.rules.some(({ rule, holds }) => rule === 'login' && holds)) {
+    return way
+  }
+  const source = await admission(question)
+  return {
+    arrives: source.holds && way.arrives,
+    verdict: source.holds ? way.verdict : `${user} cannot log in from ${address}`,
+    rules: [source, ...way.rules],
+  }
+}
+
+async function admission({ realm, user, address }: Question): Promise<Verdict['rules'][number]> {
+  const sources = await call<Source[]>('source.match', [realm, user, address])
+  const ways = sources.map(({ authmethod, cidr }) => `${authmethod} from ${from(cidr)}`)
+  return ways.length
+    ? { rule: 'source', holds: true, text: `sources admit ${user} by ${ways.join(', by ')}`, remedy: '' }
+    : {
+        rule: 'source',
+        holds: false,
+        text: `no source admits ${user} from ${address}`,
+        remedy: 'add a source for this network',
+      }
+}
+
+function Rules({ arrives, verdict, rules }: Verdict) {
+  return (
+    <>
+      <p class={`note ${arrives ? 'good' : 'warning'}`} role="status">
+        <strong>{arrives ? 'Yes' : 'No'}:</strong> {verdict}.
+      </p>
+      <Table
+        rows={rules}
+        columns={[
+          { title: 'Rule', cell: ({ rule }) => rule },
+          {
+            title: 'Holds',
+            cell: ({ holds }) => <Tag mood={holds ? 'good' : 'warning'}>{holds ? 'yes' : 'no'}</Tag>,
+          },
+          {
+            title: 'Why, and what to do',
+            cell: ({ text, remedy }) => (
+              <div class="words">
+                {text}
+                <div class="quiet">
+                  <Advice text={remedy} />
+                </div>
+              </div>
+            ),
+          },
+        ]}
+      />
+    </>
+  )
+}
+
+const OUTCOMES: Record<string, string> = {
+  denied: 'A denial forbids it.',
+  not_granted: 'No grant allows it.',
+  malformed: 'No URI looks like this.',
+  security_off: 'This realm allows everything to everybody.',
+  no_such_user: 'The user is disabled.',
+}
+
+const DIFFERENCES: Record<string, string> = {
+  role: 'It is for others.',
+  permission: 'It has other permissions.',
+  resource: 'It has only some of these URIs.',
+  not_by_name: 'This URI has to be granted by name.',
+  denied: 'A denial wins over it.',
+}
+
+const rule = ({ effect, permissions, resources, roles }: Grant) =>
+  `${effect} ${plain(permissions)} on ${resources.map(resource).join(', ')} for ${plain(roles)}`
+
+/** Asks whether a user has a permission, and which grant decides. */
+export function Permission({ realm, user, version }: { realm: string; user: string; version: number }) {
+  const [permission, setPermission] = useState('wamp.call')
+  const [uri, setUri] = useState('')
+  const [asked, setAsked] = useState<string[]>()
+  const answer = useLoad(
+    async () =>
+      asked ? { asked, why: await call<Explanation>('rbac.explain', [realm, user, ...asked]) } : null,
+    [realm, user, asked, version],
+  )
+  return (
+    <>
+      <Form onAsk={() => setAsked([permission, uri])}>
+        <Choice label="Permission" of={PERMISSIONS} value={permission} onChoose={setPermission} />
+        <Text label="URI" value={uri} onInput={setUri} />
+      </Form>
+      {asked && <Of loaded={answer}>{(told) => told && <Decision {...told} />}</Of>}
+    </>
+  )
+}
+
+function Decision({ why, asked }: { why: Explanation; asked: string[] }) {
+  const mood = why.allowed ? 'good' : 'warning'
+  return (
+    <div class={`note ${mood}`} role="status">
+      <p>
+        <Tag mood={mood}>{why.allowed ? 'allowed' : 'refused'}</Tag>{' '}
+        <span class="uri">{asked.join(' ')}</span>
+      </p>
+      {OUTCOMES[why.outcome] && <p>{OUTCOMES[why.outcome]}</p>}
+      {why.rule && <p>The rule: {rule(why.rule.grant)}.</p>}
+      {why.near_misses.map(({ grant, differs }) => (
+        <p key={rule(grant)}>
+          Also near: {rule(grant)}. {DIFFERENCES[differs]}
+        </p>
+      ))}
+    </div>
+  )
+}

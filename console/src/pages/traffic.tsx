@@ -1,0 +1,200 @@
+// Who had the most traffic in the last minute: what is slow, and who floods.
+import type { ComponentChildren } from 'preact'
+import { useState } from 'preact/hooks'
+import { call } from '../api'
+import { useLoad } from '../load'
+import type { Busy, Measure, Top } from '../model'
+import { Heading, Of, Remarks, Section } from '../parts/page'
+import { useScope } from '../parts/scope'
+import { type Column, Table } from '../parts/table'
+import { showing, to } from '../route'
+import { bytes, count, millis } from '../text'
+
+const SECONDS = 5
+const ROWS = 10
+
+const measure = (title: string, key: Measure, text = count): Column<Busy> => ({
+  title,
+  sort: key,
+  isNumber: true,
+  cell: (row) => text(row[key] ?? 0),
+})
+
+const minor = (column: Column<Busy>): Column<Busy> => ({ ...column, isMinor: true })
+
+const TIME = measure('Time', 'time_ms', (sum) => millis(sum * 1000))
+const BYTES = minor(measure('Payload', 'bytes', bytes))
+const SENT = [
+  measure('Events', 'events'),
+  measure('Calls', 'calls'),
+  minor(measure('Errors', 'errors')),
+  BYTES,
+]
+const REALM: Column<Busy> = { title: 'Realm', isMinor: true, cell: (row) => row.realm }
+
+const uri = (title: string): Column<Busy> => ({
+  title,
+  cell: ({ realm, uri = '' }) => (
+    <a class="uri" href={showing(to('why', 'trace'), { realm, uri })}>
+      {uri}
+    </a>
+  ),
+})
+
+const SESSION: Column<Busy> = {
+  title: 'Session of',
+  cell: ({ realm, session = 0, authid, address }) => (
+    <>
+      <a href={to('realms', realm, 'sessions', session)}>{authid}</a> <span class="quiet">{address}</span>
+    </>
+  ),
+}
+
+const USER: Column<Busy> = {
+  title: 'User',
+  cell: ({ realm, authid = '' }) => (
+    <a href={showing(to('realms', realm, 'sessions'), { search: authid })}>{authid}</a>
+  ),
+}
+
+const ADDRESS: Column<Busy> = {
+  title: 'Address',
+  cell: ({ realm, address }) => (
+    <a href={showing(to('realms', realm, 'sessions'), { search: address ?? '' })}>{address}</a>
+  ),
+}
+
+const EACH: Column<Busy> = {
+  title: 'Each',
+  isNumber: true,
+  cell: ({ calls = 0, queue = 0, time_ms = 0 }) =>
+    calls > queue ? millis((time_ms * 1000) / (calls - queue)) : '–',
+}
+
+export const Slow = () => (
+  <Traffic title="What is slow?">
+    {(top) => (
+      <>
+        <Ranking
+          title="Procedures that take time"
+          rows={top.procedures}
+          by={['time_ms', 'queue']}
+          columns={[
+            uri('Procedure'),
+            REALM,
+            TIME,
+            EACH,
+            minor(measure('Calls', 'calls')),
+            minor(measure('Waiting', 'queue')),
+            minor(measure('Errors', 'errors')),
+          ]}
+          empty="No procedure has taken time."
+        />
+        <Ranking
+          title="Sessions that answer slowly"
+          rows={top.sessions}
+          by={['time_ms']}
+          columns={[SESSION, REALM, TIME]}
+          empty="No session has taken time for calls."
+        />
+        <Ranking
+          title="Sessions that read slowly"
+          rows={top.sessions}
+          by={['drops', 'queue']}
+          columns={[SESSION, REALM, measure('Missed events', 'drops'), measure('Waiting', 'queue', bytes)]}
+          empty="All keep up with what is sent to them."
+        />
+      </>
+    )}
+  </Traffic>
+)
+
+export const Floods = () => (
+  <Traffic title="Who floods?">
+    {(top) => (
+      <>
+        <Senders title="Sessions" rows={top.sessions} name={SESSION} />
+        <Ranking
+          title="Topics"
+          rows={top.topics}
+          by={['events']}
+          columns={[uri('Topic'), REALM, measure('Events', 'events'), measure('Missed', 'drops'), BYTES]}
+          empty="Nothing was published."
+        />
+        <Senders title="Users" rows={top.users} name={USER} />
+        <Senders title="Addresses" rows={top.addresses} name={ADDRESS} />
+      </>
+    )}
+  </Traffic>
+)
+
+const Senders = ({ title, rows, name }: { title: string; rows: Busy[]; name: Column<Busy> }) => (
+  <Ranking
+    title={title}
+    rows={rows}
+    by={['events', 'calls']}
+    columns={[name, REALM, ...SENT]}
+    empty="Nobody has called or published."
+  />
+)
+
+function Traffic({ title, children }: { title: string; children: (top: Top) => ComponentChildren }) {
+  const scope = useScope()
+  const top = useLoad(() => call<Top>('top', scope.args, { limit: ROWS }), [scope.realm], SECONDS)
+  return (
+    <>
+      <Heading text={title} />
+      <p class="quiet">Sums of the last minute, on all nodes.</p>
+      {scope.choice && <div class="tools">{scope.choice}</div>}
+      <Of loaded={top}>
+        {(value) => (
+          <>
+            <Remarks
+              of={value.unreachable.map((node) => `the node ${node} does not answer; its traffic is missing`)}
+            />
+            {children(value)}
+          </>
+        )}
+      </Of>
+    </>
+  )
+}
+
+/** The first by some measures together, or by the column that somebody chooses. */
+function Ranking({
+  title,
+  rows,
+  by,
+  columns,
+  empty,
+}: {
+  title: string
+  rows: Busy[]
+  by: Measure[]
+  columns: Column<Busy>[]
+  empty: string
+}) {
+  const [chosen, choose] = useState<Measure>()
+  const sum = (row: Busy, measures: Measure[]) => measures.reduce((all, key) => all + (row[key] ?? 0), 0)
+  const weight = (row: Busy) => sum(row, chosen ? [chosen] : by)
+  // The node tells the greatest only, so there is no other direction.
+  const onSort = (sort: string) => choose(sort.startsWith('-') ? (sort.slice(1) as Measure) : undefined)
+  return (
+    <Section title={title}>
+      <div class="ranking">
+        <Table
+          columns={columns}
+          rows={rows
+            .filter((row) => sum(row, by) > 0)
+            .toSorted((one, other) => weight(other) - weight(one))
+            .slice(0, ROWS)}
+          keyOf={({ realm, uri, session, authid, address }) =>
+            JSON.stringify([realm, uri, session, authid, address])
+          }
+          order={{ sort: chosen ? `-${chosen}` : '', onSort }}
+          empty={empty}
+        />
+      </div>
+    </Section>
+  )
+}

@@ -1,0 +1,118 @@
+// Things that are written as JSON documents: APIs, rules for Kafka and bridges.
+import type { ComponentChildren } from 'preact'
+import { useId, useMemo, useState } from 'preact/hooks'
+import { type Answer, ask, Refusal } from '../api'
+import { compare } from '../lines'
+import { Change } from './change'
+
+/** So many lines are shown around those that change. */
+const AROUND = 2
+
+const written = (document: object) => JSON.stringify(document, null, 2)
+
+export const Document = ({ of }: { of: object }) => <pre class="document">{written(of)}</pre>
+
+/** Loads a document that somebody writes: a new one, or one in place of another. */
+export function EditDocument({
+  title,
+  does,
+  args = [],
+  nameKey,
+  present,
+  example = {},
+  find,
+  onDone,
+  close,
+  children,
+}: {
+  title: string
+  /** The procedure, and its arguments in front of the document. */
+  does: string
+  args?: string[]
+  /** Documents replace the one that has the same value here. */
+  nameKey: string
+  present?: object
+  /** What a new one begins with. */
+  example?: object
+  /** Asks the node for the document of a name. */
+  find: (name: string) => Promise<object | undefined>
+  onDone: () => void
+  close: () => void
+  children?: ComponentChildren
+}) {
+  const id = useId()
+  const [before, setBefore] = useState(present ? written(present) : '')
+  const [text, setText] = useState(before || written(example))
+
+  const apply = async (): Promise<Answer<unknown>> => {
+    const name = parsed(text)?.[nameKey]
+    const found = typeof name === 'string' ? await find(name) : undefined
+    if (found && written(found) !== before) {
+      setBefore(written(found))
+      throw new Refusal(
+        409,
+        'changed',
+        `the node has another ${name} than was shown. Look at the difference again`,
+      )
+    }
+    // As text, so that the node names the lines of faults.
+    const { value, warnings } = await ask<{ warnings: string[] }>(does, [...args, text])
+    return { value, warnings: [...new Set([...warnings, ...value.warnings])] }
+  }
+
+  return (
+    <Change
+      title={title}
+      verb={present ? 'Save' : 'Load'}
+      difference={before && <Difference before={before} after={text} />}
+      apply={apply}
+      onDone={onDone}
+      close={close}
+    >
+      {children}
+      <p class="field">
+        <label for={id}>Document</label>
+        <textarea
+          id={id}
+          rows={14}
+          required
+          spellcheck={false}
+          value={text}
+          onInput={(event) => setText(event.currentTarget.value)}
+        />
+      </p>
+    </Change>
+  )
+}
+
+function parsed(text: string): Record<string, unknown> | undefined {
+  try {
+    return JSON.parse(text) ?? undefined
+  } catch {
+    return undefined // The node says what is wrong with it.
+  }
+}
+
+function Difference({ before, after }: { before: string; after: string }) {
+  const lines = useMemo(() => {
+    const document = parsed(after) // How it is laid out makes no difference.
+    return compare(before.split('\n'), (document ? written(document) : after).split('\n'))
+  }, [before, after])
+  const isShown = (at: number) =>
+    lines.slice(Math.max(0, at - AROUND), at + AROUND + 1).some(({ change }) => change !== 'same')
+  const shown = lines.map(({ change, text }, at) => {
+    if (change !== 'same') {
+      return change === 'new' ? <ins key={at}>+ {text}</ins> : <del key={at}>− {text}</del>
+    }
+    return isShown(at) ? (
+      <span key={at}>{`  ${text}`}</span>
+    ) : (
+      at > 0 && isShown(at - 1) && <span key={at}>{'  …'}</span>
+    )
+  })
+  return (
+    <section class="difference" aria-label="What changes">
+      {shown.some(Boolean) ? <pre>{shown}</pre> : <p class="quiet">Nothing changes yet.</p>}
+    </section>
+  )
+}
