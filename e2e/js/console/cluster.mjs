@@ -1,0 +1,113 @@
+// Three nodes, and the clients of a shop on them.
+import { readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import WebSocket from 'ws';
+import { within } from '../lib/wait.mjs';
+
+globalThis.WebSocket ??= WebSocket;
+const autobahn = createRequire(import.meta.url)('autobahn');
+
+autobahn.log.warn = () => {}; // It tells of each connection that ends.
+
+const cluster = JSON.parse(process.env.STARLING_E2E_CLUSTER);
+
+export const [a, b, c] = cluster.nodes;
+export const consoleUrl = `http://${a['admin-http']}/console`;
+export const bootstrapToken = () => readFileSync(cluster.token, 'utf8').trim();
+
+/** An address where nobody answers. */
+export const silent = cluster.silent;
+
+export const REALM = 'com.shop';
+export const MASTER = 'starling.master';
+export const ADMINISTRATOR = 'night';
+export const PASSWORD = 'calm and dark';
+
+/** It would run, or show a picture, if a page took it for markup. */
+export const MARKUP = '<img src=x onerror=alert(1)><b>bold';
+export const LONG = `com.shop.${'warehouse_of_the_northern_region'.repeat(5)}.restocked`;
+
+/** Calls a procedure of administration without the console. */
+export async function administer(procedure, args = [], node = a) {
+  const response = await fetch(`http://${node['admin-http']}/services/call`, {
+    method: 'POST',
+    headers: { Authorization: `Basic ${btoa(`${ADMINISTRATOR}:${PASSWORD}`)}`, 'Content-Type': 'application/json' },
+    body: JSON.stringify({ procedure: `starling.${procedure}`, args }),
+  });
+  const body = await response.json();
+  if (!response.ok) {
+    throw new Error(`${procedure}: ${body.message}`);
+  }
+  return body.args[0];
+}
+
+/** Asks again until the answer is true: what one node knows, the others know a moment later. */
+export async function until(what, condition) {
+  const deadline = Date.now() + 60_000;
+  let last;
+  while (Date.now() < deadline) {
+    if (await condition().catch((failure) => void (last = failure))) {
+      return;
+    }
+    await new Promise((resolve) => setTimeout(resolve, 50));
+  }
+  throw new Error(`not within a minute: ${what}`, { cause: last });
+}
+
+const connections = [];
+
+/** Joins the shop; `closed` has why the connection ended. */
+export async function join(node, authid, password = PASSWORD) {
+  await until(`${authid} is known`, () => administer('user.get', [REALM, authid], node));
+  const connection = new autobahn.Connection({
+    url: `ws://${node.http}/ws`,
+    realm: REALM,
+    max_retries: 0,
+    authid,
+    authmethods: ['ticket'],
+    onchallenge: () => password,
+  });
+  connections.push(connection);
+  const closed = new Promise((resolve) => {
+    connection.onclose = (reason, details) => resolve(details);
+  });
+  const opened = new Promise((resolve) => {
+    connection.onopen = resolve;
+  });
+  connection.open();
+  return { closed, session: await within(60_000, Promise.race([opened, closed.then(() => undefined)]), 'session') };
+}
+
+export function leaveAll() {
+  connections.filter((connection) => connection.isOpen).forEach((connection) => connection.close());
+}
+
+/** Makes the realm, with people who administer, observe and use it. */
+export async function found() {
+  const user = (username, ...groups) => ({ username, password: PASSWORD, groups });
+  const grant = (role, uri, ...permissions) => ({ roles: [role], uri, match: 'prefix', permissions });
+  await administer('realm.create', [{
+    uri: REALM,
+    description: MARKUP,
+    authmethods: ['ticket', 'password'],
+    groups: [{ name: 'services' }, { name: LONG }],
+    users: [
+      ...['orders', 'web', 'till'].map((name) => user(name, 'services')),
+      { ...user(MARKUP, 'services', LONG), meta: { [MARKUP]: MARKUP } },
+      user('olga'),
+      user('otto'),
+    ],
+    sources: ['ticket', 'password'].map((authmethod) => ({ usernames: 'all', authmethod, cidr: '127.0.0.0/8' })),
+    grants: [
+      grant('services', 'com.shop.', 'wamp.call', 'wamp.register', 'wamp.publish', 'wamp.subscribe'),
+      grant(LONG, LONG, 'wamp.call'),
+      grant('olga', 'starling.', 'wamp.call'),
+      grant('otto', 'starling.session.list', 'wamp.call'),
+    ],
+  }]);
+  const shop = async (node) => JSON.stringify(await administer('realm.export', [REALM], node));
+  for (const node of [b, c]) {
+    await until('all nodes have the realm', async () => (await shop(node)) === (await shop(a)));
+  }
+  await administer('user.add', [MASTER, user('nina', 'observers')]);
+}

@@ -1,0 +1,390 @@
+// The console in Chromium, at the first of three nodes. Each step goes on where the one before has ended.
+import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
+import { createServer, request } from 'node:http';
+import { after, before, test } from 'node:test';
+import { launch } from '../lib/browser.mjs';
+import { Inbox, within } from '../lib/wait.mjs';
+import {
+  a, administer, ADMINISTRATOR, b, bootstrapToken, c, consoleUrl, found, join, leaveAll, LONG, MARKUP, MASTER, PASSWORD, REALM, silent, until,
+} from './cluster.mjs';
+import { inspect } from './pages.mjs';
+import { Person } from './person.mjs';
+
+const ORDERS = 'com.shop.orders';
+const billed = new Inbox();
+const people = [];
+const servers = [];
+let browser;
+let night;
+let till;
+let hasFailed = false;
+
+async function person(url) {
+  people.push(await Person.at(browser, url));
+  return people.at(-1);
+}
+
+async function serve(handler) {
+  const server = createServer(handler).listen(0, '127.0.0.1');
+  servers.push(server);
+  await once(server, 'listening');
+  return `http://127.0.0.1:${server.address().port}`;
+}
+
+/** A step that fails tells what was to be seen, and those behind it are left out. */
+function step(name, act) {
+  test(name, async (t) => {
+    if (hasFailed) {
+      t.skip('a step before has failed');
+      return;
+    }
+    try {
+      await act(t);
+      assert.deepEqual(people.flatMap(({ faults }) => faults), []);
+    } catch (failure) {
+      hasFailed = true;
+      t.diagnostic(await people.findLast(({ page }) => !page.isClosed()).main.innerText());
+      throw failure;
+    }
+  });
+}
+
+const publish = ({ session }, topic, ...args) => session.publish(topic, args, {}, { acknowledge: true });
+
+before(async () => {
+  browser = await launch();
+});
+
+after(async () => {
+  leaveAll();
+  await browser?.close();
+  servers.forEach((server) => server.close().closeAllConnections());
+});
+
+step('a stranger is refused, and whoever has the token becomes the administrator', async () => {
+  night = await person();
+  await night.logIn('root', { password: 'guess' });
+  await night.sees('The user or the password is wrong.');
+  await inspect(night, 'login');
+
+  await night.logIn('bootstrap', { password: bootstrapToken() });
+  await night.sees('Become the administrator');
+  await night.fill({ Name: ADMINISTRATOR, Password: PASSWORD });
+  await night.press('Go on');
+  await night.page.getByRole('img', { name: '3 nodes, 3 of 3 links are up' }).waitFor();
+  const loaded = await night.page.evaluate(() => performance.getEntries()
+    .filter(({ initiatorType }) => initiatorType !== 'fetch')
+    .reduce((sum, { decodedBodySize = 0 }) => sum + decodedBodySize, 0));
+  assert.ok(loaded > 10_000 && loaded < 300_000, `${loaded} bytes`);
+
+  await found();
+  const orders = await join(c, 'orders');
+  await orders.session.register('com.shop.price', () => 12);
+  await orders.session.register('com.shop.bill', ([order]) => billed.put(order));
+  await orders.session.register(LONG, () => null);
+  till = await join(b, 'till');
+  await until('a call crosses', () => till.session.call('com.shop.price'));
+  await night.choose('Realms');
+  await night.follow(REALM);
+});
+
+step('the session that floods is found, watched and disconnected', async (t) => {
+  const web = await join(b, 'web');
+  const views = new Inbox();
+  await (await join(c, MARKUP)).session.subscribe(LONG, (args) => views.put(args));
+  const flood = setInterval(() => web.session.isOpen && web.session.publish(LONG, [MARKUP]), 20);
+  t.after(() => clearInterval(flood));
+  await views.take(30, 60_000);
+  await web.session.call('com.bank.withdraw').catch(() => {});
+
+  await night.choose('Who floods?');
+  await until('web is the first', async () => (await night.rows())[0][0].startsWith('web'));
+  await inspect(night, 'floods');
+  await night.follow('web');
+  await night.sees('com.bank.withdraw');
+  await inspect(night, 'session');
+
+  await night.follow('See its messages');
+  await night.sees('PUBLISH');
+  await night.main.getByLabel('With payloads').check();
+  await night.press('Start again');
+  await night.sees(`["${MARKUP}"]`);
+  await night.main.getByRole('link', { name: MARKUP }).first().waitFor();
+  await night.sees('PUBLISH');
+  await night.press('Pause');
+  await night.sees('paused');
+  const paused = await night.rows();
+  await night.sees(/; [1-9][\d,]* more since the pause/);
+  assert.deepEqual(await night.rows(), paused);
+  const [download] = await Promise.all([night.page.waitForEvent('download'), night.press('Export')]);
+  const lines = readFileSync(await download.path(), 'utf8').trim().split('\n').map((line) => JSON.parse(line));
+  assert.equal(Math.min(lines.length, 100), paused.length);
+  assert.ok(lines.some(({ type, node, args }) => type === 'PUBLISH' && node === 'b' && args[0] === MARKUP));
+  await night.press('Stop');
+  await inspect(night, 'trace');
+
+  await night.follow('web');
+  await night.change('Disconnect', { 'Message to the client': 'Good night.' });
+  const { reason, message } = await within(60_000, web.closed, 'end of the session');
+  assert.deepEqual([reason, message], ['wamp.close.killed', 'Good night.']);
+  await night.sees('3 in all');
+});
+
+step('a new user is refused without a grant, and admitted with it', async () => {
+  await night.choose('Users');
+  await night.change('Add a user', { Name: 'zoe', Password: PASSWORD }, 'Add');
+  assert.equal(await night.page.locator(':focus').innerText(), 'Add a user');
+  const zoe = await join(b, 'zoe');
+  await assert.rejects(zoe.session.call('com.shop.price'), { error: 'wamp.error.not_authorized' });
+
+  await night.choose('Lost messages');
+  await night.fill({ Cause: 'not_authorized' });
+  await night.sees('zoe');
+  await night.choose('Would it work?');
+  await night.fill({ User: 'zoe', Procedure: 'com.shop.price' });
+  await night.press('Ask');
+  await night.sees('fails: no grant allows it');
+
+  await night.go(`realms/${REALM}/users/zoe`);
+  await night.fill({ URI: 'com.shop.price' });
+  await night.press('Ask');
+  await night.sees('No grant allows it.');
+  await night.change('Add a grant', { URI: 'com.shop.price' }, 'Add');
+  await night.sees('The rule: allow wamp.call on com.shop.price (exact) for user/zoe.');
+  await until('the grant admits', async () => (await zoe.session.call('com.shop.price')) === 12);
+  await night.sees(String(zoe.session.id));
+  assert.equal(await night.main.getByText(String(till.session.id)).count(), 0);
+  await inspect(night, 'user');
+
+  await night.choose('Would it work?');
+  await night.fill({ User: 'zoe', Procedure: 'com.shop.price', 'From the address': '127.0.0.9' });
+  await night.press('Ask');
+  await night.sees(/Yes: .* on node c/);
+  await night.fill({ 'From the address': '192.0.2.7' });
+  await night.press('Ask');
+  await night.sees('zoe cannot log in from 192.0.2.7');
+  await inspect(night, 'may');
+});
+
+step('a consumer is made, paused, resumed, sent back and edited', async () => {
+  await night.choose('Histories');
+  await night.change('Add a history', { Topic: ORDERS, 'Most room': '8MiB' }, 'Add');
+  await until('b has the history', () => administer('history.get', [REALM, ORDERS, 'exact'], b));
+  await night.choose('Consumers');
+  await night.change('Add a consumer', { Name: 'billing', Topic: ORDERS, Procedure: 'com.shop.bill', Start: 'earliest' }, 'Add');
+  await night.follow('billing');
+  await night.change('Pause');
+  await night.sees('It waits until it is resumed.');
+  await publish(till, ORDERS, 7);
+  await night.change('Resume');
+  await billed.take(1, 60_000);
+  await night.change('Seek', { 'Go on from': 'earliest' });
+  assert.deepEqual(await billed.take(2, 60_000), [7, 7]);
+
+  await night.press('Edit');
+  await night.dialog.getByText('Order, time and failures').click();
+  await night.fill({ 'Time for a call': '5s' }, night.dialog);
+  assert.deepEqual(await night.dialog.locator('del, ins').allTextContents(), ['30s', '5s']);
+  await inspect(night, 'consumer-edit');
+  await night.apply('Save');
+  assert.equal((await administer('consumer.get', [REALM, 'billing'])).timeout, '5s');
+
+  await night.go(`realms/${REALM}/histories/${ORDERS}`);
+  await night.change('Edit', { 'Longest time': '2d' }, 'Save');
+  const { time, size } = await administer('history.get', [REALM, ORDERS]);
+  assert.deepEqual([time, size], ['2d', '8MiB']);
+});
+
+step('an API is loaded and edited, and nobody overwrites what they have not seen', async () => {
+  const api = (name, path = '/price') => ({
+    id: 'shop',
+    name,
+    realm_uri: REALM,
+    versions: { '1.0': { base_path: '/api', paths: { [path]: { get: { action: { type: 'wamp_call', procedure: 'com.shop.price' } } } } } },
+  });
+  await night.choose('APIs');
+  await night.press('Load an API');
+  await night.fill({ Document: '{\n"id": shop}' }, night.dialog);
+  await night.press('Load', night.dialog);
+  await night.sees(/line 2/, night.dialog.getByRole('alert'));
+  await night.fill({ Document: JSON.stringify(api('Shop')) }, night.dialog);
+  await night.apply('Load');
+
+  await night.follow('shop');
+  await night.press('Edit');
+  await night.fill({ Document: JSON.stringify(api(MARKUP, '/prices'), null, 2) }, night.dialog);
+  const changes = () => night.dialog.locator('del, ins').evaluateAll((all) => all.map((line) => line.textContent.replace(/ +/g, ' ')));
+  assert.deepEqual(await changes(), ['− "name": "Shop",', `+ "name": "${MARKUP}",`, '− "/price": {', '+ "/prices": {']);
+  await administer('api.load', [REALM, api('Of somebody else')]);
+  await night.press('Save', night.dialog);
+  await night.sees('Look at the difference again.');
+  assert.equal((await changes())[0], '− "name": "Of somebody else",');
+  await inspect(night, 'api-edit');
+  await night.apply('Save');
+  await night.sees('/api/prices');
+});
+
+step('rules for Kafka and a bridge are loaded, paused and resumed', async () => {
+  await night.choose('Kafka rules');
+  await night.change('Load rules', {}, 'Load');
+  await night.follow('shop');
+  await night.change('Pause');
+  assert.equal((await administer('kafka.status'))[0].paused, true);
+  await night.change('Resume');
+  assert.equal((await administer('kafka.status'))[0].paused, false);
+
+  const realms = [{ uri: REALM, authid: 'shop-7', password: 'open sesame', topics: [{ uri: 'com.shop.sold' }] }];
+  await night.choose('Bridges');
+  await night.change('Load a bridge', { Document: JSON.stringify({ name: 'centre', urls: [`ws://${silent}/ws`], realms }) }, 'Load');
+  await night.follow('centre');
+  await night.sees('"password": "(hidden)"');
+  await night.change('Pause');
+  await night.sees(/^paused$/);
+  assert.equal((await administer('bridge.status'))[0].state, 'paused');
+  await night.change('Resume');
+  await until('it is resumed', async () => (await administer('bridge.status'))[0].state !== 'paused');
+});
+
+step('a long list is paged, sorted and searched by the node', async () => {
+  const users = Array.from({ length: 120 }, (_, i) => ({ username: `u${1000 + i}`, groups: i % 2 ? ['odd'] : [] }));
+  await administer('realm.create', [{ uri: 'com.crowd', groups: [{ name: 'odd' }], users }]);
+  const begins = (name) => until(`${name} is the first`, async () => (await night.rows())[0][0] === name);
+  await night.go('realms/com.crowd/users');
+  await night.press('Next');
+  await begins('u1050');
+  await night.press('Name');
+  await night.press('Name');
+  await begins('u1119');
+  await night.fill({ 'Search users': 'U107' });
+  await begins('u1079');
+  await night.go('realms/com.crowd/groups/odd');
+  await night.press('Next');
+  await night.sees('51 to 60');
+});
+
+step('each page fits, shows texts as texts, and passes the audit for people who cannot see it', async () => {
+  const inRealm = [
+    'sessions', 'registrations', 'subscriptions', 'histories', `histories/${ORDERS}`, 'consumers', 'consumers/billing', 'apis', 'apis/shop',
+    'users', `users/${encodeURIComponent(MARKUP)}`, 'groups', 'groups/services', 'grants', 'sources', 'tickets', 'users/nobody',
+  ];
+  const places = [
+    `realms/${REALM}`, '', 'realms', 'kafka', 'kafka/shop', 'bridges', 'bridges/centre', 'why/losses', 'why/slow',
+    ...inRealm.map((place) => `realms/${REALM}/${place}`),
+  ];
+  for (const place of places) {
+    await night.go(place);
+    await inspect(night, place.replace(`realms/${REALM}/`, '').replace(/%.*/, 'markup').replace(/\W+/g, '-') || 'overview');
+  }
+  await night.choose('Registrations');
+  await night.follow(LONG);
+  await night.sees('orders');
+  await inspect(night, 'registration');
+});
+
+step('an observer sees, and is offered no change and no payload', async () => {
+  const nina = await (await person()).logIn('nina');
+  const places = {
+    'kafka/shop': 'Sent by this node',
+    'bridges/centre': '(hidden)',
+    [`realms/${REALM}/consumers/billing`]: 'com.shop.bill',
+    [`realms/${REALM}/histories/${ORDERS}`]: '8MiB',
+    [`realms/${REALM}/sessions/${till.session.id}`]: 'Session of till',
+    'why/floods': 'Addresses',
+    [`why/trace?realm=${REALM}&user=till`]: /^live$/,
+  };
+  for (const [place, text] of Object.entries(places)) {
+    await nina.go(place);
+    await nina.sees(text);
+    assert.equal(await nina.page.locator('header.heading button, [role=alert], [type=checkbox], a[href$="/apis"]').count(), 0, place);
+  }
+  await nina.page.close();
+});
+
+step('the administrator of a realm sees that realm only, and a user what is granted', async () => {
+  const olga = await (await person()).logIn('olga', { realm: REALM });
+  await olga.sees('till');
+  await olga.choose('Lost messages');
+  await olga.sees('com.bank.withdraw');
+  for (const place of ['realms/com.crowd/users', 'bridges', 'realms/com.crowd/consumers']) {
+    await olga.go(place);
+    await olga.sees('You may not do this.');
+  }
+  await olga.page.close();
+
+  const otto = await (await person()).logIn('otto', { realm: REALM });
+  await otto.sees('till');
+  await otto.choose('Users');
+  await otto.sees('You may not do this.');
+  await otto.go('why/trace?user=till');
+  await otto.sees('You may not do this.');
+  await inspect(otto, 'refused');
+  await otto.page.close();
+});
+
+step('it works with a ticket below a path of a proxy, and says so when the node is away', async () => {
+  const [host, port] = a['admin-http'].split(':');
+  let isAway = false;
+  const proxy = await serve((asked, answer) => {
+    if (isAway || !asked.url.startsWith('/router/')) {
+      answer.destroy();
+      return;
+    }
+    const { method, headers } = asked;
+    const passed = request({ host, port, method, headers, path: asked.url.slice('/router'.length) }, (response) => {
+      response.on('error', () => answer.destroy()).pipe(answer.writeHead(response.statusCode, response.headers));
+    }).on('error', () => answer.destroy());
+    answer.on('close', () => answer.writableFinished || passed.destroy());
+    asked.pipe(passed);
+  });
+  await administer('grant.create', [MASTER, { roles: [ADMINISTRATOR], permissions: ['starling.issue'], uri: 'starling.ticket.scope.local' }]);
+  const far = await person(`${proxy}/router/console`);
+  await far.main.getByText('More').click();
+  await far.main.getByLabel('I have a ticket').check();
+  await far.fill({ Ticket: (await administer('ticket.issue')).ticket });
+  await far.page.keyboard.press('Enter');
+  await far.go(`why/trace?realm=${REALM}&user=till`);
+  await far.sees(/^live$/);
+  await until('the trace has a call', () => till.session.call('com.shop.price').then(() => far.main.getByText('CALL').count()));
+
+  isAway = true;
+  servers.at(-1).closeAllConnections();
+  await far.sees('The node does not answer.');
+  await far.choose('Realms');
+  await far.sees('The node does not answer.');
+  await inspect(far, 'away');
+  isAway = false;
+  await far.press('Try again');
+  await far.sees(REALM);
+  await far.page.close();
+});
+
+step('a page of another site can neither show the console nor use its administration', async () => {
+  const site = await serve((_, answer) => answer.setHeader('Content-Type', 'text/html').end(`<iframe src="${consoleUrl}/"></iframe>`));
+  const page = await browser.newPage();
+  const refused = page.waitForEvent('console', { predicate: (line) => line.text().includes('frame-ancestors'), timeout: 60_000 });
+  await page.goto(site);
+  await refused;
+  const outcome = await page.evaluate(([url, login]) => fetch(url, {
+    method: 'DELETE',
+    headers: { Authorization: `Basic ${btoa(login)}` },
+  }).then(() => 'answered', () => 'refused'), [`http://${a['admin-http']}/realms/${REALM}/users/zoe`, `${ADMINISTRATOR}:${PASSWORD}`]);
+  assert.equal(outcome, 'refused');
+  assert.equal((await administer('user.get', [REALM, 'zoe'])).username, 'zoe');
+});
+
+step('what was made is deleted', async () => {
+  const things = [
+    ['kafka/shop', 'There are no rules.'],
+    ['bridges/centre', 'There are no bridges.'],
+    [`realms/${REALM}/apis/shop`, 'This realm has no APIs.'],
+    [`realms/${REALM}/consumers/billing`, 'This realm has no consumers.'],
+    [`realms/${REALM}/histories/${ORDERS}`, 'This realm stores no events.'],
+  ];
+  for (const [place, empty] of things) {
+    await night.go(place);
+    await night.change('Delete');
+    await night.sees(empty);
+  }
+});

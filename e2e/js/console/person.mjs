@@ -1,0 +1,105 @@
+// Somebody in front of the console.
+import { createRequire } from 'node:module';
+import { consoleUrl, PASSWORD } from './cluster.mjs';
+
+const axe = createRequire(import.meta.url).resolve('axe-core/axe.min.js');
+
+export class Person {
+  /** What no page may do: fail, break its policy, show an alert, or ask another host. */
+  faults = [];
+
+  static async at(browser, url = consoleUrl) {
+    const person = new Person(await browser.newPage({ viewport: { width: 1280, height: 800 } }), url);
+    await person.page.addInitScript({ path: axe });
+    await person.page.goto(url);
+    return person;
+  }
+
+  constructor(page, url) {
+    this.page = page;
+    page.setDefaultTimeout(60_000);
+    page.on('pageerror', (error) => this.faults.push(error.message));
+    page.on('dialog', (dialog) => this.faults.push(`alert ${dialog.message()}`));
+    page.on('console', (line) => /Content.Security.Policy|Trusted/i.test(line.text()) && this.faults.push(line.text()));
+    page.on('request', (request) => new URL(request.url()).origin === new URL(url).origin || this.faults.push(request.url()));
+  }
+
+  async logIn(user, { password = PASSWORD, realm } = {}) {
+    await this.fill({ User: user, Password: password });
+    if (realm) {
+      await this.page.getByText('More').click();
+      await this.fill({ Realm: realm });
+    }
+    await this.press('Log in');
+    return this;
+  }
+
+  get main() {
+    return this.page.getByRole('main');
+  }
+
+  get dialog() {
+    return this.page.getByRole('dialog');
+  }
+
+  /** Chooses from the menu, and waits until the page before is gone. */
+  async choose(name) {
+    await this.#leaving(() => this.page.getByRole('navigation').getByRole('link', { name, exact: true }).click());
+  }
+
+  async follow(name) {
+    await this.#leaving(() => this.main.getByRole('link', { name, exact: true }).first().click());
+  }
+
+  async go(place) {
+    await this.#leaving(() => this.page.evaluate((hash) => void (globalThis.location.hash = hash), `#/${place}`));
+  }
+
+  /** The place has to be another one than the present. */
+  async #leaving(act) {
+    await this.page.getByRole('navigation', { includeHidden: true }).waitFor({ state: 'attached' });
+    const before = await this.page.$('main');
+    await act();
+    await this.page.waitForFunction((main) => !main.isConnected, before);
+  }
+
+  press(name, within = this.main) {
+    return within.getByRole('button', { name, exact: true }).click();
+  }
+
+  async fill(fields, within = this.main) {
+    for (const [label, value] of Object.entries(fields)) {
+      const field = within.getByLabel(label, { exact: true });
+      await (await field.evaluate((element) => element.tagName === 'SELECT') ? field.selectOption(value) : field.fill(value));
+    }
+  }
+
+  sees(text, within = this.main) {
+    return within.getByText(text).first().waitFor();
+  }
+
+  /** Fills in the dialog that a button opens, and applies it. */
+  async change(opener, fields = {}, verb = opener) {
+    await this.press(opener);
+    await this.fill(fields, this.dialog);
+    await this.apply(verb);
+  }
+
+  async apply(verb) {
+    await this.press(verb, this.dialog);
+    // When other nodes are slow to have the change, the dialog stays with a remark.
+    const outcome = await this.page.waitForFunction(() => {
+      const dialog = globalThis.document.querySelector('dialog');
+      return dialog ? dialog.innerText.includes('Only this node has the change') && 'remark' : 'gone';
+    });
+    if (await outcome.jsonValue() === 'remark') {
+      await this.press('Close', this.dialog);
+    }
+  }
+
+  /** The texts of the cells of each row of the first table. */
+  async rows() {
+    await this.main.locator('tbody tr').first().waitFor();
+    return this.main.locator('tbody').first().evaluate((body) => [...body.rows].map((row) => [...row.cells].map((cell) => cell.innerText)));
+  }
+}
