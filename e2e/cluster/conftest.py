@@ -9,7 +9,7 @@ import sys
 import pytest
 
 _suites = pathlib.Path(__file__).resolve().parents[1]
-sys.path += [str(_suites / 'wire'), str(_suites / 'python')]
+sys.path += [str(_suites / folder) for folder in ('wire', 'python', 'network', 'pages')]
 
 from nodes import Home, Node, cluster_port  # noqa: E402 (its place is known now)
 
