@@ -10,6 +10,7 @@ debian_packages=(
   buildah
   chromium
   curl
+  e2fsprogs
   gcc
   iproute2
   iptables

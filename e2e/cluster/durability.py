@@ -1,171 +1,104 @@
-"""Publishes to a topic on disk while nodes are killed and frozen, and tells afterwards what became of the events. ``jetstream`` has the same
-for NATS."""
+"""Nodes with a topic on disk, and their clients, for ``trial``. ``jetstream`` has the same for NATS."""
 
-import collections
 import concurrent.futures
 import contextlib
-import random
-import signal
-import threading
-import time
+import os
+import re
 
-from nodes import Node, cluster_port
-from wire import AUTHENTICATE, CHALLENGE, ERROR, HELLO, PUBLISH, PUBLISHED, RESULT, ROLES, WELCOME, Closed, RawSocket, Session
+from daemon import Daemon
+from hosts import CLUSTER_PORT
+from traffic import ATTEMPT
+from wire import AUTHENTICATE, CHALLENGE, ERROR, EVENT, HELLO, PUBLISH, PUBLISHED, RESULT, ROLES, WELCOME, RawSocket, Session, http_get
 
 REALM, TOPIC = 'orders', 'com.example.orders'
 USER, PASSWORD = 'shop', 'open sesame'
 REALMS = f"""[{{uri: {REALM}, authmethods: [ticket], event_history: [{{uri: {TOPIC}, durable: true}}],
     users: [{{username: {USER}, password: {PASSWORD}}}], sources: [{{usernames: all, authmethod: ticket}}],
     grants: [{{permissions: [wamp.publish, wamp.subscribe, wamp.call], roles: all, uri: "", match: prefix}}]}}]"""
-OPEN = 32  # publications that wait for PUBLISHED
-PAGE = 500
-ATTEMPT = 3  # seconds that a node has to answer
+PAGE = 1_000
+SHORT_LIVED = '-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx256m'  # most of the processor's time would go into compiling
 
 
-def login(connection):
-    connection.send([HELLO, REALM, {'roles': ROLES, 'authmethods': ['ticket'], 'authid': USER}])
-    challenge = connection.receive(ATTEMPT)
-    assert challenge[0] == CHALLENGE, challenge
-    connection.send([AUTHENTICATE, PASSWORD, {}])
-    welcome = connection.receive(ATTEMPT)
-    assert welcome[0] == WELCOME, welcome
-    return Session(connection, join=False)
+class Server(Daemon):
+    """One of the nodes on some machines."""
+
+    def __init__(self, machine, machines):
+        super().__init__(
+            data=machine.disk.path / 'data', realms=REALMS, node__name=machine.name, security__pbkdf_iterations=5_000,
+            cluster__name='trial', cluster__secret='for-the-machines-of-this-trial', cluster__join=f"[{', '.join(one.address for one in machines)}]",
+            listeners__cluster__bind=f'{machine.address}:{CLUSTER_PORT}', cluster__link__silence='1s')
+        self.name, self.machine, self.log_file, self._members = machine.name, machine, machine.log_file, len(machines)
+        self.environment = {'STARLING_JAVA_OPTS': SHORT_LIVED, **os.environ}
+
+    def arguments(self):
+        return self.machine.command(*super().arguments())
+
+    def is_whole(self):
+        """Whether it is linked to all others."""
+        _, _, metrics = self.machine.within(lambda: http_get(self.address('admin-http'), '/metrics'))
+        return float(re.search(rb'^starling_cluster_members\{.*state="up".*} (.+)', metrics, re.MULTILINE)[1]) == self._members
+
+    def has_room_again(self):
+        """It goes on by itself after its disk was full."""
+
+    def files(self):
+        """Those that events are in."""
+        return [file for file in (self.data / 'events').rglob('*') if re.fullmatch(r'(log|index)-\w+|superblock', file.name)]
+
+    @contextlib.contextmanager
+    def client(self):
+        with RawSocket(self.settings['listeners.raw-unix.bind']) as connection:
+            yield Client(connection)
 
 
-class SteadyNode(Node):
-    """Keeps its addresses when it starts again."""
-
-    def start(self):
-        super().start()
-        listeners = self.ready['listeners']
-        self.settings.update({f'listeners.{name}.bind': address for name, address in listeners.items() if not address.startswith('/')})
-        return self
-
-    def catch_up(self):
-        """It has caught up when it is ready."""
-
-
-def three(home):
-    port = cluster_port()
-    return [SteadyNode(home, 'a', realms=REALMS), *(SteadyNode(home, name, f'localhost:{port}', realms=REALMS) for name in 'bc')]
-
-
-def start(nodes):
+def start(servers):
     with concurrent.futures.ThreadPoolExecutor() as pool:
-        list(pool.map(SteadyNode.start, nodes))
-
-
-@contextlib.contextmanager
-def client(node):
-    with RawSocket(node.address('raw-tcp')) as connection:
-        yield Client(login(connection))
+        list(pool.map(Server.start, servers))
 
 
 class Client:
-    """Publishes numbers, and hears which are safe."""
+    """Publishes texts, or reads them."""
 
-    def __init__(self, session):
-        self._session = session
+    def __init__(self, connection):
+        connection.send([HELLO, REALM, {'roles': ROLES, 'authmethods': ['ticket'], 'authid': USER}])
+        challenge = connection.receive(ATTEMPT)
+        assert challenge[0] == CHALLENGE, challenge
+        connection.send([AUTHENTICATE, PASSWORD, {}])
+        welcome = connection.receive(ATTEMPT)
+        assert welcome[0] == WELCOME, welcome
+        self._session = Session(connection, join=False)
         self._waiting = {}
 
-    def publish(self, number):
+    def publish(self, name, text):
         request = self._session.next()
-        self._waiting[request] = number
-        self._session.send(PUBLISH, request, {'acknowledge': True, 'x_id': str(number)}, TOPIC, [number])
+        self._waiting[request] = name
+        self._session.send(PUBLISH, request, {'acknowledge': True, 'x_id': name}, TOPIC, [text])
 
     def answer(self):
-        """The next number that was answered, and why it was refused, or None."""
+        """The name of the next publication that was answered, and why it was refused, or None."""
         answer = self._session.receive(ATTEMPT)
         if answer[0] == PUBLISHED:
             return self._waiting.pop(answer[1]), None
         assert answer[0] == ERROR, answer
         return self._waiting.pop(answer[2]), answer[4]
 
-
-class Publisher(threading.Thread):
-    """Publishes 1, 2, 3, ... at any node that works. What was not acknowledged when the connection broke is published again at another one."""
-
-    def __init__(self, nodes, connect):
-        super().__init__(daemon=True)
-        self.nodes, self.connect = nodes, connect
-        self.acknowledged = set()
-        self.sent = self.reconnects = 0
-        self.refused = collections.Counter()
-        self._ends = threading.Event()
-
-    def run(self):
-        unsure = []
-        while unsure or not self._ends.is_set():
-            node = random.choice(self.nodes)
-            try:
-                with self.connect(node) as client:
-                    unsure = self._publish(client, unsure)
-            except (Closed, OSError, AssertionError, TypeError):  # it is being killed, or frozen
-                self.reconnects += 1
-                unsure = sorted(set(range(1, self.sent + 1)) - self.acknowledged)
-                time.sleep(0.05)
-
-    def _publish(self, client, again):
-        """Until all are acknowledged and the end has come, or the connection breaks."""
-        left, waiting = collections.deque(again), 0
+    def follow(self, place):
+        """Yields the texts behind a place, or all, each with its id and the place behind it."""
+        self._session.subscribe(TOPIC, x_after=place or 'earliest')
         while True:
-            while waiting < OPEN and (left or not self._ends.is_set()):
-                if not left:
-                    self.sent += 1
-                    left.append(self.sent)
-                client.publish(left.popleft())
-                waiting += 1
-            if not waiting:
-                return []
-            number, refusal = client.answer()
-            waiting -= 1
-            if refusal is None:
-                self.acknowledged.add(number)
-            else:
-                self.refused[refusal] += 1
-                left.append(number)
+            event = self._session.receive(ATTEMPT)
+            assert event[0] == EVENT, event
+            yield event[4][0], event[2], event[3]['x_place']
 
-    def end(self):
-        self._ends.set()
-        self.join(60)
-        assert not self.is_alive(), f'{self.sent - len(self.acknowledged)} publications are open'
-
-
-def stored(node):
-    """The arguments of all events in their order."""
-    numbers, last = [], {}
-    with RawSocket(node.address('raw-tcp'), length_exponent=15) as connection:
-        session = login(connection)
-        history = session.subscribe(TOPIC)
+    def stored(self):
+        """Yields all texts that there are, each with its id."""
+        history, place = self._session.subscribe(TOPIC), 'earliest'
         while True:
-            session.call('wamp.subscription.get_events', [history], {'limit': PAGE, **last})
-            answer = session.receive(30)
+            self._session.call('wamp.subscription.get_events', [history], {'limit': PAGE, 'after_place': place})
+            while (answer := self._session.receive(30))[0] == EVENT:
+                pass
             assert answer[0] == RESULT, answer
             if not answer[3][0]:
-                return numbers
-            numbers += [event['args'][0] for event in answer[3][0]]
-            last = {'after_publication': answer[3][0][-1]['publication']}
-
-
-def trouble(node):
-    """Kills a node and starts it again, or freezes it for some seconds."""
-    if random.random() < 0.7:
-        node.kill()
-        time.sleep(random.random())
-        node.start()
-        node.catch_up()
-        return 'killed'
-    node.process.send_signal(signal.SIGSTOP)
-    time.sleep(1 + 3 * random.random())
-    node.process.send_signal(signal.SIGCONT)
-    return 'frozen'
-
-
-def check(numbers, publisher):
-    """Returns how many are there twice: those whose first publication was on a node that was lost before it could tell."""
-    missing = publisher.acknowledged - set(numbers)
-    assert not missing, f'{len(missing)} acknowledged events are missing, such as {sorted(missing)[:5]}'
-    first = list(dict.fromkeys(numbers))
-    early = [after for before, after in zip(first, first[1:]) if after < before]
-    assert not early, f'events are out of order: {early[:5]}'
-    return len(numbers) - len(first)
+                return
+            yield from ((event['args'][0], event['publication']) for event in answer[3][0])
+            place = answer[4]['place']

@@ -1,48 +1,61 @@
-"""Three NATS servers with JetStream in place of nodes, so that ``scripts/durability`` compares the two."""
+"""NATS servers with JetStream in place of the nodes of ``durability``, so that ``scripts/durability`` compares the two."""
 
 import contextlib
 import json
 import os
-import shutil
 import socket
 import subprocess
-import tempfile
 import time
+
+from traffic import ATTEMPT, BROKEN
 
 COMMAND = os.environ.get('NATS_SERVER', 'nats-server')
 STREAM, SUBJECT = 'ORDERS', 'com.example.orders'
-ATTEMPT = 3  # seconds that a server has to answer
+CLIENT_PORT, CLUSTER_PORT = 4222, 6222
 STARTUP_DEADLINE = 60
 
 
 class Server:
-    """One of several servers, which keeps its ports. It works when most of them have started."""
+    """One of the servers on some machines, with its default settings. It works when most of them have started."""
 
-    def __init__(self, name, port, routes):
-        self.name, self.port, self.process = name, port, None
-        self.directory = tempfile.mkdtemp(prefix='nats-')
-        self.arguments = [COMMAND, '-js', '-sd', self.directory, '-n', name, '-a', '127.0.0.1', '-p', str(port), '--cluster_name', 'trial',
-                          '--cluster', f'nats://127.0.0.1:{routes[name]}',
-                          '--routes', ','.join(f'nats://127.0.0.1:{other}' for other in routes.values())]
+    def __init__(self, machine, machines):
+        self.name, self.machine, self.process = machine.name, machine, None
+        self._data = machine.disk.path / 'data'
+        self._arguments = machine.command(
+            COMMAND, '-js', '-sd', self._data, '-n', self.name, '-l', machine.log_file, '-a', machine.address, '-p', str(CLIENT_PORT),
+            '--cluster_name', 'trial', '--cluster', f'nats://{machine.address}:{CLUSTER_PORT}',
+            '--routes', ','.join(f'nats://{one.address}:{CLUSTER_PORT}' for one in machines))
 
     def start(self):
-        self.process = subprocess.Popen(self.arguments, stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+        self.process = subprocess.Popen(self._arguments, stdin=subprocess.DEVNULL)
 
     def ask(self, question, text):
         """Returns the answer to a question about JetStream."""
-        with client(self) as connection:
+        with self.client() as connection:
             connection.send(f'$JS.API.{question}', text, 'asked')
             answer = json.loads(connection.receive()[2] or '{"error": "nobody is there"}')
             assert 'error' not in answer, answer
             return answer
 
-    def catch_up(self):
-        """Waits until all servers have what was published, as a node does that starts."""
-        attempt(self._check)
-
-    def _check(self):
+    def is_whole(self):
+        """Whether all servers have what was published."""
         state = self.ask(f'STREAM.INFO.{STREAM}', '')['cluster']
-        assert state.get('leader') and all(copy['current'] and not copy.get('offline') for copy in state['replicas']), state
+        return state.get('leader') and all(copy['current'] and not copy.get('offline') for copy in state['replicas'])
+
+    def has_room_again(self):
+        """It does not go on by itself after its disk was full."""
+        self.kill()
+        self.start()
+
+    def files(self):
+        """Those that messages are in."""
+        return list(self._data.glob(f'jetstream/*/streams/{STREAM}/msgs/*'))
+
+    @contextlib.contextmanager
+    def client(self):
+        with self.machine.within(lambda: socket.create_connection((self.machine.address, CLIENT_PORT), ATTEMPT)) as connection:
+            connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+            yield Client(connection)
 
     def kill(self):
         self.process.kill()
@@ -51,25 +64,6 @@ class Server:
     def __exit__(self, *_):
         if self.process:
             self.kill()
-        shutil.rmtree(self.directory, ignore_errors=True)
-
-
-def attempt(step):
-    """Tries something until it works."""
-    deadline = time.monotonic() + STARTUP_DEADLINE
-    while True:
-        try:
-            return step()
-        except (OSError, AssertionError):
-            if time.monotonic() > deadline:
-                raise
-            time.sleep(0.1)
-
-
-def three(_):
-    with contextlib.ExitStack() as stack:
-        free = [stack.enter_context(socket.create_server(('127.0.0.1', 0))).getsockname()[1] for _ in range(6)]
-    return [Server(name, port, dict(zip('abc', free[3:]))) for name, port in zip('abc', free)]
 
 
 def start(servers):
@@ -77,17 +71,18 @@ def start(servers):
     for server in servers:
         server.start()
     stream = {'name': STREAM, 'subjects': [SUBJECT], 'num_replicas': 3, 'storage': 'file', 'duplicate_window': 120_000_000_000}
-    attempt(lambda: servers[0].ask(f'STREAM.CREATE.{STREAM}', json.dumps(stream)))
-
-
-@contextlib.contextmanager
-def client(server):
-    with socket.create_connection(('127.0.0.1', server.port), ATTEMPT) as connection:
-        yield Client(connection)
+    deadline = time.monotonic() + STARTUP_DEADLINE
+    while True:
+        try:
+            return servers[0].ask(f'STREAM.CREATE.{STREAM}', json.dumps(stream))
+        except BROKEN:
+            if time.monotonic() > deadline:
+                raise
+            time.sleep(0.1)
 
 
 class Client:
-    """Publishes numbers, and hears which are safe."""
+    """Publishes texts, or reads them."""
 
     def __init__(self, connection):
         self._socket, self._lines = connection, connection.makefile('rb')
@@ -120,34 +115,38 @@ class Client:
         header = int(reply.pop()) if kind == 'HMSG' else 0
         return subject, ''.join(reply), octets[header:].decode()
 
-    def publish(self, number):
-        self.send(SUBJECT, str(number), number, str(number))
+    def publish(self, name, text):
+        self.send(SUBJECT, text, name, name)
 
     def answer(self):
-        """The next number that was answered, and why it was refused, or None."""
+        """The name of the next publication that was answered, and why it was refused, or None."""
         subject, _, text = self.receive()
         error = json.loads(text).get('error') if text else {'description': 'nobody is there'}
-        return int(subject.rsplit('.', 1)[1]), error and error['description']
+        return subject.rsplit('.', 1)[1], error and error['description']
 
+    def follow(self, place):
+        """Yields the texts behind a place, or all, each with its id and the place behind it."""
+        return ((text, (number, text), number) for text, number, _ in self._read(place or 0))
 
-def stored(server):
-    """All numbers in their order."""
-    return attempt(lambda: _stored(server))
+    def stored(self):
+        """Yields all texts that there are, each with its id."""
+        for text, number, pending in self._read(0):
+            yield text, number
+            if not pending:
+                return
 
-
-def _stored(server):
-    with client(server) as connection:
-        place = f'{connection.inbox}.stored.here'
-        connection.write(f'SUB {place} 2')
-        time.sleep(1)  # the other servers have to know that somebody is there to read
-        reader = {'deliver_subject': place, 'ack_policy': 'none', 'deliver_policy': 'all', 'replay_policy': 'instant'}
-        connection.send(f'$JS.API.CONSUMER.CREATE.{STREAM}', json.dumps({'stream_name': STREAM, 'config': reader}), 'asked')
-        numbers, pending = [], 1
-        while pending:
-            subject, reply, text = connection.receive()
-            if subject == SUBJECT:
-                numbers.append(int(text))
-                pending = int(reply.rsplit('.', 1)[1])
-            else:
+    def _read(self, behind):
+        """Yields texts with their numbers, and how many follow. It fails when one was lost on its way here."""
+        here, expected = f'{self.inbox}.stored.here', 1
+        self.write(f'SUB {here} 2')
+        reader = {'deliver_subject': here, 'ack_policy': 'none', 'deliver_policy': 'by_start_sequence', 'opt_start_seq': behind + 1}
+        self.send(f'$JS.API.CONSUMER.CREATE.{STREAM}', json.dumps({'stream_name': STREAM, 'config': reader}), 'asked')
+        while True:
+            subject, reply, text = self.receive()
+            if subject != SUBJECT:
                 assert text and 'error' not in json.loads(text), text
-        return numbers
+                continue
+            number, delivered, _, pending = map(int, reply.split('.')[-4:])
+            assert delivered == expected, reply
+            expected += 1
+            yield text, number, pending

@@ -1,34 +1,27 @@
-"""What was acknowledged outlives any one node. scripts/durability does this for longer."""
+"""What was acknowledged outlives faults of nodes and of their disks. scripts/durability does this for longer, and with more kinds."""
 
-import random
+import os
+import pathlib
+import shutil
+import subprocess
 
-import durability
-from durability import Publisher, check, trouble
-from nodes import Home
+import pytest
 
+from hosts import unavailable
 
-def run(times, tell=lambda *_: None, system=durability):
-    """Troubles one of three nodes so many times while somebody publishes."""
-    home = Home()
-    nodes = system.three(home)
-    try:
-        system.start(nodes)
-        publisher = Publisher(nodes, system.client)
-        publisher.start()
-        for number in range(1, times + 1):
-            node = random.choice(nodes)
-            tell(f'{number}: {node.name} was {trouble(node)}; {len(publisher.acknowledged)} events were acknowledged')
-        publisher.end()
-        for node in nodes:
-            twice = check(system.stored(node), publisher)
-        tell(f'{len(publisher.acknowledged)} acknowledged events are there in their order, {twice} of them twice; '
-             f'{publisher.reconnects} reconnects, refused: {dict(publisher.refused)}')
-        assert len(publisher.acknowledged) > 100
-    finally:
-        for node in nodes:
-            node.__exit__()
-        home.remove()
+SCRIPT = pathlib.Path(__file__).resolve().parents[2] / 'scripts/durability'
+FAULTS = ['blackout', 'kill', 'truncate']
 
 
-def test_acknowledged_events_outlive_nodes_that_are_killed():
-    run(3)
+def test_acknowledged_events_outlive_power_cuts_kills_and_damage():
+    if not os.access('/dev/loop-control', os.W_OK) or not shutil.which('mkfs.ext4'):
+        pytest.skip('no disks can be made here')
+    if reason := unavailable():
+        pytest.skip(reason)
+    with subprocess.Popen([SCRIPT, str(len(FAULTS)), '--faults', *FAULTS], stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True) as trial:
+        try:
+            told = trial.communicate()[0]
+        finally:
+            trial.terminate()
+    assert trial.returncode == 0, told
+    assert f'After {len(FAULTS)} faults' in told, told
