@@ -164,4 +164,7 @@ def main(options):
 
 if __name__ == '__main__':
     signal.signal(signal.SIGTERM, signal.default_int_handler)  # told to stop, it stops the servers as well
-    sys.exit(main(arguments()))
+    try:
+        sys.exit(main(arguments()))
+    except TimeoutError as stuck:
+        sys.exit(f'\nAfter {RECOVERY} s, {stuck}. The last failure: {stuck.__cause__}')
