@@ -141,7 +141,8 @@ final class MetaApiProcedures {
     if (after != null) {
       part.put("after", after);
     }
-    if (namespace.equals(SESSION) && call.textKeyword(AUTHID) instanceof String authid) {
+    String authid = namespace.equals(SESSION) ? call.textKeyword(AUTHID) : null;
+    if (authid != null) {
       part.put(AUTHID, authid);
     }
     return answer(meta.call(call.realm().uri(), Uri.of(namespace + "list"), List.of(), part));
