@@ -362,7 +362,8 @@ public final class NettyTransport implements AutoCloseable {
 
   /**
    * Closes the sockets of a listener until {@link #resume}, so that new clients are refused. Those
-   * that are connected stay; connections of plain HTTP end with their next answer.
+   * that have a session stay. Connections of HTTP open no more sessions, and their next request
+   * that is of none is their last.
    */
   public synchronized void suspend(String listener) {
     List<Channel> channels = open.get(listener);

@@ -504,6 +504,31 @@ class Http2Test {
     closed.join();
   }
 
+  @Test
+  void suspendedListenerKeepsTheSessionsOfAConnectionAndOpensNoMore() {
+    Channel connection = connect(node.open(listener()));
+    Stream old = webSocket(connection).join();
+
+    node.transport.suspend("http");
+
+    assertThat(webSocket(connection).status()).isEqualTo(503);
+    old.subscribe().channel.close();
+    await().until(() -> !connection.isActive());
+  }
+
+  @Test
+  void requestsGoElsewhereWhenTheirListenerIsSuspended() {
+    Channel connection = connect(node.open(listener()));
+    Stream old = webSocket(connection).join();
+
+    node.transport.suspend("http");
+
+    assertThat(get(connection, "/ping").status()).isEqualTo(200);
+    assertThat(get(connection, "/ping").opened.awaitUninterruptibly().cause())
+        .hasMessageContaining("GOAWAY");
+    old.subscribe();
+  }
+
   // Requests.
 
   @Test

@@ -324,6 +324,21 @@ class ListenersTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"GET /ws", "POST /wamp/longpoll/open", "POST /wamp/sse/open"})
+  void oldConnectionOpensNoSessionWhenItsListenerIsSuspended(String opening) throws IOException {
+    HttpRoutes routes = new HttpRoutes();
+    HealthRoutes.addTo(routes, () -> true, () -> "");
+    try (TestClient client = client(node.open(Listener.http("http", ANY).withRoutes(routes)))) {
+      client.http("GET /ping HTTP/1.1\r\nHost: x\r\n\r\n");
+      client.in.readNBytes("pong\n".length());
+      node.transport.suspend("http");
+      assertThat(client.http(opening + " HTTP/1.1\r\nHost: x\r\n\r\n"))
+          .startsWith("HTTP/1.1 503")
+          .contains("connection: close");
+    }
+  }
+
   @Test
   void whoSendsNothingIsNotAnswered() throws IOException {
     SocketAddress address =

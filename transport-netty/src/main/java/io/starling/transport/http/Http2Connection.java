@@ -69,6 +69,7 @@ public final class Http2Connection extends ChannelInboundHandlerAdapter {
   private final Timer timer = new IdleTimer();
   private final Runnable leave = this::leave;
   private int streams;
+  private boolean isLeaving;
 
   private Http2Connection(
       NettyLoop loop, Channel channel, ListenerContext listenerContext, HttpService service) {
@@ -125,8 +126,14 @@ public final class Http2Connection extends ChannelInboundHandlerAdapter {
     loop.forget(leave);
   }
 
-  /** The node stops: no more streams (RFC 9113, section 6.8). */
-  private void leave() {
+  /** Returns the connection that a stream is of. */
+  static Http2Connection of(Http2StreamChannel stream) {
+    return stream.parent().pipeline().get(Http2Connection.class);
+  }
+
+  /** Takes no more streams, and ends with the last of those that it has (RFC 9113, section 6.8). */
+  void leave() {
+    isLeaving = true;
     if (streams == 0) {
       channel.close();
     } else {
@@ -146,7 +153,7 @@ public final class Http2Connection extends ChannelInboundHandlerAdapter {
   private void closed() {
     streams--;
     if (streams == 0 && channel.isActive()) {
-      if (loop.isLeaving()) {
+      if (isLeaving) {
         channel.close();
       } else {
         scheduleIdle();
@@ -230,6 +237,9 @@ public final class Http2Connection extends ChannelInboundHandlerAdapter {
         refuse(HttpResponseStatus.NOT_FOUND, "nothing here");
       } else if (begun.isEndStream()) {
         refuse(HttpResponseStatus.BAD_REQUEST, "a WebSocket does not end with its request");
+      } else if (listenerContext.isSuspended()) {
+        leave();
+        refuse(HttpResponseStatus.SERVICE_UNAVAILABLE, HttpConnection.SUSPENDED);
       } else {
         open(request);
       }

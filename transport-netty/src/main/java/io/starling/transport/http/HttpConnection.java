@@ -31,6 +31,7 @@ import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
+import io.netty.handler.codec.http2.Http2StreamChannel;
 import io.netty.handler.codec.http2.Http2StreamFrameToHttpObjectCodec;
 import io.netty.util.ReferenceCountUtil;
 import io.netty.util.concurrent.Future;
@@ -75,6 +76,8 @@ public final class HttpConnection extends ChannelInboundHandlerAdapter {
   private static final String GATE = "gate";
   private static final String BEGINNING = "beginning";
   private static final String DATE = "date";
+
+  static final String SUSPENDED = "this listener takes no new clients";
 
   private static final String MALFORMED = "invalid_argument";
   private static final String TOO_LONG = "payload_size_exceeded";
@@ -238,7 +241,12 @@ public final class HttpConnection extends ChannelInboundHandlerAdapter {
       refuse(HttpResponseStatus.BAD_REQUEST, MALFORMED, "malformed target", false);
       return;
     }
-    if (!settings.webSocketPath().isEmpty() && path.equals(settings.webSocketPath())) {
+    if (listenerContext.isSuspended() && opensSession(path)) {
+      sendAway();
+      refuse(HttpResponseStatus.SERVICE_UNAVAILABLE, "suspended", SUSPENDED, false);
+      return;
+    }
+    if (isOfWebSocket(path)) {
       HttpRoutes.FrontPage front = routes.front();
       if (front != null
           && isVisit(request)
@@ -255,7 +263,9 @@ public final class HttpConnection extends ChannelInboundHandlerAdapter {
         return;
       }
     }
-    isLast = listenerContext.isSuspended();
+    if (listenerContext.isSuspended()) {
+      sendAway();
+    }
     if (!pages.admitVisit(request.headers(), connectionInfo)) {
       loop.counters().add(TransportCounter.HTTP_PAGES_REFUSED);
       refuse(HttpResponseStatus.FORBIDDEN, "origin_not_allowed", FOREIGN, false);
@@ -278,6 +288,22 @@ public final class HttpConnection extends ChannelInboundHandlerAdapter {
       }
       case HttpRoutes.Match.Unknown _ ->
           refuse(HttpResponseStatus.NOT_FOUND, "not_found", "nothing is here", false);
+    }
+  }
+
+  private boolean isOfWebSocket(String path) {
+    return !settings.webSocketPath().isEmpty() && path.equals(settings.webSocketPath());
+  }
+
+  private boolean opensSession(String path) {
+    return isOfWebSocket(path) || transports.stream().anyMatch(kind -> kind.opens(path));
+  }
+
+  /** The client needs another connection for its next request, and so gets to another node. */
+  private void sendAway() {
+    isLast = true;
+    if (channel instanceof Http2StreamChannel stream) {
+      Http2Connection.of(stream).leave();
     }
   }
 

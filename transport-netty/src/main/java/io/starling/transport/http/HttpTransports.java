@@ -94,6 +94,11 @@ abstract class HttpTransports<L extends HttpLink> {
     return path.startsWith(prefix);
   }
 
+  /** Returns whether a path is the one for new clients. */
+  boolean opens(String path) {
+    return path.equals(prefix + OPEN);
+  }
+
   /** Returns whether a path is one of a client that has logged in. */
   boolean hasLoggedIn(String path) {
     int slash = path.indexOf('/', prefix.length());
