@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +30,8 @@ record TopScreen(Map<?, ?> answer, @Nullable TopMeasure by) {
   private static final String REALM = "realm";
   private static final List<TopMeasure> OF_CLIENTS =
       List.of(CALLS, EVENTS, QUEUE, DROPS, ERRORS, TIME, BYTES);
+
+  private static final List<TopMeasure> TROUBLES = List.of(DROPS, QUEUE, TIME, ERRORS);
 
   /** The tables. */
   private static final List<Kind> KINDS =
@@ -97,14 +100,54 @@ record TopScreen(Map<?, ?> answer, @Nullable TopMeasure by) {
             > 1;
     List<String> lines = new ArrayList<>();
     lines.add(title(shown.isEmpty()));
-    int room = height - 2 - shown.size(); // But for this line, the headings and the cursor.
+    // But for this line, the headings and the cursor.
+    int[] heights = heights(shown, height - 2 - shown.size());
     for (int i = 0; i < shown.size(); i++) {
-      List<Map<?, ?>> rows = rows(shown.get(i));
-      int some = Math.min(rows.size(), Math.max(1, room / (shown.size() - i)));
-      room -= some;
-      lines.addAll(table(shown.get(i), rows.subList(0, some), hasRealms, width));
+      Kind kind = shown.get(i);
+      lines.addAll(table(kind, notable(rows(kind), heights[i]), hasRealms, width));
     }
     return lines;
+  }
+
+  /** Gives each table a row, and more in turn while there is room. */
+  private int[] heights(List<Kind> shown, int room) {
+    int[] wanted = shown.stream().mapToInt(kind -> rows(kind).size()).toArray();
+    int[] heights = new int[wanted.length];
+    int left = Math.max(room, wanted.length);
+    for (int row = 0; row < Math.max(room, 1); row++) {
+      for (int i = 0; i < wanted.length && left > 0; i++) {
+        if (row < wanted[i]) {
+          heights[i]++;
+          left--;
+        }
+      }
+    }
+    return heights;
+  }
+
+  /** Chooses the first rows, and among them who is in most trouble, though they send little. */
+  private List<Map<?, ?>> notable(List<Map<?, ?>> rows, int most) {
+    Stream<Integer> troubled =
+        by != null
+            ? Stream.of()
+            : TROUBLES.stream()
+                .flatMap(
+                    measure ->
+                        places(rows)
+                            .filter(i -> measure.of(rows.get(i)) > 0)
+                            .max(Comparator.comparingLong(i -> measure.of(rows.get(i))))
+                            .stream());
+    return Stream.of(Stream.of(0), troubled, places(rows))
+        .flatMap(places -> places)
+        .distinct()
+        .limit(most)
+        .sorted()
+        .<Map<?, ?>>map(rows::get)
+        .toList();
+  }
+
+  private static Stream<Integer> places(List<?> rows) {
+    return IntStream.range(0, rows.size()).boxed();
   }
 
   private String title(boolean isEmpty) {
@@ -125,6 +168,24 @@ record TopScreen(Map<?, ?> answer, @Nullable TopMeasure by) {
       measures.remove(by);
       measures.addFirst(by);
     }
+    List<String> lines;
+    do {
+      lines = aligned(kind, rows, keys, measures, width);
+    } while (lines.stream().anyMatch(line -> line.length() > width) && omitsOne(keys, measures));
+    return lines.stream().map(line -> shortened(line, width)).toList();
+  }
+
+  /** Takes away the column that tells least, as a whole: half a number is another number. */
+  private static boolean omitsOne(List<String> keys, List<TopMeasure> measures) {
+    List<TopMeasure> further = measures.subList(1, measures.size());
+    return keys.subList(1, keys.size()).remove("address")
+        || further.remove(BYTES)
+        || keys.remove(REALM)
+        || (!further.isEmpty() && further.remove(further.getLast()));
+  }
+
+  private static List<String> aligned(
+      Kind kind, List<Map<?, ?>> rows, List<String> keys, List<TopMeasure> measures, int width) {
     List<List<String>> cells = new ArrayList<>();
     cells.add(
         Stream.concat(keys.stream().map(kind::heading), measures.stream().map(TopMeasure::name))
@@ -136,9 +197,7 @@ record TopScreen(Map<?, ?> answer, @Nullable TopMeasure by) {
                   measures.stream().map(measure -> measure.text(row)))
               .toList());
     }
-    return Table.aligned(cells).stream()
-        .map(line -> line.length() > width ? line.substring(0, width) : line)
-        .toList();
+    return Table.aligned(cells);
   }
 
   /** Leaves out the middle: long names differ at their ends. */

@@ -2,6 +2,8 @@ package io.starling.distribution.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -73,6 +75,42 @@ class TopScreenTest {
         .element(2)
         .asString()
         .startsWith("4711     ann   10.0.0.8  70 MiB  0");
+  }
+
+  @Test
+  void whoIsSlowIsShownAmongManyWhoAreBusy() {
+    List<Map<String, Object>> sessions = new ArrayList<>();
+    IntStream.range(0, 50).forEach(i -> sessions.add(session("10.0.0." + i, 1_000 - i, 0)));
+    sessions.add(session("10.0.1.1", 0, 70 << 20));
+
+    List<String> lines = new TopScreen(Map.of("sessions", sessions), null).lines(6, 80);
+
+    assertThat(lines.subList(2, lines.size()))
+        .extracting(line -> line.substring(15, 23))
+        .containsExactly("10.0.0.0", "10.0.0.1", "10.0.1.1");
+  }
+
+  @Test
+  void aNarrowScreenHasWholeColumnsAndTheWeightiest() {
+    Map<String, Object> till = new HashMap<>(session("192.168.100.200", 598_112, 16 << 20));
+    till.putAll(Map.of("session", 8731989198044097L, "drops", 41_007L));
+    Map<String, Object> answer =
+        Map.of("sessions", List.of(till), "users", List.of(Map.of("realm", "starling.master")));
+
+    assertThat(new TopScreen(answer, null).lines(24, 80).subList(1, 3))
+        .containsExactly(
+            "SESSION           USER  REALM     CALLS  EVENTS   QUEUE   DROPS   ERRORS  TIME",
+            "8731989198044097  ann   com.shop  0      598,112  16 MiB  41,007  0       0 ms");
+  }
+
+  @Test
+  void theRoomThatShortTablesLeaveIsUsed() {
+    Map<String, Object> answer =
+        Map.of(
+            "procedures", IntStream.range(0, 50).mapToObj(i -> procedure("p" + i, 1, 1)).toList(),
+            "sessions", List.of(session("10.0.0.7", 1, 0)));
+
+    assertThat(new TopScreen(answer, null).lines(24, 80)).hasSize(23);
   }
 
   @Test
