@@ -68,6 +68,12 @@ final class Calls {
   private final EndedCalls ended;
   private final CallTrace trace;
 
+  /** Of the last answer: its call has ended by the time that a link refuses it. */
+  private @Nullable Uri answeredProcedure;
+
+  private long answeredSession;
+  private long answeredRequest;
+
   Calls(Loop loop, Rules rules, Procedures procedures, MetaProcedures meta, CalleeMail callees) {
     this.loop = loop;
     this.rules = rules;
@@ -471,6 +477,9 @@ final class Calls {
 
   private void deliver(PendingCall call, Message answer) {
     call.caller.peer.send(answer);
+    answeredProcedure = call.procedure;
+    answeredSession = call.caller.peer.id();
+    answeredRequest = call.request;
     if (loop.isObserved()) {
       loop.tell(
           new Passage(
@@ -487,7 +496,9 @@ final class Calls {
     PendingCall open = caller.call(request);
     if (open == null) {
       ended.addUntimed(caller, error.error());
-      loop.lost(new Passage(realm(), null, error, Party.ROUTER, caller.peer.party()));
+      boolean isLast = caller.peer.id() == answeredSession && request == answeredRequest;
+      Uri procedure = isLast ? answeredProcedure : null;
+      loop.lost(new Passage(realm(), procedure, error, Party.ROUTER, caller.peer.party()));
       caller.peer.send(error);
     } else {
       finish(open, error);

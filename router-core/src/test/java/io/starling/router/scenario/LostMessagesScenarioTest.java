@@ -359,6 +359,7 @@ class LostMessagesScenarioTest extends ScenarioTest {
         B <- [8, 48, 1, ...]
         """
             .formatted(LONG));
+    assertThat(losses()).singleElement().extracting(loss -> loss.get("uri")).isEqualTo("com.x");
   }
 
   @Test
