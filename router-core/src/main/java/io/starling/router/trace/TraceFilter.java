@@ -35,10 +35,10 @@ record TraceFilter(
 
   /** Returns whether a message is wanted, or may be. */
   boolean mayFit(Passage passage) {
-    return !isOfTrace(passage)
-        && (realm == null || realm.equals(passage.realm().text()))
+    return (realm == null || realm.equals(passage.realm().text()))
         && (uri == null || (passage.uri() != null && fits(uri, passage.uri().text())))
-        && (passage.from().equals(Party.UNKNOWN) || isOfParty(passage));
+        && (passage.from().equals(Party.UNKNOWN) || isOfParty(passage))
+        && !isOfTrace(passage);
   }
 
   /** Returns whether a message comes from a party that is wanted, or goes there. */
@@ -67,8 +67,9 @@ record TraceFilter(
       return pattern.equals(text);
     }
     int last = pattern.lastIndexOf('*');
-    String end = pattern.substring(last + 1);
-    if (!text.startsWith(pattern.substring(0, star)) || !text.endsWith(end)) {
+    int end = pattern.length() - last - 1;
+    if (!text.regionMatches(0, pattern, 0, star)
+        || !text.regionMatches(text.length() - end, pattern, last + 1, end)) {
       return false;
     }
     int at = star;
@@ -82,6 +83,6 @@ record TraceFilter(
       star = next;
       next = pattern.indexOf('*', star + 1);
     }
-    return at <= text.length() - end.length();
+    return at <= text.length() - end;
   }
 }
