@@ -5,6 +5,7 @@ import static io.starling.administration.AdminProcedure.ofRealm;
 
 import io.starling.administration.AdminProcedure.Scope;
 import io.starling.administration.backup.Backups;
+import io.starling.router.port.Quotas;
 import io.starling.router.port.ServiceCall;
 import io.starling.router.port.Services;
 import io.starling.router.port.ValueMemory;
@@ -28,6 +29,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -72,6 +74,7 @@ public final class AdminProcedures implements Services {
   private final List<AdminProcedure> declared = new ArrayList<>();
   private final Map<Uri, Named> procedures = new HashMap<>();
   private volatile BooleanSupplier awaitHolders = () -> true;
+  private volatile Supplier<List<String>> absentNodes = List::of;
   private @Nullable TraceProcedures traces;
 
   /**
@@ -106,9 +109,7 @@ public final class AdminProcedures implements Services {
 
   /** Adds the procedures of sessions, registrations, subscriptions and histories. */
   public AdminProcedures with(MetaApi meta) {
-    return with(new MetaApiProcedures(context, meta, masterRealm).all())
-        .with(
-            new WhyProcedures(meta, new RightsProcedures(context, this::isForAdministrators)).all())
+    return with(new MetaApiProcedures(context, ofAllNodes(meta), masterRealm).all())
         .with(new HistoryProcedures(context, meta).all());
   }
 
@@ -116,11 +117,18 @@ public final class AdminProcedures implements Services {
    * Adds the procedures that tell what becomes of messages.
    *
    * @param node the name of this node
+   * @param quotas of this node, for realms that have none of their own
    */
-  public AdminProcedures with(MetaApi meta, String node, TraceSettings settings) {
-    TraceProcedures added = new TraceProcedures(context, meta, masterRealm, node, settings);
+  public AdminProcedures with(MetaApi meta, String node, TraceSettings settings, Quotas quotas) {
+    MetaApi all = ofAllNodes(meta);
+    RightsProcedures rights = new RightsProcedures(context, this::isForAdministrators);
+    TraceProcedures added = new TraceProcedures(context, all, masterRealm, node, settings);
     traces = added;
-    return with(added.all());
+    return with(new WhyProcedures(all, rights, quotas).all()).with(added.all());
+  }
+
+  private MetaApi ofAllNodes(MetaApi meta) {
+    return new AllNodes(meta, () -> absentNodes.get());
   }
 
   /** Adds the procedures of backups. */
@@ -141,6 +149,11 @@ public final class AdminProcedures implements Services {
    */
   public void awaitHolders(BooleanSupplier holders) {
     awaitHolders = holders;
+  }
+
+  /** Has answers about all nodes name the members of the cluster to which there is no link. */
+  public void nameAbsentNodes(Supplier<List<String>> absent) {
+    absentNodes = absent;
   }
 
   /** Adds procedures. */

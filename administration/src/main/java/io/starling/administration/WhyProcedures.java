@@ -8,6 +8,8 @@ import io.starling.router.memory.TopicMatch;
 import io.starling.router.port.CallOutcome;
 import io.starling.router.port.DynamicAuthorizer;
 import io.starling.router.port.Fate;
+import io.starling.router.port.Quota;
+import io.starling.router.port.Quotas;
 import io.starling.router.port.Rejection;
 import io.starling.security.authorization.Explanation;
 import io.starling.security.authorization.Question;
@@ -20,6 +22,7 @@ import io.starling.wamp.message.Receivers;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -27,6 +30,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,10 +44,12 @@ final class WhyProcedures {
 
   private final MetaApi meta;
   private final RightsProcedures rights;
+  private final Quotas ofNode;
 
-  WhyProcedures(MetaApi meta, RightsProcedures rights) {
+  WhyProcedures(MetaApi meta, RightsProcedures rights, Quotas ofNode) {
     this.meta = meta;
     this.rights = rights;
+    this.ofNode = ofNode;
   }
 
   /** Returns the procedures. */
@@ -59,6 +65,7 @@ final class WhyProcedures {
   /** What each rule says, and what stops the message first. */
   private static final class Rules {
     private final List<Map<String, Object>> all = new ArrayList<>();
+    private final List<String> silent = new ArrayList<>();
     private @Nullable String obstacle;
 
     void holds(String rule, String text) {
@@ -90,6 +97,26 @@ final class WhyProcedures {
       return fate;
     }
 
+    /** A node could not be asked. */
+    void lacks(String node) {
+      silent.add(node);
+      add(
+          "link",
+          false,
+          "node " + node + " does not answer, and who is there is missing here",
+          Fate.NETWORK_FAILURE.remedy());
+    }
+
+    /** Says that something was not found, which may be on a node that could not be asked. */
+    String notFound(String text) {
+      return silent.isEmpty()
+          ? text
+          : text
+              + ", unless on "
+              + String.join(" or ", silent)
+              + (silent.size() == 1 ? ", which does not answer" : ", which do not answer");
+    }
+
     /** Nothing else was in the way, but this. */
     void obstacle(String text) {
       obstacle = obstacle == null ? text : obstacle;
@@ -111,6 +138,7 @@ final class WhyProcedures {
     String caller = call.text(1);
     Rules rules = new Rules();
     judge(rules, call.realm(), caller, Permission.CALL, procedure);
+    tellLimits(rules, call.realm());
     Map<?, ?> route = (Map<?, ?>) ask(call, rules, CALLEES, procedure.text());
     String whom = "nobody";
     if (route.get("callees") instanceof List<?> callees) {
@@ -129,7 +157,8 @@ final class WhyProcedures {
       rules.holds("registration", "the router answers it itself");
       whom = "the router";
     } else {
-      rules.stops("registration", Fate.NO_SUCH_PROCEDURE);
+      Fate fate = Fate.NO_SUCH_PROCEDURE;
+      rules.stops("registration", rules.notFound(fate.text()), fate.remedy());
     }
     String named = "a call of " + procedure + " by " + caller;
     return rules.view(named + " goes to " + whom, named + " fails");
@@ -147,20 +176,23 @@ final class WhyProcedures {
               + (callee.get("node") == null ? "" : " on node " + callee.get("node"));
       if (callee.get("refusal") instanceof String refusal) {
         last = Rejection.valueOf(refusal.toUpperCase(Locale.ROOT));
-        Fate fate = Fate.of(last.error());
-        rules.add("callee", false, name + " takes no call: " + last.text(), fate.remedy());
+        rules.add("callee", false, name + " takes no call: " + last.text(), remedy(last));
       } else {
         rules.add("callee", true, name + " takes calls", "");
         ready.add(name);
       }
     }
     if (ready.isEmpty()) {
-      rules.stops("callees", last.text(), Fate.of(last.error()).remedy());
+      rules.stops("callees", last.text(), remedy(last));
       return "nobody";
     }
     return ready.size() == 1
         ? ready.getFirst()
         : "one of " + ready.size() + " sessions, by " + policy;
+  }
+
+  private static String remedy(Rejection why) {
+    return (why == Rejection.UNREACHABLE ? Fate.NETWORK_FAILURE : Fate.of(why.error())).remedy();
   }
 
   // ---------------------------------------------------------------------------------- events
@@ -171,28 +203,26 @@ final class WhyProcedures {
     String subscriber = call.text(2);
     Rules rules = new Rules();
     judge(rules, call.realm(), publisher, "wamp.publish", topic);
+    tellLimits(rules, call.realm());
     Map<?, ?> found = (Map<?, ?>) ask(call, rules, SUBSCRIBERS, topic.text(), subscriber);
     if (!Boolean.TRUE.equals(found.get("is_open"))) {
       rules.stops("topic", Fate.INVALID_URI);
     }
     List<?> sessions = found.get("sessions") instanceof List<?> all ? all : List.of();
     if (sessions.isEmpty()) {
-      login(rules, call.realm(), subscriber);
-      rules.stops(
-          "session",
-          subscriber + " has no open session",
-          "start the client, and look at the log for a refused login");
+      tellAbsence(rules, call.realm(), subscriber);
     }
     Receivers receivers = receivers(call.call().kwargs().get("options"));
-    String obstacle = null;
-    int served = 0;
-    for (Object session : sessions) {
-      Fate fate = judge(rules, (Map<?, ?>) session, receivers);
-      served += fate == Fate.DELIVERED ? 1 : 0;
-      obstacle = fate == Fate.DELIVERED ? obstacle : fate.text();
-    }
-    if (served == 0 && obstacle != null) {
-      rules.obstacle(obstacle);
+    List<Fate> fates = new ArrayList<>();
+    sessions.forEach(session -> fates.add(judge(rules, (Map<?, ?>) session, receivers)));
+    int served = Collections.frequency(fates, Fate.DELIVERED);
+    if (served == 0) {
+      rules.obstacle(
+          fates.stream()
+              .filter(fate -> fate != Fate.NO_SUBSCRIPTION)
+              .map(Fate::text)
+              .findFirst()
+              .orElse(rules.notFound(subscriber + " has not subscribed to the topic")));
     }
     if (served > 0 && excludesPublisher(call.call().kwargs().get("options"), publisher, sessions)) {
       Fate fate = Fate.PUBLISHER_EXCLUDED;
@@ -203,6 +233,21 @@ final class WhyProcedures {
     return rules.view(
         named + " reaches " + subscriber + (served > 1 ? ", in " + served + " sessions" : ""),
         named + " does not reach " + subscriber);
+  }
+
+  private static void tellAbsence(Rules rules, Realm realm, String subscriber) {
+    if (subscriber.matches("[0-9]+") && realm.userByNameOrAlias(subscriber) == null) {
+      rules.stops(
+          "session",
+          rules.notFound("there is no session " + subscriber),
+          "a client that connects again has another id: name its user instead");
+    } else {
+      login(rules, realm, subscriber);
+      rules.stops(
+          "session",
+          rules.notFound(subscriber + " has no open session"),
+          "start the client, and look at the log for a refused login");
+    }
   }
 
   /** Returns what would become of an event for a session. */
@@ -279,6 +324,20 @@ final class WhyProcedures {
   }
 
   // ----------------------------------------------------------------------------------- both
+
+  /** Whether these stop a message depends on the message, and on those before it. */
+  private void tellLimits(Rules rules, Realm realm) {
+    Quotas quotas = realm.effectiveRouting().quotas().over(ofNode);
+    String limits =
+        Stream.of(Quota.values())
+            .filter(quota -> quota.unit().isRate() || quota == Quota.PAYLOAD_SIZE)
+            .filter(quota -> quotas.of(quota) > 0)
+            .map(quota -> quota.key() + " " + quotas.of(quota))
+            .collect(Collectors.joining(", "));
+    if (!limits.isEmpty()) {
+      rules.holds("limits", "if it keeps to " + limits);
+    }
+  }
 
   /** Tells whether somebody can log in, and may do something. */
   private void judge(Rules rules, Realm realm, String name, String permission, Uri uri) {
@@ -378,13 +437,7 @@ final class WhyProcedures {
       throw AdminException.of(failure);
     }
     if (outcome.kwargs().get("unreachable") instanceof List<?> silent) {
-      silent.forEach(
-          node ->
-              rules.add(
-                  "link",
-                  false,
-                  "node " + node + " does not answer, and who is there is missing here",
-                  Fate.NETWORK_FAILURE.remedy()));
+      silent.forEach(node -> rules.lacks(String.valueOf(node)));
     }
     return outcome.args().getFirst();
   }

@@ -36,6 +36,8 @@ final class WhyCommand {
           session.call("why.dropped", realm == null ? List.of() : List.of(realm), Map.of());
       if (admin.isJson() || !(losses instanceof List<?> list)) {
         admin.print(losses);
+      } else if (list.isEmpty()) {
+        terminal.print("no message was lost or refused");
       } else {
         list.forEach(loss -> print((Map<?, ?>) loss));
       }
@@ -44,7 +46,8 @@ final class WhyCommand {
   }
 
   private void print(Map<?, ?> loss) {
-    terminal.print(Passages.line(loss) + ", " + loss.get("number") + " times");
+    String number = Table.text(loss.get("number"));
+    terminal.print(Passages.line(loss) + ", " + (number.equals("1") ? "once" : number + " times"));
     terminal.print("    " + VisibleText.line(String.valueOf(loss.get("remedy"))));
   }
 

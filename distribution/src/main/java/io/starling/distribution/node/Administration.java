@@ -136,7 +136,11 @@ final class Administration implements AutoCloseable {
                     new SealingCodec(configuration.store().keyRing()),
                     InstantSource.system()))
             .with(this::ask)
-            .with(this::ask, configuration.node().name(), configuration.limits().traces())
+            .with(
+                this::ask,
+                configuration.node().name(),
+                configuration.limits().traces(),
+                Wiring.limits(configuration.limits()).quotas())
             .with(tickets);
     executor.execute(() -> Resealing.run(store, configuration.store().keyRing()));
     this.bootstrap =

@@ -39,6 +39,13 @@ final class ClusterConditions {
     return all;
   }
 
+  /** Returns the names of the members that are down, or out of this node's reach. */
+  static List<String> absent(ClusterNode cluster) {
+    List<String> absent = new ArrayList<>(cluster.routes().outOfReach());
+    cluster.members().stream().filter(each -> !each.up()).forEach(each -> absent.add(each.name()));
+    return absent;
+  }
+
   /** While a node joins, it has not met the others yet. */
   private Condition condition(String name, Severity severity, Supplier<Map<String, String>> wrong) {
     return new Condition(name, severity, () -> cluster.isReady() ? wrong.get() : Map.of());

@@ -362,6 +362,7 @@ public final class Node {
       throw new NodeException("listener cluster: " + e.getMessage(), e);
     }
     administration.procedures().awaitHolders(node::awaitHolders);
+    administration.procedures().nameAbsentNodes(() -> ClusterConditions.absent(node));
     listeners.opened(ListenerSettings.Type.CLUSTER.toString(), node.addresses());
   }
 

@@ -71,12 +71,13 @@ class AdminCommandsTest extends NodeCommands {
   @Test
   void whatWasLostIsTextWhateverItsUri() {
     done("realm", "open", "realm1");
+    assertThat(done("why", "dropped", "realm1")).contains("no message was lost or refused");
     try (WampClient client = join("realm1")) {
       assertThat(client.call("com.x\u001b[2J").handle((_, lost) -> lost).join()).isNotNull();
     }
 
     assertThat(done("why", "dropped"))
-        .contains("realm1 CALL com.x\\u001B[2J from ", "not a valid procedure", "1 times")
+        .contains("realm1 CALL com.x\\u001B[2J from ", "not a valid procedure", ", once")
         .doesNotContain("\u001b");
     assertThat(done("why", "dropped", "--json")).contains("\"remedy\":\"correct the URI");
     assertThat(done("trace", "--for=1s", "--realm=realm1", "--uri=com.*")).isEmpty();

@@ -8,6 +8,7 @@ import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -26,6 +27,7 @@ class WhyTest {
       realms:
         - uri: com.shop
           authmethods: [wampcra]
+          limits: {message_rate_per_user: 500}
           users:
             - {username: ann, password: hush hush}
             - {username: bob, password: hush hush}
@@ -108,7 +110,7 @@ class WhyTest {
     WampClient bob = bob();
     bob.subscribe("com.shop.sold.out", event -> {}).join();
     assertThat(verdictOnEvent("com.shop.sold", "ann", "bob"))
-        .endsWith("does not reach bob: nobody has subscribed to the topic");
+        .endsWith("does not reach bob: bob has not subscribed to the topic");
     bob.subscribe("com.shop.sold", event -> {}).join();
 
     assertThat(verdictOnEvent("com.shop.sold", "ann", "bob"))
@@ -122,5 +124,57 @@ class WhyTest {
                     .withArgs("com.shop", "com.shop.sold", "ann", "bob")
                     .withKwargs(Map.of("options", Map.of("eligible_authid", List.of("cat"))))))
         .endsWith(": the publisher's lists leave this session out");
+  }
+
+  @Test
+  void aSessionThatHasEndedIsNotTakenForAUser() {
+    assertThat(verdictOnEvent("com.shop.sold", "ann", "4711"))
+        .endsWith("does not reach 4711: there is no session 4711");
+  }
+
+  @Test
+  void theVerdictIsOfTheSessionThatHasSubscribed() {
+    bob();
+    bob().subscribe("com.shop.sold", event -> {}).join();
+    bob();
+    one.join("com.shop", Authentication.wampCra("bob", "hush hush"));
+
+    assertThat(
+            verdict(
+                CallRequest.to("starling.why.event")
+                    .withArgs("com.shop", "com.shop.sold", "ann", "bob")
+                    .withKwargs(Map.of("options", Map.of("exclude_authid", List.of("bob"))))))
+        .endsWith(": the publisher's lists leave this session out");
+  }
+
+  @Test
+  void theLimitsOfASenderAreNamed() {
+    assertThat(
+            administrator.call("starling.why.call", "com.shop", "com.shop.x", "ann").join().args())
+        .asString()
+        .contains("rule=limits, holds=true", "message_rate_per_user 500");
+  }
+
+  @Test
+  void aNodeThatIsDownIsNamed(@TempDir Path third) throws IOException {
+    TestNode.start(third, REALMS, TestNode.joining("c", one)).close();
+
+    await()
+        .atMost(Duration.ofSeconds(45))
+        .untilAsserted(
+            () ->
+                assertThat(administrator.call("starling.alarm.list").join().args())
+                    .asString()
+                    .contains("node_down"));
+    assertThat(verdictOnCall("com.shop.order", "ann"))
+        .endsWith("no callee has registered the procedure, unless on c, which does not answer");
+    assertThat(verdictOnEvent("com.shop.sold", "ann", "bob"))
+        .endsWith("bob has no open session, unless on c, which does not answer");
+    assertThat(administrator.call("starling.top").join().args())
+        .asString()
+        .contains("unreachable=[c]");
+    assertThat(administrator.call("starling.why.dropped").join().kwargs())
+        .asString()
+        .contains("c does not answer");
   }
 }
