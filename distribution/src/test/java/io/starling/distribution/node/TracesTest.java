@@ -52,7 +52,7 @@ class TracesTest {
       """;
 
   @Test
-  void aRequestIsFollowedFromTheBrowserToTheService(
+  void aRequestIsFollowedFromTheGatewayToTheService(
       @TempDir Path first, @TempDir Path second, @TempDir Path scripts) throws Exception {
     Path python = Path.of("/usr/bin/python3");
     Assumptions.assumeTrue(
