@@ -1,6 +1,8 @@
-"""Each event of a durable consumer is done, whoever is killed: workers with four libraries, and one of three nodes."""
+"""Each event of a durable consumer is done, whoever is killed: workers with four libraries, and the one of three nodes that drives it."""
 
 import concurrent.futures
+import json
+import time
 
 from consumers import CUSTOMERS, PROCEDURE, REALM, REALMS, TOPIC, WORKERS, Workers
 from nodes import Home, Node, cluster_port
@@ -27,22 +29,28 @@ def test_each_event_is_done_whoever_is_killed():
     try:
         with concurrent.futures.ThreadPoolExecutor() as pool:
             list(pool.map(Node.start, nodes))
-        created = home.run('consumer', 'create', REALM, 'billing', TOPIC, PROCEDURE, '--key', '{{event.kwargs.customer}}', '--node', 'a')
+        created = home.run('consumer', 'create', REALM, 'billing', TOPIC, PROCEDURE, '--key', '{{event.kwargs.customer}}', '--node', 'a', '--json')
         assert created.returncode == 0, created.stderr
-        workers = Workers(nodes[1:])
+        driver = next(node for node in nodes if node.name == json.loads(created.stdout)['node'])
+        others = [node for node in nodes if node is not driver]
+        workers = Workers(others)
         early = 0
         while len(workers.by) < len(WORKERS):  # until each has started
             early += 1
-            publish(nodes[1], [early])
+            publish(others[0], [early])
         numbers = list(range(early + 1, early + EVENTS + 1))
         for begin in range(0, EVENTS, EVENTS // 10):
-            publish(nodes[1], numbers[begin:begin + EVENTS // 10])
+            publish(others[0], numbers[begin:begin + EVENTS // 10])
             workers.restart()
             if begin == EVENTS // 2:
-                workers.trouble(nodes[0].kill)
+                workers.trouble(driver.kill)
+                killed = time.monotonic()
         workers.await_all(numbers)
         repeated = workers.check()
+        later = set(numbers[EVENTS // 2 + EVENTS // 10:])
+        takeover = min(when for when, number in workers.done if number in later) - killed
         print(f'{EVENTS} events were done, {repeated} of them twice: {dict(workers.by)}')
+        print(f'{takeover:.1f} s after the driving node was killed, an event was done that was published since')
     finally:
         if workers:
             workers.end()
