@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The latest publications that have names of their publishers' ({@code x_id}), by which a
- * repetition is recognised for two minutes, or four at most.
+ * repetition is recognised for two minutes, or four at most; but see {@link BridgedPublications}.
  *
  * <p>Threads: safe for all.
  */
@@ -66,6 +66,7 @@ public final class NamedPublications {
   public record Named(long id, CompletableFuture<@Nullable Failure> elsewhere) {}
 
   private final int most;
+  private final BridgedPublications bridged;
   private Map<Name, Named> latest = new HashMap<>();
   private Map<Name, Named> earlier = new HashMap<>();
   private long begun;
@@ -77,6 +78,7 @@ public final class NamedPublications {
    */
   public NamedPublications(int most, long now) {
     this.most = most;
+    this.bridged = new BridgedPublications(most);
     this.begun = now;
   }
 
@@ -86,6 +88,9 @@ public final class NamedPublications {
    * @return it, or the one that had this name before
    */
   public synchronized Named add(Name name, long publication, long now) {
+    if (BridgedPublications.takes(name)) {
+      return bridged.add(name, publication);
+    }
     if (now - begun >= PERIOD_NANOS || latest.size() >= Math.max(1, most / 2)) {
       earlier = now - begun >= 2 * PERIOD_NANOS ? new HashMap<>() : latest;
       latest = new HashMap<>();
@@ -99,6 +104,7 @@ public final class NamedPublications {
 
   /** Forgets a publication that was refused. */
   public synchronized void remove(Name name) {
+    bridged.remove(name);
     latest.remove(name);
     earlier.remove(name);
   }
