@@ -158,12 +158,13 @@ public final class Connection extends Timer {
     open.awaitIdleness();
   }
 
-  private static Map<String, Object> welcomeDetails(Session session) {
+  private Map<String, Object> welcomeDetails(Session session) {
     Principal principal = session.principal();
     RealmSettings realm = session.realm().settings();
     Map<String, Object> details = new LinkedHashMap<>();
     details.put("realm", realm.uri().text());
     details.put("x_realm_id", session.realm().id());
+    details.put("x_time", loop.unixMillis());
     details.put("authid", principal.authid());
     details.put("authrole", principal.authrole());
     details.put("authmethod", principal.authmethod());
