@@ -24,6 +24,11 @@ sealed interface Answer {
   /** Returns whether the callee is unavailable, so that another one may answer. */
   boolean unavailable();
 
+  /** Returns whether the callee knows no such procedure. */
+  default boolean unknown() {
+    return message() instanceof Error error && error.error().equals(WampUris.NO_SUCH_PROCEDURE);
+  }
+
   /** Returns the payload, borrowed. */
   Payload payload();
 

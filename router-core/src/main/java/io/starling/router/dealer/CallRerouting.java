@@ -38,7 +38,9 @@ final class CallRerouting {
     return !call.options.progress()
         && !call.progressed
         && !call.killed
-        && (callee.has(Feature.CALL_REROUTE) || call.isIdempotent());
+        && (callee.has(Feature.CALL_REROUTE)
+            || call.isIdempotent()
+            || callee.options.isLastResort());
   }
 
   /**

@@ -454,9 +454,12 @@ final class Calls {
       return;
     }
     Peer caller = call.caller.peer;
-    if (answer.unavailable() && call.callee != null && rerouting.allows(call, call.callee)) {
+    if (answer.unavailable()
+        && call.callee != null
+        && !call.callee.options.isLastResort()
+        && rerouting.allows(call, call.callee)) {
       offers.reroute(call, call.callee);
-    } else if (answer.canceled() && goesOn(call)) {
+    } else if ((answer.canceled() && goesOn(call)) || asksNextResort(call, answer)) {
       return;
     } else if (answer.passthru() && !caller.has(Role.CALLER, Feature.PAYLOAD_PASSTHRU_MODE)) {
       finish(call, WampUris.FEATURE_NOT_SUPPORTED, "the result is in payload passthru mode");
@@ -527,6 +530,19 @@ final class Calls {
         && call.isIdempotent()
         && rerouting.allows(call, gone)
         && offers.retry(call, gone);
+  }
+
+  /**
+   * Offers a call to the next callee of last resort, when one has nobody behind it who takes it.
+   * The caller gets the answer of the last one.
+   */
+  private boolean asksNextResort(PendingCall call, Answer answer) {
+    Callee asked = call.callee;
+    return asked != null
+        && (answer.unknown() || answer.unavailable())
+        && asked.options.isLastResort()
+        && rerouting.allows(call, asked)
+        && offers.retry(call, asked);
   }
 
   /** Called when the callee's session left before it answered. */

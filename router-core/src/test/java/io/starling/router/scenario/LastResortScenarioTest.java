@@ -60,6 +60,32 @@ class LastResortScenarioTest extends ScenarioTest {
   }
 
   @Test
+  void theNextOneIsAskedWhenOneHasNobodyBehindIt() {
+    play(
+        """
+        A joins
+        B joins
+        C joins
+        B -> [64, 1, {'invoke': 'first', 'x_last_resort': true}, 'com.stock']
+        B <- [65, 1, $far]
+        C -> [64, 1, {'invoke': 'first', 'x_last_resort': true}, 'com.stock']
+        C <- [65, 1, $far]
+        A -> [48, 1, {}, 'com.stock', ['book']]
+        B <- [68, 1, $far, {}, ['book']]
+        B -> [8, 68, 1, {}, 'wamp.error.no_such_procedure']
+        C <- [68, 1, $far, {}, ['book']]
+        C -> [70, 1, {}, [12]]
+        A <- [50, 1, {}, [12]]
+        A -> [48, 2, {}, 'com.stock']
+        B <- [68, 2, $far, {}]
+        B -> [8, 68, 2, {}, 'wamp.error.unavailable']
+        C <- [68, 2, $far, {}]
+        C -> [8, 68, 2, {}, 'wamp.error.no_such_procedure']
+        A <- [8, 48, 2, {}, 'wamp.error.no_such_procedure', ...]
+        """);
+  }
+
+  @Test
   void whatTheNodeItselfServesComesFirst() {
     play(
         """
