@@ -268,6 +268,19 @@ export interface Loss extends Passage {
   number: number
 }
 
+/** Logins that failed in the same way. */
+export interface RefusedLogin {
+  time: number
+  node: string
+  realm: string
+  authid: string | null
+  address: string | null
+  method: string | null
+  reason: string
+  text: string
+  number: number
+}
+
 /** The traffic of something in the last minute; each kind has some of the names and measures. */
 export type Busy = {
   realm: string

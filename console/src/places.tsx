@@ -8,6 +8,7 @@ import { Grants } from './pages/grants'
 import { GroupPage, Groups } from './pages/groups'
 import { Histories, HistoryPage } from './pages/histories'
 import { KafkaRules, RulesPage } from './pages/kafka'
+import { RefusedLogins } from './pages/logins'
 import { Losses } from './pages/losses'
 import { MayPage } from './pages/may'
 import { Overview } from './pages/overview'
@@ -42,6 +43,7 @@ export const OF_CLUSTER: Kind[] = [
 /** At `why/NAME`. */
 export const QUESTIONS: Kind[] = [
   { name: 'may', title: 'Would it work?', Page: MayPage },
+  { name: 'logins', title: 'Refused logins', Page: RefusedLogins },
   { name: 'losses', title: 'Lost messages', Page: Losses },
   { name: 'slow', title: 'What is slow?', Page: Slow },
   { name: 'floods', title: 'Who floods?', Page: Floods },

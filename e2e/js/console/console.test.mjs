@@ -168,6 +168,16 @@ step('a new user is refused without a grant, and admitted with it', async () => 
   await inspect(night, 'may');
 });
 
+step('a login that another node has refused is listed with its reason', async () => {
+  assert.equal((await join(c, MARKUP, 'guess')).session, undefined);
+  await night.choose('Refused logins');
+  await night.sees(MARKUP);
+  await inspect(night, 'logins');
+  await night.fill({ 'User or address': 'ROOT' });
+  await night.main.getByText(MARKUP).waitFor({ state: 'detached' });
+  await night.sees('no such user');
+});
+
 step('a consumer is made, paused, resumed, sent back and edited', async () => {
   await night.choose('Histories');
   await night.change('Add a history', { Topic: ORDERS, 'Most room': '8MiB' }, 'Add');

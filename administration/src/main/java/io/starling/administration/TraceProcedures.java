@@ -25,9 +25,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The procedures {@code starling.trace} and {@code starling.why.dropped}: what becomes of messages
- * on all nodes. Administrators of a realm see that realm. Those of the master realm see all, or the
- * one that they name.
+ * The procedures {@code starling.trace}, {@code starling.why.dropped} and {@code
+ * starling.why.login}: what becomes of messages and logins on all nodes. Administrators of a realm
+ * see that realm. Those of the master realm see all, or the one that they name.
  *
  * <p>Threads: safe for all. A trace keeps its thread until it ends.
  */
@@ -35,6 +35,7 @@ final class TraceProcedures {
 
   private static final Uri PASSAGES = Uri.of("starling.nodes.trace");
   private static final Uri LOSSES = Uri.of("starling.nodes.losses");
+  private static final Uri LOGINS = Uri.of("starling.nodes.refused_logins");
 
   /** Is granted to those who may see payloads. */
   private static final Uri PAYLOADS = Uri.of("starling.trace.payload");
@@ -87,7 +88,12 @@ final class TraceProcedures {
                 number("seconds"))
             .at("GET /trace" + filters)
             .at("GET /realms/{realm}/trace" + filters),
-        ofRealm("why.dropped", this::losses).at("GET /dropped").at("GET /realms/{realm}/dropped"));
+        ofRealm("why.dropped", call -> latest(call, LOSSES))
+            .at("GET /dropped")
+            .at("GET /realms/{realm}/dropped"),
+        ofRealm("why.login", call -> latest(call, LOGINS))
+            .at("GET /refused_logins")
+            .at("GET /realms/{realm}/refused_logins"));
   }
 
   /** A session has ended, and its traces with it. */
@@ -218,9 +224,10 @@ final class TraceProcedures {
 
   // -------------------------------------------------------------------------------- losses
 
-  private Object losses(AdminCall call) {
+  /** Returns what all nodes remember of the realms that a call is about, the latest first. */
+  private Object latest(AdminCall call, Uri remembered) {
     String realm = realm(call);
-    return ask(call, LOSSES, Map.of()).stream()
+    return ask(call, remembered, Map.of()).stream()
         .flatMap(part -> named(part.node, part.values).stream())
         .filter(loss -> realm == null || realm.equals(loss.get("realm")))
         .sorted(Comparator.comparingLong(TraceProcedures::time).reversed())

@@ -44,6 +44,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
 import org.jspecify.annotations.Nullable;
@@ -188,6 +189,11 @@ public final class Router {
   /** Ends that; from any thread. */
   public void unobserve(Observer observer) {
     observers.remove(observer);
+  }
+
+  /** Says what other nodes and administrators are told of refused logins; from any thread. */
+  public void tellRefusedLogins(Supplier<List<?>> views) {
+    observers.setRefusedLogins(views);
   }
 
   Observers observers() {

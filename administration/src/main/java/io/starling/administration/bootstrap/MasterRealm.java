@@ -73,6 +73,7 @@ final class MasterRealm {
                   "starling.session.list",
                   "starling.session.self",
                   "starling.source.list",
+                  "starling.source.match",
                   "starling.subscription.get",
                   "starling.subscription.list",
                   "starling.ticket.list",

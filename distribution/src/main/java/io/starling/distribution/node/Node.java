@@ -140,6 +140,7 @@ public final class Node {
     router.keepHistories(features.histories());
     router.keepIdsTo(administration.loginSecret().hmac("ids"));
     authenticator.callBy(router::call);
+    router.tellRefusedLogins(authenticator.refused()::views);
     administration.follow(router);
     router.logSlowCalls(configuration.log().slowCalls());
     this.reload = new Reload(configuration, this::reloadCertificates, this::takeUp);

@@ -1,6 +1,7 @@
 package io.starling.distribution.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.starling.client.CallRequest;
@@ -140,7 +141,8 @@ class TraceTest {
 
     assertThat(seen).allMatch(line -> line.get("realm").equals("com.shop"));
     assertThat(seen).anyMatch(line -> List.of("hello").equals(line.get("args")));
-    for (String procedure : List.of("starling.trace", "starling.why.dropped")) {
+    for (String procedure :
+        List.of("starling.trace", "starling.why.dropped", "starling.why.login")) {
       assertThat(TestNode.outcome(bob(), procedure)).startsWith("wamp.error.not_authorized");
     }
   }
@@ -183,6 +185,20 @@ class TraceTest {
     assertThat(administrator().call("starling.why.dropped").join().args().toString())
         .contains("node=b", "cause=no_such_procedure", "uri=com.shop.none", "(bob)")
         .contains("start the service");
+  }
+
+  @Test
+  void refusedLoginsOfAnyNodeAreToldToTheAdministratorsOfTheirRealm() {
+    for (String realm : List.of("com.shop", "starling.master")) {
+      assertThatThrownBy(() -> other.join(realm, Authentication.wampCra("eve", "guess")))
+          .hasMessageContaining("denied");
+    }
+
+    assertThat(administrator().call("starling.why.login").join().args().toString())
+        .contains("realm=com.shop", "realm=starling.master");
+    assertThat(ann().call("starling.why.login").join().args().toString())
+        .contains("node=b", "authid=eve", "reason=denied", "text=no such user")
+        .doesNotContain("starling.master");
   }
 
   @Test

@@ -6,6 +6,7 @@ import io.starling.router.port.Passage;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,6 +21,7 @@ public final class Observers {
 
   private final List<Loop> loops = new CopyOnWriteArrayList<>();
   private final List<Observer> observers = new CopyOnWriteArrayList<>();
+  private volatile Supplier<List<?>> refusedLogins = List::of;
 
   /** Nobody looks on yet. */
   public Observers() {}
@@ -60,6 +62,16 @@ public final class Observers {
   /** Returns who looks on and is of a kind. */
   public <O extends Observer> List<O> of(Class<O> kind) {
     return observers.stream().filter(kind::isInstance).map(kind::cast).toList();
+  }
+
+  /** Says who remembers refused logins: only the authenticator knows why they were. */
+  public void setRefusedLogins(Supplier<List<?>> views) {
+    refusedLogins = views;
+  }
+
+  /** Returns the last logins that were refused, as administrators are told. */
+  public List<?> refusedLogins() {
+    return refusedLogins.get();
   }
 
   /** Returns the messages that all loops have lost, the latest first. */

@@ -103,7 +103,9 @@ final class SessionMeta {
   }
 
   private void list(MetaCall call) {
-    Predicate<Session> filter = filter(call);
+    String authid = call.textKeyword("authid");
+    Predicate<Session> filter =
+        filter(call).and(session -> authid == null || session.principal().authid().equals(authid));
     Page page = Page.of(call);
     askAll(
         call,

@@ -16,8 +16,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What administration asks all nodes about messages: which pass, and which were lost. No client can
- * call this, and it is about all realms.
+ * What administration asks all nodes: which messages pass, which were lost, and which logins were
+ * refused. No client can call this, and it is about all realms.
  *
  * <p>Threads: belongs to one loop.
  */
@@ -25,6 +25,7 @@ public final class TraceMeta {
 
   private static final String TRACE = "starling.nodes.trace";
   private static final String LOSSES = "starling.nodes.losses";
+  private static final String LOGINS = "starling.nodes.refused_logins";
 
   private final Observers observers;
 
@@ -41,6 +42,7 @@ public final class TraceMeta {
   public void addTo(MetaProcedures procedures) {
     add(procedures, TRACE, this::passages);
     add(procedures, LOSSES, _ -> observers.losses().stream().map(Views::of).toList());
+    add(procedures, LOGINS, _ -> observers.refusedLogins());
   }
 
   /**

@@ -28,25 +28,32 @@ final class LoginLog {
   private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\u2028\u2029]");
 
   private final LongSupplier nanoTime;
+  private final RefusedLogins remembered;
   private long second;
   private int written;
   private long suppressed;
 
-  LoginLog(LongSupplier nanoTime) {
+  LoginLog(LongSupplier nanoTime, RefusedLogins remembered) {
     this.nanoTime = nanoTime;
+    this.remembered = remembered;
   }
 
   void refused(Attempt attempt, @Nullable String method, Refusal refusal, String why) {
+    String authid = printable(attempt.hello().authid());
+    String text = printable(why, REASON_LENGTH);
+    remembered.add(
+        new RefusedLogins.Kind(
+            attempt.realm().text(), authid, attempt.origin().address(), method, refusal, text));
     if (!mayWrite()) {
       return;
     }
     LOG.atLevel(Level.INFO)
         .addKeyValue("realm", attempt.realm())
-        .addKeyValue("authid", printable(attempt.hello().authid()))
+        .addKeyValue("authid", authid)
         .addKeyValue("address", attempt.origin().address())
         .addKeyValue("method", method)
         .addKeyValue("reason", refusal.label())
-        .log("login refused: {}", printable(why, REASON_LENGTH));
+        .log("login refused: {}", text);
   }
 
   void locked(Attempt attempt, Lockouts.Lock lock) {

@@ -57,6 +57,7 @@ final class LoginPolicy {
       Lockouts lockouts,
       @Nullable PasswordUpgrades passwordUpgrades,
       LoginCounters counters,
+      RefusedLogins refused,
       LongSupplier nanoTime) {
     this.directory = directory;
     this.decoys = decoys;
@@ -64,7 +65,7 @@ final class LoginPolicy {
     this.passwordUpgrades = passwordUpgrades;
     this.counters = counters;
     this.nanoTime = nanoTime;
-    this.log = new LoginLog(nanoTime);
+    this.log = new LoginLog(nanoTime, refused);
   }
 
   LoginCounters counters() {

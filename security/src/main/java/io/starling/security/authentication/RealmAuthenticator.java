@@ -79,6 +79,7 @@ public final class RealmAuthenticator implements Authenticator, AutoCloseable {
   private final Map<AuthMethod, Method> methods = new EnumMap<>(AuthMethod.class);
   private final DynamicMethod dynamic;
   private final Authenticator open = new AnonymousAuthenticator();
+  private final RefusedLogins refused;
   private final LoginPolicy policy;
 
   /**
@@ -152,6 +153,7 @@ public final class RealmAuthenticator implements Authenticator, AutoCloseable {
                 passwords,
                 counters)
             : null;
+    this.refused = new RefusedLogins(clock);
     this.policy =
         new LoginPolicy(
             directory,
@@ -159,6 +161,7 @@ public final class RealmAuthenticator implements Authenticator, AutoCloseable {
             new Lockouts(settings.lockout(), secret),
             passwordUpgrades,
             counters,
+            refused,
             nanoTime);
     this.dynamic = new DynamicMethod(policy, procedures, methods);
     PasswordMethod password = new PasswordMethod(passwords);
@@ -190,6 +193,11 @@ public final class RealmAuthenticator implements Authenticator, AutoCloseable {
   /** The counts of logins. */
   public LoginCounters counters() {
     return policy.counters();
+  }
+
+  /** The last logins that were refused. */
+  public RefusedLogins refused() {
+    return refused;
   }
 
   /** Says how procedures are called that decide on logins; before, they refuse everybody. */

@@ -1,0 +1,71 @@
+package io.starling.security.authentication;
+
+import java.time.InstantSource;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Remembers the last logins that were refused, for administrators. Those that failed in the same
+ * way are one entry, so that a client that comes again and again does not have others forgotten.
+ *
+ * <p>Threads: safe for all.
+ */
+public final class RefusedLogins {
+
+  static final int KEPT_MAX = 256;
+
+  /**
+   * Whose login failed in which way. What the client chose is cut short.
+   *
+   * @param method null when it failed before one was chosen
+   * @param why for the operator
+   */
+  record Kind(
+      String realm,
+      @Nullable String authid,
+      @Nullable String address,
+      @Nullable String method,
+      Refusal refusal,
+      String why) {}
+
+  private record Count(long number, long lastMillis) {}
+
+  private final InstantSource clock;
+
+  /** The latest is the last. */
+  private final LinkedHashMap<Kind, Count> kept = new LinkedHashMap<>();
+
+  RefusedLogins(InstantSource clock) {
+    this.clock = clock;
+  }
+
+  synchronized void add(Kind kind) {
+    Count before = kept.get(kind);
+    kept.putLast(kind, new Count(before == null ? 1 : before.number + 1, clock.millis()));
+    if (kept.size() > KEPT_MAX) {
+      kept.pollFirstEntry();
+    }
+  }
+
+  /** Returns them as administrators are told, the latest first. */
+  public synchronized List<Map<String, @Nullable Object>> views() {
+    return kept.reversed().entrySet().stream()
+        .map(entry -> view(entry.getKey(), entry.getValue()))
+        .toList();
+  }
+
+  private static Map<String, @Nullable Object> view(Kind kind, Count count) {
+    Map<String, @Nullable Object> view = new LinkedHashMap<>();
+    view.put("time", count.lastMillis);
+    view.put("realm", kind.realm);
+    view.put("authid", kind.authid);
+    view.put("address", kind.address);
+    view.put("method", kind.method);
+    view.put("reason", kind.refusal.label());
+    view.put("text", kind.why);
+    view.put("number", count.number);
+    return view;
+  }
+}

@@ -1,0 +1,40 @@
+package io.starling.security.authentication;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.InstantSource;
+import org.junit.jupiter.api.Test;
+
+class RefusedLoginsTest {
+
+  private final RefusedLogins refused = new RefusedLogins(InstantSource.system());
+
+  private void refuse(String authid) {
+    refused.add(new RefusedLogins.Kind("com.shop", authid, null, "ticket", Refusal.DENIED, "no"));
+  }
+
+  @Test
+  void whoComesAgainAndAgainHasNobodyForgotten() {
+    refuse("ann");
+    for (int i = 0; i < 1_000; i++) {
+      refuse("bob");
+    }
+
+    assertThat(refused.views())
+        .map(view -> view.get("authid") + " " + view.get("number"))
+        .containsExactly("bob 1000", "ann 1");
+  }
+
+  @Test
+  void whoHasNotComeForLongestIsForgotten() {
+    refuse("ann");
+    refuse("bob");
+    refuse("ann");
+    for (int i = 1; i < RefusedLogins.KEPT_MAX; i++) {
+      refuse("guess" + i);
+    }
+
+    assertThat(refused.views()).hasSize(RefusedLogins.KEPT_MAX);
+    assertThat(refused.views().getLast()).containsEntry("authid", "ann");
+  }
+}
