@@ -46,7 +46,7 @@ record RetainedRecord(byte[] bytes) {
       byte[] written =
           event == null
               ? new byte[0]
-              : writer.write(new Entry(change.stamp(), unixMillis, event)).bytes();
+              : writer.write(new Entry(change.stamp(), unixMillis, event), null).bytes();
       long left = TimeUnit.NANOSECONDS.toMillis(change.nanos());
       out.writeBytes(
           ByteBuffer.allocate(CHANGE_HEADER)
