@@ -7,7 +7,7 @@
 #   bench/inprocess.sh Tables registrations|sessions [MOST SECONDS]
 #   bench/inprocess.sh Rights [ROUNDS SECONDS]
 #   bench/inprocess.sh Quotas [ROUNDS SECONDS]
-#   bench/inprocess.sh Traces [ROUNDS SECONDS]
+#   bench/inprocess.sh Watching [ROUNDS SECONDS]
 #   bench/inprocess.sh DurableEvents FOLDER [EVENTS OPEN]
 #   bench/inprocess.sh LoginTimes [ATTEMPTS_BY_PASSWORD ATTEMPTS_BY_OTHERS]
 #
