@@ -91,10 +91,13 @@ class Trial:
     def audit(self, server):
         """Reads all again: what a follower has had may be gone since."""
         def read():
-            self.stored = Reading()
+            self.stored, left = Reading(), set(self.acknowledged)
             with server.client() as client:
                 for text, event_id in client.stored():
                     self.stored.take(text, event_id)
+                    left.discard(text.split()[0])
+                    if not left:
+                        break  # publishers go on, and a slow reader would never see the end
             return True
 
         await_(read, f'{server.name} does not give its events')
