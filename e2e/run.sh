@@ -204,7 +204,7 @@ run_network() {
   "$python" -c 'import autobahn, cbor2, pytest' 2>/dev/null || { missing network "no Autobahn for $python"; return; }
   local reason
   reason=$(cd "$here/network" && PYTHONDONTWRITEBYTECODE=1 PYTHONPATH=../wire "$python" hosts.py) || { missing network "$reason"; return; }
-  run_pytest network network test_network.py test_out_of_reach.py
+  run_pytest network network test_network.py test_out_of_reach.py test_edge.py
 }
 
 run_gateway() {
