@@ -85,8 +85,7 @@ final class ClientCore implements Link.Owner, Mailbox.Owner {
     this.random = random;
     this.mailbox = new Mailbox(loop, config.limits().requestsWaiting(), this);
     this.news = new SessionNews(config.listener(), dispatcher.lane());
-    this.deliveries =
-        new Deliveries(this, subscriptions, registrations, news, config.limits());
+    this.deliveries = new Deliveries(this, subscriptions, registrations, news, config.limits());
     this.verbs = new Verbs(this, subscriptions, registrations);
     this.restoration =
         new Restoration(

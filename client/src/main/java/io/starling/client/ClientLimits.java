@@ -49,7 +49,13 @@ public record ClientLimits(
       int requestsWaiting,
       int eventsWaiting,
       int invocationsOpen) {
-    this(messageBytes, outboundBytes, requestsWaiting, eventsWaiting, invocationsOpen, Long.MAX_VALUE);
+    this(
+        messageBytes,
+        outboundBytes,
+        requestsWaiting,
+        eventsWaiting,
+        invocationsOpen,
+        Long.MAX_VALUE);
   }
 
   /** Returns these bounds with another one for the bytes of events that wait. */

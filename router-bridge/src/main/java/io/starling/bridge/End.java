@@ -23,7 +23,12 @@ import org.jspecify.annotations.Nullable;
  * @param clock that of its router, as far as it has told
  * @param pace is told of the subscriptions whose events come from disk
  */
-record End(WampClient client, Object realm, Receivers receivers, InstantSource clock, Consumer<Subscription> pace) {
+record End(
+    WampClient client,
+    Object realm,
+    Receivers receivers,
+    InstantSource clock,
+    Consumer<Subscription> pace) {
 
   /** Behind which event a subscription can begin again, in the details of events from disk. */
   static final String PLACE = "x_place";

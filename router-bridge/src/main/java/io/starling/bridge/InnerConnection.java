@@ -56,7 +56,11 @@ final class InnerConnection implements Connector, Transport, LocalClient.Receive
    * @param authid that others see
    */
   CompletableFuture<WampClient> join(
-      FeatureContext node, Uri realm, String authid, ClientLimits limits, SessionListener sessions) {
+      FeatureContext node,
+      Uri realm,
+      String authid,
+      ClientLimits limits,
+      SessionListener sessions) {
     LocalClient connected = node.connect(node.origin(), this);
     router = connected;
     return WampClient.connect(

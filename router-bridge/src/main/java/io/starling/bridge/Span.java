@@ -67,7 +67,11 @@ final class Span {
   private volatile String end = "";
 
   private Span(
-      BridgeDocument bridge, SpanDocument shared, Map<String, String> places, FeatureContext node, ClientLimits limits) {
+      BridgeDocument bridge,
+      SpanDocument shared,
+      Map<String, String> places,
+      FeatureContext node,
+      ClientLimits limits) {
     this.limits = limits;
     this.bridge = bridge;
     this.shared = shared;
@@ -96,7 +100,11 @@ final class Span {
    * @param places how far durable topics have crossed before, as {@link #places} has told
    */
   static Span start(
-      BridgeDocument bridge, SpanDocument shared, Map<String, String> places, FeatureContext node, ClientLimits limits) {
+      BridgeDocument bridge,
+      SpanDocument shared,
+      Map<String, String> places,
+      FeatureContext node,
+      ClientLimits limits) {
     Span span = new Span(bridge, shared, places, node, limits);
     span.thread.start();
     return span;
@@ -153,10 +161,7 @@ final class Span {
         WampClient here =
             await(
                 inner.join(
-                    node,
-                    shared.realm(),
-                    "bridge." + bridge.name(),
-                    limits, new News(out)))) {
+                    node, shared.realm(), "bridge." + bridge.name(), limits, new News(out)))) {
       begin(
           End.of(here, shared.realm().text(), inner::pace),
           End.of(there, bridge.urls().getFirst() + " " + shared.remoteRealm(), _ -> {}));

@@ -284,9 +284,7 @@ class BridgeTest {
 
     later.joinAsRoot().call("starling.bridge.pause", "b").join();
 
-    await()
-        .ignoreExceptions()
-        .until(() -> "plant".equals(there.call("com.stock").join().value()));
+    await().ignoreExceptions().until(() -> "plant".equals(there.call("com.stock").join().value()));
   }
 
   @Test

@@ -45,7 +45,9 @@ class StrangeRouterTest {
 
   private final BlockingQueue<Publish> published = new LinkedBlockingQueue<>();
   private final SmallNode node =
-      SmallNode.start("{realms: [{uri: realm1, security_enabled: false}], bridges: {backlog: 1MiB}}", BridgeTest::feature);
+      SmallNode.start(
+          "{realms: [{uri: realm1, security_enabled: false}], bridges: {backlog: 1MiB}}",
+          BridgeTest::feature);
   private final WampClient client = node.join("realm1", Authentication.anonymous());
 
   @AfterEach
