@@ -17,6 +17,7 @@ import io.starling.wamp.message.Message;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.ProtocolViolation;
 import io.starling.wamp.message.SerializerFormat;
+import io.starling.wamp.serializer.Conformance;
 import io.starling.wamp.serializer.Serializer;
 import io.starling.wamp.serializer.Serializers;
 import java.io.IOException;
@@ -98,7 +99,7 @@ abstract class WampChannel extends ChannelInboundHandlerAdapter implements Trans
     try {
       ByteBuf content = content(frame);
       if (content != null && serializer != null) {
-        listener.received(serializer.read(content));
+        listener.received(serializer.read(content, Conformance.LENIENT));
       }
     } catch (ProtocolViolation violation) {
       listener.garbled(violation.text());

@@ -239,6 +239,17 @@ class RawSocketChannelTest {
     assertThat(listener.heard).containsExactly("opened json", "garbled");
   }
 
+  /** As fox-wamp writes them. */
+  @Test
+  void nullStandsForNoArguments() {
+    connect(512);
+
+    receive("7ff10000" + frame("[36,1,2,{},[3],null]") + frame("[68,1,2,{},null,null]"));
+
+    assertThat(listener.heard)
+        .containsExactly("opened json", "received EVENT", "received INVOCATION");
+  }
+
   @Test
   void silenceIsPingedAndSecondSilenceIsTheEnd() {
     connect(512);
