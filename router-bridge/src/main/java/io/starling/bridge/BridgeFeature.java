@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -121,11 +122,17 @@ public final class BridgeFeature implements Feature {
                           + " than it should since "
                           + span.since()
                           + ": "
-                          + (problem == null ? span.refused() : problem));
+                          + (problem == null ? refusals(span) : problem));
                 }
               }
             });
     return down;
+  }
+
+  private static String refusals(Span span) {
+    return span.refused().entrySet().stream()
+        .map(each -> each.getKey() + ": " + each.getValue())
+        .collect(Collectors.joining("; "));
   }
 
   @Override

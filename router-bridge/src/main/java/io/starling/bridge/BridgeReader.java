@@ -10,6 +10,8 @@ import io.starling.documents.expression.Compiler;
 import io.starling.documents.expression.MemoryLimit;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -65,6 +67,8 @@ final class BridgeReader {
     for (String url : urls) {
       if (!url.matches("(ws|wss|rs|rss)://.+")) {
         findings.fault(fields.pointer("urls"), url + " is not ws://, wss://, rs:// or rss://");
+      } else if (!hasHost(url)) {
+        findings.fault(fields.pointer("urls"), url + " is no URL with a host");
       }
     }
     Optional<HttpProxy> proxy = proxy(fields);
@@ -79,6 +83,9 @@ final class BridgeReader {
     if (realms.isEmpty()) {
       findings.fault("", "realms is missing: what the two sides share");
     }
+    if (realms.stream().map(SpanDocument::realm).distinct().count() < realms.size()) {
+      findings.fault("/realms", "names a realm twice: load another bridge for the second");
+    }
     return findings.hasFaults()
         ? null
         : new BridgeDocument(
@@ -89,6 +96,14 @@ final class BridgeReader {
             authorities.isEmpty() ? TlsTrust.system() : TlsTrust.authorities(Path.of(authorities)),
             certificate,
             realms);
+  }
+
+  private static boolean hasHost(String url) {
+    try {
+      return new URI(url).getRawAuthority() != null;
+    } catch (URISyntaxException _) {
+      return false;
+    }
   }
 
   private Optional<HttpProxy> proxy(Fields fields) {

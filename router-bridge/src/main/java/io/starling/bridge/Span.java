@@ -12,6 +12,7 @@ import io.starling.client.auth.Authentication;
 import io.starling.router.port.Pauses;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Random;
@@ -316,7 +317,7 @@ final class Span {
 
   /** Returns since when it is as it is. */
   Instant since() {
-    return since;
+    return since.truncatedTo(ChronoUnit.SECONDS);
   }
 
   /** Returns what one of the sides does not let cross, and why. */

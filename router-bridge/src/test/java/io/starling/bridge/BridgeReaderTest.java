@@ -42,6 +42,8 @@ class BridgeReaderTest {
           "direction": "both" | "direction": "both", "retain": true | needs one direction
           "direction": "in" | "as": "org.x.get" | no wildcard
           "proxy": "http://proxy.example:3128" | "proxy": "proxy.example" | http://host:port
+          hub.example/ws | hub example/ws | no URL
+          "realms": [ | "realms": [{"uri": "com.shop", "topics": [{"uri": "com.t"}]}, | a realm twice
           "topics" | "topic" | topics
           """)
   void faultsAreTold(String written, String wrong, String told) {
