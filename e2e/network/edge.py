@@ -73,12 +73,18 @@ class Plant:
             if seconds >= SAMPLE_SECONDS:
                 yield f'after {time.monotonic() - begun:.0f} s, {streams[0].sent - streams[0].tallies[0].latest:,} events wait; {self._heaps()}'
         self.line.mend()
-        yield f"the bridge is open {until(self.plant.holder, 'the bridge is back'):.0f} s after the line is back"
+        yield f'the bridge is open {self._opening():.0f} s after the line is back'
         yield f'what has waited has crossed after {sum(stream.flows(deadline=180 + 2 * seconds) for stream in streams):.0f} s more'
         for stream in (*streams, *local):
             yield stream.end(deadline=180 + seconds)
         if seconds >= SAMPLE_SECONDS:
             yield f'at the end, {self._heaps()}'
+
+    def _opening(self):
+        """Returns after how many seconds the bridge is open."""
+        begun = time.monotonic()
+        self.plant.holder()
+        return time.monotonic() - begun
 
     def _heaps(self):
         return 'heap in MB: ' + ', '.join(f'{host.name} {heap_megabytes(host):.0f}' for host in self.plant.hosts + self.centre.hosts)
@@ -89,7 +95,7 @@ class Plant:
             holder = self.plant.holder()
             streams = self._streams(next(host for host in self.plant.hosts if host is not holder))
             holder.kill()
-            yield f"{holder.name} is killed; the other node's bridge is open after {until(self.plant.holder, 'another node has the bridge'):.1f} s"
+            yield f"{holder.name} is killed; the other node's bridge is open after {self._opening():.1f} s"
             for stream in streams:
                 stream.flows()
             if number + 1 < times:

@@ -79,12 +79,18 @@ class Site:
         """Loads a bridge, and waits until it is open."""
         realm = {'uri': REALM, 'authid': USER, 'password': PASSWORD, **shared}
         ask(self.hosts[0], 'bridge.load', {'name': 'bridge', 'urls': urls, 'realms': [realm]})
-        until(self.holder, f'the bridge of {self.name} is open')
+        self.holder()
 
     def holder(self):
-        """The node whose bridge is open, or None."""
-        running = [host for host in self.hosts if host.process.poll() is None]
-        return next((host for host in running for row in ask(host, 'bridge.status') if row['state'] == 'open'), None)
+        """Waits until the bridge is open; returns its node."""
+        found = []
+
+        def is_open():
+            running = [host for host in self.hosts if host.process.poll() is None]
+            found.extend(host for host in running for row in ask(host, 'bridge.status') if row['state'] == 'open')
+            return found
+        until(is_open, f'the bridge of {self.name} is open')
+        return found[0]
 
 
 @contextlib.contextmanager

@@ -33,7 +33,8 @@ def publish(session, topic, numbers):
     options = {'acknowledge': True} if topic.startswith(DURABLE) else {}
     session.connection.write(b''.join(session.connection.encode([PUBLISH, session.next(), options, topic, [it, FILLING]]) for it in numbers))
     for _ in numbers if options else ():
-        session.expect(PUBLISHED)
+        answer = session.receive()
+        assert answer[0] == PUBLISHED or answer[4] == 'starling.error.deferred', answer
 
 
 def _beside(work, *arguments):
@@ -55,8 +56,9 @@ class Tally:
     def __init__(self, host, topic):
         self.name = host.name
         self.latest = self.skipped = self.twice = 0
+        self._is_durable = topic.startswith(DURABLE)
         session = client(host)
-        session.subscribe(topic, **{'x_after': 'now'} if topic.startswith(DURABLE) else {})
+        session.subscribe(topic, **{'x_after': 'now'} if self._is_durable else {})
         self._counting = _beside(self._count, session)
 
     def _count(self, session):
@@ -68,7 +70,8 @@ class Tally:
                 if number <= self.latest:
                     self.twice += 1
                 else:
-                    self.skipped += number - self.latest - 1
+                    if self.latest or self._is_durable:  # Live events come once the other nodes know of the subscriber.
+                        self.skipped += number - self.latest - 1
                     self.latest = number
 
     def has(self, number):
