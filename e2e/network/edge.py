@@ -4,7 +4,7 @@ import contextlib
 import statistics
 import time
 
-from sites import DURABLE, SHARED_REALM, ask, heap_megabytes, processor_seconds, sites, until
+from sites import DURABLE, SHARED_REALM, ask, ask_each, heap_megabytes, processor_seconds, sites, until
 from hosts import REALM
 from line import Line
 from nacl.signing import SigningKey
@@ -15,6 +15,7 @@ ROUND_TRIP, LOSS = 0.08, 0.002
 RATE = 1000
 UP, DOWN = f'{DURABLE}up', f'{DURABLE}down'
 SAMPLE_SECONDS = 60
+AWAY_SECONDS = 10  # By then, bridges make their longest pauses.
 
 
 def call(caller, procedure, callee):
@@ -144,32 +145,33 @@ def _is_known(site, procedure):
 
 
 def crowd(edges=1000):
-    """So many bridges, each with a user and a key of its own, on four nodes. Their centre is stopped and started, then killed and started."""
+    """So many bridges, each with a user and a key of its own, on four nodes. Their centre is killed and started."""
     with sites(centre=1, a=1, b=1, c=1, d=1) as (_, centre, *others):
         middle, hosts = centre.hosts[0], [site.hosts[0] for site in others]
         keys = {f'edge{number}': SigningKey.generate() for number in range(int(edges))}
         users = [{'username': name, 'authorized_keys': [bytes(key.verify_key).hex()]} for name, key in keys.items()]
         ask(middle, 'realm.apply', {**SHARED_REALM, 'users': users})
-        for number, (name, key) in enumerate(keys.items()):
-            ask(hosts[number % len(hosts)], 'bridge.load', {'name': name, 'urls': centre.urls, 'realms': [{
-                'uri': REALM, 'authid': name, 'cryptosign': {'privkey': bytes(key).hex()},
-                'topics': [{'uri': f'{UP}.{name}', 'durable': True}, {'uri': f'live.{name}', 'direction': 'in'}],
-                'procedures': [{'uri': f'{name}.', 'match': 'prefix'}]}]})
+        for number, host in enumerate(hosts):
+            ask_each(host, 'bridge.load', [_edge(name, keys[name], centre.urls) for name in list(keys)[number::len(hosts)]])
 
         def count():
             time.sleep(0.5)  # The answers are long, and take time from the bridges.
             return sum(row['state'] == 'open' and not row['refused'] for host in hosts for row in ask(host, 'bridge.status'))
         until(lambda: count() == len(keys), 'all bridges are open')
-        for how, end, away in (('stopped', middle.terminate, 0), ('killed', middle.kill, 30)):
-            end()
-            middle.wait()
-            until(lambda: count() == 0, 'all bridges are down')
-            time.sleep(away)
-            begun = time.monotonic()
-            middle.start()
-            ready = time.monotonic() - begun
-            back = until(lambda: count() == len(keys), 'all bridges are back')
-            yield f'the centre is {how}, and started {away} s later, which takes {ready:.1f} s; {back:.1f} s after that all {len(keys):,} bridges are open'
+        middle.kill()
+        until(lambda: count() == 0, 'all bridges are down')
+        time.sleep(AWAY_SECONDS)
+        begun = time.monotonic()
+        middle.start()
+        yield f'the centre is killed, and started {AWAY_SECONDS} s later, which takes {time.monotonic() - begun:.1f} s'
+        yield f"{until(lambda: count() == len(keys), 'all bridges are back'):.1f} s after that, all {len(keys):,} bridges are open"
+
+
+def _edge(name, key, urls):
+    return {'name': name, 'urls': urls, 'realms': [{
+        'uri': REALM, 'authid': name, 'cryptosign': {'privkey': bytes(key).hex()},
+        'topics': [{'uri': f'{UP}.{name}', 'durable': True}, {'uri': f'live.{name}', 'direction': 'in'}],
+        'procedures': [{'uri': f'{name}.', 'match': 'prefix'}]}]}
 
 
 def cost(events=200_000):

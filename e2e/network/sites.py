@@ -35,15 +35,25 @@ def until(holds, what, deadline=AGREEMENT_DEADLINE):
     return time.monotonic() - begun
 
 
-def ask(host, procedure, *args, **kwargs):
+def ask(host, procedure, *args):
     """Calls as an administrator."""
+    return _answers(host, procedure, [args])[0]
+
+
+def ask_each(host, procedure, arguments):
+    """Calls for each argument, in one session."""
+    _answers(host, procedure, zip(arguments))
+
+
+def _answers(host, procedure, calls):
     results = []
 
     async def call():
         async with administration(host) as administrator:
-            results.extend((await answer(administrator, f'starling.{procedure}', *args, **kwargs)).results)
+            for args in calls:
+                results.extend((await answer(administrator, f'starling.{procedure}', *args)).results)
     run(call())
-    return results[0]
+    return results
 
 
 def processor_seconds(host):

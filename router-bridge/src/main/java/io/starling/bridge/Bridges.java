@@ -1,7 +1,6 @@
 package io.starling.bridge;
 
 import io.starling.administration.feature.FeatureContext;
-import io.starling.client.ClientLimits;
 import io.starling.documents.Findings;
 import io.starling.documents.Packed;
 import io.starling.documents.json.Json;
@@ -48,7 +47,7 @@ final class Bridges {
   private record Open(Held held, List<Span> spans) {}
 
   private final FeatureContext node;
-  private final ClientLimits limits;
+  private final Dialer dialer;
   private final Places places;
   private final Semaphore news = new Semaphore(0);
   private final Thread thread = Thread.ofVirtual().name("starling-bridges").unstarted(this::run);
@@ -61,7 +60,7 @@ final class Bridges {
   /** Has what the store keeps, and does nothing yet. */
   Bridges(BridgeSettings settings, FeatureContext node) {
     this.node = node;
-    this.limits = ClientLimits.DEFAULT.withEventBytesWaiting(settings.backlog().bytes());
+    this.dialer = new Dialer(settings);
     this.places = new Places(node);
     node.secrets().follow(KIND, this::take);
   }
@@ -96,8 +95,10 @@ final class Bridges {
         news.drainPermits();
       }
     } catch (InterruptedException _) {
-      open.values().forEach(Bridges::close);
+      open.values().forEach(bridge -> bridge.spans.forEach(Span::stop)); // All at once.
+      open.values().forEach(bridge -> bridge.spans.forEach(Span::awaitEnd));
       keepPlaces();
+      dialer.close();
     }
   }
 
@@ -145,7 +146,7 @@ final class Bridges {
   }
 
   private Span open(BridgeDocument bridge, SpanDocument realm) {
-    return Span.start(bridge, realm, places.of(bridge.name(), realm.realm().text()), node, limits);
+    return Span.start(bridge, realm, places.of(bridge.name(), realm.realm().text()), node, dialer);
   }
 
   private void keepPlaces() {

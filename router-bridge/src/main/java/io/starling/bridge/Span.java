@@ -1,14 +1,10 @@
 package io.starling.bridge;
 
 import io.starling.administration.feature.FeatureContext;
-import io.starling.client.ClientConfig;
-import io.starling.client.ClientLimits;
-import io.starling.client.ReconnectPolicy;
 import io.starling.client.Registration;
 import io.starling.client.SessionListener;
 import io.starling.client.Subscription;
 import io.starling.client.WampClient;
-import io.starling.client.auth.Authentication;
 import io.starling.router.port.Pauses;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,9 +30,6 @@ final class Span {
 
   private static final Logger LOG = LoggerFactory.getLogger(Span.class);
 
-  private static final Duration PING_INTERVAL = Duration.ofSeconds(10);
-  private static final Duration PING_TIMEOUT = Duration.ofSeconds(5);
-
   private static final Duration STOP_MAX = Duration.ofSeconds(2);
 
   private static final String NOT_YET = "not connected yet";
@@ -49,7 +42,7 @@ final class Span {
   private final BridgeDocument bridge;
   private final SpanDocument shared;
   private final FeatureContext node;
-  private final ClientLimits limits;
+  private final Dialer dialer;
   private final Traffic out = new Traffic();
   private final Traffic in = new Traffic();
   private final Map<String, String> refused = new ConcurrentHashMap<>();
@@ -72,8 +65,8 @@ final class Span {
       SpanDocument shared,
       Map<String, String> places,
       FeatureContext node,
-      ClientLimits limits) {
-    this.limits = limits;
+      Dialer dialer) {
+    this.dialer = dialer;
     this.bridge = bridge;
     this.shared = shared;
     this.node = node;
@@ -105,8 +98,8 @@ final class Span {
       SpanDocument shared,
       Map<String, String> places,
       FeatureContext node,
-      ClientLimits limits) {
-    Span span = new Span(bridge, shared, places, node, limits);
+      Dialer dialer) {
+    Span span = new Span(bridge, shared, places, node, dialer);
     span.thread.start();
     return span;
   }
@@ -158,11 +151,15 @@ final class Span {
   private void join() throws InterruptedException, ExecutionException {
     end = "";
     InnerConnection inner = new InnerConnection();
-    try (WampClient there = await(WampClient.connect(otherSide()));
+    try (WampClient there = await(dialer.join(bridge, shared, new News(in)));
         WampClient here =
             await(
                 inner.join(
-                    node, shared.realm(), "bridge." + bridge.name(), limits, new News(out)))) {
+                    node,
+                    shared.realm(),
+                    "bridge." + bridge.name(),
+                    dialer.limits(),
+                    new News(out)))) {
       begin(
           End.of(here, shared.realm().text(), inner::pace),
           End.of(there, bridge.urls().getFirst() + " " + shared.remoteRealm(), _ -> {}));
@@ -170,21 +167,6 @@ final class Span {
       await(CompletableFuture.anyOf(here.closed(), there.closed()));
       away("the connection is lost: " + end);
     }
-  }
-
-  private ClientConfig otherSide() {
-    ClientConfig.Builder config =
-        ClientConfig.builder(bridge.urls(), shared.remoteRealm())
-            .authentication(shared.logins().toArray(Authentication[]::new))
-            .agent("starling-bridge")
-            .trust(bridge.trust())
-            .pingInterval(PING_INTERVAL, PING_TIMEOUT)
-            .reconnect(ReconnectPolicy.never())
-            .limits(limits)
-            .listener(new News(in));
-    bridge.certificate().ifPresent(config::certificate);
-    bridge.proxy().ifPresent(config::proxy);
-    return config.build();
   }
 
   private static <T> T await(CompletableFuture<T> future)

@@ -1,0 +1,70 @@
+package io.starling.bridge;
+
+import io.starling.client.ClientConfig;
+import io.starling.client.ClientLimits;
+import io.starling.client.ClientLoops;
+import io.starling.client.ReconnectPolicy;
+import io.starling.client.SessionListener;
+import io.starling.client.WampClient;
+import io.starling.client.auth.Authentication;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Connects the bridges of a node to their other sides. They share its threads, so that an attempt
+ * costs little, however many try again and again.
+ *
+ * <p>Threads: safe for all.
+ */
+final class Dialer implements AutoCloseable {
+
+  private static final Duration PING_INTERVAL = Duration.ofSeconds(10);
+  private static final Duration PING_TIMEOUT = Duration.ofSeconds(5);
+
+  private final ClientLimits limits;
+
+  /** Most nodes have no bridge, and never make them. */
+  private @Nullable ClientLoops loops;
+
+  Dialer(BridgeSettings settings) {
+    this.limits = ClientLimits.DEFAULT.withEventBytesWaiting(settings.backlog().bytes());
+  }
+
+  /** Returns the bounds of either end of a bridge. */
+  ClientLimits limits() {
+    return limits;
+  }
+
+  /** Joins a realm of the other side; the client ends with its connection. */
+  CompletableFuture<WampClient> join(
+      BridgeDocument bridge, SpanDocument shared, SessionListener sessions) {
+    ClientConfig.Builder config =
+        ClientConfig.builder(bridge.urls(), shared.remoteRealm())
+            .authentication(shared.logins().toArray(Authentication[]::new))
+            .agent("starling-bridge")
+            .trust(bridge.trust())
+            .pingInterval(PING_INTERVAL, PING_TIMEOUT)
+            .reconnect(ReconnectPolicy.never())
+            .limits(limits)
+            .loops(loops())
+            .listener(sessions);
+    bridge.certificate().ifPresent(config::certificate);
+    bridge.proxy().ifPresent(config::proxy);
+    return WampClient.connect(config.build());
+  }
+
+  private synchronized ClientLoops loops() {
+    if (loops == null) {
+      loops = ClientLoops.create(Runtime.getRuntime().availableProcessors());
+    }
+    return loops;
+  }
+
+  @Override
+  public synchronized void close() {
+    if (loops != null) {
+      loops.close();
+    }
+  }
+}
