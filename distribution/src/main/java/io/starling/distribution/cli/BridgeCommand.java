@@ -52,7 +52,15 @@ final class BridgeCommand {
   @Command(name = "status", description = "Shows which bridges are open, and why others are not.")
   int status(@Mixin AdminOptions admin) {
     return admin.run(
-        "bridge.status", List.of(), "bridge", "realm", "node", "state", "since", "problem", "refused");
+        "bridge.status",
+        List.of(),
+        "bridge",
+        "realm",
+        "node",
+        "state",
+        "since",
+        "problem",
+        "refused");
   }
 
   @Command(name = "pause", description = "Closes a bridge until it is resumed.")
