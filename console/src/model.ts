@@ -233,6 +233,8 @@ export interface Span {
   problem?: string | null
   /** Why something does not cross, by its name. */
   refused?: Record<string, string>
+  /** When the oldest event was published that has yet to cross, by durable topics. */
+  waits?: Record<string, string>
   out?: Crossed
   in?: Crossed
 }

@@ -148,6 +148,7 @@ const crossed = (traffic: Crossed | undefined) =>
 
 function Crossing({ span }: { span: Span }) {
   const refused = Object.entries(span.refused ?? {}).map(([what, why]) => `refused: ${what}: ${why}`)
+  const waits = Object.entries(span.waits ?? {}).map(([topic, since]) => `${topic} since ${instant(since)}`)
   return (
     <>
       <Facts
@@ -158,6 +159,7 @@ function Crossing({ span }: { span: Span }) {
           ['Node', span.node ?? undefined],
           ['Out', crossed(span.out)],
           ['In', crossed(span.in)],
+          ['Events wait', waits.join(', ') || undefined],
         ]}
       />
       <Remarks of={[...(span.problem ? [span.problem] : []), ...refused]} />

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,6 +26,7 @@ public final class BridgeFeature implements Feature {
 
   private final BridgeSettings settings;
   private final Bridges bridges;
+  private final CompletableFuture<Router> started = new CompletableFuture<>();
 
   /** Makes it; it has the bridges that the node has kept. */
   public BridgeFeature(BridgeSettings settings, FeatureContext node) {
@@ -46,7 +48,7 @@ public final class BridgeFeature implements Feature {
 
   @Override
   public List<AdminProcedure> procedures() {
-    return new BridgeProcedures(bridges).all();
+    return new BridgeProcedures(bridges, started::join).all();
   }
 
   /**
@@ -56,6 +58,7 @@ public final class BridgeFeature implements Feature {
    */
   @Override
   public void start(Router router) {
+    started.complete(router);
     for (Path file : settings.files()) {
       try {
         List<String> warnings = new ArrayList<>();

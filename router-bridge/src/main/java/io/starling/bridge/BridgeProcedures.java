@@ -10,19 +10,28 @@ import io.starling.administration.AdminException;
 import io.starling.administration.AdminProcedure;
 import io.starling.administration.Pages;
 import io.starling.bridge.Bridges.Held;
+import io.starling.router.Router;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The procedures {@code starling.bridge.*}. */
 final class BridgeProcedures {
 
   private final Bridges bridges;
+  private final Supplier<Router> router;
 
-  BridgeProcedures(Bridges bridges) {
+  BridgeProcedures(Bridges bridges, Supplier<Router> router) {
     this.bridges = bridges;
+    this.router = router;
   }
 
   /** Returns the procedures. */
@@ -113,18 +122,30 @@ final class BridgeProcedures {
   /** Returns a row for each realm of the bridges that this node has, and for each other bridge. */
   private Object status() {
     Map<String, List<Span>> here = bridges.spans();
+    Map<Span, Map<String, CompletableFuture<Optional<Instant>>>> waits = new HashMap<>();
+    here.values().forEach(spans -> spans.forEach(span -> waits.put(span, search(span))));
     List<Map<String, @Nullable Object>> rows = new ArrayList<>();
     bridges
         .all()
         .forEach(
             (name, held) -> {
               if (here.containsKey(name)) {
-                here.get(name).forEach(span -> rows.add(row(name, span)));
+                here.get(name)
+                    .forEach(span -> rows.add(row(name, span, waits.getOrDefault(span, Map.of()))));
               } else {
                 rows.add(row(name, held.isPaused() ? "paused" : "on another node"));
               }
             });
     return rows;
+  }
+
+  /** Begins to find out since when events wait, by their topics. */
+  private Map<String, CompletableFuture<Optional<Instant>>> search(Span span) {
+    Map<String, CompletableFuture<Optional<Instant>>> searches = new HashMap<>();
+    for (Backlog backlog : span.backlogs()) {
+      searches.put(backlog.names().from(), backlog.since(router.get()));
+    }
+    return searches;
   }
 
   private Map<String, @Nullable Object> row(String name, String state) {
@@ -135,13 +156,18 @@ final class BridgeProcedures {
     return row;
   }
 
-  private Map<String, @Nullable Object> row(String name, Span span) {
+  private Map<String, @Nullable Object> row(
+      String name, Span span, Map<String, CompletableFuture<Optional<Instant>>> searches) {
+    Map<String, String> waits = new TreeMap<>();
+    searches.forEach(
+        (topics, since) -> since.join().ifPresent(time -> waits.put(topics, time.toString())));
     String problem = span.problem();
     Map<String, @Nullable Object> row = row(name, problem == null ? "open" : "down");
     row.put("realm", span.realm());
     row.put("since", span.since().toString());
     row.put("problem", problem);
     row.put("refused", span.refused());
+    row.put("waits", waits);
     row.put("out", row(span.out()));
     row.put("in", row(span.in()));
     return row;

@@ -5,11 +5,14 @@ import io.starling.client.Registration;
 import io.starling.client.SessionListener;
 import io.starling.client.Subscription;
 import io.starling.client.WampClient;
+import io.starling.router.memory.Start;
 import io.starling.router.port.Pauses;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
@@ -312,6 +315,19 @@ final class Span {
     Map<String, String> places = new TreeMap<>();
     durable.forEach((topics, progress) -> places.compute(topics, (_, _) -> progress.place()));
     return places;
+  }
+
+  /** Returns what has yet to go to the other side, for each entry of durable topics. */
+  List<Backlog> backlogs() {
+    List<Backlog> backlogs = new ArrayList<>();
+    for (Share share : shared.topics()) {
+      Progress progress = durable.get(topics(OUT, share));
+      Start start = progress == null ? null : Start.of(progress.place());
+      if (start != null) {
+        backlogs.add(new Backlog(shared.realm(), share.names(), start));
+      }
+    }
+    return backlogs;
   }
 
   /** Returns what has gone to the other side. */

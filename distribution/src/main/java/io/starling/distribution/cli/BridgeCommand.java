@@ -59,6 +59,7 @@ final class BridgeCommand {
         "node",
         "state",
         "since",
+        "waits",
         "problem",
         "refused");
   }

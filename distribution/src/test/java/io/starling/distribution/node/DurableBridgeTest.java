@@ -14,6 +14,7 @@ import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -41,6 +42,11 @@ class DurableBridgeTest {
           sources:
             - {usernames: [anonymous], authmethod: anonymous}
             - {usernames: all, authmethod: wampcra}
+        - uri: starling.master
+          authmethods: [wampcra]
+          users: [{username: root, password: secret}]
+          grants: [{permissions: [wamp.call], uri: starling., match: prefix, roles: [root]}]
+          sources: [{usernames: all, authmethod: wampcra}]
       """;
 
   private static final int EVENTS = 3000;
@@ -121,6 +127,28 @@ class DurableBridgeTest {
     List<Object> after = follow(plant, "com.both");
     await().atMost(Duration.ofMinutes(1)).until(() -> after.contains(10L));
     assertThat(after).isEqualTo(numbers(11));
+  }
+
+  @Test
+  void theStatusTellsSinceWhenEventsWait() throws IOException {
+    WampClient root = plant.join("starling.master", Authentication.wampCra("root", "secret"));
+    centre.close();
+    publish(plant, "com.other", 0, 10);
+    assertThat(waits(root)).isEmpty();
+    Instant before = Instant.now().minusSeconds(1);
+
+    publish(plant, "com.sold", 0, 10);
+
+    Map<?, ?> waits = await().until(() -> waits(root), found -> !found.isEmpty());
+    assertThat(waits).hasSize(1);
+    assertThat(Instant.parse((String) waits.get("com.sold"))).isAfter(before);
+    centre = TestNode.start(folder("centre"), REALMS, "listeners.http.bind=" + address);
+    await().atMost(Duration.ofMinutes(1)).until(() -> waits(root).isEmpty());
+  }
+
+  private static Map<?, ?> waits(WampClient root) {
+    List<?> rows = (List<?>) root.call("starling.bridge.status").join().value();
+    return (Map<?, ?>) ((Map<?, ?>) rows.getFirst()).get("waits");
   }
 
   @Test
