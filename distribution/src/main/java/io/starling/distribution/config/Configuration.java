@@ -140,8 +140,13 @@ public record Configuration(
     try {
       read(realms);
     } catch (DocumentException e) {
-      throw new ConfigException(e.problems().stream().map(Configuration::problem).toList());
+      throw faults(e);
     }
+  }
+
+  /** Returns what is wrong with the documents of the realms, as faults of the configuration. */
+  public static ConfigException faults(DocumentException ofRealms) {
+    return new ConfigException(ofRealms.problems().stream().map(Configuration::problem).toList());
   }
 
   /** Returns what is doubtful in the documents of the realms. */

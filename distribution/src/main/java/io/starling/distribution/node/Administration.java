@@ -193,7 +193,7 @@ final class Administration implements AutoCloseable {
    * @throws NodeException when the file for the first administrator cannot be written
    */
   void declare() {
-    declared.lay(durable, passwords);
+    lay(passwords);
     try {
       bootstrap.prepare();
     } catch (UncheckedIOException e) {
@@ -232,7 +232,16 @@ final class Administration implements AutoCloseable {
   /** Lays the realms of a configuration that has changed over those that are there. */
   void declare(Configuration configuration) {
     declared.announce(configuration.realmDocuments());
-    declared.lay(durable, new Passwords(configuration.security().authentication().passwords()));
+    lay(new Passwords(configuration.security().authentication().passwords()));
+  }
+
+  /** Only now passwords are judged: those that are stored already stay, whatever the rules say. */
+  private void lay(Passwords rules) {
+    try {
+      declared.lay(durable, rules);
+    } catch (DocumentException faulty) {
+      throw Configuration.faults(faulty);
+    }
   }
 
   private static Path backupFolder(StorageSettings settings, Path data) {
