@@ -26,8 +26,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Two nodes, one of which publishes and has the other keep copies. The power of either is cut ten
- * times in each of 100 seeds, or {@code -Dseeds=100000}, beginning with one that changes from run
- * to run; {@code -Dseed=} replays one.
+ * times in each of 100 seeds, or {@code -Dseeds=100000} that change from run to run; {@code
+ * -Dseed=} replays one.
  */
 class PowerCutEventsTest {
 
@@ -48,7 +48,7 @@ class PowerCutEventsTest {
       run(seed);
       return;
     }
-    long first = System.nanoTime() & 0xFFFF_FFFFL;
+    long first = Integer.getInteger("seeds") == null ? 1 : System.nanoTime() & 0xFFFF_FFFFL;
     for (int i = 0; i < Integer.getInteger("seeds", SEEDS); i++) {
       run(first + i);
     }

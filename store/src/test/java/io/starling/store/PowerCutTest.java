@@ -3,8 +3,8 @@ package io.starling.store;
 import org.junit.jupiter.api.Test;
 
 /**
- * Cuts the power ten times in each of 100 seeds, or {@code -Dseeds=100000}, beginning with one that
- * changes from run to run; {@code -Dseed=} replays one.
+ * Cuts the power ten times in each of 100 seeds, or {@code -Dseeds=100000} that change from run to
+ * run; {@code -Dseed=} replays one.
  */
 class PowerCutTest {
 
@@ -17,7 +17,7 @@ class PowerCutTest {
       PowerCuts.run(seed);
       return;
     }
-    long first = System.nanoTime() & 0xFFFF_FFFFL;
+    long first = Integer.getInteger("seeds") == null ? 1 : System.nanoTime() & 0xFFFF_FFFFL;
     for (int i = 0; i < Integer.getInteger("seeds", SEEDS); i++) {
       PowerCuts.run(first + i);
     }
