@@ -164,7 +164,7 @@ public final class Connection extends Timer {
     Map<String, Object> details = new LinkedHashMap<>();
     details.put("realm", realm.uri().text());
     details.put("x_realm_id", session.realm().id());
-    details.put("x_time", loop.unixMillis());
+    details.put("x_time", Math.max(0, loop.unixMillis()));
     details.put("authid", principal.authid());
     details.put("authrole", principal.authrole());
     details.put("authmethod", principal.authmethod());

@@ -53,7 +53,8 @@ final class EmbeddedNode implements AutoCloseable {
             Router.Randomness.ofSeed(1),
             1,
             System.nanoTime());
-    // Far in the past, ids of registrations follow from their order alone: runs can be compared.
+    // Before 1970, ids of registrations follow from their order alone, and WELCOME tells the time
+    // as 0: runs can be compared.
     router.setWallClock(Duration.ofDays(-1).toMillis(), System.nanoTime());
     loop =
         new NettyLoop(
