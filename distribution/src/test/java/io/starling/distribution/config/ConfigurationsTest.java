@@ -757,6 +757,7 @@ class ConfigurationsTest {
               rules: []
             bridges:
               files: []
+              backlog: 16MiB
             telemetry:
               headers: {}
               sample: 0.01
