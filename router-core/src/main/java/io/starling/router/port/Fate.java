@@ -84,13 +84,17 @@ public enum Fate {
   PROCEDURE_ALREADY_EXISTS(
       "another callee has registered the procedure",
       "end that one, or have all of them register with the same `invoke` other than `single`"),
-  /** No callee can take the call now. */
-  UNAVAILABLE("nobody can take it now", "add callees, or have them work on more calls at a time"),
+  /** No callee can take the call now, or there is no room for the event. */
+  UNAVAILABLE(
+      "nobody can take it now",
+      "for a call, add callees, or have them work on more calls at a time; for an event,"
+          + " `starling alarm list` names what has no room"),
   /** The callee did not announce what the call needs. */
   FEATURE_NOT_SUPPORTED("a client lacks a feature that this needs", "use a newer client library"),
-  /** The callee's node cannot be reached. */
+  /** The callee's node cannot be reached, or the bridge to it has broken. */
   NETWORK_FAILURE(
-      "a node cannot be reached", "`starling cluster status` names it; look at it and its network"),
+      "a node or a bridge cannot be reached",
+      "`starling cluster status` or `starling bridge status` names it; look at it and its network"),
   /** The callee did not answer in time. */
   TIMEOUT(
       "the callee has not answered in time", "see what the callee does, or raise the time limit"),
