@@ -32,6 +32,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What crosses a bridge between two routers, and what does not. */
 @Timeout(60)
@@ -335,11 +337,14 @@ class BridgeTest {
 
   // ------------------------------------------------------------------------------ its life
 
-  @Test
-  void callsEndWithTheLineAndWorkAgainWhenItIsBack() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"in", "out"})
+  void callsEndWithTheLineAndWorkAgainWhenItIsBack(String direction) throws Exception {
+    SmallNode callers = direction.equals("in") ? plant : centre;
+    SmallNode callees = direction.equals("in") ? centre : plant;
     Line line = new Line(centre.listeners().get("http").getFirst());
     BlockingQueue<String> called = new LinkedBlockingQueue<>();
-    join(centre)
+    join(callees)
         .register(
             "com.slow",
             invocation -> {
@@ -347,14 +352,17 @@ class BridgeTest {
               return new CompletableFuture<>();
             })
         .join();
-    share(plant, line.url(), "\"procedures\": [{\"uri\": \"com.slow\", \"direction\": \"in\"}]");
-    CompletableFuture<CallResult> open = join(plant).call("com.slow");
+    share(
+        plant,
+        line.url(),
+        "\"procedures\": [{\"uri\": \"com.slow\", \"direction\": \"%s\"}]".formatted(direction));
+    CompletableFuture<CallResult> open = join(callers).call("com.slow");
     assertThat(called.poll(20, SECONDS)).isNotNull();
 
     line.cut();
 
     assertThat(error(open)).isEqualTo("wamp.error.network_failure");
-    WampClient here = join(plant);
+    WampClient here = join(callers);
     await().until(() -> error(here.call("com.slow")).equals("wamp.error.no_such_procedure"));
     line.mend();
     await()

@@ -8,6 +8,7 @@ import io.starling.wamp.message.Result;
 import io.starling.wamp.message.ResultDetails;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.message.Yield;
+import org.jspecify.annotations.Nullable;
 
 /** What a callee answered to an invocation, and what the caller gets of it. */
 sealed interface Answer {
@@ -33,7 +34,11 @@ sealed interface Answer {
   Payload payload();
 
   /** Returns whether the callee's session left before it answered, or it gave the call up. */
-  boolean canceled();
+  default boolean isGivenUpBy(@Nullable Callee callee) {
+    return message() instanceof Error error
+        && (error.error().equals(WampUris.CANCELED)
+            || error.error().equals(Departure.of(callee).error()));
+  }
 
   /** Returns the message for the caller of a call. */
   Message toMessage(long callRequest);
@@ -53,11 +58,6 @@ sealed interface Answer {
 
     @Override
     public boolean unavailable() {
-      return false;
-    }
-
-    @Override
-    public boolean canceled() {
       return false;
     }
 
@@ -89,11 +89,6 @@ sealed interface Answer {
     @Override
     public boolean unavailable() {
       return message.error().equals(WampUris.UNAVAILABLE);
-    }
-
-    @Override
-    public boolean canceled() {
-      return message.error().equals(WampUris.CANCELED);
     }
 
     @Override

@@ -54,10 +54,6 @@ final class Calls {
   /** What no realm has to cut: ten years, since a timer that is too far away is due at once. */
   private static final long TIME_LIMIT_MAX = TimeUnit.DAYS.toMillis(3_650);
 
-  /** What is told of a call whose callee left before it answered. */
-  static final Payload CALLEE_LEFT =
-      Errors.dispatchedUnknown("the callee left, and may have carried out the call");
-
   private final Loop loop;
   private final Rules rules;
   private final Procedures procedures;
@@ -459,7 +455,7 @@ final class Calls {
         && !call.callee.options.isLastResort()
         && rerouting.allows(call, call.callee)) {
       offers.reroute(call, call.callee);
-    } else if ((answer.canceled() && goesOn(call)) || asksNextResort(call, answer)) {
+    } else if ((answer.isGivenUpBy(call.callee) && goesOn(call)) || asksNextResort(call, answer)) {
       return;
     } else if (answer.passthru() && !caller.has(Role.CALLER, Feature.PAYLOAD_PASSTHRU_MODE)) {
       finish(call, WampUris.FEATURE_NOT_SUPPORTED, "the result is in payload passthru mode");
@@ -548,7 +544,8 @@ final class Calls {
   /** Called when the callee's session left before it answered. */
   void abandoned(PendingCall call) {
     if (!call.done && !goesOn(call)) {
-      finish(call, WampUris.CANCELED, CALLEE_LEFT);
+      Departure departure = Departure.of(call.callee);
+      finish(call, departure.error(), departure.payload());
     }
   }
 

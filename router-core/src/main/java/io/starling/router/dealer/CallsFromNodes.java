@@ -142,7 +142,8 @@ public final class CallsFromNodes {
 
   /** The callee's session left before it answered. */
   void abandon(RemoteCall call) {
-    fail(call.node, call.number, WampUris.CANCELED, Calls.CALLEE_LEFT);
+    Departure departure = Departure.of(call.taker);
+    fail(call.node, call.number, departure.error(), departure.payload());
   }
 
   /** Called when the router failed while it handled an offer. */

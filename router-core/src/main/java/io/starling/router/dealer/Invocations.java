@@ -272,8 +272,8 @@ final class Invocations {
   /** Ends the invocations of a leaving session: each caller gets an ERROR. */
   void leave(Participant participant) {
     for (OfferedCall call : participant.takeInvocations()) {
-      call.part.end(WampUris.CANCELED.text());
       LocalCallee callee = call.taker;
+      call.part.end(Departure.of(callee).error().text());
       if (callee != null) {
         end(call, callee, time(call), false);
       }
@@ -286,13 +286,14 @@ final class Invocations {
 
   /** The caller's node takes this for an answer. */
   private void tellOfAbandoned(OfferedCall call, Participant callee) {
+    Departure departure = Departure.of(call.taker);
     Error error =
         new Error(
             MessageType.INVOCATION,
             call.invocation,
             ErrorDetails.DEFAULT,
-            WampUris.CANCELED,
-            Calls.CALLEE_LEFT);
+            departure.error(),
+            departure.payload());
     loop.lost(new Passage(realm(), call.procedure, error, callee.peer.party(), call.from()));
   }
 }

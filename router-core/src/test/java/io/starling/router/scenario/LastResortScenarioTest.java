@@ -86,6 +86,36 @@ class LastResortScenarioTest extends ScenarioTest {
   }
 
   @Test
+  void theCallsOfOneThatIsLostEndAsThoseOfALostNode() {
+    play(
+        LAST_RESORT_B
+            + """
+            A -> [48, 1, {}, 'com.price']
+            B <- [68, 1, $far, {'procedure': 'com.price'}]
+            B is lost
+            A <- [8, 48, 1, {}, 'wamp.error.network_failure', $why, {'dispatched': 'unknown'}]
+            """);
+  }
+
+  @Test
+  void anIdempotentCallGoesToTheNextOneWhenOneIsLost() {
+    play(
+        """
+        A joins
+        B joins
+        C joins
+        B -> [64, 1, {'invoke': 'first', 'x_last_resort': true}, 'com.stock']
+        B <- [65, 1, $far]
+        C -> [64, 1, {'invoke': 'first', 'x_last_resort': true}, 'com.stock']
+        C <- [65, 1, $far]
+        A -> [48, 1, {'x_idempotent': true}, 'com.stock']
+        B <- [68, 1, $far, {}]
+        B is lost
+        C <- [68, 1, $far, {}]
+        """);
+  }
+
+  @Test
   void whatTheNodeItselfServesComesFirst() {
     play(
         """
