@@ -1,6 +1,5 @@
 package io.starling.events;
 
-import io.starling.events.Copying.Batch;
 import io.starling.router.loop.Stamps;
 import io.starling.router.memory.EventPage;
 import io.starling.router.memory.HistoryStorage;
@@ -8,19 +7,13 @@ import io.starling.router.memory.KeptEvent;
 import io.starling.router.memory.NumberedHistory;
 import io.starling.router.memory.Place;
 import io.starling.router.port.HistorySettings;
-import io.starling.router.port.HistorySettings.Full;
-import io.starling.router.port.HistorySettings.MissingCopies;
 import io.starling.router.port.Outlet.Failure;
 import io.starling.router.port.Outlet.Taken;
-import io.starling.wamp.uri.Uri;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -30,65 +23,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A history on disk, here and on other nodes.
+ * A history on disk, as the router sees it: this node's {@link Recording}, the copies that it keeps
+ * for other nodes, and searches in both.
  *
- * <pre>
- *   add -> queue -> one thread writes all that waits, with one sync -> Copying -> other nodes
- *                      searches go on                                   publishers get PUBLISHED
- * </pre>
- *
- * <p>What cannot be written stays in the queue, and is tried again each second. Meanwhile the
- * history has no room for more, so publications are refused before anybody gets them.
- *
- * <p>Threads: safe for all. {@link #add} and {@link #whenStored} never wait for the disk.
+ * <p>Threads: safe for all. Only what is called by {@link #search} waits for the disk.
  */
 final class DurableHistory implements NumberedHistory {
 
   private static final Logger LOG = LoggerFactory.getLogger(DurableHistory.class);
 
-  /** Tells a publisher that subscribers have the event, and the disk will have it. */
-  private static final Uri DEFERRED = Uri.of("starling.error.deferred");
-
-  /** What is written at once: it is in memory twice meanwhile. */
-  private static final long BYTES_AT_ONCE = 4 << 20;
-
   private final String name;
   private final Incarnation incarnation;
   private final EventWork work;
   private final EventFiles files;
-  private final Copying.Nodes nodes;
-  private final Copying copying;
-  private final Horizon horizon = new Horizon();
-
-  /** How many events are on this node's disk. */
-  private final Progress written = new Progress();
-
-  /** How many are on those of other nodes as well, or of as many as can be reached. */
-  private final Progress safe = new Progress();
-
-  /** Guards what follows. */
-  private final Object queueing = new Object();
-
-  private final Deque<Entry> queue = new ArrayDeque<>();
-  private long added;
-  private boolean isWriting;
-  private long clearedUpTo;
-  private @Nullable EventLog opened;
-
-  private volatile HistorySettings settings;
-  private volatile Stamps stamps;
-  private volatile @Nullable String trouble;
-
-  /** How many more events may come before it is full of unread ones; written under the lock. */
-  private volatile long room = Long.MAX_VALUE;
-
-  /** A log of which other nodes have later events. */
-  private volatile @Nullable EventLog outdated;
-
-  /** Whether there are events of which not all nodes have heard. */
-  private volatile boolean hasNews;
-
-  private volatile boolean hasEnded;
+  private final Recording recording;
 
   /**
    * Makes a history; its files are opened when there is something to read or to write.
@@ -106,344 +54,70 @@ final class DurableHistory implements NumberedHistory {
       Copying.Nodes nodes) {
     this.name = name;
     this.incarnation = incarnation;
-    this.settings = settings;
-    this.stamps = stamps;
     this.work = work;
     this.files = files;
-    this.nodes = nodes;
-    this.copying = new Copying(nodes, new Original(), work::read);
+    this.recording = new Recording(name, settings, stamps, work, files, nodes);
   }
 
-  /** Goes on in a realm that was made anew. */
-  void use(HistorySettings others, Stamps shared) {
-    settings = others;
-    stamps = shared;
-    synchronized (queueing) {
-      opened = null; // The stamps have to learn where the events end.
-    }
+  Recording recording() {
+    return recording;
+  }
+
+  private HistorySettings settings() {
+    return recording.settings();
   }
 
   @Override
   public void setBounds(HistorySettings bounds) {
-    settings = bounds;
+    recording.setBounds(bounds);
   }
 
   // -------------------------------------------------------------------------------- writing
 
   @Override
   public boolean hasRoom() {
-    return trouble == null && !isFull() && work.hasRoom() && (copying.hasNodes() || !isStrict());
-  }
-
-  /** Returns whether it takes no more events until consumers have done some. */
-  boolean isFull() {
-    return room <= 0;
-  }
-
-  private boolean isStrict() {
-    return settings.copiesMissing() == MissingCopies.REFUSE;
+    return recording.hasRoom();
   }
 
   @Override
   public Added add(KeptEvent event, long unixMillis, long now) {
-    synchronized (queueing) {
-      if (hasEnded) {
-        return new Added(false, 0, 0, 0);
-      }
-      work.take(event.bytes());
-      queue.add(new Entry(stamps.next(unixMillis), unixMillis, event));
-      added++;
-      room = room - 1;
-      begin();
-    }
-    return new Added(true, 0, 0, 0);
-  }
-
-  private void begin() {
-    if (!isWriting) {
-      isWriting = true;
-      work.write(this::write);
-    }
+    return new Added(recording.add(event, unixMillis), 0, 0, 0);
   }
 
   @Override
   public Taken whenStored(Consumer<@Nullable Failure> then) {
-    return await(safe, then) ? Taken.LATER : Taken.AT_ONCE;
+    return recording.whenStored(then);
   }
 
-  private boolean await(Progress progress, Consumer<@Nullable Failure> then) {
-    boolean waits;
-    synchronized (queueing) {
-      waits = !hasEnded && progress.await(added, then);
-    }
-    String reason = trouble;
-    if (waits && reason != null) {
-      progress.disappoint(deferred(reason));
-    }
-    return waits;
-  }
-
-  private static Failure deferred(String reason) {
-    return new Failure(DEFERRED, "subscribers have the event; it is stored later: " + reason);
-  }
-
-  /** Forgets what there is no room for, and writes what waits. */
-  private void write() {
-    try {
-      clearIfAsked();
-      renewIfOutdated();
-      EventLog log = open();
-      files.trim(log, settings, work.unixMillis());
-      List<Entry> next = next();
-      if (!next.isEmpty()) {
-        horizon.look(work.unixMillis(), nodes.isWhole());
-        log.add(next, horizon);
-        hasNews = true;
-      }
-      measureRoom(log, next.size());
-      if (trouble != null) {
-        trouble = null;
-        LOG.atInfo().addKeyValue("history", name).log("events are written to disk again");
-      }
-      written(next.size(), log.latest());
-    } catch (IOException | RuntimeException | Error failure) { // Somebody waits in any case.
-      failed(failure);
-    }
-  }
-
-  /** Finds out how many may follow the events that wait, of which some were just written. */
-  private void measureRoom(EventLog log, int justWritten) {
-    try {
-      long left = log.room(settings);
-      synchronized (queueing) {
-        room = left - Math.max(0, queue.size() - justWritten);
-      }
-    } catch (IOException unreadable) { // What is unread stays anyway.
-      LOG.atWarn().addKeyValue("history", name).addKeyValue("error", unreadable).log("no size");
-    }
-  }
-
-  /** Keeps new events apart from those that this node has lost and others have. */
-  private void renewIfOutdated() throws IOException {
-    EventLog log = outdated;
-    if (log != null) {
-      files.renew(log);
-      outdated = null;
-      copying.ask();
-    }
-  }
-
-  private List<Entry> next() {
-    List<Entry> next = new ArrayList<>();
-    long bytes = 0;
-    synchronized (queueing) {
-      int most = clearedUpTo == 0 ? queue.size() : beforeClearing();
-      for (Entry entry : queue) {
-        if (next.size() == most || bytes > BYTES_AT_ONCE) {
-          break;
-        }
-        next.add(entry);
-        bytes += entry.event().bytes();
-      }
-    }
-    return next;
-  }
-
-  private void written(int events, long last) {
-    settle(events, last);
-    synchronized (queueing) {
-      isWriting = false;
-      if (!queue.isEmpty() || clearedUpTo > 0 || outdated != null) {
-        begin();
-      }
-    }
-  }
-
-  /**
-   * Takes events out of the queue, in whose order all else hears of them.
-   *
-   * @param last the number of the last one, or of one before it when they were not written
-   */
-  private void settle(int events, long last) {
-    if (events == 0) {
-      return;
-    }
-    long bytes = 0;
-    synchronized (queueing) {
-      for (int i = 0; i < events && !queue.isEmpty(); i++) { // It is empty when the history ends.
-        bytes += queue.remove().event().bytes();
-      }
-    }
-    written.add(events);
-    copying.add(new Batch(events, bytes, last));
-  }
-
-  /** This node's events, as those see them that copy them. */
-  private final class Original implements Copying.Original {
-
-    @Override
-    public EventLog log() throws IOException {
-      return files.own(settings);
-    }
-
-    @Override
-    public int copies() {
-      return stamps.areShared() || isStrict() ? settings.copies() - 1 : 0;
-    }
-
-    @Override
-    public boolean isStrict() {
-      return DurableHistory.this.isStrict();
-    }
-
-    @Override
-    public void copied(Batch batch) {
-      work.give(batch.bytes());
-      safe.add(batch.count());
-    }
-
-    @Override
-    public void outdated(EventLog log) {
-      outdated = log;
-      synchronized (queueing) {
-        begin();
-      }
-    }
-  }
-
-  private void failed(Throwable failure) {
-    String reason = String.valueOf(failure.getMessage());
-    if (trouble == null && !hasEnded) {
-      LOG.atError()
-          .addKeyValue("history", name)
-          .addKeyValue("error", reason)
-          .log("events cannot be written to disk; publications are refused until they can");
-    }
-    trouble = reason;
-    written.disappoint(deferred(reason));
-    safe.disappoint(deferred(reason));
-    if (!hasEnded) {
-      work.writeLater(this::write);
-    }
-  }
-
-  /** Forgets all events that were published before, soon. */
   @Override
   public int clear() {
     int cleared = size();
-    synchronized (queueing) {
-      clearedUpTo = added + 1; // Never 0.
-      begin();
-    }
+    recording.clear();
     return cleared;
-  }
-
-  private void clearIfAsked() throws IOException {
-    long upTo;
-    int waiting;
-    synchronized (queueing) {
-      if (clearedUpTo == 0) {
-        return;
-      }
-      upTo = clearedUpTo;
-      waiting = beforeClearing();
-    }
-    files.clear(settings);
-    synchronized (queueing) {
-      clearedUpTo = clearedUpTo == upTo ? 0 : clearedUpTo;
-    }
-    settle(waiting, files.own(settings).latest());
-    copying.ask(); // Tells them as well.
-  }
-
-  /** Returns how many events of the queue came before the clearing. */
-  private int beforeClearing() {
-    return Math.max(0, (int) (queue.size() - (added + 1 - clearedUpTo)));
-  }
-
-  /** Looks after its bounds, though nothing was added, and after its copies. */
-  void tidy() {
-    synchronized (queueing) {
-      begin();
-    }
-    work.write(
-        () -> {
-          try {
-            files.tidy(settings, work.unixMillis());
-          } catch (IOException failure) {
-            LOG.atWarn().addKeyValue("history", name).addKeyValue("error", failure).log("untidy");
-          }
-          copying.ask();
-        });
-  }
-
-  /** Returns why events cannot be written now, or null. */
-  @Nullable String trouble() {
-    return trouble;
-  }
-
-  /** Returns whether there are events that are on fewer nodes than they shall be. */
-  boolean lacksCopies() {
-    return copying.isMissingAny();
-  }
-
-  /**
-   * Has what waits follow the last event on disk: the clock may have been set back while the node
-   * was down. When the disk has failed, it may have got some of the queue nevertheless.
-   */
-  private EventLog open() throws IOException {
-    EventLog log = files.own(settings);
-    synchronized (queueing) {
-      if (log.equals(opened)) {
-        return log;
-      }
-    }
-    Entry last = log.last();
-    long end = last == null ? 0 : last.position();
-    stamps.seen(files.latest(settings));
-    horizon.resume(Objects.requireNonNullElse(log.horizon(log.latest()), Place.START));
-    List<Entry> there = List.of();
-    synchronized (queueing) {
-      if (opened != null) {
-        there = queue.stream().takeWhile(entry -> entry.position() <= end).toList();
-      } else if (!queue.isEmpty() && queue.getFirst().position() <= end) {
-        List<Entry> early = List.copyOf(queue);
-        queue.clear();
-        early.forEach(
-            entry ->
-                queue.add(
-                    new Entry(stamps.next(entry.unixMillis()), entry.unixMillis(), entry.event())));
-      }
-      opened = log;
-    }
-    if (!there.isEmpty()) {
-      settle(there.size(), log.latest());
-    }
-    return log;
   }
 
   // -------------------------------------------------------------------------------- reading
 
   @Override
   public <T extends @Nullable Object> CompletableFuture<T> search(Supplier<T> search) {
-    return stored().thenApplyAsync(_ -> search.get(), work.readers());
+    return recording.stored().thenApplyAsync(_ -> search.get(), work.readers());
   }
 
   @Override
   public @Nullable Entry find(long publication, long now) {
-    Entry found = read(() -> files.find(publication, settings));
+    Entry found = read(() -> files.find(publication, settings()));
     return found == null || found.position() <= over() ? null : found;
   }
 
   @Override
   public List<Entry> after(long after, int wanted, long now) {
-    return read(() -> files.after(Math.max(after, over()), wanted, settings));
+    return read(() -> files.after(Math.max(after, over()), wanted, settings()));
   }
 
   @Override
   public List<Entry> before(long before, int wanted, long now) {
     long over = over();
-    return read(() -> files.before(before, wanted, settings)).stream()
+    return read(() -> files.before(before, wanted, settings())).stream()
         .filter(entry -> entry.position() > over)
         .toList();
   }
@@ -457,7 +131,8 @@ final class DurableHistory implements NumberedHistory {
         runs.addAll(DiskRun.read(ours));
       }
     }
-    return EventPage.of(place, DiskRun.readable(runs, isWhole || settings.copies() == 1), isWhole);
+    return EventPage.of(
+        place, DiskRun.readable(runs, isWhole || settings().copies() == 1), isWhole);
   }
 
   @Override
@@ -466,12 +141,12 @@ final class DurableHistory implements NumberedHistory {
   }
 
   private List<DiskRun> runs(Place place, int bytes) {
-    return read(() -> files.behind(place, bytes, oldestMillis(), settings));
+    return read(() -> files.behind(place, bytes, oldestMillis(), settings()));
   }
 
   @Override
   public @Nullable Place behind(long publication) {
-    return read(() -> files.behind(publication, settings));
+    return read(() -> files.behind(publication, settings()));
   }
 
   /** Returns the position of the last event whose time is over. */
@@ -482,7 +157,7 @@ final class DurableHistory implements NumberedHistory {
 
   /** Returns the time from which on events are shown; 0 for any. */
   private long oldestMillis() {
-    long time = settings.time().toMillis();
+    long time = settings().time().toMillis();
     return time == 0 ? 0 : work.unixMillis() - time;
   }
 
@@ -512,7 +187,7 @@ final class DurableHistory implements NumberedHistory {
   /** Returns a position behind all events that were added so far. */
   @Override
   public long position() {
-    return stamps.next(work.unixMillis());
+    return recording.position();
   }
 
   @Override
@@ -525,26 +200,7 @@ final class DurableHistory implements NumberedHistory {
     return files.bytes();
   }
 
-  // ------------------------------------------------------------------------------- the rest
-
-  /** Looks how far consumers are, and which nodes are there; once a second. */
-  void lookAround() {
-    if (settings.full() == Full.REFUSE || isFull()) {
-      synchronized (queueing) {
-        begin();
-      }
-    }
-    long now = work.unixMillis();
-    horizon.look(now, nodes.isWhole());
-    boolean lacksNodes = !copying.hasNodes();
-    if (lacksNodes && isStrict()) {
-      safe.disappoint(deferred("too few nodes can be reached"));
-    }
-    if (lacksNodes || (hasNews && horizon.isApart(now))) { // Others note how far this one is.
-      hasNews = false;
-      work.read(copying::ask);
-    }
-  }
+  // --------------------------------------------------------------------------------- copies
 
   /** Keeps events of another node; see {@link HistoryStorage#keep}. */
   void keep(byte[] events, LongConsumer then) {
@@ -558,9 +214,8 @@ final class DurableHistory implements NumberedHistory {
           long last = HistoryStorage.REFUSED;
           try {
             CopyPage page = CopyPage.read(ours);
-            stamps.seen(page.position());
-            horizon.heard(page.sequence(), page.latest());
-            last = files.keep(page, settings, work.unixMillis());
+            recording.heard(page);
+            last = files.keep(page, settings(), work.unixMillis());
           } catch (IOException | RuntimeException failure) {
             LOG.atWarn()
                 .addKeyValue("history", name)
@@ -571,28 +226,5 @@ final class DurableHistory implements NumberedHistory {
             then.accept(last);
           }
         });
-  }
-
-  /** Returns a future that is done when all events are on this node's disk, or cannot be. */
-  CompletableFuture<?> stored() {
-    CompletableFuture<@Nullable Void> stored = new CompletableFuture<>();
-    if (!await(written, _ -> stored.complete(null))) {
-      stored.complete(null);
-    }
-    return stored;
-  }
-
-  /** Closes the files, which stay, and takes nothing more. */
-  void end() {
-    synchronized (queueing) {
-      hasEnded = true;
-      queue.forEach(entry -> work.give(entry.event().bytes()));
-      queue.clear();
-    }
-    files.end();
-    Failure ended = new Failure(DEFERRED, "the history has ended");
-    written.disappoint(ended);
-    safe.disappoint(ended);
-    copying.end();
   }
 }

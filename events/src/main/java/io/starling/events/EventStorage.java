@@ -31,6 +31,7 @@ import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -95,12 +96,12 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
 
   @Override
   public EventHistory open(Uri realm, HistorySettings settings, Stamps stamps) {
-    work.start(() -> open.values().forEach(DurableHistory::lookAround), this::tidy);
+    work.start(() -> recordings().forEach(Recording::lookAround), this::tidy);
     return open.compute(
         new Name(realm, settings.match(), settings.uri()),
         (name, present) -> {
           if (present != null) {
-            present.use(settings, stamps);
+            present.recording().use(settings, stamps);
             return present;
           }
           EventFiles files =
@@ -110,9 +111,13 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
           DurableHistory made =
               new DurableHistory(
                   name.toString(), incarnation, settings, stamps, work, files, others);
-          made.tidy(); // Opens the files.
+          made.recording().tidy(); // Opens the files.
           return made;
         });
+  }
+
+  private Stream<Recording> recordings() {
+    return open.values().stream().map(DurableHistory::recording);
   }
 
   /** Those that keep copies of a history. */
@@ -180,7 +185,7 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
     Map<String, String> troubles = new TreeMap<>(retained.troubles());
     open.forEach(
         (name, history) -> {
-          String trouble = history.trouble();
+          String trouble = history.recording().trouble();
           if (trouble != null) {
             troubles.put(name.toString(), trouble);
           }
@@ -191,22 +196,22 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
   /** Returns the histories whose latest events are on fewer nodes than they shall be. */
   public Map<String, String> copiesMissing() {
     return those(
-        DurableHistory::lacksCopies,
+        Recording::lacksCopies,
         "its events are on fewer nodes than `copies` says: too few can be reached");
   }
 
   /** Returns the histories that refuse publications until consumers have done more. */
   public Map<String, String> full() {
     return those(
-        DurableHistory::isFull,
+        Recording::isFull,
         "it is full of events that a consumer has yet to do: publications are refused");
   }
 
-  private Map<String, String> those(Predicate<DurableHistory> which, String reason) {
+  private Map<String, String> those(Predicate<Recording> which, String reason) {
     Map<String, String> found = new TreeMap<>();
     open.forEach(
         (name, history) -> {
-          if (which.test(history)) {
+          if (which.test(history.recording())) {
             found.put(name.toString(), reason);
           }
         });
@@ -235,7 +240,7 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
     for (Name name : Set.copyOf(open.keySet())) {
       DurableHistory history = which.test(name) ? open.remove(name) : null;
       if (history != null) {
-        history.end();
+        history.recording().end();
       }
     }
   }
@@ -255,7 +260,7 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
     if (settings != null) {
       work.write(() -> closeUnnamed(settings));
     }
-    open.values().forEach(DurableHistory::tidy);
+    recordings().forEach(Recording::tidy);
   }
 
   private void closeUnnamed(Supplier<Collection<Name>> settings) {
@@ -268,7 +273,7 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
             if (settings.get().contains(name)) { // Since just now: somebody else may use it.
               return history;
             }
-            history.end();
+            history.recording().end();
             return null;
           });
     }
@@ -310,7 +315,7 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
   public void close() {
     retained.close();
     CompletableFuture<?>[] stored =
-        open.values().stream().map(DurableHistory::stored).toArray(CompletableFuture[]::new);
+        recordings().map(Recording::stored).toArray(CompletableFuture[]::new);
     try {
       CompletableFuture.allOf(stored).get(CLOSE_SECONDS, TimeUnit.SECONDS);
     } catch (InterruptedException interrupted) {
