@@ -4,6 +4,7 @@ import io.starling.router.loop.Stamps;
 import io.starling.router.memory.EventPage;
 import io.starling.router.memory.HistoryStorage;
 import io.starling.router.memory.KeptEvent;
+import io.starling.router.memory.NamedPublications;
 import io.starling.router.memory.NumberedHistory;
 import io.starling.router.memory.Place;
 import io.starling.router.port.HistorySettings;
@@ -37,6 +38,9 @@ final class DurableHistory implements NumberedHistory {
   private final EventWork work;
   private final EventFiles files;
   private final Recording recording;
+
+  private volatile @Nullable StoredNames names;
+  private volatile CompletableFuture<?> namesRead = CompletableFuture.completedFuture(null);
 
   /**
    * Makes a history; its files are opened when there is something to read or to write.
@@ -200,6 +204,49 @@ final class DurableHistory implements NumberedHistory {
     return files.bytes();
   }
 
+  // ---------------------------------------------------------------------------------- names
+
+  @Override
+  public void tellNames(NamedPublications to) {
+    StoredNames stored = new StoredNames(to, work.clock());
+    names = stored;
+    CompletableFuture<@Nullable Void> done = new CompletableFuture<>();
+    namesRead = done;
+    work.read(
+        () -> {
+          try {
+            for (EventLog log :
+                isSafeAsCopy() ? files.all(settings()) : List.of(files.own(settings()))) {
+              stored.read(log);
+            }
+          } catch (IOException | RuntimeException unreadable) {
+            LOG.atWarn()
+                .addKeyValue("history", name)
+                .addKeyValue("error", unreadable)
+                .log("repetitions of the latest events may not be recognised");
+          } finally {
+            done.complete(null);
+          }
+        });
+  }
+
+  /** Returns a future that is done when the names that were on disk are told. */
+  CompletableFuture<?> namesRead() {
+    return namesRead;
+  }
+
+  /** Returns whether an event of which there is a copy here is on as many disks as it shall be. */
+  private boolean isSafeAsCopy() {
+    return settings().copies() <= 2;
+  }
+
+  private void tellNamesUpTo(long last, CopyPage page) {
+    StoredNames stored = names;
+    if (stored != null && isSafeAsCopy() && last >= page.first() + page.events().size() - 1) {
+      stored.written(page.events());
+    }
+  }
+
   // --------------------------------------------------------------------------------- copies
 
   /** Keeps events of another node; see {@link HistoryStorage#keep}. */
@@ -216,6 +263,7 @@ final class DurableHistory implements NumberedHistory {
             CopyPage page = CopyPage.read(ours);
             recording.heard(page);
             last = files.keep(page, settings(), work.unixMillis());
+            tellNamesUpTo(last, page);
           } catch (IOException | RuntimeException failure) {
             LOG.atWarn()
                 .addKeyValue("history", name)

@@ -66,6 +66,10 @@ public final class EventFeature implements Feature {
   public void start(Router router) {
     router.takeUpRetained(System.nanoTime());
     storage.forgetRead();
+    named().stream()
+        .filter(storage::isStored)
+        .forEach(history -> router.takeUp(history.realm(), System.nanoTime()));
+    storage.awaitNames(); // Publishers who were not answered are the first to come.
     storage.follow(this::named);
   }
 

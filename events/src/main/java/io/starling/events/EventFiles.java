@@ -224,7 +224,8 @@ final class EventFiles {
     return latest;
   }
 
-  private synchronized List<EventLog> all(HistorySettings bounds) throws IOException {
+  /** Returns the copies, and last this node's own events. */
+  synchronized List<EventLog> all(HistorySettings bounds) throws IOException {
     EventLog mine = own(bounds); // First: opening it may make a copy.
     List<EventLog> all = new ArrayList<>(copies(bounds).values());
     all.add(mine);

@@ -60,7 +60,8 @@ final class EventLog implements Closeable {
   /** The number of the first event that stays whatever the bounds say, and for whom. */
   private volatile long held = Long.MAX_VALUE;
 
-  private List<Place> readers = List.of();
+  /** Null while it cannot be told where they are. */
+  private @Nullable List<Place> readers = List.of();
 
   /** Where the latest search has stopped: the next one most often goes on there. */
   private volatile Stop stop = new Stop(0, 0);
@@ -194,6 +195,16 @@ final class EventLog implements Closeable {
     return journal.last();
   }
 
+  /** Returns the number from which on there are at most so many events and bytes, or one event. */
+  long tail(int events, long bytes) throws IOException {
+    long last = latest();
+    long from = Math.max(oldest(), last - events + 1);
+    while (from < last && journal.bytesFrom(from) > bytes) {
+      from += Math.ceilDiv(last - from, 4);
+    }
+    return from;
+  }
+
   /** Returns some events from a number on as they are on disk, none left out. */
   List<JournalEntry> page(long from) throws IOException {
     return page(from, BYTES_AT_ONCE);
@@ -250,7 +261,7 @@ final class EventLog implements Closeable {
       readers = places;
     } catch (IOException unreadable) {
       held = 0; // All, until it can be told.
-      readers = List.of(Place.START);
+      readers = null;
     }
   }
 

@@ -4,9 +4,11 @@ import io.netty.buffer.Unpooled;
 import io.starling.cluster.wire.LaneReader;
 import io.starling.router.memory.EventHistory.Entry;
 import io.starling.router.memory.KeptEvent;
+import io.starling.router.memory.NamedPublications.Name;
 import io.starling.router.memory.Place;
 import io.starling.router.port.NodeMessage.Published;
 import io.starling.store.log.JournalEntry;
+import io.starling.wamp.uri.Uri;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
@@ -19,46 +21,76 @@ import org.jspecify.annotations.Nullable;
  */
 final class EventReader {
 
-  /** What stands before a frame or a horizon: the version, and how long that is. */
-  private static final int HEAD = 1 + Integer.BYTES;
+  private static final int TEXTS_OF_NAME = 3;
 
   private final LaneReader reader = new LaneReader();
 
   /**
-   * Reads an event; null for the place of one that could not be read when it was copied.
+   * Reads an event, without its name; null for the place of one that could not be read when it was
+   * copied.
    *
    * @throws IllegalArgumentException when this software does not know its form
    */
   @Nullable Entry read(JournalEntry entry) {
-    byte[] bytes = entry.bytes();
-    if (bytes.length == 0) {
+    ByteBuffer in = behindName(entry);
+    if (!in.hasRemaining()) {
       return null;
     }
-    int frame =
-        switch (bytes[0]) {
-          case EventWriter.VERSION -> HEAD;
-          case EventWriter.WITH_HORIZON -> HEAD + length(bytes) + Integer.BYTES;
-          default -> throw new IllegalArgumentException("an event of the unknown form " + bytes[0]);
-        };
+    byte form = in.get();
+    if (form == EventWriter.WITH_HORIZON) {
+      skipText(in);
+    } else if (form != EventWriter.VERSION) {
+      throw new IllegalArgumentException("an event of the unknown form " + form);
+    }
+    int frame = in.position() + Integer.BYTES; // Behind its length.
     Published event =
         (Published)
             Objects.requireNonNull(
-                reader.read(Unpooled.wrappedBuffer(bytes), frame, bytes.length - frame));
+                reader.read(Unpooled.wrappedBuffer(entry.bytes()), frame, in.limit() - frame));
     long position = Objects.requireNonNull(event.retained()).stamp();
     return new Entry(position, entry.millis(), KeptEvent.of(event));
   }
 
   /** Returns the {@link Horizon} of an event. */
   static Place horizon(JournalEntry entry) {
-    byte[] bytes = entry.bytes();
-    if (bytes.length == 0 || bytes[0] != EventWriter.WITH_HORIZON) {
-      return Horizon.usual(entry.millis());
-    }
-    String text = new String(bytes, HEAD, length(bytes), StandardCharsets.US_ASCII);
-    return Objects.requireNonNullElse(Place.of(text), Place.START);
+    ByteBuffer in = behindName(entry);
+    return in.hasRemaining() && in.get() == EventWriter.WITH_HORIZON
+        ? Objects.requireNonNullElse(Place.of(text(in)), Place.START)
+        : Horizon.usual(entry.millis());
   }
 
-  private static int length(byte[] event) {
-    return ByteBuffer.wrap(event).getInt(1);
+  /** Returns the name of an event; null when it has none. */
+  static @Nullable Name name(JournalEntry entry) {
+    if (!isNamed(entry)) {
+      return null;
+    }
+    ByteBuffer in = ByteBuffer.wrap(entry.bytes()).position(1);
+    return new Name(text(in), Uri.of(text(in)), text(in));
+  }
+
+  private static boolean isNamed(JournalEntry entry) {
+    return entry.bytes().length > 0 && entry.bytes()[0] == EventWriter.NAMED;
+  }
+
+  private static ByteBuffer behindName(JournalEntry entry) {
+    ByteBuffer in = ByteBuffer.wrap(entry.bytes());
+    if (isNamed(entry)) {
+      in.position(1);
+      for (int i = 0; i < TEXTS_OF_NAME; i++) {
+        skipText(in);
+      }
+    }
+    return in;
+  }
+
+  private static String text(ByteBuffer in) {
+    byte[] text = new byte[in.getInt()];
+    in.get(text);
+    return new String(text, StandardCharsets.UTF_8);
+  }
+
+  private static void skipText(ByteBuffer in) {
+    int length = in.getInt();
+    in.position(in.position() + length);
   }
 }

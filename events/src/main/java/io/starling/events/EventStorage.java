@@ -52,6 +52,7 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
   private static final String UNNAMED = "unnamed";
 
   private static final long CLOSE_SECONDS = 10;
+  private static final long NAMES_SECONDS = 10;
   private static final Duration RETAINED_PAUSE = Duration.ofSeconds(1);
 
   /** A history by what the settings name. */
@@ -173,6 +174,21 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
   /** Reads the retained events of these realms, before anybody asks for them. */
   public void readRetained(Collection<Uri> realms) {
     retained.read(realms);
+  }
+
+  /** Returns whether a history has files. */
+  public boolean isStored(Name history) {
+    return Files.isDirectory(folders.of(history));
+  }
+
+  /**
+   * Waits until the open histories have told the names of their latest events, but not for long.
+   */
+  public void awaitNames() {
+    CompletableFuture.allOf(
+            open.values().stream().map(DurableHistory::namesRead).toArray(CompletableFuture[]::new))
+        .completeOnTimeout(null, NAMES_SECONDS, TimeUnit.SECONDS)
+        .join();
   }
 
   /** Forgets what was read, when all realms have their retained events. */

@@ -73,6 +73,10 @@ final class EventWork implements AutoCloseable {
     return Thread.ofPlatform().daemon().name(name, 0).factory();
   }
 
+  Clock clock() {
+    return clock;
+  }
+
   long unixMillis() {
     return clock.millis();
   }

@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.starling.cluster.wire.LaneWriter;
 import io.starling.router.memory.EventHistory.Entry;
+import io.starling.router.memory.NamedPublications.Name;
 import io.starling.router.memory.Place;
 import io.starling.store.log.JournalEntry;
 import io.starling.wamp.uri.Uri;
@@ -13,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes events as they are on disk: an octet for the version, then what nodes tell each other of
  * an event, with all names spelt. The stamp of its retention is its position. An event with a
- * {@link Horizon} has that between the two, as a text with its length.
+ * {@link Horizon} has that between the two, as a text with its length. Before all that, an event
+ * with a name has an octet that says so, and three such texts: publisher, topic and name.
  *
  * <p>Threads: belongs to one thread.
  */
@@ -21,6 +23,7 @@ final class EventWriter {
 
   static final byte VERSION = 1;
   static final byte WITH_HORIZON = 2;
+  static final byte NAMED = 3;
 
   private final Uri realm;
   private final LaneWriter writer = LaneWriter.ofSingles();
@@ -32,15 +35,27 @@ final class EventWriter {
   /** Returns an event for a journal. */
   JournalEntry write(Entry entry, @Nullable Place horizon) {
     ByteBuf buffer = Unpooled.buffer((int) Math.min(entry.event().bytes(), 1 << 20));
+    Name name = entry.event().name();
+    if (name != null) {
+      buffer.writeByte(NAMED);
+      write(name.publisher(), buffer);
+      write(name.topic().text(), buffer);
+      write(name.text(), buffer);
+    }
     if (horizon == null) {
       buffer.writeByte(VERSION);
     } else {
-      byte[] text = horizon.text().getBytes(StandardCharsets.US_ASCII);
-      buffer.writeByte(WITH_HORIZON).writeInt(text.length).writeBytes(text);
+      buffer.writeByte(WITH_HORIZON);
+      write(horizon.text(), buffer);
     }
     writer.write(entry.event().toNodes(realm, entry.position(), 0), buffer);
     byte[] bytes = new byte[buffer.readableBytes()];
     buffer.readBytes(bytes);
     return new JournalEntry(entry.event().id(), entry.unixMillis(), bytes);
+  }
+
+  private static void write(String text, ByteBuf buffer) {
+    byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+    buffer.writeInt(bytes.length).writeBytes(bytes);
   }
 }

@@ -63,7 +63,11 @@ final class Recording {
   private final Object queueing = new Object();
 
   private final Deque<Entry> queue = new ArrayDeque<>();
-  private long added;
+
+  /** What is on disk at first counts as one event: who repeats it waits for its copies. */
+  private long added = 1;
+
+  private boolean hasOpened;
   private boolean isWriting;
   private long clearedUpTo;
   private @Nullable EventLog opened;
@@ -403,7 +407,10 @@ final class Recording {
     stamps.seen(files.latest(settings));
     horizon.resume(Objects.requireNonNullElse(log.horizon(log.latest()), Place.START));
     List<Entry> there = List.of();
+    boolean isFirst;
     synchronized (queueing) {
+      isFirst = !hasOpened;
+      hasOpened = true;
       if (opened != null) {
         there = queue.stream().takeWhile(entry -> entry.position() <= end).toList();
       } else if (!queue.isEmpty() && queue.getFirst().position() <= end) {
@@ -416,10 +423,22 @@ final class Recording {
       }
       opened = log;
     }
+    if (isFirst) {
+      settleEarlier(log.latest());
+    }
     if (!there.isEmpty()) {
       settle(there.size(), log.latest());
     }
     return log;
+  }
+
+  private void settleEarlier(long last) {
+    written.add(1);
+    if (last == 0) {
+      safe.add(1);
+    } else {
+      copying.add(new Batch(1, 0, last));
+    }
   }
 
   /** Looks how far consumers are, and which nodes are there; once a second. */

@@ -6,6 +6,7 @@ import io.starling.router.memory.EventHistory.Entry;
 import io.starling.router.memory.HistoryStorage;
 import io.starling.router.memory.HistoryStorage.Copy;
 import io.starling.router.memory.KeptEvent;
+import io.starling.router.memory.NamedPublications;
 import io.starling.router.memory.Place;
 import io.starling.router.port.HistorySettings;
 import io.starling.router.port.NodeMessage;
@@ -42,6 +43,7 @@ final class CopiedNode implements RemoteNode, RemoteRoutes, HistoryContext, Auto
   private final AtomicInteger sent = new AtomicInteger();
   private EventStorage storage;
   private EventHistory history;
+  private NamedPublications named;
   private volatile boolean isAway;
   private volatile List<Place> readers = List.of();
   private int incarnation;
@@ -53,7 +55,7 @@ final class CopiedNode implements RemoteNode, RemoteRoutes, HistoryContext, Auto
     this.folder = parent.resolve("node" + tag);
     this.settings = settings;
     this.storage = open();
-    this.history = storage.open(REALM, settings, new Stamps(this));
+    this.history = openHistory();
     cluster.add(this);
   }
 
@@ -85,6 +87,14 @@ final class CopiedNode implements RemoteNode, RemoteRoutes, HistoryContext, Auto
     return opened;
   }
 
+  private EventHistory openHistory() {
+    EventHistory opened = storage.open(REALM, settings, new Stamps(this));
+    named = new NamedPublications(1_000_000, System.nanoTime());
+    opened.tellNames(named);
+    storage.awaitNames();
+    return opened;
+  }
+
   void restart() {
     restart(_ -> {});
   }
@@ -94,14 +104,14 @@ final class CopiedNode implements RemoteNode, RemoteRoutes, HistoryContext, Auto
     storage.close();
     meanwhile.accept(folder);
     storage = open();
-    history = storage.open(REALM, settings, new Stamps(this));
+    history = openHistory();
   }
 
   /** Removes the realm, and makes another one of its name. */
   void makeRealmAnew() {
     storage.removeRealm(REALM);
     incarnation++;
-    history = storage.open(REALM, settings, new Stamps(this));
+    history = openHistory();
   }
 
   @Override
@@ -148,20 +158,37 @@ final class CopiedNode implements RemoteNode, RemoteRoutes, HistoryContext, Auto
   /** Publishes events with these ids at a time. */
   void publish(long from, long to, long unixMillis) {
     for (long id = from; id <= to; id++) {
-      KeptEvent event =
-          new KeptEvent(
-              id,
-              settings.uri(),
-              7,
-              true,
-              Receivers.ALL,
-              null,
-              0,
-              null,
-              Map.of(),
-              Payload.of(id).onHeap());
-      history.add(event, unixMillis, 0);
+      history.add(event(id), unixMillis, 0);
     }
+  }
+
+  private KeptEvent event(long id) {
+    return new KeptEvent(
+        id,
+        settings.uri(),
+        7,
+        true,
+        Receivers.ALL,
+        null,
+        0,
+        null,
+        Map.of(),
+        Payload.of(id).onHeap(),
+        null);
+  }
+
+  /** Publishes an event that its publisher has given a name. */
+  void publish(long id, String name, long unixMillis) {
+    history.add(event(id).named(name(name)), unixMillis, 0);
+  }
+
+  /** Returns the id of the publication that has a name; 0 when it is not known here. */
+  long publicationOf(String name) {
+    return named.add(name(name), 0, System.nanoTime()).id();
+  }
+
+  private NamedPublications.Name name(String text) {
+    return new NamedPublications.Name("tïll", settings.uri(), text);
   }
 
   /** Waits until what was published is as safe as it is meant to be, and returns what was said. */

@@ -79,7 +79,8 @@ class DurableHistoryTest {
         3,
         null,
         Map.of("x_trace", "t"),
-        payload.onHeap());
+        payload.onHeap(),
+        null);
   }
 
   private static void add(EventHistory history, int from, int to) {

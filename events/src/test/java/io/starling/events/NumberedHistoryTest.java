@@ -68,7 +68,7 @@ class NumberedHistoryTest {
       for (int id = from; id <= to; id++) {
         history.add(
             new KeptEvent(
-                id, TOPIC, 0, false, Receivers.ALL, null, -1, null, Map.of(), Payload.EMPTY),
+                id, TOPIC, 0, false, Receivers.ALL, null, -1, null, Map.of(), Payload.EMPTY, null),
             START + id,
             0);
       }
@@ -224,7 +224,8 @@ class NumberedHistoryTest {
     try (EventLog log = small(files)) {
       for (long id = 1; id <= 3; id++) {
         KeptEvent event =
-            new KeptEvent(id, TOPIC, 0, false, Receivers.ALL, null, -1, null, Map.of(), large);
+            new KeptEvent(
+                id, TOPIC, 0, false, Receivers.ALL, null, -1, null, Map.of(), large, null);
         log.add(List.of(new Entry(id, START, event)), new Horizon());
       }
     }

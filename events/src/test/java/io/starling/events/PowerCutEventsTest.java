@@ -142,7 +142,17 @@ class PowerCutEventsTest {
     private KeptEvent event(long id) {
       byte[] content = new byte[random.nextInt(10) == 0 ? 20_000 : 100];
       return new KeptEvent(
-          id, TOPIC, 7, true, Receivers.ALL, null, 0, null, Map.of(), Payload.of(content).onHeap());
+          id,
+          TOPIC,
+          7,
+          true,
+          Receivers.ALL,
+          null,
+          0,
+          null,
+          Map.of(),
+          Payload.of(content).onHeap(),
+          null);
     }
 
     private void check(EventLog log) throws IOException {

@@ -84,7 +84,8 @@ class RetainedOnDiskTest {
         3,
         null,
         Map.of("x_trace", "t"),
-        payload.onHeap());
+        payload.onHeap(),
+        null);
   }
 
   private void put(KeptEvent event, Duration time) {

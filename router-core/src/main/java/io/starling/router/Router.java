@@ -209,6 +209,11 @@ public final class Router {
     otherNodes.histories().retained().realms().forEach(realm -> realm(realm, now));
   }
 
+  /** Opens a realm, and so its histories, before its first client comes. */
+  public void takeUp(Uri realm, long now) {
+    realm(realm, now);
+  }
+
   /** Returns what client addresses have taken of their limits. */
   Parties addresses() {
     return addresses;

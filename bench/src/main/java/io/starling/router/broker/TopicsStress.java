@@ -5,6 +5,7 @@ import static org.openjdk.jcstress.annotations.Expect.FORBIDDEN;
 
 import io.starling.router.loop.Stamps;
 import io.starling.router.memory.HistoryStorage;
+import io.starling.router.memory.NamedPublications;
 import io.starling.router.port.RemoteRoutes;
 import io.starling.router.realm.RoutingIds;
 import io.starling.router.routing.Matches;
@@ -40,7 +41,11 @@ public final class TopicsStress {
             Uri.of("realm1"),
             IDS,
             RemoteRoutes.NONE,
-            new Histories(Uri.of("realm1"), new Stamps(RemoteRoutes.NONE), HistoryStorage.NONE));
+            new Histories(
+                Uri.of("realm1"),
+                new Stamps(RemoteRoutes.NONE),
+                HistoryStorage.NONE,
+                new NamedPublications(1, 0)));
 
     Subscribed() {
       topics.join(MatchPolicy.PREFIX, PREFIX, 1, 0, id -> {});

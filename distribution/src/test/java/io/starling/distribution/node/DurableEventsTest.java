@@ -30,10 +30,14 @@ class DurableEventsTest {
         - uri: shop
           event_history:
             - {uri: com.shop., match: prefix, durable: true}
+            - {uri: com.shop.kept_twice, durable: true}
             - {uri: com.safe, durable: true, copies_missing: refuse}
-          authmethods: [anonymous]
+          authmethods: [anonymous, wampcra]
+          users: [{username: till, password: secret}]
           grants: [{permissions: [wamp.publish, wamp.subscribe, wamp.call], uri: "", match: prefix, roles: all}]
-          sources: [{usernames: all, authmethod: anonymous, cidr: 0.0.0.0/0}]
+          sources:
+            - {usernames: [anonymous], authmethod: anonymous}
+            - {usernames: all, authmethod: wampcra}
       """;
 
   @TempDir private Path directory;
@@ -92,6 +96,33 @@ class DurableEventsTest {
     start();
 
     assertThat(events(join(), "com.shop.sold", Map.of())).hasSize(1);
+  }
+
+  private long publishNamed(String topic, String name) {
+    PublishRequest request =
+        PublishRequest.to(topic).withAttributes(Map.of("x_id", name)).withAcknowledge();
+    WampClient till = node.join("shop", Authentication.wampCra("till", "secret"));
+    return till.publish(request).join().orElseThrow();
+  }
+
+  @Test
+  void aRepetitionIsRecognisedAfterARestart() throws IOException {
+    long first = publishNamed("com.shop.sold", "order 1");
+    stop();
+    start();
+
+    assertThat(publishNamed("com.shop.sold", "order 1")).isEqualTo(first);
+    assertThat(publishNamed("com.shop.sold", "order 2")).isNotEqualTo(first);
+    assertThat(events(join(), "com.shop.sold", Map.of())).hasSize(2);
+  }
+
+  @Test
+  void oneHistoryDoesNotAnswerForAnotherThatMayLackTheEvent() throws IOException {
+    long first = publishNamed("com.shop.kept_twice", "order 1");
+    stop();
+    start();
+
+    assertThat(publishNamed("com.shop.kept_twice", "order 1")).isNotEqualTo(first);
   }
 
   @Test

@@ -50,7 +50,8 @@ final class FakeHistory implements Surroundings.Source, AutoCloseable {
                       -1,
                       null,
                       Map.of(),
-                      payload)));
+                      payload,
+                      null)));
           readings.forEach(Reading::goOn);
         });
   }

@@ -42,7 +42,8 @@ class WindowTest {
             -1,
             null,
             Map.of(),
-            Payload.EMPTY));
+            Payload.EMPTY,
+            null));
   }
 
   private static void offer(Window window, PlacedEvent event, @Nullable Object key) {

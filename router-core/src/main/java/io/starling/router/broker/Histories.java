@@ -4,6 +4,7 @@ import io.starling.router.loop.Stamps;
 import io.starling.router.memory.EventHistory;
 import io.starling.router.memory.HistoryInMemory;
 import io.starling.router.memory.HistoryStorage;
+import io.starling.router.memory.NamedPublications;
 import io.starling.router.memory.TopicMatch;
 import io.starling.router.port.HistorySettings;
 import io.starling.router.routing.PatternTable;
@@ -31,17 +32,20 @@ public final class Histories {
   private final Uri realm;
   private final Stamps stamps;
   private final HistoryStorage storage;
+  private final NamedPublications named;
 
   /**
    * Makes none yet.
    *
    * @param stamps order the events of all histories
    * @param storage keeps what outlives the node
+   * @param named learns what the storage has
    */
-  public Histories(Uri realm, Stamps stamps, HistoryStorage storage) {
+  public Histories(Uri realm, Stamps stamps, HistoryStorage storage, NamedPublications named) {
     this.realm = realm;
     this.stamps = stamps;
     this.storage = storage;
+    this.named = named;
   }
 
   /**
@@ -52,7 +56,7 @@ public final class Histories {
    */
   void set(List<HistorySettings> settings, BiFunction<MatchPolicy, Uri, Long> ids) {
     PatternTable<History> table = PatternTable.empty();
-    Map<Long, History> named = new LinkedHashMap<>();
+    Map<Long, History> left = new LinkedHashMap<>();
     for (HistorySettings one : settings) {
       History history = find(one.match(), one.uri());
       if (history == null || history.isDurable() != one.durable()) {
@@ -61,16 +65,17 @@ public final class Histories {
         history.events().setBounds(one);
       }
       table = table.put(one.match(), one.uri(), history);
-      named.put(history.id(), history);
+      left.put(history.id(), history);
     }
     byUri = table;
-    byId = Collections.unmodifiableMap(named);
+    byId = Collections.unmodifiableMap(left);
   }
 
   /** Adds one at once, so that the next one does not get the same id. */
   private History add(HistorySettings one, long id) {
     EventHistory events =
         one.durable() ? storage.open(realm, one, stamps) : new HistoryInMemory(one, stamps);
+    events.tellNames(named);
     History history = new History(id, one.match(), one.uri(), one.durable(), events);
     Map<Long, History> next = new LinkedHashMap<>(byId);
     next.put(id, history);

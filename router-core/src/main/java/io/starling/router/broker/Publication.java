@@ -113,7 +113,8 @@ record Publication(
         told.trustlevel(),
         told.passthru(),
         told.attributes(),
-        payload.onHeap());
+        payload.onHeap(),
+        null);
   }
 
   /** Returns who has published it, as far as this node knows. */

@@ -132,7 +132,7 @@ final class Publications implements MetaEvents {
       tell(publisher, request, isHeard(request.topic()) ? Fate.RECEIVED : Fate.NO_SUBSCRIPTION);
     }
     slowed.published(publisher);
-    long position = remember(publication, confirmation);
+    long position = remember(publication, name, confirmation);
     if (confirmation != null) {
       confirmation.end();
     }
@@ -243,17 +243,19 @@ final class Publications implements MetaEvents {
       return WampUris.UNAVAILABLE;
     }
     count(publication);
-    deliveries.route(publication, remember(publication, null));
+    deliveries.route(publication, remember(publication, null, null));
     return null;
   }
 
   /**
    * Keeps what is to be retained or recorded, before anybody receives it.
    *
+   * @param name that its publisher has given it, if any
    * @param confirmation waits until it is recorded, if there is one
    * @return the position among the retained events, 0 when it is not retained
    */
-  private long remember(Publication publication, @Nullable Confirmation confirmation) {
+  private long remember(
+      Publication publication, @Nullable Name name, @Nullable Confirmation confirmation) {
     boolean recorded = recorder.wants(publication);
     Retained how = publication.retained();
     if (!recorded && how == null) {
@@ -261,7 +263,7 @@ final class Publications implements MetaEvents {
     }
     KeptEvent event = publication.kept();
     if (recorded) {
-      recorder.record(event);
+      recorder.record(name != null && isKeptOnce(event.topic()) ? event.named(name) : event);
       awaitStored(publication, confirmation);
     }
     if (how == null) {
@@ -272,6 +274,14 @@ final class Publications implements MetaEvents {
       loop.count(Counter.EVENTS_RETAINED);
     }
     return position;
+  }
+
+  /**
+   * Returns whether one history is all that promises to keep an event. Otherwise a crash may leave
+   * the event in one place and not in another, and a repetition has to reach that one.
+   */
+  private boolean isKeptOnce(Uri topic) {
+    return recorder.isOnDiskOnce(topic) && !outlet.wants(rules.settings().uri(), topic);
   }
 
   /** Has those wait for a recorded event who rely on it: its publisher, or another system. */
@@ -426,7 +436,7 @@ final class Publications implements MetaEvents {
       return;
     }
     count(publication);
-    long position = remember(publication, null);
+    long position = remember(publication, null, null);
     topics.inWriteSection(() -> deliveries.postToAll(publication, position));
   }
 }

@@ -71,6 +71,15 @@ final class Recorder {
     return later;
   }
 
+  /** Returns whether the events of a topic are on disk in one history, and in no other. */
+  boolean isOnDiskOnce(Uri topic) {
+    int durable = 0;
+    for (History history : of(topic)) {
+      durable += history.isDurable() ? 1 : 0;
+    }
+    return durable == 1;
+  }
+
   /** Records a publication that is wanted. */
   void record(KeptEvent event) {
     Counters counters = loop.counters();

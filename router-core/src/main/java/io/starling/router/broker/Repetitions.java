@@ -37,7 +37,7 @@ final class Repetitions {
         Signature.of(Argument.TEXT, Argument.TEXT, Argument.TEXT, Argument.ID),
         call -> {
           Name name = new Name(call.text(0), Uri.of(call.text(1)), call.text(2));
-          named.add(name, call.id(3), loop.now()).elsewhere().complete(null);
+          named.recall(name, call.id(3), loop.now());
           call.result();
         });
   }

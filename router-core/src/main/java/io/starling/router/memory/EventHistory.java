@@ -63,6 +63,12 @@ public interface EventHistory {
     return Taken.AT_ONCE;
   }
 
+  /**
+   * Tells the {@linkplain KeptEvent#name() names} of events that it has not got by {@link #add}:
+   * soon those that it was opened with, and those of other nodes when they come. Never waits.
+   */
+  default void tellNames(NamedPublications to) {}
+
   /** Searches where it may wait: at once for a history in memory. */
   default <T extends @Nullable Object> CompletableFuture<T> search(Supplier<T> search) {
     return CompletableFuture.completedFuture(search.get());

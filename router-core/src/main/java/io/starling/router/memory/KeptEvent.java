@@ -1,5 +1,6 @@
 package io.starling.router.memory;
 
+import io.starling.router.memory.NamedPublications.Name;
 import io.starling.router.port.NodeMessage.Published;
 import io.starling.router.port.Principal;
 import io.starling.router.port.Retained;
@@ -32,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param passthru payload passthru attributes, or null
  * @param attributes the custom attributes that the realm relays
  * @param payload the payload, {@linkplain Payload#onHeap() on the heap}
+ * @param name what a history on disk recognises a repetition by after a restart, or null
  */
 public record KeptEvent(
     long id,
@@ -43,7 +45,8 @@ public record KeptEvent(
     long trustlevel,
     @Nullable Passthru passthru,
     Map<String, Object> attributes,
-    Payload payload) {
+    Payload payload,
+    @Nullable Name name) {
 
   private static final int BYTES_OF_EVENT = 256;
   private static final int BYTES_OF_ENTRY = 64;
@@ -67,7 +70,24 @@ public record KeptEvent(
         told.trustlevel(),
         told.passthru(),
         told.attributes(),
-        message.payload());
+        message.payload(),
+        null);
+  }
+
+  /** Returns the same with a name. */
+  public KeptEvent named(Name given) {
+    return new KeptEvent(
+        id,
+        topic,
+        publisher,
+        excludePublisher,
+        receivers,
+        disclosed,
+        trustlevel,
+        passthru,
+        attributes,
+        payload,
+        given);
   }
 
   /**

@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NamedPublications {
 
-  private static final long PERIOD_NANOS = TimeUnit.MINUTES.toNanos(2);
+  private static final long PERIOD_MILLIS = TimeUnit.MINUTES.toMillis(2);
+  private static final long PERIOD_NANOS = TimeUnit.MILLISECONDS.toNanos(PERIOD_MILLIS);
 
   /** What is longer is remembered by its hash. */
   private static final int TEXT_MAX = 64;
@@ -100,6 +101,19 @@ public final class NamedPublications {
     return before == null
         ? latest.computeIfAbsent(name, _ -> new Named(publication, new CompletableFuture<>()))
         : before;
+  }
+
+  /** Remembers a publication that another node has taken, or this one before it was started. */
+  public void recall(Name name, long publication, long now) {
+    Named first = add(name, publication, now);
+    if (first.id() == publication) {
+      first.elsewhere().complete(null);
+    }
+  }
+
+  /** Returns whether a publication of this age may be repeated still. */
+  public static boolean mayBeRepeated(Name name, long ageMillis) {
+    return BridgedPublications.takes(name) || ageMillis <= PERIOD_MILLIS;
   }
 
   /** Forgets a publication that was refused. */

@@ -68,14 +68,14 @@ public final class Realm {
     Object writeSection = new Object();
     this.ids = new RoutingIds(key, settings.uri());
     Stamps stamps = new Stamps(nodes);
-    this.histories = new Histories(settings.uri(), stamps, storage);
+    this.named = new NamedPublications(limits.events().publicationNames(), now);
+    this.histories = new Histories(settings.uri(), stamps, storage, named);
     this.topics = new Topics(writeSection, settings.uri(), ids, nodes, histories);
     topics.setHistories(settings.histories());
     this.procedures = new Procedures(writeSection, settings.uri(), ids, nodes);
     RetainedInMemory events = new RetainedInMemory(limits.events(), stamps);
     events.tell(storage.retained().open(settings.uri(), events, now));
     this.retained = events;
-    this.named = new NamedPublications(limits.events().publicationNames(), now);
     this.detached = new DetachedSessions(limits.resume());
     this.quota = new RealmQuota(loops, now);
     this.brokers = new Broker[loops];

@@ -56,7 +56,8 @@ class EventPageTest {
                 -1,
                 null,
                 Map.of(),
-                Payload.EMPTY));
+                Payload.EMPTY,
+                null));
   }
 
   private static List<Long> ids(EventPage page) {

@@ -45,7 +45,8 @@ class HistoryInMemoryTest {
         -1,
         null,
         Map.of(),
-        Payload.of("x".repeat(length)));
+        Payload.of("x".repeat(length)),
+        null);
   }
 
   private static List<Long> ids(List<Entry> entries) {

@@ -32,7 +32,8 @@ class KeptEventTest {
             -1,
             passthru,
             attributes,
-            Payload.of(argument))
+            Payload.of(argument),
+            null)
         .bytes();
   }
 

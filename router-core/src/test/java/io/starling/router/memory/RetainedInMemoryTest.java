@@ -37,7 +37,8 @@ class RetainedInMemoryTest {
     return new Change(
         topic,
         stamp,
-        new KeptEvent(stamp, topic, 0, false, receivers, null, -1, null, Map.of(), Payload.of("x")),
+        new KeptEvent(
+            stamp, topic, 0, false, receivers, null, -1, null, Map.of(), Payload.of("x"), null),
         0);
   }
 
