@@ -26,8 +26,23 @@ record Backlog(Uri realm, Names names, Start start) {
   /** How long an operator waits for a history that is slow, or full of other topics. */
   private static final Duration PATIENCE = Duration.ofSeconds(2);
 
-  /** Finds when the oldest of them was published; empty when none waits or none is found. */
-  CompletableFuture<Optional<Instant>> since(Router router) {
+  /** Instead of a time, when the history has not told one: events may wait. */
+  private static final String UNKNOWN = "unknown";
+
+  /** Reads the topics. */
+  @FunctionalInterface
+  interface History {
+    Following follow(Start from, EventReader reader);
+  }
+
+  /** Finds when the oldest of them was published; empty when none waits. */
+  CompletableFuture<Optional<String>> since(Router router) {
+    Uri topics = Uri.of(names.from());
+    return since(
+        (from, reader) -> router.follow(realm, names.match(), topics, from, reader), PATIENCE);
+  }
+
+  CompletableFuture<Optional<String>> since(History history, Duration patience) {
     Search<Place> end =
         new Search<>() {
           @Override
@@ -35,19 +50,21 @@ record Backlog(Uri realm, Names names, Start start) {
             found.complete(Optional.of(place));
           }
         };
-    return read(router, new Start.Now(), end)
+    return read(history, new Start.Now(), end, patience)
         .thenCompose(
             found ->
                 found.isEmpty()
                     ? CompletableFuture.completedFuture(Optional.empty())
-                    : read(router, start, new FirstEvent(found.get())));
+                    : read(history, start, new FirstEvent(found.get()), patience))
+        .exceptionally(_ -> Optional.of(UNKNOWN));
   }
 
-  private <T> CompletableFuture<Optional<T>> read(Router router, Start from, Search<T> search) {
-    Following reading = router.follow(realm, names.match(), Uri.of(names.from()), from, search);
+  private static <T> CompletableFuture<Optional<T>> read(
+      History history, Start from, Search<T> search, Duration patience) {
+    Following reading = history.follow(from, search);
     return search
         .found
-        .completeOnTimeout(Optional.empty(), PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
+        .orTimeout(patience.toMillis(), TimeUnit.MILLISECONDS)
         .whenComplete((_, _) -> reading.close());
   }
 
@@ -71,7 +88,7 @@ record Backlog(Uri realm, Names names, Start start) {
     }
   }
 
-  private static final class FirstEvent extends Search<Instant> {
+  private static final class FirstEvent extends Search<String> {
 
     private final Place end;
 
@@ -81,7 +98,7 @@ record Backlog(Uri realm, Names names, Start start) {
 
     @Override
     public void take(List<PlacedEvent> events, Runnable proceed) {
-      found.complete(Optional.of(Instant.ofEpochMilli(events.getFirst().unixMillis())));
+      found.complete(Optional.of(Instant.ofEpochMilli(events.getFirst().unixMillis()).toString()));
     }
 
     @Override

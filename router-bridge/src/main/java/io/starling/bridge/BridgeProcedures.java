@@ -11,7 +11,6 @@ import io.starling.administration.AdminProcedure;
 import io.starling.administration.Pages;
 import io.starling.bridge.Bridges.Held;
 import io.starling.router.Router;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -122,7 +121,7 @@ final class BridgeProcedures {
   /** Returns a row for each realm of the bridges that this node has, and for each other bridge. */
   private Object status() {
     Map<String, List<Span>> here = bridges.spans();
-    Map<Span, Map<String, CompletableFuture<Optional<Instant>>>> waits = new HashMap<>();
+    Map<Span, Map<String, CompletableFuture<Optional<String>>>> waits = new HashMap<>();
     here.values().forEach(spans -> spans.forEach(span -> waits.put(span, search(span))));
     List<Map<String, @Nullable Object>> rows = new ArrayList<>();
     bridges
@@ -140,8 +139,8 @@ final class BridgeProcedures {
   }
 
   /** Begins to find out since when events wait, by their topics. */
-  private Map<String, CompletableFuture<Optional<Instant>>> search(Span span) {
-    Map<String, CompletableFuture<Optional<Instant>>> searches = new HashMap<>();
+  private Map<String, CompletableFuture<Optional<String>>> search(Span span) {
+    Map<String, CompletableFuture<Optional<String>>> searches = new HashMap<>();
     for (Backlog backlog : span.backlogs()) {
       searches.put(backlog.names().from(), backlog.since(router.get()));
     }
@@ -157,10 +156,9 @@ final class BridgeProcedures {
   }
 
   private Map<String, @Nullable Object> row(
-      String name, Span span, Map<String, CompletableFuture<Optional<Instant>>> searches) {
+      String name, Span span, Map<String, CompletableFuture<Optional<String>>> searches) {
     Map<String, String> waits = new TreeMap<>();
-    searches.forEach(
-        (topics, since) -> since.join().ifPresent(time -> waits.put(topics, time.toString())));
+    searches.forEach((topics, since) -> since.join().ifPresent(time -> waits.put(topics, time)));
     String problem = span.problem();
     Map<String, @Nullable Object> row = row(name, problem == null ? "open" : "down");
     row.put("realm", span.realm());

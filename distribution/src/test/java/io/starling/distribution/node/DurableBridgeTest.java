@@ -134,12 +134,15 @@ class DurableBridgeTest {
     WampClient root = plant.join("starling.master", Authentication.wampCra("root", "secret"));
     centre.close();
     publish(plant, "com.other", 0, 10);
-    assertThat(waits(root)).isEmpty();
+    await().atMost(Duration.ofMinutes(1)).until(() -> waits(root).isEmpty());
     Instant before = Instant.now().minusSeconds(1);
 
     publish(plant, "com.sold", 0, 10);
 
-    Map<?, ?> waits = await().until(() -> waits(root), found -> !found.isEmpty());
+    Map<?, ?> waits =
+        await()
+            .atMost(Duration.ofMinutes(1))
+            .until(() -> waits(root), found -> !found.isEmpty() && !found.containsValue("unknown"));
     assertThat(waits).hasSize(1);
     assertThat(Instant.parse((String) waits.get("com.sold"))).isAfter(before);
     centre = TestNode.start(folder("centre"), REALMS, "listeners.http.bind=" + address);
