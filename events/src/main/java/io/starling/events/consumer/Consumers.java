@@ -464,15 +464,15 @@ final class Consumers implements Surroundings, AutoCloseable {
 
   /** Leaves the consumers to other nodes, as soon as the calls that are open have ended. */
   void stop() {
-    worker.execute(
-        guarded(
-            () -> {
-              isStopping = true;
-              all.values().forEach(this::adjust);
-              if (driven == 0) {
-                hasStopped.complete(null);
-              }
-            }));
+    later(
+        () -> {
+          isStopping = true;
+          all.values().forEach(this::adjust);
+          if (driven == 0) {
+            hasStopped.complete(null);
+          }
+        },
+        0);
   }
 
   /** Writes how far all are; what is still open comes again. */
