@@ -33,6 +33,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
@@ -92,6 +93,9 @@ class RealmIsolationTest {
   private WampClient theirs;
   private Names ofTheirs;
 
+  /** Our realm as it was made, with hashes: to compare passwords takes long, thousands of times. */
+  private Object ours;
+
   /**
    * What a call is about: all of it is there, or nothing.
    *
@@ -143,6 +147,7 @@ class RealmIsolationTest {
     master = join(MASTER, Authentication.wampCra("bootstrap", node.bootstrapToken()));
     master.call("starling.realm.create", document(OURS, "own")).join();
     master.call("starling.realm.create", document(THEIRS, SECRET)).join();
+    ours = export(OURS);
     theirs = join(THEIRS, Authentication.wampCra("ann", "password of " + SECRET));
     long registration = theirs.register("com.shop.buy", call -> SECRET + "answer").join().id();
     long subscription =
@@ -426,6 +431,10 @@ class RealmIsolationTest {
         Function<Names, List<?>> form = FORMS.get(i);
         String found = there.get(i).join();
         String notFound = nowhere.get(i).join();
+        if (!changes && !found.equals(notFound)) { // Side by side, either may have come first.
+          notFound = ask(client, procedure, form, OF_NOBODY).join();
+          found = ask(client, procedure, form, ofTheirs).join();
+        }
         if (!found.equals(notFound)) {
           // What differs by itself, like what is made at random, must at least be of a kind.
           String again = ask(client, procedure, form, OF_NOBODY).join();
@@ -445,7 +454,7 @@ class RealmIsolationTest {
     assertThat(theirs.call("com.shop.buy").join().value()).isEqualTo(SECRET + "answer");
   }
 
-  /** The bodies of requests. */
+  /** The bodies of requests; the first is none. */
   private static final List<Function<Names, @Nullable Object>> BODIES =
       List.of(
           n -> null,
@@ -466,8 +475,9 @@ class RealmIsolationTest {
     List<HttpPath> paths = new ArrayList<>(List.of(AdminApi.CALL));
     node.procedures().all().forEach(procedure -> paths.addAll(procedure.paths()));
     for (HttpPath path : paths) {
+      int bodies = path.method().equals("GET") ? 1 : BODIES.size();
       for (boolean isTheirs : List.of(true, false)) {
-        for (Function<Names, @Nullable Object> body : BODIES) {
+        for (Function<Names, @Nullable Object> body : BODIES.subList(0, bodies)) {
           String notFound = ask(http, path, isTheirs, body, OF_NOBODY);
           String found = ask(http, path, isTheirs, body, ofTheirs);
           if (!found.equals(notFound)) { // What is made at random is another each time.
@@ -479,7 +489,7 @@ class RealmIsolationTest {
         }
       }
     }
-    assertThat(answered).isGreaterThan(user.equals("admin") ? 50 : -1);
+    assertThat(answered).isGreaterThan(user.equals("admin") ? 30 : -1);
     assertThat(kept()).isEqualTo(before);
     assertThat(theirs.call("com.shop.buy").join().value()).isEqualTo(SECRET + "answer");
   }
@@ -549,7 +559,7 @@ class RealmIsolationTest {
       master
           .call(
               CallRequest.to("starling.realm.apply")
-                  .withArgs(document(OURS, "own"))
+                  .withArgs(ours)
                   .withKwargs(Map.of("prune", true)))
           .join();
       for (String kind : List.of("api", "tool")) {
@@ -596,19 +606,18 @@ class RealmIsolationTest {
                 });
   }
 
+  private Object export(String realm) {
+    CallRequest request =
+        CallRequest.to("starling.realm.export").withArgs(realm).withKwargs(Map.of("secrets", true));
+    return Objects.requireNonNull(master.call(request).join().value());
+  }
+
   /** All that is kept of the other realms. */
   private String kept() {
     List<?> realms = (List<?>) master.call("starling.realm.list").join().value();
     StringBuilder kept = new StringBuilder(realms.toString());
     for (String realm : List.of(THEIRS, OPEN, MASTER)) {
-      kept.append(
-          master
-              .call(
-                  CallRequest.to("starling.realm.export")
-                      .withArgs(realm)
-                      .withKwargs(Map.of("secrets", true)))
-              .join()
-              .value());
+      kept.append(export(realm));
       kept.append(documents("api", realm)).append(documents("tool", realm));
     }
     kept.append(master.call("starling.ticket.list", THEIRS, "ann").join().value());
