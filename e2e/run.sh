@@ -22,8 +22,8 @@ python=/usr/bin/python3 # the one that sees Debian's packages
 [[ -x $python ]] || python=python3
 
 # Those that start their own nodes mostly wait, so the others run beside them: in a network of their own, where nobody takes the port of a node that restarts.
-clients=(js python wire network)
-nodes=(java pages restart cluster agents gateway containers pressure packages)
+clients=(js python wire network restart)
+nodes=(java pages cluster agents gateway containers pressure packages)
 engines=(docker kubernetes)
 lane=${STARLING_E2E_LANE:-}
 
