@@ -1,5 +1,5 @@
 // Where one is in the console: behind the # of the address, so that the node serves one page only.
-import { useEffect, useState } from 'preact/hooks'
+import { useLayoutEffect, useState } from 'preact/hooks'
 
 export interface Place {
   /** Such as `realms`, `com.shop`, `users`. */
@@ -48,7 +48,8 @@ function decoded(segment: string): string {
 /** Returns the place, also when it changes. */
 export function usePlace(): Place {
   const [place, setPlace] = useState(here)
-  useEffect(() => {
+  // At once: a change of the address before the first frame would be missed.
+  useLayoutEffect(() => {
     const follow = () => setPlace(here())
     addEventListener('hashchange', follow)
     return () => removeEventListener('hashchange', follow)

@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState } from 'preact/hooks'
+import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { type Login, Refusal, request } from '../api'
 import { asRefusal } from '../load'
 import { Text } from '../parts/fields'
@@ -44,7 +44,7 @@ export function LoginPage({
   const [isBusy, setBusy] = useState(false)
 
   const form = useRef<HTMLFormElement>(null)
-  useEffect(() => form.current?.querySelector('input')?.focus(), [])
+  useLayoutEffect(() => form.current?.querySelector('input')?.focus(), [])
 
   const wrong = isByTicket ? 'The ticket is not valid.' : 'The user or the password is wrong.'
 

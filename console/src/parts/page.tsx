@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact'
-import { useEffect, useRef } from 'preact/hooks'
+import { useLayoutEffect, useRef } from 'preact/hooks'
 import type { Refusal } from '../api'
 import type { Loaded } from '../load'
 import { sentence } from '../text'
@@ -7,7 +7,8 @@ import { sentence } from '../text'
 /** The heading of a place, which whoever cannot see hears first. */
 export function Heading({ text, children }: { text: string; children?: ComponentChildren }) {
   const heading = useRef<HTMLHeadingElement>(null)
-  useEffect(() => {
+  // At once: a frame later it would take the focus from somebody who has begun to type.
+  useLayoutEffect(() => {
     document.title = `${text} · Starling`
     heading.current?.focus({ preventScroll: true })
   }, [text])
