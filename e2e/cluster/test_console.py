@@ -26,6 +26,7 @@ def cluster():
         def node(name, **settings):
             made = Daemon(
                 node__name=name, cluster__name='shop', cluster__secret='of the test of the console', listeners__cluster__bind='127.0.0.1:0',
+                cluster__link__silence='1m',  # No node ends here, so none is to count as lost because the machine is busy.
                 kafka__clients__default__brokers=silent, security__pbkdf_iterations=5000, **settings)
             stack.push(made)
             return made

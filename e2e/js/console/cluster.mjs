@@ -41,13 +41,14 @@ export async function administer(procedure, args = [], node = a) {
   return body.args[0];
 }
 
-/** Asks again until the answer is true: what one node knows, the others know a moment later. */
+/** Asks again until there is an answer, and returns it: what one node knows, the others know a moment later. */
 export async function until(what, condition) {
   const deadline = Date.now() + 60_000;
   let last;
   while (Date.now() < deadline) {
-    if (await condition().catch((failure) => void (last = failure))) {
-      return;
+    const answer = await condition().catch((failure) => void (last = failure));
+    if (answer) {
+      return answer;
     }
     await new Promise((resolve) => setTimeout(resolve, 50));
   }

@@ -187,7 +187,7 @@ step('a consumer is made, paused, resumed, sent back and edited', async () => {
   await night.follow('billing');
   await night.change('Pause');
   await night.sees('It waits until it is resumed.');
-  await publish(till, ORDERS, 7);
+  await until('the history takes an event', () => publish(till, ORDERS, 7));
   await night.change('Resume');
   await billed.take(1, 60_000);
   await night.change('Seek', { 'Go on from': 'earliest' });
@@ -241,9 +241,9 @@ step('rules for Kafka and a bridge are loaded, paused and resumed', async () => 
   await night.change('Load rules', {}, 'Load');
   await night.follow('shop');
   await night.change('Pause');
-  assert.equal((await administer('kafka.status'))[0].paused, true);
+  await until('they are paused', async () => (await administer('kafka.status'))[0].paused);
   await night.change('Resume');
-  assert.equal((await administer('kafka.status'))[0].paused, false);
+  await until('they are resumed', async () => !(await administer('kafka.status'))[0].paused);
 
   const realms = [{ uri: REALM, authid: 'shop-7', password: 'open sesame', topics: [{ uri: 'com.shop.sold' }] }];
   await night.choose('Bridges');
@@ -349,10 +349,11 @@ step('it works with a ticket below a path of a proxy, and says so when the node 
     asked.pipe(passed);
   });
   await administer('grant.create', [MASTER, { roles: [ADMINISTRATOR], permissions: ['starling.issue'], uri: 'starling.ticket.scope.local' }]);
+  const { ticket } = await until('the grant holds', () => administer('ticket.issue'));
   const far = await person(`${proxy}/router/console`);
   await far.main.getByText('More').click();
   await far.main.getByLabel('I have a ticket').check();
-  await far.fill({ Ticket: (await administer('ticket.issue')).ticket });
+  await far.fill({ Ticket: ticket });
   await far.page.keyboard.press('Enter');
   await far.go(`why/trace?realm=${REALM}&user=till`);
   await far.sees(/^live$/);

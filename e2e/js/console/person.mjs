@@ -87,14 +87,14 @@ export class Person {
 
   async apply(verb) {
     await this.press(verb, this.dialog);
-    // When other nodes are slow to have the change, the dialog stays with a remark.
-    const outcome = await this.page.waitForFunction(() => {
+    // When other nodes are slow to have the change, the dialog stays with a remark, unless the page takes it away first.
+    await this.page.waitForFunction(() => {
       const dialog = globalThis.document.querySelector('dialog');
-      return dialog ? dialog.innerText.includes('Only this node has the change') && 'remark' : 'gone';
+      if (dialog?.innerText.includes('Only this node has the change')) {
+        dialog.close();
+      }
+      return !dialog;
     });
-    if (await outcome.jsonValue() === 'remark') {
-      await this.press('Close', this.dialog);
-    }
   }
 
   /** The texts of the cells of each row of the first table. */
