@@ -100,6 +100,8 @@ security:
   waiting-size: 0                      # a 32nd of the heap
   # Replaces stored passwords that are weaker than these settings when a client sends the password.
   upgrade-passwords: true
+  # Refused logins that `starling why login` lists for this node.
+  refused-logins-kept: 256
   # After so many failed logins more are refused, for first, twice that, ... up to longest.
   lockout:
     failures-per-user-and-address: 10

@@ -6,14 +6,14 @@ import java.time.Instant;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Messages that have passed or were lost, as lines for people. */
+/** Messages that have passed or were lost, and refused logins, as lines for people. */
 final class Passages {
 
   private Passages() {}
 
   /** Returns who has sent what to whom, and what has become of it. */
   static String line(Map<?, ?> passage) {
-    String begin = Instant.ofEpochMilli(number(passage.get("time"))) + " " + text(passage, "node");
+    String begin = timeAndNode(passage);
     if (passage.containsKey("left_out")) {
       return begin + " " + passage.get("left_out") + " more messages";
     }
@@ -30,6 +30,24 @@ final class Passages {
         "to",
         text(passage, "to") + ":",
         outcome + payload(passage));
+  }
+
+  /** Returns who has tried to log in from where, and why that failed. */
+  static String refusedLogin(Map<?, ?> login) {
+    return String.join(
+        " ",
+        timeAndNode(login),
+        text(login, "realm"),
+        text(login, "authid"),
+        "from",
+        text(login, "address"),
+        "by",
+        text(login, "method") + ":",
+        text(login, "text"));
+  }
+
+  private static String timeAndNode(Map<?, ?> entry) {
+    return Instant.ofEpochMilli(number(entry.get("time"))) + " " + text(entry, "node");
   }
 
   /** Returns the arguments, or how long they are, where that was asked for. */

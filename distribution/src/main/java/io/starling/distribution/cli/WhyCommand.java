@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -14,7 +15,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code starling why}. */
-@Command(name = "why", description = "Tells why messages do not arrive.")
+@Command(name = "why", description = "Tells why messages do not arrive, and why logins fail.")
 final class WhyCommand {
 
   private final Terminal terminal;
@@ -31,24 +32,52 @@ final class WhyCommand {
   int dropped(
       @Mixin AdminOptions admin,
       @Parameters(paramLabel = "REALM", arity = "0..1") @Nullable String realm) {
+    return list(admin, "why.dropped", realm, this::printLoss, "no message was lost or refused");
+  }
+
+  private void printLoss(Map<?, ?> loss) {
+    terminal.print(Passages.line(loss) + ", " + times(loss));
+    terminal.print("    " + VisibleText.line(String.valueOf(loss.get("remedy"))));
+  }
+
+  @Command(
+      name = "login",
+      description =
+          "Lists the last logins that were refused on all nodes, the latest first, with the reason,"
+              + " which clients are not told.")
+  int login(
+      @Mixin AdminOptions admin,
+      @Parameters(paramLabel = "REALM", arity = "0..1") @Nullable String realm) {
+    return list(admin, "why.login", realm, this::printLogin, "no login was refused");
+  }
+
+  private void printLogin(Map<?, ?> login) {
+    terminal.print(Passages.refusedLogin(login) + ", " + times(login));
+  }
+
+  /** Prints what the nodes remember of a realm, or of all. */
+  private int list(
+      AdminOptions admin,
+      String procedure,
+      @Nullable String realm,
+      Consumer<Map<?, ?>> print,
+      String ifEmpty) {
     try (AdminOptions.Session session = admin.session()) {
-      Object losses =
-          session.call("why.dropped", realm == null ? List.of() : List.of(realm), Map.of());
-      if (admin.isJson() || !(losses instanceof List<?> list)) {
-        admin.print(losses);
-      } else if (list.isEmpty()) {
-        terminal.print("no message was lost or refused");
+      Object answer = session.call(procedure, Stream.ofNullable(realm).toList(), Map.of());
+      if (admin.isJson() || !(answer instanceof List<?> entries)) {
+        admin.print(answer);
+      } else if (entries.isEmpty()) {
+        terminal.print(ifEmpty);
       } else {
-        list.forEach(loss -> print((Map<?, ?>) loss));
+        entries.forEach(entry -> print.accept((Map<?, ?>) entry));
       }
     }
     return ExitCode.DONE;
   }
 
-  private void print(Map<?, ?> loss) {
-    String number = Table.text(loss.get("number"));
-    terminal.print(Passages.line(loss) + ", " + (number.equals("1") ? "once" : number + " times"));
-    terminal.print("    " + VisibleText.line(String.valueOf(loss.get("remedy"))));
+  private static String times(Map<?, ?> entry) {
+    String number = Table.text(entry.get("number"));
+    return number.equals("1") ? "once" : number + " times";
   }
 
   @Command(

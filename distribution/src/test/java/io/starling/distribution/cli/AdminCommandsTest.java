@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -58,6 +59,12 @@ class AdminCommandsTest extends NodeCommands {
         "prefix");
   }
 
+  @Override
+  List<String> settings() {
+    return Stream.concat(super.settings().stream(), Stream.of("security.refused-logins-kept=2"))
+        .toList();
+  }
+
   @Test
   void aNodeIsSeenAtOneLook() {
     assertThat(done("status"))
@@ -81,6 +88,29 @@ class AdminCommandsTest extends NodeCommands {
         .doesNotContain("\u001b");
     assertThat(done("why", "dropped", "--json")).contains("\"remedy\":\"correct the URI");
     assertThat(done("trace", "--for=1s", "--realm=realm1", "--uri=com.*")).isEmpty();
+  }
+
+  @Test
+  void theLastRefusedLoginsAreListedWithTheirReasons() {
+    assertThat(done("why", "login")).isEqualTo("no login was refused\n");
+    for (String user : List.of("forgotten", "ann", "eve", "eve")) {
+      CommandRun refused =
+          CommandRun.of(
+              "call",
+              "wamp.session.count",
+              "--url=" + url(),
+              "--realm=starling.master",
+              "--authid=" + user,
+              "--secret=guess");
+      assertThat(refused.err()).contains("denied");
+    }
+
+    assertThat(done("why", "login").lines())
+        .map(line -> line.substring(line.indexOf("starling.master")))
+        .containsExactly(
+            "starling.master eve from 127.0.0.1 by wampcra: no such user, 2 times",
+            "starling.master ann from 127.0.0.1 by wampcra: no such user, once");
+    assertThat(done("why", "login", "--json")).contains("\"reason\":\"denied\"");
   }
 
   @Test

@@ -600,6 +600,7 @@ class ConfigurationsTest {
               signature-queue: 1000
               waiting-size: "0"
               upgrade-passwords: true
+              refused-logins-kept: 256
               lockout:
                 failures-per-user-and-address: 10
                 failures-per-user: 100

@@ -68,6 +68,15 @@ public record AuthenticationSettings(
                     + " forms](passwords.md#how-stored-forms-get-better) of a password"
                     + " when a client logs in with the password itself.")
         boolean upgradePasswords,
+    @Key(
+            fallback = "256",
+            min = "1",
+            max = "2000",
+            doc =
+                "[Refused logins](errors.md#refused-logins) that a node remembers for `starling"
+                    + " why login` and the console. Those that fail in the same way count as"
+                    + " one.")
+        int refusedLoginsKept,
     @Key(doc = "When logins are refused because too many have failed.") LockoutSettings lockout) {
 
   /** The defaults. */
@@ -85,6 +94,7 @@ public record AuthenticationSettings(
         signatureQueue,
         waitingSize,
         upgradePasswords,
+        refusedLoginsKept,
         other);
   }
 

@@ -153,7 +153,7 @@ public final class RealmAuthenticator implements Authenticator, AutoCloseable {
                 passwords,
                 counters)
             : null;
-    this.refused = new RefusedLogins(clock);
+    this.refused = new RefusedLogins(settings.refusedLoginsKept(), clock);
     this.policy =
         new LoginPolicy(
             directory,

@@ -14,8 +14,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RefusedLogins {
 
-  static final int KEPT_MAX = 256;
-
   /**
    * Whose login failed in which way. What the client chose is cut short.
    *
@@ -32,19 +30,21 @@ public final class RefusedLogins {
 
   private record Count(long number, long lastMillis) {}
 
+  private final int keptMax;
   private final InstantSource clock;
 
   /** The latest is the last. */
   private final LinkedHashMap<Kind, Count> kept = new LinkedHashMap<>();
 
-  RefusedLogins(InstantSource clock) {
+  RefusedLogins(int keptMax, InstantSource clock) {
+    this.keptMax = keptMax;
     this.clock = clock;
   }
 
   synchronized void add(Kind kind) {
     Count before = kept.get(kind);
     kept.putLast(kind, new Count(before == null ? 1 : before.number + 1, clock.millis()));
-    if (kept.size() > KEPT_MAX) {
+    if (kept.size() > keptMax) {
       kept.pollFirstEntry();
     }
   }

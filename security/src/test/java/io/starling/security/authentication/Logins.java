@@ -122,7 +122,7 @@ final class Logins implements AutoCloseable {
     authenticator =
         new RealmAuthenticator(
             directory,
-            new AuthenticationSettings(true, true, CHEAP, 1, 100, 100, room, upgrades, lockout),
+            new AuthenticationSettings(true, true, CHEAP, 1, 100, 100, room, upgrades, 9, lockout),
             CLOCK,
             LoginSecret.of(secret),
             new LoginServices(RecordUpgrade.in(directory), tickets, issuers),

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class RefusedLoginsTest {
 
-  private final RefusedLogins refused = new RefusedLogins(InstantSource.system());
+  private final RefusedLogins refused = new RefusedLogins(2, InstantSource.system());
 
   private void refuse(String authid) {
     refused.add(new RefusedLogins.Kind("com.shop", authid, null, "ticket", Refusal.DENIED, "no"));
@@ -30,11 +30,8 @@ class RefusedLoginsTest {
     refuse("ann");
     refuse("bob");
     refuse("ann");
-    for (int i = 1; i < RefusedLogins.KEPT_MAX; i++) {
-      refuse("guess" + i);
-    }
+    refuse("eve");
 
-    assertThat(refused.views()).hasSize(RefusedLogins.KEPT_MAX);
-    assertThat(refused.views().getLast()).containsEntry("authid", "ann");
+    assertThat(refused.views()).map(view -> view.get("authid")).containsExactly("eve", "ann");
   }
 }
