@@ -92,6 +92,13 @@ export interface Session {
 }
 
 /** A registration or a subscription. */
+/** A subscription of a session; it has no id until the node has heard of it. */
+export interface Subscribed {
+  id: number | null
+  uri: string
+  match: string
+}
+
 export interface Route {
   id: number
   uri: string

@@ -1,12 +1,12 @@
 import { useState } from 'preact/hooks'
 import { ask, call } from '../api'
 import { FRESH, useLoad } from '../load'
-import type { Session } from '../model'
+import type { Session, Subscribed } from '../model'
 import { Change, Opener } from '../parts/change'
 import { Text } from '../parts/fields'
 import { List } from '../parts/list'
 import { Facts, Heading, Of, Section } from '../parts/page'
-import type { Column } from '../parts/table'
+import { type Column, Table } from '../parts/table'
 import { go, showing, to } from '../route'
 import { count, plain } from '../text'
 import { LossesOf } from './losses'
@@ -71,6 +71,11 @@ export function SessionPage({ realm, id }: { realm: string; id: string }) {
         )}
       </Heading>
       <Of loaded={session}>{(value) => <Details realm={realm} session={value} />}</Of>
+      {session.value && (
+        <Section title="Subscriptions">
+          <SubscriptionsOf realm={realm} session={Number(id)} />
+        </Section>
+      )}
       <Section title="Lost and refused messages">
         <LossesOf realm={realm} session={Number(id)} />
       </Section>
@@ -108,6 +113,38 @@ function Details({ realm, session }: { realm: string; session: Session }) {
         .
       </p>
     </>
+  )
+}
+
+/** The node tells no more subscriptions of a session than these. */
+const SUBSCRIPTIONS = 20
+
+function SubscriptionsOf({ realm, session }: { realm: string; session: number }) {
+  const loaded = useLoad(
+    () => call<Subscribed[]>('session.subscription.list', [realm, session]),
+    [realm, session],
+  )
+  const topic = ({ id, uri }: Subscribed) => (
+    <a class="uri" href={to('realms', realm, 'subscriptions', ...(id ? [id] : []))}>
+      {uri || '(everything)'}
+    </a>
+  )
+  return (
+    <Of loaded={loaded}>
+      {(rows) => (
+        <>
+          <Table
+            columns={[
+              { title: 'Topic', cell: topic },
+              { title: 'Match', cell: ({ match }) => match },
+            ]}
+            rows={rows}
+            empty="It has subscribed to nothing."
+          />
+          {rows.length >= SUBSCRIPTIONS && <p class="quiet">It may have more than these {rows.length}.</p>}
+        </>
+      )}
+    </Of>
   )
 }
 

@@ -104,6 +104,7 @@ step('the session that floods is found, watched and disconnected', async (t) => 
   await inspect(night, 'floods');
   await night.follow('web');
   await night.sees('com.bank.withdraw');
+  await night.sees('It has subscribed to nothing.');
   await inspect(night, 'session');
 
   await night.follow('See its messages');
@@ -291,6 +292,13 @@ step('each page fits, shows texts as texts, and passes the audit for people who 
   await night.follow(LONG);
   await night.sees('orders');
   await inspect(night, 'registration');
+
+  await night.choose('Subscriptions');
+  await night.follow(LONG);
+  await night.follow(MARKUP);
+  await inspect(night, 'subscriber');
+  await night.follow(LONG);
+  await night.sees('Subscribers');
 });
 
 step('an observer sees, and is offered no change and no payload', async () => {
@@ -300,7 +308,7 @@ step('an observer sees, and is offered no change and no payload', async () => {
     'bridges/centre': '(hidden)',
     [`realms/${REALM}/consumers/billing`]: 'com.shop.bill',
     [`realms/${REALM}/histories/${ORDERS}`]: '8MiB',
-    [`realms/${REALM}/sessions/${till.session.id}`]: 'Session of till',
+    [`realms/${REALM}/sessions/${till.session.id}`]: 'It has subscribed to nothing.',
     'why/floods': 'Addresses',
     [`why/trace?realm=${REALM}&user=till`]: /^live$/,
   };

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +26,10 @@ final class MetaApiProcedures {
   private static final String SESSION = "wamp.session.";
   private static final String AUTHID = "authid";
   private static final Uri TRAFFIC = Uri.of("starling.traffic");
+  private static final String SUBSCRIBERS = "starling.nodes.subscribers";
+
+  /** Nodes tell all subscriptions of a session, whatever topic they are asked about. */
+  private static final String ANY_TOPIC = "any";
 
   /** The keyword arguments of a list of ids that is read in parts. */
   private static final Argument[] PAGE = {number("limit"), number("after")};
@@ -58,6 +63,8 @@ final class MetaApiProcedures {
             .keywords(text(AUTHID))
             .at("GET " + sessions + HttpPath.LIST + "&authid", "session"),
         ofOne("session.get", SESSION + "get").at("GET " + sessions + "/{id}"),
+        ofRealm("session.subscription.list", this::subscriptions, number("id"))
+            .at("GET " + sessions + "/{id}/subscriptions"),
         ofOne("session.kill", SESSION + "kill")
             .keywords(farewell)
             .tells("session.killed")
@@ -196,6 +203,39 @@ final class MetaApiProcedures {
               ? session
               : null;
         });
+  }
+
+  /**
+   * Returns the subscriptions of a session as far as its node tells them for {@code
+   * starling.why.event}. The meta API knows the other direction only, so that each subscription of
+   * the realm would have to be asked.
+   */
+  private Object subscriptions(AdminCall call) {
+    Long id = id(call);
+    ask(call, SESSION + "get", id); // It fails when there is no such session.
+    Object found = ask(call, SUBSCRIBERS, ANY_TOPIC, id.toString());
+    return itemsOf(found, "sessions")
+        .filter(session -> id.equals(((Map<?, ?>) session).get("session")))
+        .flatMap(session -> itemsOf(session, "subscriptions"))
+        .map(told -> subscription(call, (List<?>) told))
+        .toList();
+  }
+
+  private static Stream<?> itemsOf(@Nullable Object object, String key) {
+    return object instanceof Map<?, ?> map && map.get(key) instanceof List<?> items
+        ? items.stream()
+        : Stream.empty();
+  }
+
+  /** Its id is null until this node has heard of it. */
+  private Map<String, @Nullable Object> subscription(AdminCall call, List<?> told) {
+    Object uri = told.get(0);
+    Object match = told.get(1);
+    Map<String, @Nullable Object> subscription = new LinkedHashMap<>();
+    subscription.put("id", ask(call, "wamp.subscription.lookup", uri, Map.of("match", match)));
+    subscription.put("uri", uri);
+    subscription.put("match", match);
+    return subscription;
   }
 
   private Object objects(AdminCall call, String namespace, String members) {

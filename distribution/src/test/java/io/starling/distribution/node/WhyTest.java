@@ -1,17 +1,21 @@
 package io.starling.distribution.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.starling.client.CallRequest;
+import io.starling.client.SubscribeRequest;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
+import io.starling.wamp.uri.MatchPolicy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -124,6 +128,30 @@ class WhyTest {
                     .withArgs("com.shop", "com.shop.sold", "ann", "bob")
                     .withKwargs(Map.of("options", Map.of("eligible_authid", List.of("cat"))))))
         .endsWith(": the publisher's lists leave this session out");
+  }
+
+  @Test
+  void theSubscriptionsOfASessionAreListedOnAnyNode() {
+    bob().subscribe("com.shop.of.another", event -> {}).join();
+    WampClient bob = bob();
+    long session = bob.session().orElseThrow().id();
+    assertThat(subscriptionsOf(session).join()).isEqualTo(List.of());
+
+    SubscribeRequest all = SubscribeRequest.to("com.shop.").withMatch(MatchPolicy.PREFIX);
+    long id = bob.subscribe(all, event -> {}).join().id();
+
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(subscriptionsOf(session).join())
+                    .isEqualTo(List.of(Map.of("id", id, "uri", "com.shop.", "match", "prefix"))));
+    assertThatThrownBy(subscriptionsOf(4711)::join).hasMessageContaining("no_such_session");
+  }
+
+  private CompletableFuture<Object> subscriptionsOf(long session) {
+    return administrator
+        .call("starling.session.subscription.list", "com.shop", session)
+        .thenApply(result -> result.args().getFirst());
   }
 
   @Test
