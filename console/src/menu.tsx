@@ -1,4 +1,5 @@
 import { useState } from 'preact/hooks'
+import { Logo } from './parts/logo'
 import { type Kind, OF_CLUSTER, OF_REALM, QUESTIONS } from './places'
 import { useMay, useWho } from './rights'
 import { go, type Place, to } from './route'
@@ -17,7 +18,7 @@ export function Menu({ place, leave }: { place: Place; leave: () => void }) {
   return (
     <header class="menu">
       <p class="brand">
-        <img src="./icon.svg" alt="" width="24" height="24" /> Starling
+        <Logo /> Starling
         <button
           type="button"
           class="toggle"

@@ -2,6 +2,7 @@ import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { type Login, Refusal, request } from '../api'
 import { asRefusal } from '../load'
 import { Text } from '../parts/fields'
+import { Logo } from '../parts/logo'
 import { Heading } from '../parts/page'
 import { sentence } from '../text'
 
@@ -63,7 +64,7 @@ export function LoginPage({
   return (
     <main class="login">
       <p class="brand">
-        <img src="./icon.svg" alt="" width="24" height="24" /> Starling
+        <Logo /> Starling
       </p>
       <Heading text="Log in" />
       {reason && !failure && (

@@ -373,6 +373,7 @@ step('it works with a ticket below a path of a proxy, and says so when the node 
   await far.choose('Realms');
   await far.sees('The node does not answer.');
   await inspect(far, 'away');
+  await far.page.locator('.brand svg').waitFor();
   isAway = false;
   await far.press('Try again');
   await far.sees(REALM);
