@@ -1,11 +1,10 @@
-import { useState } from 'preact/hooks'
 import { call } from '../api'
 import { present } from '../few'
 import { FRESH, useLoad } from '../load'
 import type { Api } from '../model'
 import { Act, Opener } from '../parts/change'
 import { Document, EditDocument } from '../parts/document'
-import { List } from '../parts/list'
+import { ListPage } from '../parts/list'
 import { Heading, Of, Remarks, Section, Tag } from '../parts/page'
 import { Table } from '../parts/table'
 import { go, to } from '../route'
@@ -62,36 +61,31 @@ function Edit({ realm, api, onDone }: { realm: string; api?: Api; onDone: () => 
 }
 
 export function Apis({ realm }: { realm: string }) {
-  const [version, setVersion] = useState(0)
   return (
-    <>
-      <Heading text="APIs">
-        <Edit realm={realm} onDone={() => setVersion(version + 1)} />
-      </Heading>
-      <p class="quiet">Specifications by which the gateway turns HTTP requests into calls and events.</p>
-      <List
-        of="APIs"
-        version={version}
-        columns={[
-          {
-            title: 'Id',
-            sort: 'id',
-            cell: (api: Api) => <a href={to('realms', api.realm_uri, 'apis', api.id)}>{api.id}</a>,
-          },
-          { title: 'Name', sort: 'name', isMinor: true, cell: (api) => plain(api.name) },
-          { title: 'Versions', isMinor: true, cell: (api) => plain(Object.keys(api.versions ?? {})) },
-          {
-            title: 'State',
-            cell: (api) =>
-              api.refused ? <Tag mood="warning">served in part</Tag> : <Tag mood="good">served</Tag>,
-          },
-          { title: 'Paths', isNumber: true, cell: (api) => count(pathsOf(api).length) },
-        ]}
-        load={(part) => call<Api[]>('api.list', [realm], { ...part })}
-        name={(api) => api.id}
-        empty="This realm has no APIs."
-      />
-    </>
+    <ListPage
+      title="APIs"
+      about="Specifications by which the gateway turns HTTP requests into calls and events."
+      adder={(onDone) => <Edit realm={realm} onDone={onDone} />}
+      of="APIs"
+      columns={[
+        {
+          title: 'Id',
+          sort: 'id',
+          cell: (api: Api) => <a href={to('realms', api.realm_uri, 'apis', api.id)}>{api.id}</a>,
+        },
+        { title: 'Name', sort: 'name', isMinor: true, cell: (api) => plain(api.name) },
+        { title: 'Versions', isMinor: true, cell: (api) => plain(Object.keys(api.versions ?? {})) },
+        {
+          title: 'State',
+          cell: (api) =>
+            api.refused ? <Tag mood="warning">served in part</Tag> : <Tag mood="good">served</Tag>,
+        },
+        { title: 'Paths', isNumber: true, cell: (api) => count(pathsOf(api).length) },
+      ]}
+      load={(part) => call<Api[]>('api.list', [realm], { ...part })}
+      name={(api) => api.id}
+      empty="This realm has no APIs."
+    />
   )
 }
 

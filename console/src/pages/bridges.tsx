@@ -5,7 +5,7 @@ import { LIVE, useLoad } from '../load'
 import type { Bridge, Crossed, Span } from '../model'
 import { Act, Opener, Pause } from '../parts/change'
 import { Document, EditDocument } from '../parts/document'
-import { List, type Part } from '../parts/list'
+import { ListPage, type Part } from '../parts/list'
 import { Facts, Heading, type Mood, Of, Remarks, Section, Tag } from '../parts/page'
 import { useWho } from '../rights'
 import { go, to } from '../route'
@@ -47,7 +47,6 @@ function Edit({ bridge, onDone }: { bridge?: Bridge; onDone: () => void }) {
 }
 
 export function Bridges() {
-  const [version, setVersion] = useState(0)
   const [spans, setSpans] = useState<Span[]>([])
   /** The realm that is down, if there is one. */
   const worst = ({ name }: Bridge) => {
@@ -59,34 +58,30 @@ export function Bridges() {
     return call<Bridge[]>('bridge.list', [], { ...part })
   }
   return (
-    <>
-      <Heading text="Bridges">
-        <Edit onDone={() => setVersion(version + 1)} />
-      </Heading>
-      <p class="quiet">Topics and procedures that this cluster shares with others.</p>
-      <List
-        of="bridges"
-        version={version}
-        columns={[
-          {
-            title: 'Name',
-            sort: 'name',
-            cell: ({ name }: Bridge) => <a href={to('bridges', name)}>{name}</a>,
-          },
-          {
-            title: 'To',
-            sort: 'urls',
-            isMinor: true,
-            cell: ({ urls }) => <span class="uri">{plain(urls)}</span>,
-          },
-          { title: 'State', cell: (bridge) => <State state={worst(bridge)?.state ?? 'new'} /> },
-          { title: 'Node', cell: (bridge) => plain(worst(bridge)?.node) },
-        ]}
-        load={load}
-        name={(bridge) => bridge.name}
-        empty="There are no bridges."
-      />
-    </>
+    <ListPage
+      title="Bridges"
+      about="Topics and procedures that this cluster shares with others."
+      adder={(onDone) => <Edit onDone={onDone} />}
+      of="bridges"
+      columns={[
+        {
+          title: 'Name',
+          sort: 'name',
+          cell: ({ name }: Bridge) => <a href={to('bridges', name)}>{name}</a>,
+        },
+        {
+          title: 'To',
+          sort: 'urls',
+          isMinor: true,
+          cell: ({ urls }) => <span class="uri">{plain(urls)}</span>,
+        },
+        { title: 'State', cell: (bridge) => <State state={worst(bridge)?.state ?? 'new'} /> },
+        { title: 'Node', cell: (bridge) => plain(worst(bridge)?.node) },
+      ]}
+      load={load}
+      name={(bridge) => bridge.name}
+      empty="There are no bridges."
+    />
   )
 }
 

@@ -5,7 +5,7 @@ import { LIVE, useLoad } from '../load'
 import type { Consumer } from '../model'
 import { Act, Change, Opener, Pause } from '../parts/change'
 import { Choice, Text } from '../parts/fields'
-import { List } from '../parts/list'
+import { ListPage } from '../parts/list'
 import { Facts, Heading, Of, Remarks, Section, Tag } from '../parts/page'
 import { go, showing, to } from '../route'
 import { count, instant, plain } from '../text'
@@ -29,41 +29,36 @@ function State({ of: { paused, waits, behind_since } }: { of: Consumer }) {
 const behind = ({ behind_since }: Consumer) => (behind_since ? instant(behind_since) : '–')
 
 export function Consumers({ realm }: { realm: string }) {
-  const [version, setVersion] = useState(0)
   return (
-    <>
-      <Heading text="Consumers">
+    <ListPage
+      title="Consumers"
+      about="A durable consumer calls a procedure with each event of a durable history, until it is done."
+      adder={(onDone) => (
         <Opener label="Add a consumer" does="consumer.create">
-          {(close) => <Edit realm={realm} close={close} onDone={() => setVersion(version + 1)} />}
+          {(close) => <Edit realm={realm} close={close} onDone={onDone} />}
         </Opener>
-      </Heading>
-      <p class="quiet">
-        A durable consumer calls a procedure with each event of a durable history, until it is done.
-      </p>
-      <List
-        of="consumers"
-        version={version}
-        columns={[
-          {
-            title: 'Name',
-            sort: 'name',
-            cell: ({ name }: Consumer) => <a href={to('realms', realm, 'consumers', name)}>{name}</a>,
-          },
-          { title: 'Topic', sort: 'topic', cell: ({ topic }) => <span class="uri">{topic}</span> },
-          {
-            title: 'Procedure',
-            sort: 'procedure',
-            isMinor: true,
-            cell: ({ procedure }) => <span class="uri">{procedure}</span>,
-          },
-          { title: 'State', sort: 'waits', cell: (consumer) => <State of={consumer} /> },
-          { title: 'Behind since', sort: 'behind_since', isMinor: true, cell: behind },
-        ]}
-        load={(part) => call<Consumer[]>('consumer.list', [realm], { ...part })}
-        name={(consumer) => consumer.name}
-        empty="This realm has no consumers."
-      />
-    </>
+      )}
+      of="consumers"
+      columns={[
+        {
+          title: 'Name',
+          sort: 'name',
+          cell: ({ name }: Consumer) => <a href={to('realms', realm, 'consumers', name)}>{name}</a>,
+        },
+        { title: 'Topic', sort: 'topic', cell: ({ topic }) => <span class="uri">{topic}</span> },
+        {
+          title: 'Procedure',
+          sort: 'procedure',
+          isMinor: true,
+          cell: ({ procedure }) => <span class="uri">{procedure}</span>,
+        },
+        { title: 'State', sort: 'waits', cell: (consumer) => <State of={consumer} /> },
+        { title: 'Behind since', sort: 'behind_since', isMinor: true, cell: behind },
+      ]}
+      load={(part) => call<Consumer[]>('consumer.list', [realm], { ...part })}
+      name={(consumer) => consumer.name}
+      empty="This realm has no consumers."
+    />
   )
 }
 

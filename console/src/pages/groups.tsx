@@ -4,37 +4,34 @@ import { FRESH, useLoad } from '../load'
 import type { Group } from '../model'
 import { Act, Change, Opener } from '../parts/change'
 import { Choices, Text } from '../parts/fields'
-import { List } from '../parts/list'
+import { ListPage } from '../parts/list'
 import { Facts, Heading, Of, Section } from '../parts/page'
 import { go, to } from '../route'
 import { plain } from '../text'
 import { Granted, UserList, useGroups } from './users'
 
 export function Groups({ realm }: { realm: string }) {
-  const [version, setVersion] = useState(0)
   return (
-    <>
-      <Heading text="Groups">
+    <ListPage
+      title="Groups"
+      adder={(onDone) => (
         <Opener label="Add a group" does="group.add">
-          {(close) => <EditGroup realm={realm} close={close} onDone={() => setVersion(version + 1)} />}
+          {(close) => <EditGroup realm={realm} close={close} onDone={onDone} />}
         </Opener>
-      </Heading>
-      <List
-        of="groups"
-        version={version}
-        columns={[
-          {
-            title: 'Name',
-            sort: 'name',
-            cell: (group: Group) => <a href={to('realms', realm, 'groups', group.name)}>{group.name}</a>,
-          },
-          { title: 'Belongs to', cell: (group) => plain(group.groups) },
-        ]}
-        load={(part) => call<Group[]>('group.list', [realm], { ...part })}
-        name={(group) => group.name}
-        empty="This realm has no groups."
-      />
-    </>
+      )}
+      of="groups"
+      columns={[
+        {
+          title: 'Name',
+          sort: 'name',
+          cell: (group: Group) => <a href={to('realms', realm, 'groups', group.name)}>{group.name}</a>,
+        },
+        { title: 'Belongs to', cell: (group) => plain(group.groups) },
+      ]}
+      load={(part) => call<Group[]>('group.list', [realm], { ...part })}
+      name={(group) => group.name}
+      empty="This realm has no groups."
+    />
   )
 }
 

@@ -5,7 +5,7 @@ import { FRESH, useLoad } from '../load'
 import type { History } from '../model'
 import { Act, Change, changed, Opener } from '../parts/change'
 import { Choice, Text } from '../parts/fields'
-import { List } from '../parts/list'
+import { ListPage } from '../parts/list'
 import { Facts, Heading, Of, Section } from '../parts/page'
 import { go, showing, to, useNoted } from '../route'
 import { bytes, count, plain, time } from '../text'
@@ -31,48 +31,45 @@ const findHistory = async (realm: string, uri: string, match: string) =>
   )
 
 export function Histories({ realm }: { realm: string }) {
-  const [version, setVersion] = useState(0)
   return (
-    <>
-      <Heading text="Histories">
+    <ListPage
+      title="Histories"
+      about="Topics whose events are stored, for consumers and for subscribers who were away."
+      adder={(onDone) => (
         <Opener label="Add a history" does="history.set">
-          {(close) => <Edit realm={realm} close={close} onDone={() => setVersion(version + 1)} />}
+          {(close) => <Edit realm={realm} close={close} onDone={onDone} />}
         </Opener>
-      </Heading>
-      <p class="quiet">Topics whose events are stored, for consumers and for subscribers who were away.</p>
-      <List
-        of="histories"
-        version={version}
-        columns={[
-          {
-            title: 'Topic',
-            sort: 'uri',
-            cell: ({ uri, match }: History) => (
-              <a class="uri" href={showing(to('realms', realm, 'histories', uri), { match })}>
-                {uri || '(everything)'}
-              </a>
-            ),
-          },
-          { title: 'Match', sort: 'match', isMinor: true, cell: ({ match }) => match },
-          { title: 'Kept', sort: 'durable', cell: place },
-          {
-            title: 'Events',
-            sort: 'stored_events',
-            isNumber: true,
-            cell: (history) => count(history.stored_events),
-          },
-          {
-            title: 'Size',
-            sort: 'stored_bytes',
-            isNumber: true,
-            isMinor: true,
-            cell: (history) => bytes(history.stored_bytes),
-          },
-        ]}
-        load={(part) => call<History[]>('history.list', [realm], { ...part })}
-        empty="This realm stores no events."
-      />
-    </>
+      )}
+      of="histories"
+      columns={[
+        {
+          title: 'Topic',
+          sort: 'uri',
+          cell: ({ uri, match }: History) => (
+            <a class="uri" href={showing(to('realms', realm, 'histories', uri), { match })}>
+              {uri || '(everything)'}
+            </a>
+          ),
+        },
+        { title: 'Match', sort: 'match', isMinor: true, cell: ({ match }) => match },
+        { title: 'Kept', sort: 'durable', cell: place },
+        {
+          title: 'Events',
+          sort: 'stored_events',
+          isNumber: true,
+          cell: (history) => count(history.stored_events),
+        },
+        {
+          title: 'Size',
+          sort: 'stored_bytes',
+          isNumber: true,
+          isMinor: true,
+          cell: (history) => bytes(history.stored_bytes),
+        },
+      ]}
+      load={(part) => call<History[]>('history.list', [realm], { ...part })}
+      empty="This realm stores no events."
+    />
   )
 }
 

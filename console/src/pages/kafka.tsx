@@ -5,7 +5,7 @@ import { LIVE, useLoad } from '../load'
 import type { Rules, RulesStatus } from '../model'
 import { Act, Opener, Pause } from '../parts/change'
 import { Document, EditDocument } from '../parts/document'
-import { List, type Part } from '../parts/list'
+import { ListPage, type Part } from '../parts/list'
 import { Facts, Heading, Of, Remarks, Section, Tag } from '../parts/page'
 import { Table } from '../parts/table'
 import { useWho } from '../rights'
@@ -51,7 +51,6 @@ function Edit({ rules, onDone }: { rules?: Rules; onDone: () => void }) {
 }
 
 export function KafkaRules() {
-  const [version, setVersion] = useState(0)
   const [all, setAll] = useState<RulesStatus[]>([])
   const statusOf = ({ id }: Rules) => all.find((each) => each.id === id)
   const load = async (part: Part) => {
@@ -59,36 +58,32 @@ export function KafkaRules() {
     return call<Rules[]>('kafka.list', [], { ...part })
   }
   return (
-    <>
-      <Heading text="Kafka rules">
-        <Edit onDone={() => setVersion(version + 1)} />
-      </Heading>
-      <p class="quiet">What goes to Kafka, and what comes from there. The counts are those of this node.</p>
-      <List
-        of="rules"
-        version={version}
-        columns={[
-          { title: 'Id', sort: 'id', cell: ({ id }: Rules) => <a href={to('kafka', id)}>{id}</a> },
-          { title: 'State', cell: (rules) => <State status={statusOf(rules)} /> },
-          { title: 'Sent', isNumber: true, cell: (rules) => count(statusOf(rules)?.sent ?? 0) },
-          {
-            title: 'Received',
-            isNumber: true,
-            isMinor: true,
-            cell: (rules) => count(statusOf(rules)?.received ?? 0),
-          },
-          {
-            title: 'Not sent',
-            isNumber: true,
-            isMinor: true,
-            cell: (rules) => count(statusOf(rules)?.send_errors ?? 0),
-          },
-        ]}
-        load={load}
-        name={(rules) => rules.id}
-        empty="There are no rules."
-      />
-    </>
+    <ListPage
+      title="Kafka rules"
+      about="What goes to Kafka, and what comes from there. The counts are those of this node."
+      adder={(onDone) => <Edit onDone={onDone} />}
+      of="rules"
+      columns={[
+        { title: 'Id', sort: 'id', cell: ({ id }: Rules) => <a href={to('kafka', id)}>{id}</a> },
+        { title: 'State', cell: (rules) => <State status={statusOf(rules)} /> },
+        { title: 'Sent', isNumber: true, cell: (rules) => count(statusOf(rules)?.sent ?? 0) },
+        {
+          title: 'Received',
+          isNumber: true,
+          isMinor: true,
+          cell: (rules) => count(statusOf(rules)?.received ?? 0),
+        },
+        {
+          title: 'Not sent',
+          isNumber: true,
+          isMinor: true,
+          cell: (rules) => count(statusOf(rules)?.send_errors ?? 0),
+        },
+      ]}
+      load={load}
+      name={(rules) => rules.id}
+      empty="There are no rules."
+    />
   )
 }
 

@@ -4,7 +4,7 @@ import { FRESH, useLoad } from '../load'
 import type { Realm } from '../model'
 import { Act, Change, changed, Opener } from '../parts/change'
 import { Choice, Choices, Text } from '../parts/fields'
-import { List } from '../parts/list'
+import { ListPage } from '../parts/list'
 import { Facts, Heading, Of, Section, Tag } from '../parts/page'
 import { go, to } from '../route'
 import { count, plain } from '../text'
@@ -18,35 +18,32 @@ const security = (realm: Realm) =>
   )
 
 export function Realms() {
-  const [version, setVersion] = useState(0)
   return (
-    <>
-      <Heading text="Realms">
+    <ListPage
+      title="Realms"
+      adder={(onDone) => (
         <Opener label="Add a realm" does="realm.create">
-          {(close) => <NewRealm close={close} onDone={() => setVersion(version + 1)} />}
+          {(close) => <NewRealm close={close} onDone={onDone} />}
         </Opener>
-      </Heading>
-      <List
-        of="realms"
-        version={version}
-        columns={[
-          {
-            title: 'URI',
-            sort: 'uri',
-            cell: (realm: Realm) => (
-              <a class="uri" href={to('realms', realm.uri)}>
-                {realm.uri}
-              </a>
-            ),
-          },
-          { title: 'Description', sort: 'description', isMinor: true, cell: (realm) => realm.description },
-          { title: 'Security', sort: 'security_status', cell: security },
-        ]}
-        load={(part) => call<Realm[]>('realm.list', [], { ...part })}
-        name={(realm) => realm.uri}
-        empty="There are no realms."
-      />
-    </>
+      )}
+      of="realms"
+      columns={[
+        {
+          title: 'URI',
+          sort: 'uri',
+          cell: (realm: Realm) => (
+            <a class="uri" href={to('realms', realm.uri)}>
+              {realm.uri}
+            </a>
+          ),
+        },
+        { title: 'Description', sort: 'description', isMinor: true, cell: (realm) => realm.description },
+        { title: 'Security', sort: 'security_status', cell: security },
+      ]}
+      load={(part) => call<Realm[]>('realm.list', [], { ...part })}
+      name={(realm) => realm.uri}
+      empty="There are no realms."
+    />
   )
 }
 

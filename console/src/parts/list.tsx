@@ -1,8 +1,9 @@
+import type { ComponentChildren } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { useLoad } from '../load'
 import { useNoted } from '../route'
 import { count } from '../text'
-import { Failure } from './page'
+import { Failure, Heading } from './page'
 import { type Column, Table } from './table'
 
 /** Which part of a list the node is asked for. */
@@ -13,19 +14,7 @@ export interface Part {
   after?: unknown
 }
 
-const ROWS = 50
-const PAUSE = 300
-
-/** A list that the node searches, sorts and cuts into pages, however long it is. */
-export function List<T extends object>({
-  of,
-  columns,
-  load,
-  name,
-  empty,
-  version = 0,
-  isInside = false,
-}: {
+interface Listed<T> {
   /** What is in it, such as `users`. */
   of: string
   columns: Column<T>[]
@@ -37,7 +26,42 @@ export function List<T extends object>({
   version?: number
   /** Whether it is a part of a page, which may have other lists. */
   isInside?: boolean
+}
+
+const ROWS = 50
+const PAUSE = 300
+
+/** A page that is one list, with a button that adds to it. */
+export function ListPage<T extends object>({
+  title,
+  about,
+  adder,
+  ...list
+}: Listed<T> & {
+  title: string
+  about?: string
+  adder: (onDone: () => void) => ComponentChildren
 }) {
+  const [version, setVersion] = useState(0)
+  return (
+    <>
+      <Heading text={title}>{adder(() => setVersion(version + 1))}</Heading>
+      {about && <p class="quiet">{about}</p>}
+      <List {...list} version={version} />
+    </>
+  )
+}
+
+/** A list that the node searches, sorts and cuts into pages, however long it is. */
+export function List<T extends object>({
+  of,
+  columns,
+  load,
+  name,
+  empty,
+  version = 0,
+  isInside = false,
+}: Listed<T>) {
   const [search, setSearch] = useNoted(isInside ? `${of}.search` : 'search')
   const [sort, setSort] = useNoted(isInside ? `${of}.sort` : 'sort')
   const [before, setBefore] = useState<unknown[]>([])
