@@ -20,6 +20,16 @@ record CopyPage(long sequence, long oldest, long latest, long first, List<Journa
   private static final int HEADER = 4 * Long.BYTES;
   private static final int EVENT_HEADER = 2 * Long.BYTES + Integer.BYTES;
 
+  /** Returns events for a {@link Repair}, which knows nothing of the log that they come from. */
+  static CopyPage ofRepair(long sequence, long first, List<JournalEntry> events) {
+    return new CopyPage(sequence, 0, 0, first, events);
+  }
+
+  /** Returns whether it belongs to a {@link Repair}: numbers begin with 1. */
+  boolean isOfRepair() {
+    return oldest == 0;
+  }
+
   /** Returns the position of the last event, 0 when there is none. */
   long position() {
     if (events.isEmpty()) {

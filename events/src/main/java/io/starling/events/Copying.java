@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.Executor;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -158,6 +159,16 @@ final class Copying {
     return missing == 0;
   }
 
+  /**
+   * Returns up to which number the events of a log have been on enough nodes: later ones get their
+   * copies from here. Empty while too few nodes have answered.
+   */
+  synchronized OptionalLong done(EventLog log) {
+    return missing == 0 && log.sequence() == sequence
+        ? OptionalLong.of(needed - 1)
+        : OptionalLong.empty();
+  }
+
   /** Returns whether there are events that fewer nodes have than shall. */
   synchronized boolean isMissingAny() {
     return missing > 0 && needed <= last;
@@ -249,14 +260,14 @@ final class Copying {
         .sorted(
             Comparator.comparingLong((Holder holder) -> holder.last)
                 .reversed()
-                .thenComparingInt(this::place))
+                .thenComparingInt(holder -> rank(holder.node, sequence)))
         .limit(original.copies())
         .toList();
   }
 
   /** Has each log prefer other nodes. */
-  private int place(Holder holder) {
-    return 31 * holder.node.name().hashCode() + Long.hashCode(sequence);
+  static int rank(RemoteNode node, long sequence) {
+    return 31 * node.name().hashCode() + Long.hashCode(sequence);
   }
 
   private boolean hasWhatIsLost(Holder holder) {

@@ -1,5 +1,6 @@
 package io.starling.events;
 
+import io.starling.events.Repair.Stretch;
 import io.starling.router.loop.Stamps;
 import io.starling.router.memory.EventPage;
 import io.starling.router.memory.HistoryStorage;
@@ -15,6 +16,7 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -38,6 +40,7 @@ final class DurableHistory implements NumberedHistory {
   private final EventWork work;
   private final EventFiles files;
   private final Recording recording;
+  private final Repair repair;
 
   private volatile @Nullable StoredNames names;
   private volatile CompletableFuture<?> namesRead = CompletableFuture.completedFuture(null);
@@ -61,6 +64,7 @@ final class DurableHistory implements NumberedHistory {
     this.work = work;
     this.files = files;
     this.recording = new Recording(name, settings, stamps, work, files, nodes);
+    this.repair = new Repair(name, nodes, new Logs(), work);
   }
 
   Recording recording() {
@@ -248,6 +252,46 @@ final class DurableHistory implements NumberedHistory {
   }
 
   // --------------------------------------------------------------------------------- copies
+
+  /** Looks how far consumers are, and which nodes are there; once a second. */
+  void lookAround() {
+    recording.lookAround();
+    repair.look();
+  }
+
+  /** Returns whether there are events that are on fewer nodes than they shall be. */
+  boolean lacksCopies() {
+    return recording.lacksCopies() || repair.lacksCopies();
+  }
+
+  /** What readers can get from this node. */
+  private final class Logs implements Repair.Logs {
+
+    @Override
+    public int copies() {
+      return settings().copies();
+    }
+
+    @Override
+    public List<Stretch> held() throws IOException {
+      List<Stretch> held = new ArrayList<>();
+      for (EventLog copy : files.held(settings())) {
+        held.add(upTo(copy.latest(), copy));
+      }
+      return held;
+    }
+
+    @Override
+    public @Nullable Stretch own() throws IOException {
+      EventLog own = files.own(settings());
+      OptionalLong copied = recording.copied(own);
+      return copied.isPresent() ? upTo(copied.getAsLong(), own) : null;
+    }
+
+    private Stretch upTo(long last, EventLog log) throws IOException {
+      return new Stretch(log, log.firstShown(oldestMillis()), last);
+    }
+  }
 
   /** Keeps events of another node; see {@link HistoryStorage#keep}. */
   void keep(byte[] events, LongConsumer then) {

@@ -13,11 +13,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HexFormat;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -26,9 +27,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a node has of a history on disk: its own events, and copies of those of other nodes, each
- * node's in a folder {@code copy-SEQUENCE}. They have the numbers of their originals, without gaps.
- * Searches find all of them in one order.
+ * What a node has of a history on disk: its own events, and copies of those of other nodes, each in
+ * a {@linkplain CopyName folder}. They have the numbers of their originals, without gaps. Searches
+ * find all of them in one order.
  *
  * <p>Threads: safe for all. All methods may wait for the disk, but for {@link #size}, {@link
  * #bytes} and {@link #times}.
@@ -36,8 +37,6 @@ import org.slf4j.LoggerFactory;
 final class EventFiles {
 
   private static final Logger LOG = LoggerFactory.getLogger(EventFiles.class);
-
-  private static final String COPY = "copy-";
 
   /** A log that is full has a part free that is less than this one. */
   private static final int SPARE = 8;
@@ -48,9 +47,12 @@ final class EventFiles {
   private final Supplier<List<Place>> readers;
   private final OwnSequence ownSequence;
 
+  /** Several nodes may send the same events at once. Taken before the lock of this. */
+  private final Object repairing = new Object();
+
   // Written under the lock of this.
   private volatile @Nullable EventLog own;
-  private @Nullable Map<Long, EventLog> copies;
+  private @Nullable Map<CopyName, EventLog> copies;
   private boolean hasEnded;
 
   /**
@@ -63,7 +65,7 @@ final class EventFiles {
     this.folder = folder;
     this.realm = realm;
     this.keys = keys;
-    this.ownSequence = new OwnSequence(folder, this::folderOf);
+    this.ownSequence = new OwnSequence(folder, sequence -> folderOf(CopyName.of(sequence)));
   }
 
   /** Returns this node's own events; opened anew when the disk has failed. */
@@ -134,8 +136,8 @@ final class EventFiles {
     log.holdFor(bounds.full() == Full.REFUSE ? readers.get() : List.of());
   }
 
-  private synchronized Map<Long, EventLog> copies(HistorySettings bounds) throws IOException {
-    Map<Long, EventLog> present = copies;
+  private synchronized Map<CopyName, EventLog> copies(HistorySettings bounds) throws IOException {
+    Map<CopyName, EventLog> present = copies;
     if (present == null) {
       present = new TreeMap<>();
       openMissing(present, bounds);
@@ -145,21 +147,23 @@ final class EventFiles {
   }
 
   /** Opens copies that are not open, as when the disk was full before. */
-  private void openMissing(Map<Long, EventLog> present, HistorySettings bounds) throws IOException {
-    for (long sequence : sequences()) {
-      if (present.containsKey(sequence)) {
+  private void openMissing(Map<CopyName, EventLog> present, HistorySettings bounds)
+      throws IOException {
+    for (CopyName name : names()) {
+      if (present.containsKey(name)) {
         continue;
       }
       try {
-        present.put(sequence, open(folderOf(sequence), bounds, new Numbers(sequence, 1)));
+        Numbers numbers = new Numbers(name.sequence(), Math.max(1, name.first()));
+        present.put(name, open(folderOf(name), bounds, numbers));
       } catch (IOException unusable) { // Without it the rest is found.
         LOG.atError().addKeyValue("error", unusable).log("copies of another node are left out");
       }
     }
   }
 
-  private List<Long> sequences() throws IOException {
-    return HistoryFolders.sequences(folder, COPY);
+  private List<CopyName> names() throws IOException {
+    return HistoryFolders.behind(CopyName.PREFIX, folder).stream().map(CopyName::parse).toList();
   }
 
   /**
@@ -167,9 +171,15 @@ final class EventFiles {
    * medium.
    *
    * @return the number of the last one that is here; 0 when there is none; or {@link
-   *     Copying#DIVERGED}
+   *     Copying#DIVERGED}; but see {@link #repair}
    */
   long keep(CopyPage page, HistorySettings bounds, long unixMillis) throws IOException {
+    if (page.isOfRepair()) {
+      synchronized (repairing) {
+        return repair(page, bounds);
+      }
+    }
+    forgetRepaired(page, bounds);
     EventLog copy = copy(page, bounds);
     if (copy == null) {
       return 0;
@@ -188,15 +198,16 @@ final class EventFiles {
   /** Returns the copy that events belong to: a new one when those of the present one are over. */
   private synchronized @Nullable EventLog copy(CopyPage page, HistorySettings bounds)
       throws IOException {
-    Map<Long, EventLog> all = copies(bounds);
-    EventLog copy = all.get(page.sequence());
+    Map<CopyName, EventLog> all = copies(bounds);
+    CopyName name = CopyName.of(page.sequence());
+    EventLog copy = all.get(name);
     boolean isOver = copy != null && (copy.size() == 0 || copy.latest() + 1 < page.oldest());
     if (copy != null && !isOver && copy.isUsable()) {
       return copy;
     }
-    Path where = folderOf(page.sequence());
+    Path where = folderOf(name);
     if (copy != null) {
-      all.remove(page.sequence());
+      all.remove(name);
       copy.close();
     }
     if (isOver) {
@@ -206,8 +217,81 @@ final class EventFiles {
       return null;
     }
     EventLog opened = open(where, bounds, new Numbers(page.sequence(), page.first()));
-    all.put(page.sequence(), opened);
+    all.put(name, opened);
     return opened;
+  }
+
+  /**
+   * Keeps those events of a {@link Repair} that are missing here.
+   *
+   * @return up to which number they are here without a gap, from their first on; or {@link
+   *     Repair#OWNED}
+   */
+  private long repair(CopyPage page, HistorySettings bounds) throws IOException {
+    if (own(bounds).sequence() == page.sequence()) {
+      return Repair.OWNED;
+    }
+    long missing = page.events().size();
+    for (EventLog copy : held(bounds)) {
+      if (copy.sequence() == page.sequence() && copy.has(page.first())) {
+        return copy.latest();
+      }
+      if (copy.sequence() == page.sequence() && copy.oldest() > page.first()) {
+        missing = Math.min(missing, copy.oldest() - page.first());
+      }
+    }
+    if (missing == 0) {
+      return page.first() - 1;
+    }
+    EventLog copy = repaired(page, bounds);
+    synchronized (copy) {
+      copy.follow(page.first(), page.events().subList(0, (int) missing));
+      return copy.latest();
+    }
+  }
+
+  /** Returns the copy that a repair goes on with, or a new one. */
+  private synchronized EventLog repaired(CopyPage page, HistorySettings bounds) throws IOException {
+    Map<CopyName, EventLog> all = copies(bounds);
+    for (CopyName name : repairsOf(page.sequence(), all)) {
+      EventLog copy = Objects.requireNonNull(all.get(name));
+      if (copy.isUsable() && copy.latest() + 1 == page.first()) {
+        return copy;
+      }
+    }
+    CopyName name = new CopyName(page.sequence(), page.first());
+    EventLog failed = all.remove(name);
+    if (failed != null) {
+      failed.close();
+    }
+    EventLog opened = open(folderOf(name), bounds, new Numbers(page.sequence(), page.first()));
+    all.put(name, opened);
+    return opened;
+  }
+
+  private static List<CopyName> repairsOf(long sequence, Map<CopyName, EventLog> all) {
+    return all.keySet().stream()
+        .filter(name -> name.sequence() == sequence && name.isOfRepair())
+        .toList();
+  }
+
+  /** Deletes what repairs have brought, when the original has forgotten all of it. */
+  private synchronized void forgetRepaired(CopyPage page, HistorySettings bounds)
+      throws IOException {
+    Map<CopyName, EventLog> all = copies(bounds);
+    for (CopyName name : repairsOf(page.sequence(), all)) {
+      if (Objects.requireNonNull(all.get(name)).latest() < page.oldest()) {
+        delete(name, all);
+      }
+    }
+  }
+
+  private void delete(CopyName name, Map<CopyName, EventLog> all) throws IOException {
+    EventLog copy = all.remove(name);
+    if (copy != null) {
+      copy.close();
+    }
+    HistoryFolders.delete(folderOf(name));
   }
 
   /** Returns the position of the latest event, also of other nodes; 0 when there is none. */
@@ -222,6 +306,12 @@ final class EventFiles {
       }
     }
     return latest;
+  }
+
+  /** Returns the copies. */
+  synchronized List<EventLog> held(HistorySettings bounds) throws IOException {
+    own(bounds); // Opening it may make one.
+    return List.copyOf(copies(bounds).values());
   }
 
   /** Returns the copies, and last this node's own events. */
@@ -296,9 +386,10 @@ final class EventFiles {
       return some.isEmpty() ? List.of() : some.getFirst();
     }
     Entry end = some.stream().map(List::getLast).min(order).orElseThrow();
+    Set<Long> publications = new HashSet<>(); // A copy may grow into what a repair has brought.
     return some.stream()
         .flatMap(List::stream)
-        .filter(entry -> order.compare(entry, end) <= 0)
+        .filter(entry -> order.compare(entry, end) <= 0 && publications.add(entry.event().id()))
         .sorted(order)
         .limit(wanted)
         .toList();
@@ -310,9 +401,9 @@ final class EventFiles {
    */
   synchronized void tidy(HistorySettings bounds, long unixMillis) throws IOException {
     openMissing(copies(bounds), bounds);
-    Iterator<Map.Entry<Long, EventLog>> all = copies(bounds).entrySet().iterator();
+    Iterator<Map.Entry<CopyName, EventLog>> all = copies(bounds).entrySet().iterator();
     while (all.hasNext()) {
-      Map.Entry<Long, EventLog> copy = all.next();
+      Map.Entry<CopyName, EventLog> copy = all.next();
       EventLog log = copy.getValue();
       synchronized (log) {
         hold(log, bounds);
@@ -344,8 +435,8 @@ final class EventFiles {
         || bytes >= bounds.bytes() - bounds.bytes() / SPARE;
   }
 
-  private Path folderOf(long sequence) {
-    return folder.resolve(COPY + HexFormat.of().toHexDigits(sequence));
+  private Path folderOf(CopyName name) {
+    return folder.resolve(name.folder());
   }
 
   /** Returns the number of this node's own events, 0 when they are not open. */
@@ -369,12 +460,8 @@ final class EventFiles {
   /** Deletes all events, also those of other nodes. This node's go on with the next number. */
   synchronized void clear(HistorySettings bounds) throws IOException {
     EventLog log = own(bounds); // First: opening it may make a copy.
-    for (long sequence : sequences()) {
-      EventLog copy = copies(bounds).remove(sequence);
-      if (copy != null) {
-        copy.close();
-      }
-      HistoryFolders.delete(folderOf(sequence));
+    for (CopyName name : names()) {
+      delete(name, copies(bounds));
     }
     log.forget(log.latest() + 1);
   }

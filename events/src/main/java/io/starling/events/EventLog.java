@@ -212,9 +212,7 @@ final class EventLog implements Closeable {
 
   /** Returns one event as it is on disk; none when it is forgotten or has yet to come. */
   List<JournalEntry> only(long number) throws IOException {
-    return number < oldest() || number > latest()
-        ? List.of()
-        : page(number, 1).stream().limit(1).toList();
+    return has(number) ? page(number, 1).stream().limit(1).toList() : List.of();
   }
 
   private List<JournalEntry> page(long from, long bytes) throws IOException {
@@ -419,10 +417,24 @@ final class EventLog implements Closeable {
     List<JournalEntry> events = page(from, bytes);
     if (events.isEmpty() ? first() > from : events.getFirst().millis() < since) {
       // Those before are forgotten, or over. One that is lost has no time: never back from it.
-      from = Math.max(Math.max(from, first()), Math.min(held, journal.since(since)));
+      from = Math.max(from, firstShown(since));
       events = page(from, bytes);
     }
     return new DiskRun(sequence, isOwn, from, last, events);
+  }
+
+  /**
+   * Returns the number of the first event that readers get.
+   *
+   * @param since the time of the oldest that is shown, in milliseconds since 1970
+   */
+  long firstShown(long since) throws IOException {
+    return Math.max(first(), Math.min(held, journal.since(since)));
+  }
+
+  /** Returns whether the event of a number is on disk. */
+  boolean has(long number) {
+    return oldest() <= number && number <= latest();
   }
 
   /** Returns the number of events. */

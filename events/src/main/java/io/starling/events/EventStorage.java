@@ -97,7 +97,7 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
 
   @Override
   public EventHistory open(Uri realm, HistorySettings settings, Stamps stamps) {
-    work.start(() -> recordings().forEach(Recording::lookAround), this::tidy);
+    work.start(() -> open.values().forEach(DurableHistory::lookAround), this::tidy);
     return open.compute(
         new Name(realm, settings.match(), settings.uri()),
         (name, present) -> {
@@ -212,22 +212,23 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
   /** Returns the histories whose latest events are on fewer nodes than they shall be. */
   public Map<String, String> copiesMissing() {
     return those(
-        Recording::lacksCopies,
-        "its events are on fewer nodes than `copies` says: too few can be reached");
+        DurableHistory::lacksCopies,
+        "its events are on fewer nodes than `copies` says: too few can be reached, or lost copies"
+            + " are being made again");
   }
 
   /** Returns the histories that refuse publications until consumers have done more. */
   public Map<String, String> full() {
     return those(
-        Recording::isFull,
+        history -> history.recording().isFull(),
         "it is full of events that a consumer has yet to do: publications are refused");
   }
 
-  private Map<String, String> those(Predicate<Recording> which, String reason) {
+  private Map<String, String> those(Predicate<DurableHistory> which, String reason) {
     Map<String, String> found = new TreeMap<>();
     open.forEach(
         (name, history) -> {
-          if (which.test(history.recording())) {
+          if (which.test(history)) {
             found.put(name.toString(), reason);
           }
         });

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -37,6 +38,8 @@ final class EventWork implements AutoCloseable {
   private final Clock clock;
   private final ThreadPoolExecutor writers = pool("events-write-");
   private final ThreadPoolExecutor readers = pool("events-read-");
+  private final ExecutorService repairs =
+      Executors.newSingleThreadExecutor(threads("events-repair-"));
   private final ScheduledExecutorService timer =
       Executors.newSingleThreadScheduledExecutor(threads("events-time-"));
 
@@ -119,6 +122,15 @@ final class EventWork implements AutoCloseable {
     }
   }
 
+  /** Runs a {@link Repair} when those of other histories are done: they are not to hurry. */
+  void repair(Runnable task) {
+    try {
+      repairs.execute(task);
+    } catch (RejectedExecutionException _) {
+      LOG.debug("nothing is repaired any more");
+    }
+  }
+
   /** Returns who runs what reads. */
   Executor readers() {
     return readers;
@@ -181,6 +193,7 @@ final class EventWork implements AutoCloseable {
   @Override
   public void close() {
     timer.shutdownNow();
+    repairs.shutdown(); // It may wait for other nodes, and ends with the files.
     writers.close();
     readers.close();
   }

@@ -83,18 +83,17 @@ record HistoryFolders(Path folder) {
     return all;
   }
 
-  /** Returns the sequences that the names in a history's folder have behind a prefix. */
-  static List<Long> sequences(Path folder, String prefix) throws IOException {
-    List<Long> sequences = new ArrayList<>();
+  /** Returns what the names in a history's folder have behind a prefix. */
+  static List<String> behind(String prefix, Path folder) throws IOException {
+    List<String> rests = new ArrayList<>();
     if (Files.isDirectory(folder)) {
       try (DirectoryStream<Path> found = Files.newDirectoryStream(folder, prefix + "*")) {
         for (Path one : found) {
-          String name = String.valueOf(one.getFileName()).substring(prefix.length());
-          sequences.add(HexFormat.fromHexDigitsToLong(name));
+          rests.add(String.valueOf(one.getFileName()).substring(prefix.length()));
         }
       }
     }
-    return sequences;
+    return rests;
   }
 
   /** Deletes a folder with all that is in it. */

@@ -86,7 +86,9 @@ record OwnSequence(Path folder, LongFunction<Path> copies) {
   }
 
   private List<Long> sequences(String prefix) throws IOException {
-    return HistoryFolders.sequences(folder, prefix);
+    return HistoryFolders.behind(prefix, folder).stream()
+        .map(HexFormat::fromHexDigitsToLong)
+        .toList();
   }
 
   private List<Path> contents() throws IOException {

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -134,7 +135,9 @@ final class Recording {
   /** Has later events follow those that another node has sent. */
   void heard(CopyPage page) {
     stamps.seen(page.position());
-    horizon.heard(page.sequence(), page.latest());
+    if (!page.isOfRepair()) {
+      horizon.heard(page.sequence(), page.latest());
+    }
   }
 
   /** Returns whether it takes more events now. */
@@ -384,6 +387,11 @@ final class Recording {
   /** Returns why events cannot be written now, or null. */
   @Nullable String trouble() {
     return trouble;
+  }
+
+  /** See {@link Copying#done}. */
+  OptionalLong copied(EventLog log) {
+    return copying.done(log);
   }
 
   /** Returns whether there are events that are on fewer nodes than they shall be. */

@@ -3,11 +3,14 @@ package io.starling.events;
 import io.starling.router.loop.Stamps;
 import io.starling.router.memory.EventHistory;
 import io.starling.router.memory.EventHistory.Entry;
+import io.starling.router.memory.EventPage;
 import io.starling.router.memory.HistoryStorage;
 import io.starling.router.memory.HistoryStorage.Copy;
 import io.starling.router.memory.KeptEvent;
 import io.starling.router.memory.NamedPublications;
+import io.starling.router.memory.NumberedHistory;
 import io.starling.router.memory.Place;
+import io.starling.router.memory.PlacedEvent;
 import io.starling.router.port.HistorySettings;
 import io.starling.router.port.NodeMessage;
 import io.starling.router.port.Outlet.Failure;
@@ -41,7 +44,8 @@ final class CopiedNode implements RemoteNode, RemoteRoutes, HistoryContext, Auto
   private final Path folder;
   private final HistorySettings settings;
   private final AtomicInteger sent = new AtomicInteger();
-  private EventStorage storage;
+  private final AtomicInteger starts = new AtomicInteger();
+  private volatile EventStorage storage;
   private EventHistory history;
   private NamedPublications named;
   private volatile boolean isAway;
@@ -51,7 +55,7 @@ final class CopiedNode implements RemoteNode, RemoteRoutes, HistoryContext, Auto
   /** Starts a node, and adds it to a cluster. */
   CopiedNode(List<CopiedNode> cluster, Path parent, HistorySettings settings) {
     this.cluster = cluster;
-    this.tag = cluster.size();
+    this.tag = cluster.stream().mapToInt(node -> node.tag + 1).max().orElse(0);
     this.folder = parent.resolve("node" + tag);
     this.settings = settings;
     this.storage = open();
@@ -60,6 +64,7 @@ final class CopiedNode implements RemoteNode, RemoteRoutes, HistoryContext, Auto
   }
 
   private EventStorage open() {
+    starts.incrementAndGet();
     EventStorage opened =
         new EventStorage(folder, EventSettings.DEFAULT, JournalKeys.NONE, Clock.systemUTC(), this);
     opened.copyBy(
@@ -105,6 +110,17 @@ final class CopiedNode implements RemoteNode, RemoteRoutes, HistoryContext, Auto
     meanwhile.accept(folder);
     storage = open();
     history = openHistory();
+  }
+
+  /** Starts the node again with an empty disk. */
+  void loseDisk() {
+    restart(HistoryFolders::delete);
+  }
+
+  /** Takes the node out of its cluster for ever. */
+  void remove() {
+    close();
+    cluster.remove(this);
   }
 
   /** Removes the realm, and makes another one of its name. */
@@ -215,6 +231,24 @@ final class CopiedNode implements RemoteNode, RemoteRoutes, HistoryContext, Auto
     }
   }
 
+  /** Reads the ids of all events that are here, as a subscriber would who begins with the first. */
+  List<Long> followed() {
+    NumberedHistory numbered = (NumberedHistory) history;
+    List<Long> all = new ArrayList<>();
+    Place place = Place.START;
+    while (true) {
+      EventPage page = numbered.next(place, 2_000, List.of(), true);
+      if (page.events().isEmpty()) {
+        return all;
+      }
+      place = page.start();
+      for (PlacedEvent event : page.events()) {
+        all.add(event.event().id());
+        place = place.with(event.sequence(), event.number());
+      }
+    }
+  }
+
   @Override
   public void close() {
     storage.close();
@@ -247,7 +281,7 @@ final class CopiedNode implements RemoteNode, RemoteRoutes, HistoryContext, Auto
 
   @Override
   public UUID process() {
-    return new UUID(0, tag);
+    return new UUID(starts.get(), tag);
   }
 
   @Override

@@ -15,8 +15,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 class CopyingTest {
 
   @TempDir Path folder;
-  private final List<CopiedNode> cluster = new ArrayList<>();
+  private final List<CopiedNode> cluster = new CopyOnWriteArrayList<>();
   private CopiedNode publisher;
   private CopiedNode other;
 

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -45,7 +46,7 @@ class DamagedHistoryTest {
   private static final String FIRST_FILE = "log-";
 
   @TempDir Path folder;
-  private final List<CopiedNode> cluster = new ArrayList<>();
+  private final List<CopiedNode> cluster = new CopyOnWriteArrayList<>();
   private CopiedNode owner;
   private CopiedNode holder;
   private Path files;

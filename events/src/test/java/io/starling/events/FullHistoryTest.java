@@ -14,8 +14,8 @@ import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 class FullHistoryTest {
 
   @TempDir Path folder;
-  private final List<CopiedNode> cluster = new ArrayList<>();
+  private final List<CopiedNode> cluster = new CopyOnWriteArrayList<>();
 
   @AfterEach
   void stop() {

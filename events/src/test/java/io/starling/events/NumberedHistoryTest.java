@@ -30,6 +30,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -197,7 +198,7 @@ class NumberedHistoryTest {
     HistorySettings settings =
         new HistorySettings(
             MatchPolicy.EXACT, TOPIC, 0, 0, Duration.ZERO, true, 2, MissingCopies.ACCEPT);
-    List<CopiedNode> cluster = new ArrayList<>();
+    List<CopiedNode> cluster = new CopyOnWriteArrayList<>();
     try (CopiedNode owner = new CopiedNode(cluster, folder, settings);
         CopiedNode holder = new CopiedNode(cluster, folder, settings)) {
       NumberedHistory original = (NumberedHistory) owner.history();

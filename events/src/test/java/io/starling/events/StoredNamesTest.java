@@ -9,8 +9,8 @@ import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 class StoredNamesTest {
 
   @TempDir Path folder;
-  private final List<CopiedNode> cluster = new ArrayList<>();
+  private final List<CopiedNode> cluster = new CopyOnWriteArrayList<>();
   private final long now = System.currentTimeMillis();
 
   @AfterEach

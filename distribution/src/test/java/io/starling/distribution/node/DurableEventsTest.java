@@ -10,12 +10,18 @@ import io.starling.client.SubscribeRequest;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -157,6 +163,45 @@ class DurableEventsTest {
           .extracting("args")
           .containsExactly(List.of("first"), List.of("second"));
     }
+  }
+
+  @Test
+  void eventsOutliveAllNodesThatHadThemWhenTheseAreReplaced(
+      @TempDir Path first, @TempDir Path second, @TempDir Path third) throws IOException {
+    TestNode one = TestNode.start(first, REALMS, TestNode.clustered("a"));
+    TestNode two = TestNode.start(second, REALMS, TestNode.joining("b", one));
+    publish(one.join("shop", Authentication.anonymous()), "com.shop.sold", "first");
+    publish(two.join("shop", Authentication.anonymous()), "com.shop.sold", "second");
+    try (TestNode three = TestNode.start(third, REALMS, TestNode.joining("c", two))) {
+      Authentication token = Authentication.wampCra("bootstrap", three.node().bootstrapToken());
+      WampClient root = three.join("starling.master", token);
+      WampClient reader = three.join("shop", Authentication.anonymous());
+      Path history = third.resolve("data/events/shop/prefix-com.shop.");
+      ConditionFactory soon = await().atMost(Duration.ofMinutes(1));
+
+      one.close();
+      soon.until(() -> TestNode.outcome(root, "starling.cluster.forget", "a").startsWith("done"));
+      soon.until(() -> hasEvents(history, "first", "second"));
+      two.close();
+
+      soon.untilAsserted(
+          () ->
+              assertThat(events(reader, "com.shop.sold", Map.of()))
+                  .extracting("args")
+                  .containsExactly(List.of("first"), List.of("second")));
+    }
+  }
+
+  private static boolean hasEvents(Path folder, String... texts) {
+    StringBuilder all = new StringBuilder();
+    try (Stream<Path> files = Files.walk(folder)) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        all.append(Files.readString(file, StandardCharsets.ISO_8859_1));
+      }
+    } catch (IOException | UncheckedIOException changing) {
+      return false;
+    }
+    return Stream.of(texts).allMatch(text -> all.indexOf(text) >= 0);
   }
 
   /** Follows a topic, and returns what comes. */

@@ -1,0 +1,192 @@
+package io.starling.events;
+
+import io.starling.router.memory.HistoryStorage;
+import io.starling.router.port.RemoteNode;
+import io.starling.store.log.JournalEntry;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Makes copies again that were lost with a disk, or have left the cluster with their node. {@link
+ * Copying} looks ahead only, and ends with the node that has written the events.
+ *
+ * <p>A disk goes only with its process. So whenever the cluster is whole and consists of other
+ * processes than before, a node asks all others for the events that it has, and sends those that
+ * too few have. A node that is merely away causes nothing: it comes back with its disk.
+ *
+ * <p>Threads: safe for all; never waits. The work is done on the one thread that a node has for it.
+ */
+final class Repair {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Repair.class);
+
+  /** What a node answers that writes the sequence still, and so looks after it. */
+  static final long OWNED = -4;
+
+  /** Between attempts. */
+  private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+  /** Nodes answer much sooner, or the link does for them. */
+  private static final long ANSWER_MINUTES = 1;
+
+  /** What a node has of a history. */
+  interface Logs {
+
+    /** Returns how many nodes shall have each event. */
+    int copies();
+
+    /** Returns the copies of other nodes' events; waits for the disk. */
+    List<Stretch> held() throws IOException;
+
+    /** Returns the own events that {@link Copying} is done with; null while that is not known. */
+    @Nullable Stretch own() throws IOException;
+  }
+
+  /** The events of a log from one number to another. */
+  record Stretch(EventLog log, long first, long last) {}
+
+  /** What an attempt holds for. */
+  private record Cluster(Set<UUID> processes, int copies) {}
+
+  /** How far a node has a sequence without a gap, from the number on that it was asked for. */
+  private record Answer(RemoteNode node, long last) {}
+
+  private final String name;
+  private final Copying.Nodes nodes;
+  private final Logs logs;
+  private final EventWork work;
+  private final AtomicBoolean isWorking = new AtomicBoolean();
+
+  private volatile @Nullable Cluster seen;
+  private volatile @Nullable Cluster repaired;
+  private volatile long nextAttempt = System.nanoTime();
+  private volatile boolean lacksCopies;
+
+  /**
+   * Makes one that has not looked yet.
+   *
+   * @param name of the history, for operators
+   */
+  Repair(String name, Copying.Nodes nodes, Logs logs, EventWork work) {
+    this.name = name;
+    this.nodes = nodes;
+    this.logs = logs;
+    this.work = work;
+  }
+
+  /** Returns whether events were found on too few nodes, and are not on enough yet. */
+  boolean lacksCopies() {
+    return lacksCopies;
+  }
+
+  /** Begins when it is due; once a second. */
+  void look() {
+    List<RemoteNode> others = nodes.reachable();
+    Cluster cluster =
+        new Cluster(
+            others.stream().map(RemoteNode::process).collect(Collectors.toSet()), logs.copies());
+    Cluster before = seen;
+    seen = nodes.isWhole() ? cluster : null; // Twice: a link ends a moment before the whole does.
+    boolean isSettled = cluster.equals(before) && cluster.equals(seen);
+    boolean isDue = !cluster.equals(repaired) && System.nanoTime() - nextAttempt >= 0;
+    if (isSettled && isDue && isWorking.compareAndSet(false, true)) {
+      work.repair(() -> attempt(cluster, others));
+    }
+  }
+
+  private void attempt(Cluster cluster, List<RemoteNode> others) {
+    try {
+      int wanted = Math.min(cluster.copies - 1, others.size());
+      if (wanted == 0 || repairAll(others, wanted)) {
+        repaired = cluster;
+      } else {
+        nextAttempt = System.nanoTime() + PAUSE_NANOS;
+      }
+      if (lacksCopies) {
+        LOG.atInfo().addKeyValue("history", name).log("lost copies of events are made again");
+      }
+      lacksCopies = false;
+    } catch (IOException | RuntimeException failure) {
+      nextAttempt = System.nanoTime() + PAUSE_NANOS;
+      LOG.atDebug().addKeyValue("history", name).addKeyValue("error", failure).log("no repair yet");
+    } finally {
+      isWorking.set(false);
+    }
+  }
+
+  /** Returns whether nothing is left to be looked at. */
+  private boolean repairAll(List<RemoteNode> others, int wanted) throws IOException {
+    for (Stretch copy : logs.held()) {
+      repair(copy, others, wanted);
+    }
+    Stretch own = logs.own();
+    if (own != null) {
+      repair(own, others, wanted);
+    }
+    return own != null;
+  }
+
+  /** Has so many other nodes keep some events. */
+  private void repair(Stretch events, List<RemoteNode> others, int wanted) throws IOException {
+    EventLog log = events.log;
+    long next = events.first;
+    while (next <= events.last) {
+      List<Answer> answers = ask(others, log.sequence(), next);
+      if (answers.stream().anyMatch(answer -> answer.last == OWNED)) {
+        return;
+      }
+      Answer needed = answers.get(wanted - 1);
+      if (needed.last >= next) {
+        next = needed.last + 1;
+      } else {
+        lacksCopies = true;
+        send(log, next, events.last, answers);
+      }
+      next = Math.max(next, log.oldest()); // Meanwhile the oldest are forgotten.
+    }
+  }
+
+  /** Returns the answers of all, those first that have most. Each sequence prefers other nodes. */
+  private List<Answer> ask(List<RemoteNode> others, long sequence, long number) {
+    CopyPage question = CopyPage.ofRepair(sequence, number, List.of());
+    List<CompletableFuture<Answer>> asked = new ArrayList<>();
+    others.forEach(node -> asked.add(send(node, question)));
+    return asked.stream()
+        .map(CompletableFuture::join)
+        .sorted(
+            Comparator.comparingLong(Answer::last)
+                .reversed()
+                .thenComparingInt(answer -> Copying.rank(answer.node, sequence)))
+        .toList();
+  }
+
+  /** Sends some events to the first node that has said that it lacks them. */
+  private void send(EventLog log, long first, long last, List<Answer> answers) throws IOException {
+    if (answers.stream().anyMatch(answer -> answer.last == HistoryStorage.REFUSED)) {
+      throw new IOException("a node does not tell what it has");
+    }
+    RemoteNode to =
+        answers.stream().filter(answer -> answer.last < first).findFirst().orElseThrow().node;
+    List<JournalEntry> events = log.page(first).stream().limit(last - first + 1).toList();
+    if (send(to, CopyPage.ofRepair(log.sequence(), first, events)).join().last < first) {
+      throw new IOException(to.name() + " does not keep the events");
+    }
+  }
+
+  private CompletableFuture<Answer> send(RemoteNode to, CopyPage page) {
+    CompletableFuture<Answer> answer = new CompletableFuture<>();
+    nodes.send(to, page.write(), last -> answer.complete(new Answer(to, last)));
+    return answer.orTimeout(ANSWER_MINUTES, TimeUnit.MINUTES);
+  }
+}
