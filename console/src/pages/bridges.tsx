@@ -143,7 +143,9 @@ const crossed = (traffic: Crossed | undefined) =>
 
 function Crossing({ span }: { span: Span }) {
   const refused = Object.entries(span.refused ?? {}).map(([what, why]) => `refused: ${what}: ${why}`)
-  const waits = Object.entries(span.waits ?? {}).map(([topic, since]) => `${topic} since ${instant(since)}`)
+  const waits = Object.entries(span.waits ?? {}).map(([topic, since]) =>
+    since === 'unknown' ? `perhaps of ${topic}` : `${topic} since ${instant(since)}`,
+  )
   return (
     <>
       <Facts
