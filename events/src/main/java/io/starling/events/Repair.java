@@ -70,6 +70,7 @@ final class Repair {
 
   private volatile @Nullable Cluster seen;
   private volatile @Nullable Cluster repaired;
+  private volatile @Nullable Cluster failed;
   private volatile long nextAttempt = System.nanoTime();
   private volatile boolean lacksCopies;
 
@@ -119,7 +120,13 @@ final class Repair {
       lacksCopies = false;
     } catch (IOException | RuntimeException failure) {
       nextAttempt = System.nanoTime() + PAUSE_NANOS;
-      LOG.atDebug().addKeyValue("history", name).addKeyValue("error", failure).log("no repair yet");
+      if (!cluster.equals(failed) && nodes.isWhole()) {
+        failed = cluster;
+        LOG.atWarn()
+            .addKeyValue("history", name)
+            .addKeyValue("error", failure.getMessage())
+            .log("lost copies of events cannot be made again yet; it is tried until they can");
+      }
     } finally {
       isWorking.set(false);
     }
