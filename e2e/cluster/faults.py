@@ -3,11 +3,13 @@
 import concurrent.futures
 import os
 import random
+import shutil
 import signal
 import time
 
 LONGEST = 4  # seconds; some faults are over before the others give a server up, and some are not
 FRESH = 4  # files
+CALM, REPAIR = 8, 90  # seconds without an alarm that tell that copies are made again, and seconds that this may take
 
 
 def _last():
@@ -61,6 +63,22 @@ def _cut_power(servers):
         list(pool.map(lambda server: server.start(), servers))
 
 
+def wipe(server, servers):
+    """Takes all events from a node of Starling, and waits as its manual tells operators to."""
+    server.kill()
+    shutil.rmtree(server.data / 'events')
+    server.start()
+    calm = time.monotonic()
+    deadline = calm + REPAIR
+    while time.monotonic() < calm + CALM:
+        if time.monotonic() > deadline:
+            raise TimeoutError('lost copies are not made again')
+        if not all(one.is_whole() and one.has_copies() for one in servers):
+            calm = time.monotonic()
+        time.sleep(0.2)
+    return f'{server.name} lost its events'
+
+
 def truncate(server, _):
     def cut(file, offset):
         file.truncate(offset)
@@ -88,5 +106,6 @@ def _damage(server, harm):
     return f'on {server.name}, {path.parent.name}/{path.name} at {offset} of {sizes[path]}'
 
 
-ALL = {fault.__name__: fault for fault in (kill, freeze, split, fill, power, blackout, truncate, flip)}
+ALL = {fault.__name__: fault for fault in (kill, freeze, split, fill, power, blackout, truncate, flip, wipe)}
+USUAL = [kind for kind in ALL if kind != 'wipe']  # beside damaged files, that would be two bad disks
 OF_BAD_DISKS = (truncate, flip)

@@ -29,11 +29,14 @@ def arguments():
     parser = argparse.ArgumentParser('scripts/durability', description=__doc__, formatter_class=argparse.ArgumentDefaultsHelpFormatter)
     parser.add_argument('times', nargs='?', type=int, default=200, help='how many faults')
     parser.add_argument('system', nargs='?', choices=SYSTEMS, default='starling', help='nats runs NATS_SERVER, or the command nats-server')
-    parser.add_argument('--faults', nargs='+', choices=faults.ALL, default=list(faults.ALL), help='their kinds, which take turns')
+    parser.add_argument('--faults', nargs='+', choices=faults.ALL, default=faults.USUAL, help='their kinds, which take turns')
     parser.add_argument('--rate', type=int, default=150, help='publications a second; more come just before a fault')
     parser.add_argument('--bad-disks', type=int, choices=(1, 2, 3), default=1, help='how many of the servers get damaged files')
     parser.add_argument('--logs', type=pathlib.Path, help='a folder for the logs of the servers')
-    return parser.parse_args()
+    options = parser.parse_args()
+    if 'wipe' in options.faults and options.system != 'starling':
+        parser.error('wipe is a fault for starling only')
+    return options
 
 
 def await_(condition, complaint):
