@@ -111,21 +111,25 @@ final class DurableHistory implements NumberedHistory {
     return recording.stored().thenApplyAsync(_ -> search.get(), work.readers());
   }
 
+  private Searches searches() {
+    return new Searches(files, settings());
+  }
+
   @Override
   public @Nullable Entry find(long publication, long now) {
-    Entry found = read(() -> files.find(publication, settings()));
+    Entry found = read(() -> searches().find(publication));
     return found == null || found.position() <= over() ? null : found;
   }
 
   @Override
   public List<Entry> after(long after, int wanted, long now) {
-    return read(() -> files.after(Math.max(after, over()), wanted, settings()));
+    return read(() -> searches().after(Math.max(after, over()), wanted));
   }
 
   @Override
   public List<Entry> before(long before, int wanted, long now) {
     long over = over();
-    return read(() -> files.before(before, wanted, settings())).stream()
+    return read(() -> searches().before(before, wanted)).stream()
         .filter(entry -> entry.position() > over)
         .toList();
   }
@@ -149,12 +153,12 @@ final class DurableHistory implements NumberedHistory {
   }
 
   private List<DiskRun> runs(Place place, int bytes) {
-    return read(() -> files.behind(place, bytes, oldestMillis(), settings()));
+    return read(() -> searches().behind(place, bytes, oldestMillis()));
   }
 
   @Override
   public @Nullable Place behind(long publication) {
-    return read(() -> files.behind(publication, settings()));
+    return read(() -> searches().behind(publication));
   }
 
   /** Returns the position of the last event whose time is over. */
