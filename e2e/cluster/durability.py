@@ -35,15 +35,14 @@ class Server(Daemon):
 
     def is_whole(self):
         """Whether it is linked to all others."""
-        return self._metric(rb'starling_cluster_members\{.*state="up".*}') == self._members
+        return float(re.search(rb'^starling_cluster_members\{.*state="up".*} (.+)', self._metrics(), re.MULTILINE)[1]) == self._members
 
     def has_copies(self):
         """Whether its events are on as many nodes as they shall be, for all it knows."""
-        return self._metric(rb'starling_alarm\{.*name="event_copies_missing".*}') == 0
+        return not re.search(rb'^starling_alarm\{.*name="event_copies_missing"', self._metrics(), re.MULTILINE)
 
-    def _metric(self, pattern):
-        _, _, metrics = self.machine.within(lambda: http_get(self.address('admin-http'), '/metrics'))
-        return float(re.search(rb'^%s (.+)' % pattern, metrics, re.MULTILINE)[1])
+    def _metrics(self):
+        return self.machine.within(lambda: http_get(self.address('admin-http'), '/metrics'))[2]
 
     def has_room_again(self):
         """It goes on by itself after its disk was full."""
