@@ -97,6 +97,10 @@ final class Repair {
     Cluster cluster =
         new Cluster(
             others.stream().map(RemoteNode::process).collect(Collectors.toSet()), logs.copies());
+    Cluster done = repaired;
+    if (done != null && !done.processes.containsAll(cluster.processes)) {
+      repaired = null; // A newcomer may take copies, and be gone before the cluster is whole.
+    }
     Cluster before = seen;
     seen = nodes.isWhole() ? cluster : null; // Twice: a link ends a moment before the whole does.
     boolean isSettled = cluster.equals(before) && cluster.equals(seen);
