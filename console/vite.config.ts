@@ -3,7 +3,7 @@ import { defineConfig, type Plugin } from 'vite'
 
 /** What to do about each alarm, from the manual's table: a module that maps names to texts. */
 function advice(): Plugin {
-  const page = new URL('../docs/operations.md', import.meta.url)
+  const page = new URL('../docs/alarms.md', import.meta.url)
   const row = /^\| `([a-z_]+)` \| [^|]* \| ([^|]*) \|$/gm
   const text = (markdown: string) => markdown.replace(/\[([^\]]*)\]\([^)]*\)/g, '$1').replaceAll('`', '')
   return {

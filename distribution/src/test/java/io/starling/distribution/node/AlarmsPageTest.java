@@ -60,13 +60,9 @@ class AlarmsPageTest {
 
   @Test
   void eachConditionHasARowInTheManual() throws IOException {
-    String page = Files.readString(Path.of("../docs/operations.md"));
-    String section = page.substring(page.indexOf("### Find out what is wrong"));
+    String page = Files.readString(Path.of("../docs/alarms.md"));
 
-    assertThat(
-            ROW.matcher(section.substring(0, section.indexOf("\n### ", 1)))
-                .results()
-                .map(row -> row.group(1)))
+    assertThat(ROW.matcher(page).results().map(row -> row.group(1)))
         .containsExactlyInAnyOrderElementsOf(conditions.keySet());
   }
 
