@@ -271,6 +271,9 @@ limits:
   # as the objects of a JSON body: of all together, and of one.
   values-size: 0                       # a quarter of the heap
   values-per-request: 0                # an eighth of the heap
+  # Memory for data that the node holds outside sessions, such as in-memory histories and the events
+  # that consumers and bridges have read. One realm can use up to half of it.
+  memory-budget: 0                     # three eighths of the heap
   # Memory for documents of realms that are uploaded in parts.
   upload-size: 0                       # a sixteenth of the heap
   # Messages a second that a trace has from each node, and how long it may last.

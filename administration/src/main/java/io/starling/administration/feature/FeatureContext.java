@@ -1,6 +1,7 @@
 package io.starling.administration.feature;
 
 import io.netty.channel.EventLoop;
+import io.starling.router.port.MemoryBudget;
 import io.starling.router.port.Origin;
 import io.starling.router.port.ValueMemory;
 import io.starling.security.authentication.LoginSecret;
@@ -69,6 +70,11 @@ public interface FeatureContext {
 
   /** Returns the memory for what is in requests and answers. */
   ValueMemory values();
+
+  /** Returns the node's budget for events, pages and parsed payloads that a feature holds. */
+  default MemoryBudget budget() {
+    return values().budget();
+  }
 
   /** Returns the longest message, in bytes. */
   int messageSize();

@@ -3,6 +3,7 @@ package io.starling.router.loop;
 import io.starling.router.port.Counter;
 import io.starling.router.port.Counters;
 import io.starling.router.port.Limits;
+import io.starling.router.port.MemoryBudget;
 import io.starling.router.port.MemoryPressure;
 import io.starling.router.port.Observer;
 import io.starling.router.port.Passage;
@@ -142,6 +143,11 @@ public final class Loop {
   /** Returns the memory for what is read of calls that other modules answer. */
   public ValueMemory values() {
     return values;
+  }
+
+  /** Returns the node's budget for memory that is held outside sessions. */
+  public MemoryBudget budget() {
+    return values.budget();
   }
 
   /** Says which memory the loop shares with others for that. */

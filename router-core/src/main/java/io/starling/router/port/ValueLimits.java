@@ -8,6 +8,7 @@ import io.starling.settings.Key;
  *
  * @param size for all requests together, in bytes
  * @param requestSize for one request, in bytes
+ * @param budget the size of the {@link MemoryBudget}, which includes the requests, in bytes
  */
 public record ValueLimits(
     @Key(
@@ -29,14 +30,36 @@ public record ValueLimits(
             max = "1024GiB",
             zero = "an eighth of the heap",
             doc = "The same for one request. Usual records in JSON take ten times their text.")
-        long requestSize) {
+        long requestSize,
+    @Key(
+            name = "memory-budget",
+            bytes = true,
+            fallback = "0",
+            min = "16MiB",
+            max = "1024GiB",
+            zero = "three eighths of the heap",
+            doc =
+                "Memory for data that the node holds outside sessions, such as in-memory histories"
+                    + " and the events that consumers and bridges have read. One realm can use up"
+                    + " to half of it.")
+        long budget) {
 
   /** The defaults for the heap of this process. */
   public static final ValueLimits DEFAULT = new ValueLimits(0, 0).ofHeap();
 
+  /** Creates limits with the default budget. */
+  public ValueLimits(long size, long requestSize) {
+    this(size, requestSize, 0);
+  }
+
   /** Returns the same with parts of the heap for what is zero. */
   public ValueLimits ofHeap() {
     long heap = Runtime.getRuntime().maxMemory();
-    return new ValueLimits(size == 0 ? heap / 4 : size, requestSize == 0 ? heap / 8 : requestSize);
+    long requests = size == 0 ? heap / 4 : size;
+    return new ValueLimits(
+        requests,
+        requestSize == 0 ? heap / 8 : requestSize,
+        // The default budget never undercuts a larger values-size.
+        budget == 0 ? Math.max(heap / 8 * 3, requests) : budget);
   }
 }

@@ -1,7 +1,5 @@
 package io.starling.router.port;
 
-import io.starling.wamp.message.WampUris;
-import io.starling.wamp.uri.Uri;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongConsumer;
@@ -19,6 +17,9 @@ import java.util.function.LongConsumer;
  * }</pre>
  *
  * <p>Small requests have room of their own, so large ones keep nobody out.
+ *
+ * <p>This memory is the part of the node's {@link #budget} that belongs to no realm. Small requests
+ * may overdraw the budget, so administrators can still act when it is used up.
  *
  * <p>Threads: safe for all; of a {@link Share} one takes at a time, and any closes it.
  */
@@ -39,42 +40,19 @@ public final class ValueMemory {
   private static final long PORTION_MAX = 16 << 10;
 
   /** A request wants more than there is for it. */
-  public static final class Refusal extends IllegalArgumentException {
+  public static final class Refusal extends MemoryRefusal {
 
     private static final long serialVersionUID = 1;
 
-    private final boolean isFull;
-
     private Refusal(String text, boolean isFull) {
-      super(text);
-      this.isFull = isFull;
-    }
-
-    /** Returns whether other requests have what this one wants, so that it may be tried again. */
-    public boolean isFull() {
-      return isFull;
-    }
-
-    /** Returns what callers are told. */
-    public Uri error() {
-      return isFull ? WampUris.UNAVAILABLE : WampUris.PAYLOAD_SIZE_EXCEEDED;
-    }
-
-    /** Why, for people. */
-    public String text() {
-      return String.valueOf(getMessage());
-    }
-
-    /** Clients can cause it at will. */
-    @Override
-    public synchronized Throwable fillInStackTrace() {
-      return this;
+      super(text, isFull);
     }
   }
 
   /** What one request has. */
   public final class Share implements LongConsumer, AutoCloseable {
 
+    private final Reservation charged = requests.open();
     private long has;
     private long unused;
     private boolean isClosed;
@@ -114,6 +92,12 @@ public final class ValueMemory {
               "there is no memory for what the request has in it: limits.values-size", true);
         }
       } while (!taken.compareAndSet(others, others + bytes));
+      if (has + bytes <= SMALL) {
+        charged.resize(has + bytes);
+      } else if (!charged.tryResize(has + bytes)) {
+        taken.addAndGet(-bytes);
+        throw refusal("the node's memory budget is in use: limits.memory-budget", true);
+      }
       has += bytes;
       unused += bytes;
     }
@@ -125,20 +109,32 @@ public final class ValueMemory {
 
     /** Gives all of it back, whichever thread has it: the request is done. */
     @Override
-    public synchronized void close() {
-      taken.addAndGet(-has);
-      has = 0;
-      isClosed = true;
+    public void close() {
+      synchronized (this) {
+        taken.addAndGet(-has);
+        has = 0;
+        isClosed = true;
+      }
+      charged.close();
     }
   }
 
   private final ValueLimits limits;
+  private final MemoryAccount requests;
   private final AtomicLong taken = new AtomicLong();
   private final LongAdder refused = new LongAdder();
 
   /** Makes a memory of which nothing is taken. */
   public ValueMemory(ValueLimits limits) {
     this.limits = limits;
+    this.requests =
+        new MemoryBudget(limits.ofHeap().budget(), limits.requestSize())
+            .account(MemoryBudget.NO_REALM, MemoryHolder.REQUESTS);
+  }
+
+  /** Returns the node's memory budget, which requests share with all other holders. */
+  public MemoryBudget budget() {
+    return requests.budget();
   }
 
   /** Begins a request. */

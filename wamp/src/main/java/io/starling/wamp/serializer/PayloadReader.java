@@ -93,6 +93,34 @@ public final class PayloadReader {
   }
 
   /**
+   * Returns how many bytes reading both the positional and the keyword arguments charges to the
+   * memory argument. It scans the payload without creating values, so a caller can reserve the
+   * memory first, or reject a payload that can never fit.
+   *
+   * @throws ProtocolViolation if the payload is malformed
+   */
+  public long parsedSize(Payload payload) {
+    return switch (payload) {
+      case ValuePayload _ -> 0;
+      case EncodedPayload encoded ->
+          parsedSize(encoded, ValueKind.LIST, encoded.argsIndex(), encoded.argsLength())
+              + parsedSize(encoded, ValueKind.DICT, encoded.kwargsIndex(), encoded.kwargsLength());
+    };
+  }
+
+  private long parsedSize(EncodedPayload payload, ValueKind container, int index, int length) {
+    if (length == 0) {
+      return 0;
+    }
+    TokenReader in = begin(payload, index, length);
+    try {
+      return ValueReader.sizeOfContents(container, in);
+    } finally {
+      in.end();
+    }
+  }
+
+  /**
    * Returns whether a payload is exactly one positional argument; what that is, is not looked at.
    *
    * <p>This is the form of payloads in passthru mode (WAMP, "Payload Passthru Mode").

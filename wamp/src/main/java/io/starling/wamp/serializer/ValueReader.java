@@ -68,6 +68,20 @@ final class ValueReader {
     };
   }
 
+  /** Returns what {@link #elements} or {@link #pairs} would charge, without creating the values. */
+  static long sizeOfContents(ValueKind container, TokenReader in) {
+    long size = 0;
+    while (in.more()) {
+      size += container == ValueKind.DICT ? pair(key(in)) : ELEMENT;
+      ValueKind kind = in.next();
+      size += size(kind, in);
+      if (kind == ValueKind.LIST || kind == ValueKind.DICT) {
+        size += sizeOfContents(kind, in);
+      }
+    }
+    return size;
+  }
+
   /** Reads the elements of the list just entered. */
   List<@Nullable Object> elements(TokenReader in, LongConsumer memory) {
     List<@Nullable Object> list = new ArrayList<>();

@@ -1,0 +1,54 @@
+package io.starling.router.port;
+
+import io.starling.wamp.uri.Uri;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * One holder's access to the {@link MemoryBudget} in one realm. An account is only a handle: it is
+ * cheap to create and needs no closing.
+ *
+ * <p>Threads: safe for all.
+ */
+public record MemoryAccount(MemoryBudget budget, Uri realm, MemoryHolder holder) {
+
+  /** Returns an empty reservation, which can grow. */
+  public Reservation open() {
+    return new Reservation(this, 0);
+  }
+
+  /**
+   * Reserves memory for one item now.
+   *
+   * @throws MemoryRefusal if the memory is in use, or if the item exceeds {@link #itemLimit}
+   */
+  public Reservation reserve(long bytes) {
+    if (bytes > itemLimit()) {
+      throw budget.tooLarge(this, bytes);
+    }
+    if (!budget.take(this, bytes)) {
+      throw budget.full(this);
+    }
+    return new Reservation(this, bytes);
+  }
+
+  /**
+   * Reserves memory for one item as soon as it is free. An account serves its waiters in order.
+   *
+   * <p>The future may complete on any thread that releases memory, so its callback should only hand
+   * the reservation to the caller's own thread. Cancel the future to stop waiting; if that fails,
+   * close the reservation. Do not wait while holding memory that only the waiter would release.
+   *
+   * @return the reservation; fails with a {@link MemoryRefusal} if the item exceeds {@link
+   *     #itemLimit} or the account has too many waiters
+   */
+  public CompletableFuture<Reservation> reserveWhenFree(long bytes) {
+    return bytes > itemLimit()
+        ? CompletableFuture.failedFuture(budget.tooLarge(this, bytes))
+        : budget.enqueue(this, bytes);
+  }
+
+  /** Returns the size of the largest item, in bytes. It does not depend on the current load. */
+  public long itemLimit() {
+    return budget.itemLimit(holder);
+  }
+}

@@ -1,0 +1,42 @@
+package io.starling.router.port;
+
+import java.util.Locale;
+
+/**
+ * What memory of the {@link MemoryBudget} is used for.
+ *
+ * <p>Each holder is limited to a percentage of its realm's share. The holders that keep memory
+ * indefinitely add up to less than 100%, so they cannot starve the holders that wait for memory.
+ */
+public enum MemoryHolder {
+  /** Parsed HTTP requests and administrative calls; see {@link ValueMemory}. */
+  REQUESTS(100),
+  /** Pages that {@code wamp.subscription.get_events} reads from a history. */
+  HISTORY_READS(75),
+  /** Pages that subscribers with {@code x_after} read from a history. */
+  FOLLOWERS(75),
+  /** Events that durable consumers have read or parsed. */
+  CONSUMERS(75),
+  /** Events and calls that bridges have read or parsed. */
+  BRIDGES(75),
+  /** Events in histories that are not durable. */
+  HISTORIES(60),
+  /** The deduplication ids ({@code x_id}) of recent publications. */
+  DEDUPLICATION_IDS(25);
+
+  private final int percent;
+
+  MemoryHolder(int percent) {
+    this.percent = percent;
+  }
+
+  /** Returns the name in metrics, messages and the node's status. */
+  public String label() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+
+  /** Returns how many bytes of a realm's share this holder may use. */
+  long partOf(long share) {
+    return share / 100 * percent;
+  }
+}
