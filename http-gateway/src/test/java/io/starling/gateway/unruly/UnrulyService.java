@@ -132,11 +132,13 @@ public final class UnrulyService implements AutoCloseable {
 
   private void serve(Line line) {
     try (line) {
-      script.serve(line);
+      try {
+        script.serve(line);
+      } catch (RuntimeException wrong) {
+        mistake.compareAndSet(null, wrong); // Before the client sees the connection close.
+      }
     } catch (IOException _) {
       // The client has closed it.
-    } catch (RuntimeException wrong) {
-      mistake.compareAndSet(null, wrong);
     } finally {
       lines.remove(line);
     }
