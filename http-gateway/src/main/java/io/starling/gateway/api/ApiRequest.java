@@ -297,7 +297,7 @@ final class ApiRequest {
           if (flowing.hasBegun()) {
             flowing.end(response != null);
           } else if (response != null) {
-            step(() -> forwarded(response));
+            step(() -> forwarded(Forwarding.filtered(operation, response)));
           } else {
             LOG.atDebug().setCause(failure).log("a service behind the gateway has failed");
             fail(Forwarding.refusal(failure));

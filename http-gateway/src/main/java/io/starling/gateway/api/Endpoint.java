@@ -79,6 +79,7 @@ record Endpoint(
      * Sends the request to an HTTP service. What is null goes as it came.
      *
      * @param dropped the headers with which clients log in, if the service must not get them
+     * @param dropsCookies whether cookies are removed in both directions
      */
     record Forward(
         Upstream upstream,
@@ -90,7 +91,8 @@ record Endpoint(
         Expression connectTimeout,
         Expression timeout,
         Expression retries,
-        List<String> dropped)
+        List<String> dropped,
+        boolean dropsCookies)
         implements Action {
 
       /** Returns whether nobody asks for more of the body than its octets. */

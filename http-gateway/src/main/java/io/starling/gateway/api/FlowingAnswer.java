@@ -70,7 +70,7 @@ final class FlowingAnswer implements AnswerReader {
               ? Forwarding.answer(
                   reply,
                   Context.of(Map.of()),
-                  new Upstreams.Response(status, headers, NOTHING),
+                  Forwarding.filtered(operation, new Upstreams.Response(status, headers, NOTHING)),
                   Bodies.JSON)
               : null;
     } catch (ExpressionException | IllegalArgumentException unfit) {

@@ -114,12 +114,18 @@ final class Forwarding {
         ofOneHopRemoved(
                 forward.headers() == null ? came : Rendered.headers(forward.headers(), context))
             .remove(HttpHeaderNames.CONTENT_LENGTH);
-    for (String name : forward.dropped()) {
-      if (Objects.equals(sent.get(name), came.get(name))) { // Else the node logs in itself.
-        sent.remove(name);
-      }
+    forward.dropped().forEach(name -> removeIfFromClient(name, sent, came));
+    if (forward.dropsCookies()) {
+      removeIfFromClient(HttpHeaderNames.COOKIE, sent, came);
     }
     return sent;
+  }
+
+  /** Removes a header, unless the specification has given it a value of its own. */
+  private static void removeIfFromClient(CharSequence name, HttpHeaders sent, HttpHeaders came) {
+    if (Objects.equals(sent.get(name), came.get(name))) {
+      sent.remove(name);
+    }
   }
 
   private static String uri(@Nullable Expression said, Context context, String otherwise) {
@@ -197,6 +203,16 @@ final class Forwarding {
 
   static boolean isError(int status) {
     return status >= FIRST_OF_ERRORS;
+  }
+
+  /** Returns the response of a service without the headers that the operation drops. */
+  static Upstreams.Response filtered(Operation operation, Upstreams.Response response) {
+    return operation.action() instanceof Action.Forward forward && forward.dropsCookies()
+        ? new Upstreams.Response(
+            response.status(),
+            response.headers().copy().remove(HttpHeaderNames.SET_COOKIE),
+            response.body())
+        : response;
   }
 
   /** Returns what a specification says of an answer; null for nothing. */

@@ -160,7 +160,27 @@ final class OperationReader {
         orDefault(action, "connect_timeout"),
         orDefault(action, "timeout"),
         orDefault(action, "retries"),
-        dropped(action, headers));
+        dropped(action, headers),
+        dropsCookies(action));
+  }
+
+  /** Returns whether cookies are removed from requests and responses. */
+  private boolean dropsCookies(Fields action) {
+    String cookies = action.text("cookies", "");
+    switch (cookies) {
+      case "drop", "pass" -> {}
+      case "" -> {
+        if (action.text("credentials", "").equals("drop")) {
+          findings.warn(
+              action.pointer(),
+              "credentials: drop does not remove cookies; add cookies: drop to remove them, or"
+                  + " cookies: pass if the service needs them");
+        }
+      }
+      default ->
+          findings.fault(action.pointer("cookies"), "must be pass or drop, found " + cookies);
+    }
+    return cookies.equals("drop");
   }
 
   /** Returns the headers with which clients log in, if the service must not get them. */

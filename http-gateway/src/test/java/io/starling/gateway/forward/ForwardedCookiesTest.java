@@ -1,0 +1,118 @@
+package io.starling.gateway.forward;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.starling.client.auth.Authentication;
+import io.starling.gateway.testing.HttpApi;
+import io.starling.gateway.testing.SmallNode;
+import io.starling.gateway.unruly.Asked;
+import io.starling.gateway.unruly.UnrulyService;
+import java.io.IOException;
+import java.net.http.HttpResponse;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The key {@code cookies} of a {@code forward} action. */
+@Timeout(60)
+class ForwardedCookiesTest {
+
+  private static final String REALMS =
+      """
+      realms:
+        - uri: com.market
+          authmethods: [wampcra]
+          groups: [{name: keepers}]
+          users: [{username: keeper, password: let me in, groups: [keepers]}]
+          sources: [{usernames: all, authmethod: wampcra}]
+          grants: [{permissions: [wamp.call], roles: [keepers], uri: starling., match: prefix}]
+      gateway: {forward: {allow: [127.0.0.0/8]}}
+      """;
+
+  private static final String SPECIFICATION =
+      """
+      {"id": "service", "realm_uri": "com.market", "defaults": {"timeout": 20000},
+       "versions": {"1.0": {"base_path": "/", "paths": {
+         "/page": {"get": {"action": {"type": "forward", "host": "%s" %s} %s}}}}}}
+      """;
+
+  private UnrulyService service;
+  private SmallNode node;
+
+  @BeforeEach
+  void start() throws IOException {
+    service =
+        UnrulyService.scripted(
+            line -> {
+              for (Asked asked = line.next(); asked != null; asked = line.next()) {
+                line.send(
+                    "HTTP/1.1 200 OK\r\nSet-Cookie: a=1\r\nSet-Cookie: b=2\r\n"
+                        + "Content-Type: %s\r\n".formatted(asked.header("X-Type"))
+                        + "Content-Length: 2\r\n\r\nok");
+              }
+            });
+    node = SmallNode.withGateway(REALMS);
+  }
+
+  @AfterEach
+  void stop() throws IOException {
+    node.close();
+    service.close();
+  }
+
+  /** Returns the warnings with the rest of the result. */
+  private String load(String actionKeys, String operationKeys) {
+    return String.valueOf(
+        node.join("com.market", Authentication.wampCra("keeper", "let me in"))
+            .call(
+                "starling.api.load",
+                SPECIFICATION.formatted(service.url(), actionKeys, operationKeys))
+            .join()
+            .value());
+  }
+
+  private List<String> cookiesSetBy(String mediaType) {
+    HttpResponse<String> response =
+        new HttpApi(node.listeners())
+            .send("GET", "/page", "", "Cookie", "session=secret", "X-Type", mediaType);
+    assertThat(response.statusCode()).isEqualTo(200);
+    return response.headers().allValues("Set-Cookie");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"text/plain", "text/event-stream"})
+  void dropRemovesCookiesInBothDirections(String mediaType) {
+    load(", \"cookies\": \"drop\"", "");
+    assertThat(cookiesSetBy(mediaType)).isEmpty();
+    assertThat(service.asked().getLast().header("Cookie")).isNullOrEmpty();
+  }
+
+  @Test
+  void dropKeepsTheCookiesOfTheSpecification() {
+    load(
+        ", \"cookies\": \"drop\", \"headers\": {\"cookie\": \"gateway=1\"}",
+        ", \"response\": {\"on_result\": {\"headers\": {\"set-cookie\": \"c=3\"}}}");
+    assertThat(cookiesSetBy("text/plain")).containsExactly("c=3");
+    assertThat(service.asked().getLast().header("Cookie")).isEqualTo("gateway=1");
+  }
+
+  @Test
+  void cookiesPassByDefaultAndDroppingOnlyCredentialsWarns() {
+    assertThat(load(", \"credentials\": \"drop\"", "")).contains("add cookies: drop");
+    assertThat(cookiesSetBy("text/plain")).containsExactly("a=1", "b=2");
+    assertThat(service.asked().getLast().header("Cookie")).isEqualTo("session=secret");
+    assertThat(load(", \"credentials\": \"drop\", \"cookies\": \"pass\"", ""))
+        .doesNotContain("cookies");
+  }
+
+  @Test
+  void anUnknownValueIsRefused() {
+    assertThatThrownBy(() -> load(", \"cookies\": \"keep\"", ""))
+        .hasMessageContaining("must be pass or drop, found keep");
+  }
+}
