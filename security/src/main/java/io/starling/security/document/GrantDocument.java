@@ -132,7 +132,20 @@ final class GrantDocument {
                   + "' means URIs with as many components; write match: prefix for all that begin"
                   + " so, or match: wildcard");
         }
+        if (policy == MatchPolicy.PREFIX && effect != Grant.Effect.DENY) {
+          warnOfOpenPrefix(resource, text);
+        }
         to.add(new Resource(uri, policy));
+      }
+    }
+
+    /** WAMP compares a prefix character by character, so it can end inside a component. */
+    private void warnOfOpenPrefix(Section resource, String prefix) {
+      if (!prefix.endsWith(".") && !StarredUri.is(prefix) && !isPresent.test(prefix)) {
+        resource.remark(
+            "uri",
+            "the prefix '%1$s' also allows URIs such as '%1$s_admin.delete'; write '%1$s.' to allow only the URIs below it"
+                .formatted(prefix));
       }
     }
 

@@ -371,6 +371,23 @@ class RealmDocumentsTest {
   }
 
   @Test
+  void aPrefixGrantThatEndsInsideAComponentIsAcceptedWithAWarning() {
+    assertThat(read(List.of(shop("grants", prefixGrant("com.app.order")))).remarks())
+        .extracting(DocumentProblem::toString)
+        .containsExactly(
+            "[0].grants[0].uri: the prefix 'com.app.order' also allows URIs such as"
+                + " 'com.app.order_admin.delete'; write 'com.app.order.' to allow only the URIs"
+                + " below it");
+    assertThat(read(List.of(shop("grants", prefixGrant("com.app.order.")))).remarks()).isEmpty();
+    assertThat(read(List.of(shop("grants", prefixGrant("")))).remarks()).isEmpty();
+  }
+
+  private static Map<String, Object> prefixGrant(String uri) {
+    return Map.of(
+        "permissions", List.of("wamp.call"), "roles", "all", "uri", uri, "match", "prefix");
+  }
+
+  @Test
   void aStarInsideAUriClosesNothingSoADenialWithOneIsRefused() {
     assertThatThrownBy(() -> readOne(shop("grants", grantOn("com.secret.*", "deny"))))
         .hasMessage(
