@@ -20,3 +20,11 @@ def test_one_set_of_options_serves_short_commands_and_the_load_generator(tmp_pat
     options = (tmp_path / 'root/opt/starling/client.options').read_text()
     assert '-XX:+UseSerialGC' in options
     assert 'CompileThresholdScaling' not in options and 'noNative' not in options
+
+
+def test_a_directory_with_other_files_is_refused_and_kept(tmp_path):
+    (tmp_path / 'notes.txt').write_text('mine')
+    for script in ('docker/make-root', 'scripts/release'):
+        made = subprocess.run([ROOT / script, tmp_path], capture_output=True, text=True, timeout=DEADLINE, check=False)
+        assert (made.returncode, 'is not empty' in made.stderr) == (1, True), made.stderr
+        assert [each.name for each in tmp_path.iterdir()] == ['notes.txt']

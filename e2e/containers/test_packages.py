@@ -22,6 +22,7 @@ SYSTEMD = ('--systemd=always', *(f'--mount=type=tmpfs,destination={folder},notmp
 @pytest.fixture(scope='module')
 def packages(tmp_path_factory):
     made = tmp_path_factory.mktemp('packages')
+    (made / 'notes.txt').write_text('not a package')
     subprocess.run([PACKAGES / 'build', made], env={**os.environ, 'LEVEL': '0'}, check=True, timeout=4 * DEADLINE, stdout=subprocess.DEVNULL)
     return made
 
@@ -39,6 +40,10 @@ def machine(packages):
     run('until systemctl is-active sysinit.target; do sleep 0.1; done; rm -f /usr/sbin/policy-rc.d')
     yield run
     podman('rm', '--force', '--time=0', name, check=False)
+
+
+def test_the_build_keeps_other_files_in_its_directory(packages):
+    assert (packages / 'notes.txt').read_text() == 'not a package'
 
 
 def test_lintian_has_nothing_to_say(packages):
