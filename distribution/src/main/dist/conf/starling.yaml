@@ -353,6 +353,7 @@ log:
 
 metrics:
   enabled: true
+  require-login: false                 # true: only for administrators and observers
 
 events:                                # of topics with durable: true, see docs/durable-events.md
   queue-size: 64MiB                    # memory for events that wait for the disk

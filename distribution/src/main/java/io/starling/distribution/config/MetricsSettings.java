@@ -6,7 +6,14 @@ import io.starling.settings.Key;
  * The section {@code metrics}.
  *
  * @param enabled whether {@code /metrics} is served
+ * @param requireLogin whether {@code /metrics} needs a login that may read the node's status
  */
 public record MetricsSettings(
     @Key(fallback = "true", doc = "Serves metrics for Prometheus on the admin listener.")
-        boolean enabled) {}
+        boolean enabled,
+    @Key(
+            fallback = "false",
+            doc =
+                "Serves `/metrics` only to administrators and observers of the master realm."
+                    + " Metrics contain the names of realms, bridges and consumers.")
+        boolean requireLogin) {}

@@ -2,8 +2,11 @@ package io.starling.distribution.node;
 
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
+import io.starling.distribution.config.MetricsSettings;
+import io.starling.gateway.admin.AdminApi;
 import io.starling.transport.http.HttpExchange;
 import io.starling.transport.http.HttpRoutes;
+import io.starling.wamp.uri.Uri;
 import java.time.Instant;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -22,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class AdminRoutes {
   private static final String PROMETHEUS = "text/plain; version=0.0.4; charset=utf-8";
+  private static final Uri NODE_STATUS = Uri.of("starling.node.status");
 
   private AdminRoutes() {}
 
@@ -29,10 +33,10 @@ final class AdminRoutes {
    * Makes the routes.
    *
    * @param suspended when listeners were suspended, by their names
-   * @param metrics writes the metrics, which takes longer than an event loop may; null for none
+   * @param metrics the result of {@link #metrics}; null if metrics are switched off
    */
   static HttpRoutes of(
-      Readiness readiness, Map<String, Instant> suspended, @Nullable Supplier<String> metrics) {
+      Readiness readiness, Map<String, Instant> suspended, HttpRoutes.@Nullable Handler metrics) {
     HttpRoutes routes =
         new HttpRoutes()
             .add(
@@ -45,9 +49,19 @@ final class AdminRoutes {
                 exchange -> exchange.respond(HttpResponseStatus.OK, "live\n"))
             .add(HttpMethod.GET, "/ready", exchange -> ready(exchange, readiness, suspended));
     if (metrics != null) {
-      routes.add(HttpMethod.GET, "/metrics", exchange -> metrics(exchange, metrics));
+      routes.add(HttpMethod.GET, "/metrics", metrics);
     }
     return routes;
+  }
+
+  /**
+   * Returns the handler of {@code /metrics}.
+   *
+   * @param text writes the metrics, which takes longer than an event loop may
+   */
+  static HttpRoutes.Handler metrics(MetricsSettings settings, AdminApi api, Supplier<String> text) {
+    HttpRoutes.Handler open = exchange -> metrics(exchange, text);
+    return settings.requireLogin() ? api.onlyForCallersOf(NODE_STATUS, open) : open;
   }
 
   private static void ready(

@@ -173,14 +173,14 @@ public final class Node {
         .with(new ListenerProcedures(listeners).all())
         .with(new NodeProcedures(view, lastHour, alarms, reload).all());
     try {
+      AdminApi api = adminApi();
+      HttpRoutes.Handler metricsPage =
+          configuration.metrics().enabled()
+              ? AdminRoutes.metrics(configuration.metrics(), api, this::writeMetrics)
+              : null;
       HttpRoutes admin =
           ConsoleFiles.addTo(
-                  adminApi()
-                      .addTo(
-                          AdminRoutes.of(
-                              readiness,
-                              listeners.suspended(),
-                              configuration.metrics().enabled() ? this::writeMetrics : null)))
+                  api.addTo(AdminRoutes.of(readiness, listeners.suspended(), metricsPage)))
               .withFrontPage(FrontPages.ofAdministration(version))
               .withBodies(configuration.limits().messages().messageSize().toIntBytes());
       openListeners(effective, admin);

@@ -33,6 +33,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -147,6 +148,26 @@ public final class AdminApi {
     return listener;
   }
 
+  /**
+   * Returns a handler that requires a login, and passes a request on only if its user can call a
+   * procedure.
+   *
+   * @param procedure takes no arguments and changes nothing; it is called for each request
+   */
+  public HttpRoutes.Handler onlyForCallersOf(Uri procedure, HttpRoutes.Handler handler) {
+    return exchange ->
+        admit(
+            exchange,
+            request -> {
+              try {
+                requirePermission(request, procedure);
+                handler.handle(exchange);
+              } catch (RuntimeException failure) {
+                exchange.respond(failed(request, failure).response());
+              }
+            });
+  }
+
   /** Lets clients of this name log in anew, since something of their user has changed. */
   public void forget(String authid) {
     door.sessions().forget(authid);
@@ -154,12 +175,25 @@ public final class AdminApi {
 
   // ---------------------------------------------------------------------------- requests
 
+  private void handle(HttpExchange exchange) {
+    admit(
+        exchange,
+        request -> {
+          ProgressEvents events = new ProgressEvents(exchange);
+          Answer answer = answer(request, events);
+          request.body().forget();
+          if (!events.end(answer)) {
+            exchange.respond(answer.response());
+          }
+        });
+  }
+
   /**
    * Those who wait for their login take memory that is bounded, and no place from others. Pages of
    * strangers are refused before, whatever they ask for: a browser adds the login that it
    * remembers.
    */
-  private void handle(HttpExchange exchange) {
+  private void admit(HttpExchange exchange, Consumer<Request> work) {
     if (!door.admits(exchange)) {
       return;
     }
@@ -167,13 +201,8 @@ public final class AdminApi {
       Request request = Request.of(exchange, door.values());
       Thread.startVirtualThread(
           () -> {
-            ProgressEvents events = new ProgressEvents(exchange);
             try (ValueMemory.Share _ = request.memory()) {
-              Answer answer = answer(request, events);
-              request.body().forget();
-              if (!events.end(answer)) {
-                exchange.respond(answer.response());
-              }
+              work.accept(request);
             }
           });
     } catch (ApiError refusal) {
@@ -185,26 +214,51 @@ public final class AdminApi {
     try {
       return served(request, events);
     } catch (RuntimeException failure) {
-      return ApiError.of(
-              failure,
-              new ApiError(500, "internal_error", "the router failed at this request"),
-              bug ->
-                  LOG.atError()
-                      .setCause(bug)
-                      .addKeyValue("path", request.rawPath())
-                      .log("a request failed"))
-          .answer();
+      return failed(request, failure);
+    }
+  }
+
+  private static Answer failed(Request request, RuntimeException failure) {
+    return ApiError.of(
+            failure,
+            new ApiError(500, "internal_error", "the router failed at this request"),
+            bug ->
+                LOG.atError()
+                    .setCause(bug)
+                    .addKeyValue("path", request.rawPath())
+                    .log("a request failed"))
+        .answer();
+  }
+
+  private void requireOpen() {
+    if (!isOpen.getAsBoolean()) {
+      throw ApiError.busy("the node is starting or stopping");
+    }
+  }
+
+  private Uri realm(Request request) {
+    return request.realm() == null ? settings.masterRealm() : Uri.of(request.realm());
+  }
+
+  private ActingSession logIn(Request request) {
+    Credential credential = Credential.of(realm(request), request.authorization());
+    return door.sessions().session(credential, request.origin()).join();
+  }
+
+  private void requirePermission(Request request, Uri procedure) {
+    requireOpen();
+    CallOptions options = CallOptions.DEFAULT.withTimeoutMillis(settings.callTimeout().toMillis());
+    Payload nothing = Payload.of(List.of(), Map.of());
+    if (logIn(request).call(procedure, nothing, options, request.memory()).join()
+        instanceof CallOutcome.Failure failure) {
+      throw refusal(failure);
     }
   }
 
   private Answer served(Request request, ProgressEvents events) {
-    if (!isOpen.getAsBoolean()) {
-      throw ApiError.busy("the node is starting or stopping");
-    }
+    requireOpen();
     Match match = match(request);
-    Uri realm = request.realm() == null ? settings.masterRealm() : Uri.of(request.realm());
-    Credential credential = Credential.of(realm, request.authorization());
-    ActingSession session = door.sessions().session(credential, request.origin()).join();
+    ActingSession session = logIn(request);
     request.body().waitsNoMore(request.memory());
     Semaphore places = request.takesEvents() ? followers : requests;
     if (!places.tryAcquire()) {
@@ -213,7 +267,7 @@ public final class AdminApi {
     try {
       Route.Asked asked =
           request.body().isLarge()
-              ? door.sessions().inTurn(realm, () -> match.route.asked(request, match.path))
+              ? door.sessions().inTurn(realm(request), () -> match.route.asked(request, match.path))
               : match.route.asked(request, match.path);
       return told(match.route, request, outcome(session, asked, request, events));
     } finally {
@@ -269,12 +323,14 @@ public final class AdminApi {
 
   // ---------------------------------------------------------------------------- answers
 
+  private static ApiError refusal(CallOutcome.Failure failure) {
+    Object text = failure.args().isEmpty() ? failure.error() : failure.args().getFirst();
+    return ApiError.of(failure.error(), String.valueOf(text));
+  }
+
   private static Answer told(Route route, Request request, CallOutcome outcome) {
     return switch (outcome) {
-      case CallOutcome.Failure failure -> {
-        Object text = failure.args().isEmpty() ? failure.error() : failure.args().getFirst();
-        throw ApiError.of(failure.error(), String.valueOf(text));
-      }
+      case CallOutcome.Failure failure -> throw refusal(failure);
       case CallOutcome.Result result when route.procedure() == null ->
           new Answer(
               200,
