@@ -1,0 +1,50 @@
+package io.starling.router.port;
+
+import io.starling.wamp.uri.MatchPolicy;
+import io.starling.wamp.uri.Uri;
+import java.util.Arrays;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks the topic or procedure patterns that administrators write in documents. WAMP treats {@code
+ * *} as an ordinary character, so {@code com.shop.*} is a valid URI that matches nothing its author
+ * meant.
+ */
+public final class UriPatterns {
+
+  private UriPatterns() {}
+
+  /**
+   * Returns what is wrong with a pattern and how to correct it, or null if nothing is wrong. The
+   * message starts with the quoted URI.
+   */
+  public static @Nullable String mistake(MatchPolicy match, Uri uri) {
+    String text = uri.text();
+    if (text.contains("*")) {
+      return "'" + text + "' matches only a literal '*'; " + withoutStars(text);
+    }
+    if (uri.isValid(match.rule(false))) {
+      return null;
+    }
+    if (text.endsWith(".") && uri.isValid(MatchPolicy.PREFIX.rule(false))) {
+      return "'" + text + "' ends with a dot; add match: prefix, or remove the dot";
+    }
+    if (text.contains(".") && uri.isValid(MatchPolicy.WILDCARD.rule(false))) {
+      return "'" + text + "' has an empty component, which needs match: wildcard";
+    }
+    return "'" + text + "' is not a valid URI for match: " + match.wireName();
+  }
+
+  private static String withoutStars(String text) {
+    String prefix = text.replaceFirst("\\*+$", "");
+    if (!prefix.contains("*")) {
+      return "write '" + prefix + "' with match: prefix";
+    }
+    String wildcard =
+        Arrays.stream(text.split("\\.", -1))
+            .map(component -> component.contains("*") ? "" : component)
+            .collect(Collectors.joining("."));
+    return "write '" + wildcard + "' with match: wildcard";
+  }
+}
