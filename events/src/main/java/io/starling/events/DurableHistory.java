@@ -1,9 +1,7 @@
 package io.starling.events;
 
-import io.starling.events.Repair.Stretch;
 import io.starling.router.loop.Stamps;
 import io.starling.router.memory.EventPage;
-import io.starling.router.memory.HistoryStorage;
 import io.starling.router.memory.KeptEvent;
 import io.starling.router.memory.NamedPublications;
 import io.starling.router.memory.NumberedHistory;
@@ -16,10 +14,8 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -40,7 +36,7 @@ final class DurableHistory implements NumberedHistory {
   private final EventWork work;
   private final EventFiles files;
   private final Recording recording;
-  private final Repair repair;
+  private final Replicas replicas;
 
   private volatile @Nullable StoredNames names;
   private volatile CompletableFuture<?> namesRead = CompletableFuture.completedFuture(null);
@@ -64,7 +60,8 @@ final class DurableHistory implements NumberedHistory {
     this.work = work;
     this.files = files;
     this.recording = new Recording(name, settings, stamps, work, files, nodes);
-    this.repair = new Repair(name, nodes, new Logs(), work);
+    this.replicas =
+        new Replicas(name, incarnation, recording, work, files, nodes, this::tellNamesUpTo);
   }
 
   Recording recording() {
@@ -169,8 +166,7 @@ final class DurableHistory implements NumberedHistory {
 
   /** Returns the time from which on events are shown; 0 for any. */
   private long oldestMillis() {
-    long time = settings().time().toMillis();
-    return time == 0 ? 0 : work.unixMillis() - time;
+    return recording.oldestMillis();
   }
 
   /**
@@ -257,70 +253,7 @@ final class DurableHistory implements NumberedHistory {
 
   // --------------------------------------------------------------------------------- copies
 
-  /** Looks how far consumers are, and which nodes are there; once a second. */
-  void lookAround() {
-    recording.lookAround();
-    repair.look();
-  }
-
-  /** Returns whether there are events that are on fewer nodes than they shall be. */
-  boolean lacksCopies() {
-    return recording.lacksCopies() || repair.lacksCopies();
-  }
-
-  /** What readers can get from this node. */
-  private final class Logs implements Repair.Logs {
-
-    @Override
-    public int copies() {
-      return settings().copies();
-    }
-
-    @Override
-    public List<Stretch> held() throws IOException {
-      List<Stretch> held = new ArrayList<>();
-      for (EventLog copy : files.held(settings())) {
-        held.add(upTo(copy.latest(), copy));
-      }
-      return held;
-    }
-
-    @Override
-    public @Nullable Stretch own() throws IOException {
-      EventLog own = files.own(settings());
-      OptionalLong copied = recording.copied(own);
-      return copied.isPresent() ? upTo(copied.getAsLong(), own) : null;
-    }
-
-    private Stretch upTo(long last, EventLog log) throws IOException {
-      return new Stretch(log, log.firstShown(oldestMillis()), last);
-    }
-  }
-
-  /** Keeps events of another node; see {@link HistoryStorage#keep}. */
-  void keep(byte[] events, LongConsumer then) {
-    ByteBuffer ours = incarnation.open(events);
-    if (ours == null || !work.takeCopy(events.length)) {
-      then.accept(HistoryStorage.REFUSED);
-      return;
-    }
-    work.write(
-        () -> {
-          long last = HistoryStorage.REFUSED;
-          try {
-            CopyPage page = CopyPage.read(ours);
-            recording.heard(page);
-            last = files.keep(page, settings(), work.unixMillis());
-            tellNamesUpTo(last, page);
-          } catch (IOException | RuntimeException failure) {
-            LOG.atWarn()
-                .addKeyValue("history", name)
-                .addKeyValue("error", failure)
-                .log("copies of another node are not written");
-          } finally {
-            work.giveCopy(events.length);
-            then.accept(last);
-          }
-        });
+  Replicas replicas() {
+    return replicas;
   }
 }

@@ -97,7 +97,7 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
 
   @Override
   public EventHistory open(Uri realm, HistorySettings settings, Stamps stamps) {
-    work.start(() -> open.values().forEach(DurableHistory::lookAround), this::tidy);
+    work.start(this::lookAround, this::tidy);
     return open.compute(
         new Name(realm, settings.match(), settings.uri()),
         (name, present) -> {
@@ -119,6 +119,13 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
 
   private Stream<Recording> recordings() {
     return open.values().stream().map(DurableHistory::recording);
+  }
+
+  private void lookAround() {
+    for (DurableHistory history : open.values()) {
+      history.recording().lookAround();
+      history.replicas().check();
+    }
   }
 
   /** Those that keep copies of a history. */
@@ -162,7 +169,7 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
     if (history == null) {
       then.accept(REFUSED);
     } else {
-      history.keep(copy.events(), then);
+      history.replicas().keep(copy.events(), then);
     }
   }
 
@@ -212,7 +219,7 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
   /** Returns the histories whose latest events are on fewer nodes than they shall be. */
   public Map<String, String> copiesMissing() {
     return those(
-        DurableHistory::lacksCopies,
+        history -> history.replicas().areMissing(),
         "its events are on fewer nodes than `copies` says: too few can be reached, or lost copies"
             + " are being made again");
   }

@@ -127,6 +127,12 @@ final class Recording {
     settings = bounds;
   }
 
+  /** Returns the time before which events have expired; 0 if events never expire. */
+  long oldestMillis() {
+    long time = settings.time().toMillis();
+    return time == 0 ? 0 : work.unixMillis() - time;
+  }
+
   /** Returns a position behind all events that were added so far. */
   long position() {
     return stamps.next(work.unixMillis());

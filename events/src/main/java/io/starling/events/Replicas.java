@@ -1,0 +1,127 @@
+package io.starling.events;
+
+import io.starling.events.Repair.Stretch;
+import io.starling.router.memory.HistoryStorage;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The replicas of one history: stores the events that other nodes send, and restores replicas that
+ * were lost.
+ *
+ * <p>Threads: safe for all; never waits for the disk.
+ */
+final class Replicas {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Replicas.class);
+
+  /** Is notified of the events that other nodes send. */
+  @FunctionalInterface
+  interface Listener {
+
+    /**
+     * Called after a page was handled.
+     *
+     * @param last the number of the last event of its sequence that is stored here
+     */
+    void stored(long last, CopyPage page);
+  }
+
+  private final String name;
+  private final Incarnation incarnation;
+  private final Recording recording;
+  private final EventWork work;
+  private final EventFiles files;
+  private final Listener listener;
+  private final Repair repair;
+
+  Replicas(
+      String name,
+      Incarnation incarnation,
+      Recording recording,
+      EventWork work,
+      EventFiles files,
+      Copying.Nodes nodes,
+      Listener listener) {
+    this.name = name;
+    this.incarnation = incarnation;
+    this.recording = recording;
+    this.work = work;
+    this.files = files;
+    this.listener = listener;
+    this.repair = new Repair(name, nodes, new Logs(), work);
+  }
+
+  /** Starts a repair if one is due. Called once a second. */
+  void check() {
+    repair.look();
+  }
+
+  /** Returns whether some events have fewer replicas than the settings require. */
+  boolean areMissing() {
+    return recording.lacksCopies() || repair.lacksCopies();
+  }
+
+  /** Stores events of another node; see {@link HistoryStorage#keep}. */
+  void keep(byte[] events, LongConsumer then) {
+    ByteBuffer ours = incarnation.open(events);
+    if (ours == null || !work.takeCopy(events.length)) {
+      then.accept(HistoryStorage.REFUSED);
+      return;
+    }
+    work.write(
+        () -> {
+          long last = HistoryStorage.REFUSED;
+          try {
+            CopyPage page = CopyPage.read(ours);
+            recording.heard(page);
+            last = files.keep(page, recording.settings(), work.unixMillis());
+            listener.stored(last, page);
+          } catch (IOException | RuntimeException failure) {
+            LOG.atWarn()
+                .addKeyValue("history", name)
+                .addKeyValue("error", failure)
+                .log("copies of another node are not written");
+          } finally {
+            work.giveCopy(events.length);
+            then.accept(last);
+          }
+        });
+  }
+
+  /** The events that readers can get from this node. */
+  private final class Logs implements Repair.Logs {
+
+    @Override
+    public int copies() {
+      return recording.settings().copies();
+    }
+
+    @Override
+    public List<Stretch> held() throws IOException {
+      List<Stretch> held = new ArrayList<>();
+      for (EventLog copy : files.held(recording.settings())) {
+        held.add(upTo(copy.latest(), copy));
+      }
+      return held;
+    }
+
+    @Override
+    public @Nullable Stretch own() throws IOException {
+      EventLog own = files.own(recording.settings());
+      OptionalLong copied = recording.copied(own);
+      return copied.isPresent() ? upTo(copied.getAsLong(), own) : null;
+    }
+
+    private Stretch upTo(long last, EventLog log) throws IOException {
+      return new Stretch(log, log.firstShown(recording.oldestMillis()), last);
+    }
+  }
+}
