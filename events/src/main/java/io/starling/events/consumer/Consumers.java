@@ -2,6 +2,7 @@ package io.starling.events.consumer;
 
 import io.starling.events.consumer.Definition.Creator;
 import io.starling.events.consumer.DurableConsumer.FullName;
+import io.starling.events.consumer.ProgressWriter.Update;
 import io.starling.router.Router;
 import io.starling.router.port.Authorizer;
 import io.starling.security.authorization.DirectoryAuthorizer;
@@ -11,10 +12,10 @@ import io.starling.security.token.SecretStore;
 import io.starling.security.token.SecretStore.Kept;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -60,7 +61,7 @@ final class Consumers implements Surroundings, AutoCloseable {
 
   private final String node;
   private final Supplier<Set<String>> members;
-  private final SecretStore store;
+  private final ProgressWriter progress;
   private final Authorizer rights;
   private final HandlerGuard guard;
   private final Map<FullName, DurableConsumer> all = new ConcurrentHashMap<>();
@@ -118,7 +119,7 @@ final class Consumers implements Surroundings, AutoCloseable {
       HandlerGuard guard) {
     this.node = node;
     this.members = members;
-    this.store = store;
+    this.progress = new ProgressWriter(store);
     this.rights = new DirectoryAuthorizer(directory);
     this.unread = new Unread(directory, all.values());
     this.guard = guard;
@@ -381,49 +382,31 @@ final class Consumers implements Surroundings, AutoCloseable {
     if (isWriting || changed.isEmpty()) {
       return;
     }
-    Map<DurableConsumer, Report> reports = new LinkedHashMap<>();
-    Map<DurableConsumer, List<String>> outdated = new HashMap<>();
+    List<Update> updates = new ArrayList<>();
     for (DurableConsumer consumer : List.copyOf(changed)) {
       changed.remove(consumer);
       boolean drives = consumer.dispatch() != null || isWaiting(consumer);
       Report report = consumer.report(!drives);
+      FullName id = consumer.id();
       if (consumer.definition() == null) {
-        outdated.put(consumer, List.copyOf(consumer.reports().keySet()));
+        updates.add(new Update(id, null, List.copyOf(consumer.reports().keySet())));
       } else if (report != null && !report.equals(consumer.reports().get(node))) {
-        reports.put(consumer, report);
-        outdated.put(consumer, drives ? consumer.outdated() : List.of());
+        List<String> outdated = drives ? consumer.outdated() : List.of();
+        updates.add(new Update(id, report.entry(id.realm()), outdated));
       }
     }
     isWriting = true;
     writer.execute(
         () -> {
           try {
-            store.change(writing -> write(writing, reports, outdated));
-          } catch (RuntimeException unkept) {
-            changed.addAll(reports.keySet());
-            LOG.atWarn()
-                .addKeyValue("error", unkept.getMessage())
-                .log("it cannot be written how far durable consumers are; events may come again");
+            progress.save(updates).stream()
+                .map(all::get)
+                .filter(Objects::nonNull)
+                .forEach(changed::add);
           } finally {
             later(() -> isWriting = false, 0);
           }
         });
-  }
-
-  private static boolean write(
-      SecretStore.Writing writing,
-      Map<DurableConsumer, Report> reports,
-      Map<DurableConsumer, List<String>> outdated) {
-    reports.forEach((consumer, report) -> writing.put(report.entry(consumer.id().realm())));
-    outdated.forEach(
-        (consumer, nodes) ->
-            nodes.forEach(
-                other ->
-                    writing.remove(
-                        consumer.id().realm(),
-                        Report.KIND,
-                        Report.id(consumer.id().name(), other))));
-    return true;
   }
 
   // ---------------------------------------------------------------------------- surroundings

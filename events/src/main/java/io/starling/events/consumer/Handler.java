@@ -89,8 +89,8 @@ final class Handler {
   void giveUp(Delivery delivery, Failure failure, Consumer<@Nullable String> then) {
     Map<String, Object> reason = details(delivery);
     reason.put("consumer", definition.name());
-    reason.put("error", failure.error());
-    reason.put("message", failure.text());
+    reason.put("error", ErrorText.shorten(failure.error().text()));
+    reason.put("message", ErrorText.shorten(failure.text()));
     Uri topic = Objects.requireNonNull(definition.document().deadLetter());
     router.publish(
         definition.realm(),

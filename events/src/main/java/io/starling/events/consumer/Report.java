@@ -48,6 +48,12 @@ record Report(
 
     static final State NEW = new State(0, 0, null, null);
 
+    /** Limits the strings, so that a report always fits in the store. */
+    State {
+      waits = ErrorText.shortenOrNull(waits);
+      lastError = ErrorText.shortenOrNull(lastError);
+    }
+
     boolean isResting() {
       return behindSince == 0 && waits == null;
     }
