@@ -279,6 +279,7 @@ limits:
   # Messages a second that a trace has from each node, and how long it may last.
   trace-rate: 200
   trace-time: 10m
+  traces-per-realm: 16                 # per user in the master realm
   # Percent of the heap in use from which on new sessions are refused, then publishers slowed, and
   # then the heaviest sessions closed.
   memory-short: 80

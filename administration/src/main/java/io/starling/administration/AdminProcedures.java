@@ -5,6 +5,7 @@ import static io.starling.administration.AdminProcedure.ofRealm;
 
 import io.starling.administration.AdminProcedure.Scope;
 import io.starling.administration.backup.Backups;
+import io.starling.router.port.MemoryBudget;
 import io.starling.router.port.Quotas;
 import io.starling.router.port.ServiceCall;
 import io.starling.router.port.Services;
@@ -118,11 +119,13 @@ public final class AdminProcedures implements Services {
    *
    * @param node the name of this node
    * @param quotas of this node, for realms that have none of their own
+   * @param budget is charged with the messages that traces keep
    */
-  public AdminProcedures with(MetaApi meta, String node, TraceSettings settings, Quotas quotas) {
+  public AdminProcedures with(
+      MetaApi meta, String node, TraceSettings settings, Quotas quotas, MemoryBudget budget) {
     MetaApi all = ofAllNodes(meta);
     RightsProcedures rights = new RightsProcedures(context, this::isForAdministrators);
-    TraceProcedures added = new TraceProcedures(context, all, masterRealm, node, settings);
+    TraceProcedures added = new TraceProcedures(context, all, masterRealm, node, settings, budget);
     traces = added;
     return with(new WhyProcedures(all, rights, quotas).all()).with(added.all());
   }

@@ -5,7 +5,11 @@ import static io.starling.administration.Argument.flag;
 import static io.starling.administration.Argument.number;
 import static io.starling.administration.Argument.text;
 
+import io.starling.router.memory.ValueSize;
 import io.starling.router.port.CallOutcome;
+import io.starling.router.port.MemoryBudget;
+import io.starling.router.port.MemoryHolder;
+import io.starling.router.port.Reservation;
 import io.starling.router.port.ServiceCall;
 import io.starling.security.directory.Realm;
 import io.starling.security.model.DynamicAuthenticator;
@@ -51,11 +55,16 @@ final class TraceProcedures {
 
   private static final int PASSAGES_UNSEEN = 10_000;
 
+  /** What the encoded payload of a traced message takes at most, in bytes. */
+  private static final int PAYLOAD_BYTES = 2 << 10;
+
   private final AdminContext context;
   private final MetaApi meta;
   private final Uri masterRealm;
   private final String node;
   private final TraceSettings settings;
+  private final TraceSlots slots;
+  private final MemoryBudget budget;
 
   /** Is open for each session that has had a trace. */
   private final Map<Long, CountDownLatch> sessions = new ConcurrentHashMap<>();
@@ -66,12 +75,19 @@ final class TraceProcedures {
    * @param node the name of this node
    */
   TraceProcedures(
-      AdminContext context, MetaApi meta, Uri masterRealm, String node, TraceSettings settings) {
+      AdminContext context,
+      MetaApi meta,
+      Uri masterRealm,
+      String node,
+      TraceSettings settings,
+      MemoryBudget budget) {
     this.context = context;
     this.meta = meta;
     this.masterRealm = masterRealm;
     this.node = node;
     this.settings = settings;
+    this.slots = new TraceSlots(masterRealm, settings.perRealm());
+    this.budget = budget;
   }
 
   /** Returns the procedures. */
@@ -113,8 +129,21 @@ final class TraceProcedures {
 
   // -------------------------------------------------------------------------------- traces
 
-  /** Tells messages as they pass, or in the end to a caller who takes no progressive results. */
   private Object trace(AdminCall call) {
+    ServiceCall caller = call.call();
+    checkPermissions(call);
+    try (TraceSlots.Slot _ = slots.take(caller.realm(), caller.principal().authid());
+        Reservation memory = budget.account(caller.realm(), MemoryHolder.TRACES).open()) {
+      return trace(call, memory);
+    }
+  }
+
+  /**
+   * Tells messages as they pass, or in the end to a caller who takes no progressive results.
+   *
+   * @param memory is charged with the messages that are kept until the end
+   */
+  private List<Object> trace(AdminCall call, Reservation memory) {
     ServiceCall caller = call.call();
     Map<String, Object> wanted = wanted(call);
     long longest = settings.time().toSeconds();
@@ -129,15 +158,28 @@ final class TraceProcedures {
       if (turn == turns) {
         passages.addAll(publishers.name(List.of())); // Nothing more comes that could name them.
       }
+      checkPermissions(call); // After the fetch, so nothing newer than a revocation is shown.
       if (caller.takesProgress()) {
         goesOn = tell(caller, passages);
-      } else {
+      } else if (memory.tryResize(memory.bytes() + size(passages))) {
         all.addAll(passages);
         goesOn = all.size() < PASSAGES_UNSEEN;
+      } else {
+        call.remark(
+            List.of(
+                "the trace ended early because its memory is used up; use progressive results,"
+                    + " or raise limits.memory-budget"));
+        goesOn = false;
       }
       goesOn = goesOn && turn < turns && !hasEnded(end);
     }
     return all;
+  }
+
+  private static long size(List<Map<String, @Nullable Object>> passages) {
+    return passages.stream()
+        .mapToLong(line -> ValueSize.of(line) + (line.containsKey("args") ? PAYLOAD_BYTES : 0))
+        .sum();
   }
 
   private static boolean hasEnded(CountDownLatch end) {
@@ -172,17 +214,27 @@ final class TraceProcedures {
     }
     wanted.put("name", UUID.randomUUID().toString());
     wanted.put("lines", Math.max(1L, settings.rate() / TURNS_PER_SECOND));
-    if (call.flagKeyword("payload") && !maySeePayloads(call)) {
+    return wanted;
+  }
+
+  /** Checks the caller's current permissions, which can change while a trace runs. */
+  private void checkPermissions(AdminCall call) {
+    if (!isGranted(call, call.call().procedure())) {
+      throw new AdminException(
+          AdminException.NOT_AUTHORIZED, "the trace ended because its grant was revoked");
+    }
+    if (call.flagKeyword("payload") && !isGranted(call, PAYLOADS)) {
       throw new AdminException(
           AdminException.NOT_AUTHORIZED,
           "payloads need a grant of wamp.call on " + PAYLOADS + " or its namespace by name");
     }
-    return wanted;
   }
 
-  private boolean maySeePayloads(AdminCall call) {
+  private boolean isGranted(AdminCall call, Uri procedure) {
     Realm own = context.directory().realm(call.call().realm());
-    return own != null && context.isAdministrator(own, call.call().principal(), PAYLOADS);
+    return own != null
+        && own.isSecurityEnabled()
+        && context.isAdministrator(own, call.call().principal(), procedure);
   }
 
   /** Returns what has passed since the last time, and how much more there was. */

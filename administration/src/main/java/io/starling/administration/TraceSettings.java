@@ -7,6 +7,7 @@ import java.time.Duration;
  * How much administrators may see of messages that pass.
  *
  * @param rate messages a second
+ * @param perRealm the maximum number of concurrent traces of one realm
  */
 public record TraceSettings(
     @Key(
@@ -24,4 +25,13 @@ public record TraceSettings(
             min = "1s",
             max = "1d",
             doc = "Longest time of a trace.")
-        Duration time) {}
+        Duration time,
+    @Key(
+            name = "traces-per-realm",
+            fallback = "16",
+            min = "1",
+            max = "1000",
+            doc =
+                "Maximum number of traces that the users of one realm run through one node. In the"
+                    + " master realm, the limit applies to each user.")
+        int perRealm) {}

@@ -16,6 +16,7 @@ import io.starling.distribution.config.SecuritySettings;
 import io.starling.distribution.config.StorageSettings;
 import io.starling.router.Router;
 import io.starling.router.port.CallOutcome;
+import io.starling.router.port.ValueMemory;
 import io.starling.security.authentication.LoginSecret;
 import io.starling.security.authentication.RecordUpgrade;
 import io.starling.security.directory.Change;
@@ -88,6 +89,7 @@ final class Administration implements AutoCloseable {
   private final RevokedTokens revoked;
   private final Tickets tickets;
   private final Uploads uploads;
+  private final ValueMemory values;
   private final AdminProcedures procedures;
   private final Bootstrap bootstrap;
 
@@ -116,6 +118,7 @@ final class Administration implements AutoCloseable {
     this.tickets = Wiring.tickets(security, directory, secrets, Clock.systemUTC());
     revoked.follow(tickets.keys());
     tickets.follow(revoked);
+    this.values = new ValueMemory(configuration.limits().values().ofHeap());
     this.uploads = new Uploads(Wiring.uploadSize(configuration.limits()));
     this.procedures =
         new AdminProcedures(
@@ -140,7 +143,8 @@ final class Administration implements AutoCloseable {
                 this::ask,
                 configuration.node().name(),
                 configuration.limits().traces(),
-                Wiring.limits(configuration.limits()).quotas())
+                Wiring.limits(configuration.limits()).quotas(),
+                values.budget())
             .with(tickets);
     executor.execute(() -> Resealing.run(store, configuration.store().keyRing()));
     this.bootstrap =
@@ -367,6 +371,11 @@ final class Administration implements AutoCloseable {
   /** Returns how many entries the store has. */
   int storeEntries() {
     return store.entries();
+  }
+
+  /** Returns the node's memory for parsed requests, which also provides the memory budget. */
+  ValueMemory values() {
+    return values;
   }
 
   /** Returns what administrators upload in parts. */

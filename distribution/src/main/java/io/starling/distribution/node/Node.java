@@ -109,7 +109,7 @@ public final class Node {
                 issuers,
                 administration.revokedTokens()),
             System::nanoTime);
-    this.values = new ValueMemory(configuration.limits().values().ofHeap());
+    this.values = administration.values();
     NodeContext context =
         new NodeContext(
             configuration,

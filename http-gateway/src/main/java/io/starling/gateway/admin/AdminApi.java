@@ -31,7 +31,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -74,7 +73,8 @@ public final class AdminApi {
    * @param sessionLife how long it stays open in all; then credentials are judged again
    * @param callTimeout how long a call may take
    * @param sessionsMax how many sessions there are at once
-   * @param requestsMax how many requests are served at once, of those who have proven who they are
+   * @param requestsMax the maximum number of concurrent authenticated requests of the master realm,
+   *     and of all other realms together
    */
   public record Settings(
       Uri masterRealm,
@@ -102,10 +102,10 @@ public final class AdminApi {
   private final Settings settings;
   private final BooleanSupplier isOpen;
   private final Door door;
-  private final Semaphore requests;
+  private final RequestSlots requests;
 
   /** For requests that last as long as their clients like. */
-  private final Semaphore followers;
+  private final RequestSlots followers;
 
   /**
    * Makes it; {@link #addTo} follows.
@@ -126,8 +126,8 @@ public final class AdminApi {
     }
     this.settings = settings;
     this.isOpen = isOpen;
-    this.requests = new Semaphore(settings.requestsMax());
-    this.followers = new Semaphore(settings.requestsMax());
+    this.requests = new RequestSlots(settings.masterRealm(), settings.requestsMax());
+    this.followers = new RequestSlots(settings.masterRealm(), settings.requestsMax());
     this.door =
         new Door(
             Door.Pages.TRUSTED,
@@ -260,8 +260,8 @@ public final class AdminApi {
     Match match = match(request);
     ActingSession session = logIn(request);
     request.body().waitsNoMore(request.memory());
-    Semaphore places = request.takesEvents() ? followers : requests;
-    if (!places.tryAcquire()) {
+    RequestSlots places = request.takesEvents() ? followers : requests;
+    if (!places.tryAcquire(session.realm())) {
       throw ApiError.busy("too many requests at once");
     }
     try {
@@ -271,7 +271,7 @@ public final class AdminApi {
               : match.route.asked(request, match.path);
       return told(match.route, request, outcome(session, asked, request, events));
     } finally {
-      places.release();
+      places.release(session.realm());
     }
   }
 

@@ -179,7 +179,7 @@ final class Deliveries {
       return;
     }
     node.send(loop.index(), message);
-    if (loop.isObserved()) {
+    if (loop.isObserved(rules.settings().uri())) {
       loop.tell(passage(publication, Party.of(node), Fate.FORWARDED));
     }
   }
@@ -285,7 +285,7 @@ final class Deliveries {
           subscriber.replays().hold(replay, kept);
         }
       }
-      if (loop.isObserved() && (isSent || !isFor)) {
+      if (loop.isObserved(rules.settings().uri()) && (isSent || !isFor)) {
         Fate fate = isSent ? Fate.DELIVERED : publication.reason(peer);
         loop.tell(passage(publication, peer.party(), fate));
       }

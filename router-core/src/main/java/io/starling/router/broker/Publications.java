@@ -128,7 +128,7 @@ final class Publications implements MetaEvents {
       return;
     }
     count(publication);
-    if (loop.isObserved()) {
+    if (loop.isObserved(rules.settings().uri())) {
       tell(publisher, request, isHeard(request.topic()) ? Fate.RECEIVED : Fate.NO_SUBSCRIPTION);
     }
     slowed.published(publisher);

@@ -228,7 +228,7 @@ final class Calls {
       call.extras().span = span;
     }
     caller.addCall(call);
-    if (loop.isObserved()) {
+    if (loop.isObserved(realm())) {
       loop.tell(
           new Passage(realm(), call.procedure, request, call.from(), Party.ROUTER, Fate.RECEIVED));
     }
@@ -479,7 +479,7 @@ final class Calls {
     answeredProcedure = call.procedure;
     answeredSession = call.caller.peer.id();
     answeredRequest = call.request;
-    if (loop.isObserved()) {
+    if (loop.isObserved(realm())) {
       loop.tell(
           new Passage(
               realm(), call.procedure, answer, call.answerer(), call.from(), Fate.DELIVERED));

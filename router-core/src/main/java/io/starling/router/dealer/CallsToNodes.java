@@ -91,7 +91,7 @@ public final class CallsToNodes {
             call.isProgressive(),
             call.forwardedTimeoutMillis(),
             payload));
-    if (loop.isObserved()) {
+    if (loop.isObserved(call.home.realm())) {
       loop.tell(
           new Passage(
               call.home.realm(),

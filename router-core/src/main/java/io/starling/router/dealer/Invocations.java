@@ -108,7 +108,7 @@ final class Invocations {
     Invocation message =
         new Invocation(call.invocation, callee.registration, details(call, callee, more), payload);
     callee.participant.peer.send(message);
-    if (loop.isObserved()) {
+    if (loop.isObserved(realm())) {
       loop.tell(passage(call, message, call.from(), callee.party(), Fate.DELIVERED));
     }
   }
@@ -240,7 +240,7 @@ final class Invocations {
 
   private void answer(OfferedCall call, Answer answer) {
     LocalCallee callee = call.taker;
-    if (loop.isObserved() && callee != null) {
+    if (loop.isObserved(realm()) && callee != null) {
       loop.tell(passage(call, answer.message(), callee.party(), call.from(), Fate.RECEIVED));
     }
     if (answer instanceof Answer.Failure(Error error)) {

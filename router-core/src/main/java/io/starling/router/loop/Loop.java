@@ -5,7 +5,6 @@ import io.starling.router.port.Counters;
 import io.starling.router.port.Limits;
 import io.starling.router.port.MemoryBudget;
 import io.starling.router.port.MemoryPressure;
-import io.starling.router.port.Observer;
 import io.starling.router.port.Passage;
 import io.starling.router.port.RemoteRoutes;
 import io.starling.router.port.Tracer;
@@ -14,6 +13,7 @@ import io.starling.router.port.ValueMemory;
 import io.starling.wamp.message.Ids;
 import io.starling.wamp.serializer.PayloadReader;
 import io.starling.wamp.serializer.Serializers;
+import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -57,7 +57,7 @@ public final class Loop {
   private WallClock wallClock = new WallClock();
   private SlowCalls slowCalls = new SlowCalls();
   private final Losses losses;
-  private @Nullable Observer observer;
+  private boolean isObserved;
   private Observers observers = new Observers();
   private long now;
 
@@ -224,16 +224,15 @@ public final class Loop {
     slowCalls = shared;
   }
 
-  /** Returns whether somebody wants to be told of each message. */
-  public boolean isObserved() {
-    return observer != null;
+  /** Returns whether an observer wants to see each message of a realm. */
+  public boolean isObserved(Uri realm) {
+    return isObserved && observers.covers(realm);
   }
 
   /** Tells those who look on what has become of a message. */
   public void tell(Passage passage) {
-    Observer present = observer;
-    if (present != null) {
-      present.saw(passage, now);
+    if (isObserved) {
+      observers.tell(passage, now);
     }
   }
 
@@ -243,9 +242,9 @@ public final class Loop {
     tell(passage);
   }
 
-  /** Says who is told of each message, or null for nobody. */
-  void setObserver(@Nullable Observer next) {
-    observer = next;
+  /** Sets whether the node has any observer. */
+  void setObserved(boolean any) {
+    isObserved = any;
   }
 
   /** Returns all who look on at this loop and at others. */

@@ -3,15 +3,20 @@ package io.starling.router.loop;
 import io.starling.router.loop.Losses.Loss;
 import io.starling.router.port.Observer;
 import io.starling.router.port.Passage;
+import io.starling.wamp.uri.Uri;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Who looks on at the messages of all loops. While there is nobody, loops know none.
+ * Who looks on at the messages of all loops. While there is nobody, loops know none. An observer of
+ * one realm is never called for the messages of other realms.
  *
  * <p>Threads: safe for all.
  */
@@ -20,7 +25,9 @@ public final class Observers {
   private static final Logger LOG = LoggerFactory.getLogger(Observers.class);
 
   private final List<Loop> loops = new CopyOnWriteArrayList<>();
-  private final List<Observer> observers = new CopyOnWriteArrayList<>();
+  private final List<Observer> ofAllRealms = new CopyOnWriteArrayList<>();
+  private final Map<Uri, List<Observer>> byRealm = new ConcurrentHashMap<>();
+  private boolean hasAny;
   private volatile Supplier<List<?>> refusedLogins = List::of;
 
   /** Nobody looks on yet. */
@@ -30,25 +37,49 @@ public final class Observers {
     loops.add(loop);
   }
 
-  /** Has somebody look on, soon. */
+  /** Adds an observer. Each loop starts to report to it soon. */
   public synchronized void add(Observer observer) {
-    observers.add(observer);
+    Uri realm = observer.realm();
+    (realm == null
+            ? ofAllRealms
+            : byRealm.computeIfAbsent(realm, _ -> new CopyOnWriteArrayList<>()))
+        .add(observer);
     changed();
   }
 
-  /** Ends that, soon. */
+  /** Removes an observer. */
   public synchronized void remove(Observer observer) {
-    observers.remove(observer);
+    Uri realm = observer.realm();
+    if (realm == null) {
+      ofAllRealms.remove(observer);
+    } else {
+      byRealm.computeIfPresent(
+          realm, (_, present) -> present.remove(observer) && present.isEmpty() ? null : present);
+    }
     changed();
   }
 
   private void changed() {
-    Observer all = observers.isEmpty() ? null : this::tell;
-    loops.forEach(loop -> Loop.postFromOutside(loop, () -> loop.setObserver(all), 0));
+    boolean any = !ofAllRealms.isEmpty() || !byRealm.isEmpty();
+    if (any != hasAny) {
+      hasAny = any;
+      loops.forEach(loop -> Loop.postFromOutside(loop, () -> loop.setObserved(any), 0));
+    }
   }
 
-  /** A bug in one who looks on is no matter of the message. */
-  private void tell(Passage passage, long now) {
+  /** Returns whether the messages of a realm are observed. */
+  boolean covers(Uri realm) {
+    return !ofAllRealms.isEmpty() || byRealm.containsKey(realm);
+  }
+
+  /** Reports a message to the observers of its realm and to the observers of all realms. */
+  void tell(Passage passage, long now) {
+    tell(ofAllRealms, passage, now);
+    tell(byRealm.getOrDefault(passage.realm(), List.of()), passage, now);
+  }
+
+  /** A bug in an observer must not affect the message. */
+  private void tell(List<Observer> observers, Passage passage, long now) {
     for (Observer observer : observers) {
       try {
         observer.saw(passage, now);
@@ -59,8 +90,9 @@ public final class Observers {
     }
   }
 
-  /** Returns who looks on and is of a kind. */
-  public <O extends Observer> List<O> of(Class<O> kind) {
+  /** Returns the observers of one type whose {@link Observer#realm} is the given one. */
+  public <O extends Observer> List<O> of(@Nullable Uri realm, Class<O> kind) {
+    List<Observer> observers = realm == null ? ofAllRealms : byRealm.getOrDefault(realm, List.of());
     return observers.stream().filter(kind::isInstance).map(kind::cast).toList();
   }
 

@@ -1,5 +1,8 @@
 package io.starling.router.port;
 
+import io.starling.wamp.uri.Uri;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Looks on while messages pass: the port of traces. A call passes as
  *
@@ -25,4 +28,9 @@ public interface Observer {
    * @param now the time of the loops, in nanoseconds
    */
   void saw(Passage passage, long now);
+
+  /** Returns the only realm to observe, or null for all realms. The value must not change. */
+  default @Nullable Uri realm() {
+    return null;
+  }
 }

@@ -3,8 +3,11 @@ package io.starling.router.trace;
 import io.starling.router.loop.Loop;
 import io.starling.router.loop.Timer;
 import io.starling.router.memory.ValueSize;
+import io.starling.router.port.MemoryBudget;
+import io.starling.router.port.MemoryHolder;
 import io.starling.router.port.Observer;
 import io.starling.router.port.Passage;
+import io.starling.router.port.Reservation;
 import io.starling.router.realm.ReservedUris;
 import io.starling.wamp.message.EncodedPayload.Transcodings.Part;
 import io.starling.wamp.message.EncodedValue;
@@ -27,6 +30,9 @@ final class Trace extends Timer implements Observer {
   /** Longer payloads are told by their size, so that a trace stays small. */
   static final int PAYLOAD_MAX = 2 << 10;
 
+  /** The memory of a line without its URI and payload, in bytes. */
+  private static final long LINE_BYTES = 1 << 10;
+
   private static final long PATIENCE = TimeUnit.SECONDS.toNanos(5);
 
   /**
@@ -41,6 +47,8 @@ final class Trace extends Timer implements Observer {
   private final TraceFilter filter;
   private final boolean hasPayloads;
   private final int linesMax;
+  private final @Nullable Uri realm;
+  private final Reservation memory;
   private List<Map<String, @Nullable Object>> lines = new ArrayList<>();
   private int unsure;
   private long leftOut;
@@ -60,6 +68,16 @@ final class Trace extends Timer implements Observer {
     this.filter = filter;
     this.hasPayloads = hasPayloads;
     this.linesMax = linesMax;
+    this.realm = filter.realmUri();
+    this.memory =
+        loop.budget()
+            .account(realm == null ? MemoryBudget.NO_REALM : realm, MemoryHolder.TRACES)
+            .open();
+  }
+
+  @Override
+  public @Nullable Uri realm() {
+    return realm;
   }
 
   boolean is(String other) {
@@ -82,7 +100,7 @@ final class Trace extends Timer implements Observer {
   private synchronized void add(Passage passage, long now) {
     boolean isUnsure = !filter.isOfParty(passage);
     // What may be of others leaves room for what is wanted.
-    if (lines.size() == linesMax || (isUnsure && unsure >= linesMax / 2)) {
+    if (lines.size() == linesMax || (isUnsure && unsure >= linesMax / 2) || !reserve(passage)) {
       leftOut++;
       return;
     }
@@ -95,6 +113,12 @@ final class Trace extends Timer implements Observer {
       addPayload(line, passage);
     }
     lines.add(line);
+  }
+
+  private boolean reserve(Passage passage) {
+    Uri uri = passage.uri();
+    long size = LINE_BYTES + (uri == null ? 0 : uri.length()) + (hasPayloads ? PAYLOAD_MAX : 0);
+    return memory.tryResize(memory.bytes() + size);
   }
 
   /** The router itself is told passwords, and answers with tickets: nobody else sees these. */
@@ -115,6 +139,7 @@ final class Trace extends Timer implements Observer {
   synchronized Lines fetch(long now) {
     Lines present = new Lines(lines, leftOut);
     lines = new ArrayList<>();
+    memory.resize(0);
     unsure = 0;
     leftOut = 0;
     fetched = now;
@@ -128,6 +153,7 @@ final class Trace extends Timer implements Observer {
       loop.timers().schedule(this, fetched + PATIENCE);
     } else {
       loop.observers().remove(this);
+      memory.close();
     }
   }
 }

@@ -33,6 +33,11 @@ record TraceFilter(
         call.textKeyword("address"));
   }
 
+  /** Returns the only realm that is traced, or null for all realms. */
+  @Nullable Uri realmUri() {
+    return realm == null ? null : Uri.of(realm);
+  }
+
   /** Returns whether a message is wanted, or may be. */
   boolean mayFit(Passage passage) {
     return (realm == null || realm.equals(passage.realm().text()))

@@ -85,7 +85,7 @@ public final class TraceMeta {
 
   private Trace trace(MetaCall call) {
     String name = String.valueOf(call.textKeyword("name"));
-    return observers.of(Trace.class).stream()
+    return observers.of(TraceFilter.of(call).realmUri(), Trace.class).stream()
         .filter(trace -> trace.is(name))
         .findFirst()
         .orElseGet(() -> begin(call, name));
