@@ -5,7 +5,6 @@ import io.starling.router.memory.EventHistory.Entry;
 import io.starling.router.memory.Place;
 import io.starling.router.port.HistorySettings;
 import io.starling.router.port.HistorySettings.Full;
-import io.starling.store.disk.FileDisk;
 import io.starling.store.log.JournalKeys;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
@@ -38,6 +37,7 @@ final class EventFiles {
   private static final int SPARE = 8;
 
   private final Path folder;
+  private final EventWork work;
   private final Uri realm;
   private final JournalKeys keys;
   private final Supplier<List<Place>> readers;
@@ -56,9 +56,11 @@ final class EventFiles {
    *
    * @param readers see {@link HistoryContext#readers}
    */
-  EventFiles(Path folder, Uri realm, JournalKeys keys, Supplier<List<Place>> readers) {
+  EventFiles(
+      Path folder, EventWork work, Uri realm, JournalKeys keys, Supplier<List<Place>> readers) {
     this.readers = readers;
     this.folder = folder;
+    this.work = work;
     this.realm = realm;
     this.keys = keys;
     this.ownSequence = new OwnSequence(folder, sequence -> folderOf(CopyName.of(sequence)));
@@ -111,7 +113,7 @@ final class EventFiles {
 
   private EventLog open(Path where, HistorySettings bounds, Numbers numbers) throws IOException {
     requireGoingOn();
-    EventLog log = EventLog.open(FileDisk.open(where), realm, bounds, keys, numbers);
+    EventLog log = EventLog.open(work.openFiles().open(where), realm, bounds, keys, numbers);
     hold(log, bounds);
     return log;
   }

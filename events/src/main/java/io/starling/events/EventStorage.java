@@ -106,7 +106,7 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
             return present;
           }
           EventFiles files =
-              new EventFiles(folders.of(name), realm, keys, () -> context.readers(name));
+              new EventFiles(folders.of(name), work, realm, keys, () -> context.readers(name));
           Incarnation incarnation = new Incarnation(context.incarnation(realm));
           OtherNodes others = new OtherNodes(name, incarnation);
           DurableHistory made =
@@ -349,5 +349,10 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
     }
     work.close();
     end(name -> true);
+    try {
+      work.openFiles().close();
+    } catch (IOException failure) {
+      LOG.atWarn().addKeyValue("error", failure).log("the events folder cannot be unlocked");
+    }
   }
 }

@@ -1,5 +1,6 @@
 package io.starling.events;
 
+import io.starling.store.disk.OpenFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +34,11 @@ final class EventWork implements AutoCloseable {
 
   private static final long IDLE_SECONDS = 10;
 
+  /** Each log keeps two files open, so the 128 busiest logs never have to reopen one. */
+  static final int OPEN_FILES = 256;
+
   private final Path folder;
+  private final OpenFiles openFiles;
   private final EventSettings settings;
   private final Clock clock;
   private final ThreadPoolExecutor writers = pool("events-write-");
@@ -55,6 +60,7 @@ final class EventWork implements AutoCloseable {
    */
   EventWork(Path folder, EventSettings settings, Clock clock) {
     this.folder = folder;
+    this.openFiles = new OpenFiles(folder, OPEN_FILES);
     this.settings = settings;
     this.clock = clock;
   }
@@ -74,6 +80,11 @@ final class EventWork implements AutoCloseable {
 
   private static ThreadFactory threads(String name) {
     return Thread.ofPlatform().daemon().name(name, 0).factory();
+  }
+
+  /** Returns the file descriptors that all logs share. */
+  OpenFiles openFiles() {
+    return openFiles;
   }
 
   Clock clock() {

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,9 +35,10 @@ public final class FileDisk implements Disk {
 
   private final Path directory;
   private final Path realDirectory;
-  private final FileChannel lock;
+  private final @Nullable FileChannel lock;
+  private final AtomicBoolean isOpen = new AtomicBoolean(true);
 
-  private FileDisk(Path directory, Path realDirectory, FileChannel lock) {
+  private FileDisk(Path directory, Path realDirectory, @Nullable FileChannel lock) {
     this.directory = directory;
     this.realDirectory = realDirectory;
     this.lock = lock;
@@ -48,6 +50,22 @@ public final class FileDisk implements Disk {
    * @throws InUseException when somebody else has it open
    */
   public static FileDisk open(Path directory) throws IOException {
+    Path realDirectory = reserve(directory);
+    try {
+      return new FileDisk(directory, realDirectory, lock(directory));
+    } catch (IOException | RuntimeException failure) {
+      OPEN.remove(realDirectory);
+      throw failure;
+    }
+  }
+
+  /** Opens a directory without a lock file. The caller has locked a parent directory. */
+  static FileDisk openBelowLock(Path directory) throws IOException {
+    return new FileDisk(directory, reserve(directory), null);
+  }
+
+  /** Creates a directory if needed, reserves it within this process and returns its real path. */
+  private static Path reserve(Path directory) throws IOException {
     if (!Files.isDirectory(directory)) {
       make(directory);
     }
@@ -55,12 +73,7 @@ public final class FileDisk implements Disk {
     if (!OPEN.add(realDirectory)) {
       throw new InUseException(directory.toString(), "this process");
     }
-    try {
-      return new FileDisk(directory, realDirectory, lock(directory));
-    } catch (IOException | RuntimeException failure) {
-      OPEN.remove(realDirectory);
-      throw failure;
-    }
+    return realDirectory;
   }
 
   private static FileChannel lock(Path directory) throws IOException {
@@ -179,8 +192,10 @@ public final class FileDisk implements Disk {
   /** Gives the directory free. */
   @Override
   public void close() throws IOException {
-    if (lock.isOpen()) {
-      lock.close();
+    if (isOpen.getAndSet(false)) {
+      if (lock != null) {
+        lock.close();
+      }
       OPEN.remove(realDirectory);
     }
   }

@@ -108,6 +108,8 @@ public final class JournalReader implements Closeable {
         position += Frame.HEADER + frame.payload().limit();
         next++;
       }
+    } catch (NoSuchFileException trimmed) { // The disk had closed the file in between.
+      close();
     } catch (IOException failure) {
       close();
       if (read.isEmpty()) { // Otherwise the next call tells.
