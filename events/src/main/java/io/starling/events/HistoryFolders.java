@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,6 +33,11 @@ record HistoryFolders(Path folder) {
   private static final String REMOVED = ".removed-";
 
   private static final String RETAINED = "retained";
+
+  /** The names that this class gives. Other folders, such as {@code lost+found}, are ignored. */
+  private static final Pattern ENCODED = Pattern.compile("[\\w%-][\\w%.-]*");
+
+  private static final Pattern HISTORY = Pattern.compile("(exact|prefix|wildcard)-[\\w%.-]*");
 
   /** File systems take 255 bytes. */
   private static final int NAME_MAX = 160;
@@ -73,14 +79,29 @@ record HistoryFolders(Path folder) {
   List<Path> all() throws IOException {
     List<Path> all = new ArrayList<>();
     for (Path realm : inside(folder)) {
-      if (String.valueOf(realm.getFileName()).startsWith(REMOVED)) {
+      String name = String.valueOf(realm.getFileName());
+      if (name.startsWith(REMOVED)) {
         delete(realm);
-        continue;
+      } else if (ENCODED.matcher(name).matches()) {
+        all.addAll(historiesIn(realm));
       }
-      all.addAll(inside(realm));
     }
-    all.removeIf(history -> history.endsWith(RETAINED));
     return all;
+  }
+
+  /** A folder that cannot be read does not keep other realms from being cleaned up. */
+  private static List<Path> historiesIn(Path realm) {
+    try {
+      return inside(realm).stream()
+          .filter(child -> HISTORY.matcher(String.valueOf(child.getFileName())).matches())
+          .toList();
+    } catch (IOException unreadable) {
+      LOG.atWarn()
+          .addKeyValue("folder", realm)
+          .addKeyValue("error", unreadable)
+          .log("a folder cannot be searched for unused histories");
+      return List.of();
+    }
   }
 
   /** Returns what the names in a history's folder have behind a prefix. */
