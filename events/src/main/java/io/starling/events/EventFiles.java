@@ -125,9 +125,9 @@ final class EventFiles {
   }
 
   /** Has a log forget what its bounds leave no room for. */
-  void trim(EventLog log, HistorySettings bounds, long unixMillis) throws IOException {
+  void trim(EventLog log, HistorySettings bounds) throws IOException {
     hold(log, bounds);
-    log.trim(bounds, unixMillis);
+    log.trim(bounds, work.retention().millis(bounds.time()));
   }
 
   private void hold(EventLog log, HistorySettings bounds) {
@@ -171,7 +171,7 @@ final class EventFiles {
    * @return the number of the last one that is here; 0 when there is none; or {@link
    *     Copying#DIVERGED}; but see {@link #repair}
    */
-  long keep(CopyPage page, HistorySettings bounds, long unixMillis) throws IOException {
+  long keep(CopyPage page, HistorySettings bounds) throws IOException {
     if (page.isOfRepair()) {
       synchronized (repairing) {
         return repair(page, bounds);
@@ -188,7 +188,8 @@ final class EventFiles {
       }
       copy.follow(page.first(), page.events());
       copy.forget(page.oldest());
-      trim(copy, bounds, unixMillis);
+      hold(copy, bounds);
+      copy.trim(bounds, 0); // Not by age: the owner has just said what has expired.
       return copy.latest();
     }
   }
@@ -324,7 +325,8 @@ final class EventFiles {
    * Forgets copies whose last event is over, or beyond a bound by what came later, and of others
    * what is.
    */
-  synchronized void tidy(HistorySettings bounds, long unixMillis) throws IOException {
+  synchronized void tidy(HistorySettings bounds) throws IOException {
+    long unixMillis = work.retention().millis(bounds.time());
     openMissing(copies(bounds), bounds);
     Iterator<Map.Entry<CopyName, EventLog>> all = copies(bounds).entrySet().iterator();
     while (all.hasNext()) {
@@ -352,6 +354,7 @@ final class EventFiles {
     List<EventLog> later =
         Stream.concat(Stream.ofNullable(own), Objects.requireNonNull(copies).values().stream())
             .filter(log -> !log.times().isEmpty() && log.times().getFirst() > end)
+            .filter(log -> log.times().getFirst() <= unixMillis) // Else its clock is ahead.
             .toList();
     long events = later.stream().mapToLong(EventLog::size).sum();
     long bytes = later.stream().mapToLong(EventLog::bytes).sum();

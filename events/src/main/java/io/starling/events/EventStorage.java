@@ -121,7 +121,18 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
     return open.values().stream().map(DurableHistory::recording);
   }
 
+  private List<RemoteNode> peers() {
+    Copier present = copier;
+    return present == null ? List.of() : present.nodes();
+  }
+
+  private void compareClocks() {
+    work.retention()
+        .setPeerOffset(peers().stream().mapToLong(RemoteNode::clockOffsetMillis).min().orElse(0));
+  }
+
   private void lookAround() {
+    compareClocks();
     for (DurableHistory history : open.values()) {
       history.recording().lookAround();
       history.replicas().check();
@@ -141,8 +152,7 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
 
     @Override
     public List<RemoteNode> reachable() {
-      Copier present = copier;
-      return present == null ? List.of() : present.nodes();
+      return peers();
     }
 
     @Override
@@ -280,6 +290,8 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
 
   /** Looks after the bounds of histories, and closes those that no settings name any more. */
   void tidy() {
+    compareClocks();
+    work.write(work.retention()::save);
     Supplier<Collection<Name>> settings = named;
     if (settings != null) {
       work.write(() -> closeUnnamed(settings));
@@ -312,6 +324,7 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
   void sweep(Collection<Name> named) {
     Set<Path> wanted = named.stream().map(folders::of).collect(Collectors.toSet());
     try {
+      folders.deleteRemoved();
       for (Path folder : folders.all()) {
         Path mark = folder.resolve(UNNAMED);
         if (wanted.contains(folder)) {
@@ -331,7 +344,8 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
   }
 
   private boolean isOver(FileTime unnamedSince) {
-    return unnamedSince.toInstant().isBefore(clock.instant().minus(KEPT_UNNAMED));
+    return unnamedSince.toMillis()
+        < work.retention().millis(KEPT_UNNAMED) - KEPT_UNNAMED.toMillis();
   }
 
   /** Ends when all events are on disk, or cannot be written. */

@@ -41,6 +41,7 @@ final class EventWork implements AutoCloseable {
   private final OpenFiles openFiles;
   private final EventSettings settings;
   private final Clock clock;
+  private final RetentionClock retention;
   private final ThreadPoolExecutor writers = pool("events-write-");
   private final ThreadPoolExecutor readers = pool("events-read-");
   private final ExecutorService repairs =
@@ -63,6 +64,9 @@ final class EventWork implements AutoCloseable {
     this.openFiles = new OpenFiles(folder, OPEN_FILES);
     this.settings = settings;
     this.clock = clock;
+    HistoryFolders folders = new HistoryFolders(folder);
+    this.retention =
+        new RetentionClock(folders.clock(), clock, System::nanoTime, folders::lastWrite);
   }
 
   private static ThreadPoolExecutor pool(String name) {
@@ -89,6 +93,11 @@ final class EventWork implements AutoCloseable {
 
   Clock clock() {
     return clock;
+  }
+
+  /** Returns the clock by which events expire. */
+  RetentionClock retention() {
+    return retention;
   }
 
   long unixMillis() {
@@ -207,5 +216,8 @@ final class EventWork implements AutoCloseable {
     repairs.shutdown(); // It may wait for other nodes, and ends with the files.
     writers.close();
     readers.close();
+    if (hasStarted.get()) {
+      retention.save();
+    }
   }
 }

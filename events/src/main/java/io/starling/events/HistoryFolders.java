@@ -3,6 +3,7 @@ package io.starling.events;
 import io.starling.events.EventStorage.Name;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -32,6 +34,8 @@ record HistoryFolders(Path folder) {
   /** No realm has such a folder, since none begins with a dot. */
   private static final String REMOVED = ".removed-";
 
+  private static final String CLOCK = ".clock";
+  private static final String SEGMENT = "log-";
   private static final String RETAINED = "retained";
 
   /** The names that this class gives. Other folders, such as {@code lost+found}, are ignored. */
@@ -73,16 +77,44 @@ record HistoryFolders(Path folder) {
     return aside;
   }
 
-  /**
-   * Returns all folders of histories that there are, and deletes what is left of removed realms.
-   */
+  /** Returns the file of the {@link RetentionClock}. */
+  Path clock() {
+    return folder.resolve(CLOCK);
+  }
+
+  /** Deletes the folders that were set aside. */
+  void deleteRemoved() throws IOException {
+    for (String rest : behind(REMOVED, folder)) {
+      delete(folder.resolve(REMOVED + rest));
+    }
+  }
+
+  /** Returns when any history was last written to, in milliseconds since 1970. */
+  OptionalLong lastWrite() {
+    try {
+      return all().stream().flatMapToLong(history -> lastWrite(history).stream()).max();
+    } catch (IOException unreadable) { // Opening a history reports it.
+      return OptionalLong.empty();
+    }
+  }
+
+  /** Returns when a log of one history was last written to, in milliseconds since 1970. */
+  static OptionalLong lastWrite(Path history) {
+    try (Stream<Path> files = Files.walk(history, 2)) {
+      return files
+          .filter(file -> String.valueOf(file.getFileName()).startsWith(SEGMENT))
+          .mapToLong(file -> file.toFile().lastModified())
+          .max();
+    } catch (IOException | UncheckedIOException unreadable) { // Opening the history reports it.
+      return OptionalLong.empty();
+    }
+  }
+
+  /** Returns the folders of all histories. */
   List<Path> all() throws IOException {
     List<Path> all = new ArrayList<>();
     for (Path realm : inside(folder)) {
-      String name = String.valueOf(realm.getFileName());
-      if (name.startsWith(REMOVED)) {
-        delete(realm);
-      } else if (ENCODED.matcher(name).matches()) {
+      if (ENCODED.matcher(String.valueOf(realm.getFileName())).matches()) {
         all.addAll(historiesIn(realm));
       }
     }

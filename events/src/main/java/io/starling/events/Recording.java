@@ -130,7 +130,7 @@ final class Recording {
   /** Returns the time before which events have expired; 0 if events never expire. */
   long oldestMillis() {
     long time = settings.time().toMillis();
-    return time == 0 ? 0 : work.unixMillis() - time;
+    return time == 0 ? 0 : work.retention().millis(settings.time()) - time;
   }
 
   /** Returns a position behind all events that were added so far. */
@@ -209,7 +209,7 @@ final class Recording {
       clearIfAsked();
       renewIfOutdated();
       EventLog log = open();
-      files.trim(log, settings, work.unixMillis());
+      files.trim(log, settings);
       List<Entry> next = next();
       if (!next.isEmpty()) {
         horizon.look(work.unixMillis(), nodes.isWhole());
@@ -382,7 +382,7 @@ final class Recording {
     work.write(
         () -> {
           try {
-            files.tidy(settings, work.unixMillis());
+            files.tidy(settings);
           } catch (IOException failure) {
             LOG.atWarn().addKeyValue("history", name).addKeyValue("error", failure).log("untidy");
           }

@@ -82,7 +82,7 @@ final class Replicas {
           try {
             CopyPage page = CopyPage.read(ours);
             recording.heard(page);
-            last = files.keep(page, recording.settings(), work.unixMillis());
+            last = files.keep(page, recording.settings());
             listener.stored(last, page);
           } catch (IOException | RuntimeException failure) {
             LOG.atWarn()

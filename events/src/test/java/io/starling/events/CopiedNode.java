@@ -24,6 +24,7 @@ import io.starling.wamp.message.Receivers;
 import io.starling.wamp.uri.Uri;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +52,7 @@ final class CopiedNode implements RemoteNode, RemoteRoutes, HistoryContext, Auto
   private volatile boolean isAway;
   private volatile List<Place> readers = List.of();
   private int incarnation;
+  private volatile Duration clockError = Duration.ZERO;
 
   /** Starts a node, and adds it to a cluster. */
   CopiedNode(List<CopiedNode> cluster, Path parent, HistorySettings settings) {
@@ -66,7 +68,7 @@ final class CopiedNode implements RemoteNode, RemoteRoutes, HistoryContext, Auto
   private EventStorage open() {
     starts.incrementAndGet();
     EventStorage opened =
-        new EventStorage(folder, EventSettings.DEFAULT, JournalKeys.NONE, Clock.systemUTC(), this);
+        new EventStorage(folder, EventSettings.DEFAULT, JournalKeys.NONE, clock(), this);
     opened.copyBy(
         new HistoryStorage.Copier() {
           @Override
@@ -110,6 +112,15 @@ final class CopiedNode implements RemoteNode, RemoteRoutes, HistoryContext, Auto
     meanwhile.accept(folder);
     storage = open();
     history = openHistory();
+  }
+
+  private Clock clock() {
+    return Clock.offset(Clock.systemUTC(), clockError);
+  }
+
+  /** Starts the node again with a clock that is ahead by this much; negative for behind. */
+  void restartWithClock(Duration error) {
+    restart(_ -> clockError = error);
   }
 
   /** Starts the node again with an empty disk. */
@@ -168,7 +179,7 @@ final class CopiedNode implements RemoteNode, RemoteRoutes, HistoryContext, Auto
 
   /** Publishes events with these ids. */
   void publish(long from, long to) {
-    publish(from, to, System.currentTimeMillis());
+    publish(from, to, clock().millis());
   }
 
   /** Publishes events with these ids at a time. */
@@ -282,6 +293,12 @@ final class CopiedNode implements RemoteNode, RemoteRoutes, HistoryContext, Auto
   @Override
   public UUID process() {
     return new UUID(starts.get(), tag);
+  }
+
+  /** Exact for observers whose own clock is right. */
+  @Override
+  public long clockOffsetMillis() {
+    return clockError.toMillis();
   }
 
   @Override

@@ -27,6 +27,7 @@ final class LinkedNode implements RemoteNode {
   private volatile int tag = -1;
   private volatile boolean reachable;
   private volatile boolean takesCalls;
+  private volatile long clockOffsetMillis;
   private volatile List<Lane> lanes = List.of();
   private volatile List<Sender> senders = List.of();
 
@@ -64,6 +65,10 @@ final class LinkedNode implements RemoteNode {
   /** Says whether the node takes calls; one that cannot be reached takes none, whoever says so. */
   void setTakesCalls(boolean now) {
     takesCalls = now && reachable;
+  }
+
+  void setClockOffset(long millis) {
+    clockOffsetMillis = millis;
   }
 
   void setTag(int told) {
@@ -119,6 +124,11 @@ final class LinkedNode implements RemoteNode {
   @Override
   public boolean keepsEvents() {
     return versions.keepEvents();
+  }
+
+  @Override
+  public long clockOffsetMillis() {
+    return clockOffsetMillis;
   }
 
   @Override

@@ -350,6 +350,7 @@ final class NodeLink implements FrameChannel.Owner, Lane.Owner, Admission.Presen
       case Heartbeat heartbeat -> {
         sessions = heartbeat.sessions();
         heartbeatMonitor.take(heartbeat, System.nanoTime(), System.currentTimeMillis());
+        node.setClockOffset(heartbeatMonitor.clockOffsetMillis());
       }
       case Leaving _ -> {
         leaving = true;

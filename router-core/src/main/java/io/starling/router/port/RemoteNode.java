@@ -30,6 +30,11 @@ public interface RemoteNode {
    */
   boolean keepsEvents();
 
+  /** Returns how many milliseconds the node's clock is ahead of this one; 0 while unknown. */
+  default long clockOffsetMillis() {
+    return 0;
+  }
+
   /**
    * Returns whether a message fits into what waits for the network: otherwise events are dropped
    * and calls are refused.
