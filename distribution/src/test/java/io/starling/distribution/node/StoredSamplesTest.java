@@ -47,7 +47,10 @@ class StoredSamplesTest {
         "format1/sealed",
         "format3/alone",
         "format3/sealed",
-        "format3/clustered"
+        "format3/clustered",
+        "events1/alone",
+        "events1/sealed",
+        "events1/clustered"
       })
   void allOfItIsThere(String name) throws IOException {
     Path sample = SAMPLES.resolve(name);
@@ -65,6 +68,9 @@ class StoredSamplesTest {
         }
         assertUsersLogInAsBefore(node, told);
         assertTokensAreAsBefore(node, told);
+        if (told.get("events") instanceof Map<?, ?> events) {
+          new StoredEventsSample(node, root, events).assertAllReadersContinue();
+        }
       }
       try (TestNode node = TestNode.start(directory, realms, settings)) {
         assertUsersLogInAsBefore(node, told);
