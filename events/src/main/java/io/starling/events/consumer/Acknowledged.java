@@ -2,6 +2,7 @@ package io.starling.events.consumer;
 
 import io.starling.router.memory.Place;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.SortedMap;
@@ -15,8 +16,10 @@ import java.util.TreeSet;
  *
  * @param read how far events were handed out
  * @param open the numbers of those events up to there that are not done, by their sequence
+ * @param retries the open events that have failed
  */
-record Acknowledged(Place read, SortedMap<Long, SortedSet<Long>> open) {
+record Acknowledged(
+    Place read, SortedMap<Long, SortedSet<Long>> open, Map<EventNumber, Retry> retries) {
 
   /** Copies what is open. */
   Acknowledged {
@@ -28,6 +31,18 @@ record Acknowledged(Place read, SortedMap<Long, SortedSet<Long>> open) {
           }
         });
     open = Collections.unmodifiableSortedMap(copy);
+    Map<EventNumber, Retry> ofOpen = new HashMap<>(retries);
+    ofOpen.keySet().removeIf(event -> !contains(copy, event.sequence(), event.number()));
+    retries = Map.copyOf(ofOpen);
+  }
+
+  /** Creates a state in which no event has failed. */
+  Acknowledged(Place read, SortedMap<Long, SortedSet<Long>> open) {
+    this(read, open, Map.of());
+  }
+
+  private static boolean contains(Map<Long, SortedSet<Long>> open, long sequence, long number) {
+    return open.getOrDefault(sequence, Collections.emptySortedSet()).contains(number);
   }
 
   /** Returns what somebody is done with who has done all up to a place. */
@@ -47,7 +62,16 @@ record Acknowledged(Place read, SortedMap<Long, SortedSet<Long>> open) {
     TreeMap<Long, SortedSet<Long>> left = new TreeMap<>();
     keep(left, other);
     other.keep(left, this);
-    return new Acknowledged(read.merged(other.read), left);
+    Map<EventNumber, Retry> failed = new HashMap<>(retries);
+    other.retries.forEach((event, retry) -> failed.merge(event, retry, Retry::latest));
+    return new Acknowledged(read.merged(other.read), left, failed);
+  }
+
+  /** Limits the retry times, which another node's clock may have set far in the future. */
+  Acknowledged dueBy(long millis) {
+    Map<EventNumber, Retry> limited = new HashMap<>(retries);
+    limited.replaceAll((_, retry) -> retry.dueBy(millis));
+    return new Acknowledged(read, open, limited);
   }
 
   /** Keeps what is open here, unless the other one has done it. */
@@ -61,7 +85,6 @@ record Acknowledged(Place read, SortedMap<Long, SortedSet<Long>> open) {
   }
 
   boolean isDone(long sequence, long number) {
-    return number <= read.of(sequence)
-        && !open.getOrDefault(sequence, Collections.emptySortedSet()).contains(number);
+    return number <= read.of(sequence) && !contains(open, sequence, number);
   }
 }

@@ -31,10 +31,12 @@ final class Acknowledgements {
   private final long since;
 
   private final Map<Long, Sequence> sequences = new HashMap<>();
+  private final Map<EventNumber, Retry> retries;
 
   /** Goes on with what was done before; events come from its {@link Acknowledged#place}. */
   Acknowledgements(Acknowledged before) {
     since = before.read().since();
+    retries = new HashMap<>(before.retries());
     Place place = before.place();
     before
         .read()
@@ -88,6 +90,19 @@ final class Acknowledgements {
   /** An event is done. */
   void done(PlacedEvent event) {
     Objects.requireNonNull(sequences.get(event.sequence())).open.remove(event.number());
+    if (!retries.isEmpty()) {
+      retries.remove(EventNumber.of(event));
+    }
+  }
+
+  /** Records a failed attempt. */
+  void failed(PlacedEvent event, Retry retry) {
+    retries.put(EventNumber.of(event), retry);
+  }
+
+  /** Returns how often an event has failed, on this node or an earlier owner. */
+  Retry retryOf(PlacedEvent event) {
+    return retries.isEmpty() ? Retry.NONE : retries.getOrDefault(EventNumber.of(event), Retry.NONE);
   }
 
   /** Returns what is done now. */
@@ -99,6 +114,6 @@ final class Acknowledgements {
           read.put(id, sequence.read);
           open.put(id, sequence.open);
         });
-    return new Acknowledged(new Place(since, read), open);
+    return new Acknowledged(new Place(since, read), open, retries);
   }
 }

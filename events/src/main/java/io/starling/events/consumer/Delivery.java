@@ -12,15 +12,13 @@ final class Delivery {
   /** Tells which of two came first. */
   private final long turn;
 
-  private int attempts;
+  private Retry retry;
 
-  /** When it is tried again. */
-  private long due;
-
-  Delivery(PlacedEvent event, @Nullable Object key, long turn) {
+  Delivery(PlacedEvent event, @Nullable Object key, long turn, Retry retry) {
     this.event = event;
     this.key = key;
     this.turn = turn;
+    this.retry = retry;
   }
 
   PlacedEvent event() {
@@ -38,15 +36,21 @@ final class Delivery {
 
   /** Returns how often a callee has failed to do it. */
   int attempts() {
-    return attempts;
+    return retry.attempts();
   }
 
   long due() {
-    return due;
+    return retry.dueMillis();
   }
 
-  void failed(long again) {
-    attempts++;
-    due = again;
+  /** Returns whether the next attempt must be the only call in flight. */
+  boolean isIsolated() {
+    return retry.isIsolated();
+  }
+
+  /** Counts a failed attempt and returns the new state. */
+  Retry failed(long again, boolean isolate) {
+    retry = new Retry(retry.attempts() + 1, again, isolate);
+    return retry;
   }
 }

@@ -10,10 +10,12 @@ import io.starling.router.memory.PlacedEvent;
 import io.starling.router.memory.Start;
 import io.starling.router.port.CallOutcome;
 import io.starling.router.port.CallOutcome.Failure;
-import io.starling.wamp.message.WampUris;
+import io.starling.router.port.Pauses;
 import io.starling.wamp.uri.Uri;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -31,15 +33,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class Dispatch implements EventReader {
 
-  /**
-   * How long an event waits that has failed for the first time. Each further time is twice that.
-   */
-  private static final long PAUSE = TimeUnit.MILLISECONDS.toNanos(200);
+  /** The back-off after an event's first failure. It doubles with each further failure. */
+  private static final Duration BACKOFF_FIRST = Duration.ofMillis(200);
 
-  private static final long PAUSE_MAX = TimeUnit.MINUTES.toNanos(1);
+  private static final Duration BACKOFF_MAX = Duration.ofMinutes(1);
 
-  /** How often it is tried whether callees that were busy take more. */
-  private static final long BUSY = TimeUnit.MILLISECONDS.toNanos(100);
+  /** How often busy callees are offered more calls, in milliseconds. */
+  private static final long BUSY = 100;
 
   /** Is told what becomes of it, on any thread, and must not wait. */
   interface Listener {
@@ -58,6 +58,9 @@ final class Dispatch implements EventReader {
   private final Handler handler;
   private final Traffic traffic;
   private final @Nullable EventKey key;
+
+  private final long startMillis = System.currentTimeMillis();
+  private final long startNanos = System.nanoTime();
 
   /** Guards what follows. */
   private final Object lock = new Object();
@@ -98,8 +101,14 @@ final class Dispatch implements EventReader {
     String expression = definition.document().key();
     this.key = expression == null ? null : new EventKey(expression);
     if (before != null) {
-      window = new Window(definition.document().window(), before);
+      window =
+          new Window(definition.document().window(), before.dueBy(now() + BACKOFF_MAX.toMillis()));
     }
+  }
+
+  /** Returns milliseconds since 1970, from a clock that does not jump. */
+  private long now() {
+    return startMillis + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
   }
 
   /** Begins to read. */
@@ -236,7 +245,7 @@ final class Dispatch implements EventReader {
 
   /** Returns what has more events come; null when there is no room for them. */
   private @Nullable Runnable handOut(Window present) {
-    long now = System.nanoTime();
+    long now = now();
     if (widens != null && widens - now <= 0) {
       widens = present.widen() ? now + BUSY : null;
       isStuck = false;
@@ -261,7 +270,7 @@ final class Dispatch implements EventReader {
     if (time != null && (wakes == null || time - wakes < 0)) {
       long next = time;
       wakes = next;
-      surroundings.later(() -> woken(next), next - now);
+      surroundings.later(() -> woken(next), TimeUnit.MILLISECONDS.toNanos(next - now));
     }
   }
 
@@ -292,9 +301,6 @@ final class Dispatch implements EventReader {
             stop("nobody has registered " + handled);
           }
         }
-        case Failure failure when failure.error().equals(WampUris.NETWORK_FAILURE) -> {
-          busy(present, delivery); // The callee's node was lost.
-        }
         case Failure failure -> failed(present, delivery, failure);
       }
     }
@@ -306,23 +312,33 @@ final class Dispatch implements EventReader {
   private void busy(Window present, Delivery delivery) {
     present.refused(delivery);
     isStuck = present.open() == 0;
-    widens = System.nanoTime() + BUSY;
+    widens = now() + BUSY;
   }
 
+  /**
+   * Schedules a retry, or dead-letters the event after its last attempt.
+   *
+   * <p>A worker that crashes fails all its calls, although usually one event is the cause. After a
+   * crash, an event's last attempt therefore runs alone.
+   */
   private void failed(Window present, Delivery delivery, Failure failure) {
     traffic.failed();
-    state = new State(state.behindSince(), state.missed(), state.waits(), failure.text());
+    state = state.failed(failure.text());
     int attempts = delivery.attempts() + 1;
-    int most = definition.document().attempts();
-    if (most == 0 || attempts < most) {
-      present.failed(delivery, System.nanoTime() + pause(attempts));
+    int limit = definition.document().attempts();
+    int left = limit == 0 ? Integer.MAX_VALUE : limit - attempts;
+    boolean hasCrashed = isWorkerLost(failure);
+    if (left > 0 || (hasCrashed && !present.isAlone(delivery))) {
+      Pauses backoff = new Pauses(BACKOFF_FIRST, BACKOFF_MAX, ThreadLocalRandom.current());
+      present.failed(delivery, now() + backoff.after(attempts).toMillis(), hasCrashed && left <= 1);
     } else {
       handler.giveUp(delivery, failure, refused -> givenUp(delivery, refused));
     }
   }
 
-  private static long pause(int attempts) {
-    return Math.min(PAUSE_MAX, PAUSE << Math.min(attempts - 1, 20));
+  /** Returns whether the worker or its node disappeared during the call. */
+  private static boolean isWorkerLost(Failure failure) {
+    return "unknown".equals(failure.kwargs().get("dispatched"));
   }
 
   /** A dead letter was published, or could not be. */
@@ -333,8 +349,8 @@ final class Dispatch implements EventReader {
         traffic.givenUp();
         present.done(delivery);
       } else {
-        state = new State(state.behindSince(), state.missed(), state.waits(), refused);
-        present.failed(delivery, System.nanoTime() + PAUSE_MAX);
+        state = state.failed(refused);
+        present.failed(delivery, now() + BACKOFF_MAX.toMillis());
       }
     }
     listener.progressed();

@@ -5,6 +5,7 @@ import io.starling.router.memory.Place;
 import io.starling.security.token.SecretStore.Entry;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,6 +59,10 @@ record Report(
       return behindSince == 0 && waits == null;
     }
 
+    State failed(String error) {
+      return new State(behindSince, missed, waits, error);
+    }
+
     State waiting(@Nullable String reason) {
       return new State(behindSince, missed, reason, lastError);
     }
@@ -77,6 +82,7 @@ record Report(
     List<Object> open = new ArrayList<>();
     acknowledged.open().forEach((sequence, numbers) -> open.add(List.of(sequence, numbers)));
     form.put("open", open);
+    form.put("retries", writeRetries(acknowledged.retries()));
     form.put("behind_since", state.behindSince);
     form.put("missed", state.missed);
     form.put("waits", state.waits);
@@ -107,12 +113,38 @@ record Report(
         String.valueOf(form.get("node")),
         number(form, "made"),
         Boolean.TRUE.equals(form.get("left")),
-        new Acknowledged(read, open),
+        new Acknowledged(read, open, readRetries(form.get("retries"))),
         new State(
             number(form, "behind_since"),
             number(form, "missed"),
             (String) form.get("waits"),
             (String) form.get("last_error")));
+  }
+
+  private static List<Object> writeRetries(Map<EventNumber, Retry> retries) {
+    List<Object> rows = new ArrayList<>();
+    retries.forEach(
+        (event, retry) ->
+            rows.add(
+                List.of(
+                    event.sequence(),
+                    event.number(),
+                    retry.attempts(),
+                    retry.dueMillis(),
+                    retry.isIsolated())));
+    return rows;
+  }
+
+  /** Reports from older nodes have no retries. */
+  private static Map<EventNumber, Retry> readRetries(@Nullable Object written) {
+    Map<EventNumber, Retry> retries = new HashMap<>();
+    for (Object each : written instanceof List<?> rows ? rows : List.of()) {
+      List<?> row = (List<?>) each;
+      retries.put(
+          new EventNumber((Long) row.get(0), (Long) row.get(1)),
+          new Retry(((Long) row.get(2)).intValue(), (Long) row.get(3), (Boolean) row.get(4)));
+    }
+    return retries;
   }
 
   private static long number(Map<?, ?> form, String name) {

@@ -52,6 +52,9 @@ final class Window {
   /** How many may be open now: fewer than the size when callees are busy. */
   private int width;
 
+  /** The last event that was opened, if no other event was open at that time. */
+  private @Nullable Delivery alone;
+
   /**
    * Makes one without events.
    *
@@ -80,20 +83,25 @@ final class Window {
    * @param key events with an equal one keep their order; null for one that has none to keep
    */
   void take(PlacedEvent event, @Nullable Object key) {
-    Delivery delivery = new Delivery(event, key, turns++);
+    Delivery delivery = new Delivery(event, key, turns++, acknowledgements.retryOf(event));
     left.add(delivery);
     bytes += event.event().bytes();
     if (key == null) {
-      ready.add(delivery);
+      enqueue(delivery);
       return;
     }
     Deque<Delivery> before = behind.get(key);
     if (before == null) {
       behind.put(key, new ArrayDeque<>(0));
-      ready.add(delivery);
+      enqueue(delivery);
     } else {
       before.add(delivery);
     }
+  }
+
+  /** An event that failed before this window existed waits for the rest of its back-off. */
+  private void enqueue(Delivery delivery) {
+    (delivery.attempts() == 0 ? ready : paused).add(delivery);
   }
 
   /** Returns the next event to be done now, which is open then; null for none. */
@@ -101,11 +109,22 @@ final class Window {
     while (!paused.isEmpty() && paused.element().due() - now <= 0) {
       ready.add(paused.remove());
     }
-    if (open >= width || ready.isEmpty()) {
+    if (open >= width || ready.isEmpty() || (open > 0 && needsIsolation())) {
       return null;
     }
+    Delivery next = ready.remove();
+    alone = open == 0 ? next : null;
     open++;
-    return ready.remove();
+    return next;
+  }
+
+  private boolean needsIsolation() {
+    return ready.element().isIsolated() || (alone != null && alone.isIsolated());
+  }
+
+  /** Returns whether no other event has been open at the same time as this open event. */
+  boolean isAlone(Delivery delivery) {
+    return delivery.equals(alone);
   }
 
   /** An open event is done. */
@@ -122,6 +141,9 @@ final class Window {
   private void drop(Delivery delivery) {
     acknowledgements.done(delivery.event());
     left.remove(delivery);
+    if (isAlone(delivery)) {
+      alone = null;
+    }
     bytes -= delivery.event().event().bytes();
     Object key = delivery.key();
     if (key != null) {
@@ -129,7 +151,7 @@ final class Window {
       if (others == null || others.isEmpty()) {
         behind.remove(key);
       } else {
-        ready.add(others.remove());
+        enqueue(others.remove());
       }
     }
   }
@@ -153,8 +175,17 @@ final class Window {
    * @param again when it is tried again
    */
   void failed(Delivery delivery, long again) {
+    failed(delivery, again, false);
+  }
+
+  /**
+   * Records a failed attempt.
+   *
+   * @param isolate whether the next attempt must be the only open event
+   */
+  void failed(Delivery delivery, long again, boolean isolate) {
     open--;
-    delivery.failed(again);
+    acknowledgements.failed(delivery.event(), delivery.failed(again, isolate));
     paused.add(delivery);
   }
 

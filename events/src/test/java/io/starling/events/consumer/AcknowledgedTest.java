@@ -3,6 +3,7 @@ package io.starling.events.consumer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.router.memory.Place;
+import io.starling.wamp.uri.Uri;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
@@ -38,5 +39,24 @@ class AcknowledgedTest {
 
     assertThat(merged.read().numbers()).isEqualTo(Map.of(1L, 9L, 2L, 5L));
     assertThat(merged.open()).containsOnlyKeys(1L);
+  }
+
+  @Test
+  void theNextOwnerContinuesWithTheHighestAttemptCountOfEachOpenEvent() {
+    Acknowledged open = upTo(1, 9, 4L, 7L);
+    EventNumber fourth = new EventNumber(1, 4);
+    EventNumber seventh = new EventNumber(1, 7);
+    Retry third = new Retry(3, 2_000, true);
+    Acknowledged lost =
+        new Acknowledged(open.read(), open.open(), Map.of(fourth, third, seventh, third));
+    Acknowledged own =
+        new Acknowledged(
+            open.read(), upTo(1, 9, 4L).open(), Map.of(fourth, new Retry(1, 9_000, false)));
+    Report saved = new Report("billing", "a", 1, false, lost, Report.State.NEW);
+
+    Acknowledged merged = own.merged(Report.of(saved.entry(Uri.of("shop"))).acknowledged());
+
+    assertThat(merged.retries()).isEqualTo(Map.of(fourth, third));
+    assertThat(merged.dueBy(500).retries()).containsEntry(fourth, new Retry(3, 500, true));
   }
 }

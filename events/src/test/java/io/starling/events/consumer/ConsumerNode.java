@@ -30,7 +30,7 @@ final class ConsumerNode implements AutoCloseable {
       """
       realms:
         - uri: shop
-          event_history: [{uri: com.shop., match: prefix, durable: true}]
+          event_history: [{uri: com.shop., match: prefix, durable: true, events: 100}]
           authmethods: [anonymous, wampcra]
           groups: [{name: clerks}, {name: guests}]
           users:

@@ -44,7 +44,22 @@ public final class Pauses {
    */
   public Duration next(Duration calm) {
     last = calm.toNanos() >= last ? first : Math.min(longest, 2 * last);
-    return Duration.ofNanos(last / 2 + random.nextLong(last / 2 + 1));
+    return withJitter(last);
+  }
+
+  /**
+   * Returns the pause after a number of consecutive failures, for callers that count failures
+   * themselves.
+   *
+   * @param failures at least 1
+   */
+  public Duration after(int failures) {
+    boolean overflows = failures > Long.numberOfLeadingZeros(first);
+    return withJitter(overflows ? longest : Math.min(longest, first << (failures - 1)));
+  }
+
+  private Duration withJitter(long nanos) {
+    return Duration.ofNanos(nanos / 2 + random.nextLong(nanos / 2 + 1));
   }
 
   /**

@@ -58,4 +58,15 @@ class PausesTest {
     assertThat(Pauses.wished(header, Instant.parse("2026-12-24T12:00:00Z")))
         .isEqualTo(Duration.ofSeconds(seconds));
   }
+
+  @Test
+  void thePauseAfterCountedFailuresDoublesUpToTheMaximum() {
+    Pauses counted = new Pauses(Duration.ofSeconds(2), Duration.ofMinutes(1), new Random(1));
+
+    assertThat(counted.after(1).toMillis()).isBetween(1_000L, 2_000L);
+    assertThat(counted.after(3).toMillis()).isBetween(4_000L, 8_000L);
+    for (int failures = 6; failures < 200; failures++) {
+      assertThat(counted.after(failures).toMillis()).isBetween(30_000L, 60_000L);
+    }
+  }
 }

@@ -1,0 +1,11 @@
+package io.starling.events.consumer;
+
+import io.starling.router.memory.PlacedEvent;
+
+/** Identifies an event within a history: the sequence that holds it, and its number there. */
+record EventNumber(long sequence, long number) {
+
+  static EventNumber of(PlacedEvent event) {
+    return new EventNumber(event.sequence(), event.number());
+  }
+}
