@@ -79,7 +79,8 @@ final class HistoryProcedures {
             draft -> {
               Realm in = call.realm(draft);
               Map<String, HistorySettings> all = Histories.byName(in.definition().histories());
-              all.remove(named(call, all));
+              HistorySettings deleted = Objects.requireNonNull(all.remove(named(call, all)));
+              context.changes().deleteEvents(in.uri(), deleted.match(), deleted.uri());
               draft.define(in.definition().withHistories(List.copyOf(all.values())));
             });
     return null;

@@ -50,6 +50,11 @@ record CopyPage(long sequence, long oldest, long latest, long first, List<Journa
     return out.array();
   }
 
+  /** Returns the sequence of a written page. */
+  static long sequence(byte[] page) {
+    return ByteBuffer.wrap(page).getLong();
+  }
+
   static CopyPage read(ByteBuffer in) {
     long sequence = in.getLong();
     long oldest = in.getLong();

@@ -11,6 +11,7 @@ import io.starling.router.memory.Place;
 import io.starling.router.port.HistorySettings;
 import io.starling.security.directory.Realm;
 import io.starling.security.directory.SecurityDirectory;
+import io.starling.security.durable.HistoryGeneration;
 import io.starling.wamp.uri.Uri;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -54,6 +55,7 @@ public final class EventFeature implements Feature {
               }
             });
     this.folder = node.data().resolve("events").toString();
+    HistoryGeneration.follow(node.secrets(), storage::setGeneration);
     storage.readRetained(directory.realms().stream().map(Realm::uri).toList());
   }
 

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -50,24 +51,73 @@ final class EventFiles {
   private volatile @Nullable EventLog own;
   private @Nullable Map<CopyName, EventLog> copies;
   private boolean hasEnded;
+  private boolean isPrepared;
+  private volatile long generation;
+
+  /** Replaces {@link #generation} when the files are next used. */
+  private final AtomicLong nextGeneration;
 
   /**
    * Opens nothing yet.
    *
+   * @param generation of the history
    * @param readers see {@link HistoryContext#readers}
    */
   EventFiles(
-      Path folder, EventWork work, Uri realm, JournalKeys keys, Supplier<List<Place>> readers) {
+      Path folder,
+      EventWork work,
+      Uri realm,
+      JournalKeys keys,
+      long generation,
+      Supplier<List<Place>> readers) {
     this.readers = readers;
     this.folder = folder;
     this.work = work;
     this.realm = realm;
     this.keys = keys;
+    this.generation = generation;
+    this.nextGeneration = new AtomicLong(generation);
     this.ownSequence = new OwnSequence(folder, sequence -> folderOf(CopyName.of(sequence)));
+  }
+
+  /** Returns the generation of the events that are here. Never waits. */
+  long generation() {
+    return generation;
+  }
+
+  /**
+   * Deletes the events of older generations before the files are next used. Never waits.
+   *
+   * @return the generation that was set before
+   */
+  long setGeneration(long next) {
+    return nextGeneration.getAndSet(next);
+  }
+
+  private void prepare() throws IOException {
+    long next = nextGeneration.get();
+    if (!isPrepared || next != generation) {
+      requireGoingOn();
+      close();
+      work.generations().enter(folder, next);
+      generation = next;
+      isPrepared = true;
+    }
+  }
+
+  /** Returns whether a sequence has an open log here. Sequences of older generations have none. */
+  synchronized boolean has(long sequence) {
+    return openLogs().anyMatch(log -> log.sequence() == sequence);
+  }
+
+  private Stream<EventLog> openLogs() {
+    return Stream.concat(
+        copies == null ? Stream.of() : copies.values().stream(), Stream.ofNullable(own));
   }
 
   /** Returns this node's own events; opened anew when the disk has failed. */
   synchronized EventLog own(HistorySettings bounds) throws IOException {
+    prepare();
     EventLog present = own;
     if (present != null && present.isUsable()) {
       return present;
@@ -135,6 +185,7 @@ final class EventFiles {
   }
 
   private synchronized Map<CopyName, EventLog> copies(HistorySettings bounds) throws IOException {
+    prepare();
     Map<CopyName, EventLog> present = copies;
     if (present == null) {
       present = new TreeMap<>();
@@ -142,6 +193,16 @@ final class EventFiles {
       copies = present;
     }
     return present;
+  }
+
+  /** Returns the copies, unless the history was deleted since a page of a generation arrived. */
+  private Map<CopyName, EventLog> copies(HistorySettings bounds, long ofGeneration)
+      throws IOException {
+    Map<CopyName, EventLog> all = copies(bounds);
+    if (ofGeneration != generation) {
+      throw new IOException("the history was deleted");
+    }
+    return all;
   }
 
   /** Opens copies that are not open, as when the disk was full before. */
@@ -168,17 +229,18 @@ final class EventFiles {
    * Keeps events of another node that follow those which are here, and returns when they are on the
    * medium.
    *
+   * @param ofGeneration the generation that the page belongs to
    * @return the number of the last one that is here; 0 when there is none; or {@link
    *     Copying#DIVERGED}; but see {@link #repair}
    */
-  long keep(CopyPage page, HistorySettings bounds) throws IOException {
+  long keep(CopyPage page, long ofGeneration, HistorySettings bounds) throws IOException {
     if (page.isOfRepair()) {
       synchronized (repairing) {
-        return repair(page, bounds);
+        return repair(page, ofGeneration, bounds);
       }
     }
     forgetRepaired(page, bounds);
-    EventLog copy = copy(page, bounds);
+    EventLog copy = copy(page, ofGeneration, bounds);
     if (copy == null) {
       return 0;
     }
@@ -195,9 +257,9 @@ final class EventFiles {
   }
 
   /** Returns the copy that events belong to: a new one when those of the present one are over. */
-  private synchronized @Nullable EventLog copy(CopyPage page, HistorySettings bounds)
-      throws IOException {
-    Map<CopyName, EventLog> all = copies(bounds);
+  private synchronized @Nullable EventLog copy(
+      CopyPage page, long ofGeneration, HistorySettings bounds) throws IOException {
+    Map<CopyName, EventLog> all = copies(bounds, ofGeneration);
     CopyName name = CopyName.of(page.sequence());
     EventLog copy = all.get(name);
     boolean isOver = copy != null && (copy.size() == 0 || copy.latest() + 1 < page.oldest());
@@ -226,7 +288,7 @@ final class EventFiles {
    * @return up to which number they are here without a gap, from their first on; or {@link
    *     Repair#OWNED}
    */
-  private long repair(CopyPage page, HistorySettings bounds) throws IOException {
+  private long repair(CopyPage page, long ofGeneration, HistorySettings bounds) throws IOException {
     if (own(bounds).sequence() == page.sequence()) {
       return Repair.OWNED;
     }
@@ -242,7 +304,7 @@ final class EventFiles {
     if (missing == 0) {
       return page.first() - 1;
     }
-    EventLog copy = repaired(page, bounds);
+    EventLog copy = repaired(page, ofGeneration, bounds);
     synchronized (copy) {
       copy.follow(page.first(), page.events().subList(0, (int) missing));
       return copy.latest();
@@ -250,8 +312,9 @@ final class EventFiles {
   }
 
   /** Returns the copy that a repair goes on with, or a new one. */
-  private synchronized EventLog repaired(CopyPage page, HistorySettings bounds) throws IOException {
-    Map<CopyName, EventLog> all = copies(bounds);
+  private synchronized EventLog repaired(CopyPage page, long ofGeneration, HistorySettings bounds)
+      throws IOException {
+    Map<CopyName, EventLog> all = copies(bounds, ofGeneration);
     for (CopyName name : repairsOf(page.sequence(), all)) {
       EventLog copy = Objects.requireNonNull(all.get(name));
       if (copy.isUsable() && copy.latest() + 1 == page.first()) {
@@ -327,8 +390,9 @@ final class EventFiles {
    */
   synchronized void tidy(HistorySettings bounds) throws IOException {
     long unixMillis = work.retention().millis(bounds.time());
-    openMissing(copies(bounds), bounds);
-    Iterator<Map.Entry<CopyName, EventLog>> all = copies(bounds).entrySet().iterator();
+    Map<CopyName, EventLog> present = copies(bounds);
+    openMissing(present, bounds);
+    Iterator<Map.Entry<CopyName, EventLog>> all = present.entrySet().iterator();
     while (all.hasNext()) {
       Map.Entry<CopyName, EventLog> copy = all.next();
       EventLog log = copy.getValue();
@@ -352,7 +416,7 @@ final class EventFiles {
     long end = copy.times().getLast();
     long time = bounds.time().toMillis();
     List<EventLog> later =
-        Stream.concat(Stream.ofNullable(own), Objects.requireNonNull(copies).values().stream())
+        openLogs()
             .filter(log -> !log.times().isEmpty() && log.times().getFirst() > end)
             .filter(log -> log.times().getFirst() <= unixMillis) // Else its clock is ahead.
             .toList();
@@ -401,11 +465,7 @@ final class EventFiles {
   }
 
   private void close() {
-    List<EventLog> open = new ArrayList<>(copies == null ? List.of() : copies.values());
-    EventLog present = own;
-    if (present != null) {
-      open.add(present);
-    }
+    List<EventLog> open = openLogs().toList();
     own = null;
     copies = null;
     for (EventLog log : open) {

@@ -6,6 +6,7 @@ import io.starling.router.memory.HistoryStorage;
 import io.starling.router.memory.RetainedStorage;
 import io.starling.router.port.HistorySettings;
 import io.starling.router.port.RemoteNode;
+import io.starling.security.durable.HistoryGeneration;
 import io.starling.store.log.JournalKeys;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
@@ -71,6 +72,10 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
   private final JournalKeys keys;
   private final RetainedOnDisk retained;
   private final Map<Name, DurableHistory> open = new ConcurrentHashMap<>();
+
+  /** The current generation of each history that was ever deleted. */
+  private final Map<Name, Long> generations = new ConcurrentHashMap<>();
+
   private volatile @Nullable Copier copier;
   private volatile @Nullable Supplier<Collection<Name>> named;
 
@@ -106,9 +111,16 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
             return present;
           }
           EventFiles files =
-              new EventFiles(folders.of(name), work, realm, keys, () -> context.readers(name));
-          Incarnation incarnation = new Incarnation(context.incarnation(realm));
-          OtherNodes others = new OtherNodes(name, incarnation);
+              new EventFiles(
+                  folders.of(name),
+                  work,
+                  realm,
+                  keys,
+                  generations.getOrDefault(name, 0L),
+                  () -> context.readers(name));
+          Incarnation incarnation =
+              new Incarnation(context.incarnation(realm), files::generation, this::hasOlderPeer);
+          OtherNodes others = new OtherNodes(name, incarnation, files);
           DurableHistory made =
               new DurableHistory(
                   name.toString(), incarnation, settings, stamps, work, files, others);
@@ -124,6 +136,10 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
   private List<RemoteNode> peers() {
     Copier present = copier;
     return present == null ? List.of() : present.nodes();
+  }
+
+  private boolean hasOlderPeer() {
+    return !peers().stream().allMatch(RemoteNode::knowsHistoryGenerations);
   }
 
   private void compareClocks() {
@@ -144,8 +160,10 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
 
     private final Name name;
     private final Incarnation incarnation;
+    private final EventFiles files;
 
-    OtherNodes(Name name, Incarnation incarnation) {
+    OtherNodes(Name name, Incarnation incarnation, EventFiles files) {
+      this.files = files;
       this.name = name;
       this.incarnation = incarnation;
     }
@@ -163,8 +181,12 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
 
     @Override
     public void send(RemoteNode to, byte[] page, LongConsumer then) {
-      Objects.requireNonNull(copier)
-          .copy(to, new Copy(name.realm, name.match, name.uri, incarnation.mark(page)), then);
+      Copy copy = new Copy(name.realm, name.match, name.uri, incarnation.mark(page));
+      if (files.has(CopyPage.sequence(page))) {
+        Objects.requireNonNull(copier).copy(to, copy, then);
+      } else { // The page may have been read before a deletion, and marked after it.
+        then.accept(REFUSED);
+      }
     }
   }
 
@@ -260,6 +282,34 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
   /** Returns how many bytes of events wait for the disk. */
   public long queued() {
     return work.queued();
+  }
+
+  /** Deletes the events that a history stored before this generation, soon. */
+  void setGeneration(HistoryGeneration generation) {
+    Name name = new Name(generation.realm(), generation.match(), generation.uri());
+    long number = generation.number();
+    open.compute(
+        name,
+        (_, history) -> {
+          generations.compute(name, (_, _) -> number == 0 ? null : number);
+          if (history != null) {
+            history.recording().setGeneration(number);
+          } else {
+            work.read(() -> deleteOlder(name, number));
+          }
+          return history;
+        });
+  }
+
+  private void deleteOlder(Name history, long generation) {
+    try {
+      work.generations().deleteOlder(folders.of(history), generation);
+    } catch (IOException failure) { // Opening the history tries again.
+      LOG.atWarn()
+          .addKeyValue("history", history)
+          .addKeyValue("error", failure)
+          .log("the events of a deleted history cannot be deleted yet");
+    }
   }
 
   /** Deletes the events of a realm that is gone, soon: another one of its name inherits nothing. */

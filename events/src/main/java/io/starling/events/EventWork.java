@@ -42,6 +42,7 @@ final class EventWork implements AutoCloseable {
   private final EventSettings settings;
   private final Clock clock;
   private final RetentionClock retention;
+  private final Generations generations;
   private final ThreadPoolExecutor writers = pool("events-write-");
   private final ThreadPoolExecutor readers = pool("events-read-");
   private final ExecutorService repairs =
@@ -67,6 +68,7 @@ final class EventWork implements AutoCloseable {
     HistoryFolders folders = new HistoryFolders(folder);
     this.retention =
         new RetentionClock(folders.clock(), clock, System::nanoTime, folders::lastWrite);
+    this.generations = new Generations(folders, this::read);
   }
 
   private static ThreadPoolExecutor pool(String name) {
@@ -93,6 +95,10 @@ final class EventWork implements AutoCloseable {
 
   Clock clock() {
     return clock;
+  }
+
+  Generations generations() {
+    return generations;
   }
 
   /** Returns the clock by which events expire. */

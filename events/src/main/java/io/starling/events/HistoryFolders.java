@@ -1,6 +1,7 @@
 package io.starling.events;
 
 import io.starling.events.EventStorage.Name;
+import io.starling.store.disk.FileDisk;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -15,6 +16,7 @@ import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -63,7 +65,7 @@ record HistoryFolders(Path folder) {
 
   /** Gives the folder of a realm another name, under which nobody looks for it. */
   Path setAside(Uri realm) {
-    Path aside = folder.resolve(REMOVED + System.nanoTime());
+    Path aside = unusedName();
     try {
       if (Files.exists(of(realm))) {
         Files.move(of(realm), aside);
@@ -75,6 +77,17 @@ record HistoryFolders(Path folder) {
           .log("the events of a realm that was removed cannot be deleted");
     }
     return aside;
+  }
+
+  /** Renames the folder of a history, so that it is gone at once, even after a power cut. */
+  Path setAside(Path history) throws IOException {
+    Path aside = Files.move(history, unusedName());
+    FileDisk.sync(history.resolveSibling("."));
+    return aside;
+  }
+
+  private Path unusedName() {
+    return folder.resolve(REMOVED + UUID.randomUUID());
   }
 
   /** Returns the file of the {@link RetentionClock}. */

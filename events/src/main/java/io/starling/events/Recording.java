@@ -71,6 +71,7 @@ final class Recording {
   private boolean hasOpened;
   private boolean isWriting;
   private long clearedUpTo;
+  private boolean clearsFiles;
   private @Nullable EventLog opened;
 
   private volatile HistorySettings settings;
@@ -253,7 +254,7 @@ final class Recording {
     List<Entry> next = new ArrayList<>();
     long bytes = 0;
     synchronized (queueing) {
-      int most = clearedUpTo == 0 ? queue.size() : beforeClearing();
+      int most = clearedUpTo == 0 ? queue.size() : 0; // The clearing comes first.
       for (Entry entry : queue) {
         if (next.size() == most || bytes > BYTES_AT_ONCE) {
           break;
@@ -346,26 +347,48 @@ final class Recording {
   /** Forgets all events that were published before, soon. */
   void clear() {
     synchronized (queueing) {
-      clearedUpTo = added + 1; // Never 0.
-      begin();
+      clearsFiles = true;
+      clearQueue();
     }
+  }
+
+  /** A higher generation drops the queued events and deletes the files, soon. */
+  void setGeneration(long generation) {
+    synchronized (queueing) {
+      if (generation > files.setGeneration(generation)) {
+        clearQueue();
+      }
+    }
+  }
+
+  private void clearQueue() {
+    clearedUpTo = added + 1; // Never 0.
+    begin();
   }
 
   private void clearIfAsked() throws IOException {
     long upTo;
     int waiting;
+    boolean withFiles;
     synchronized (queueing) {
       if (clearedUpTo == 0) {
         return;
       }
       upTo = clearedUpTo;
       waiting = beforeClearing();
+      withFiles = clearsFiles;
     }
-    files.clear(settings);
+    if (withFiles) {
+      files.clear(settings);
+    }
+    long latest = files.own(settings).latest();
     synchronized (queueing) {
-      clearedUpTo = clearedUpTo == upTo ? 0 : clearedUpTo;
+      if (clearedUpTo == upTo && clearsFiles == withFiles) {
+        clearedUpTo = 0;
+        clearsFiles = false;
+      }
     }
-    settle(waiting, files.own(settings).latest());
+    settle(waiting, latest);
     copying.ask(); // Tells them as well.
   }
 

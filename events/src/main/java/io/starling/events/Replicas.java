@@ -71,6 +71,7 @@ final class Replicas {
 
   /** Stores events of another node; see {@link HistoryStorage#keep}. */
   void keep(byte[] events, LongConsumer then) {
+    long generation = files.generation(); // Read before the mark is checked against it.
     ByteBuffer ours = incarnation.open(events);
     if (ours == null || !work.takeCopy(events.length)) {
       then.accept(HistoryStorage.REFUSED);
@@ -82,7 +83,7 @@ final class Replicas {
           try {
             CopyPage page = CopyPage.read(ours);
             recording.heard(page);
-            last = files.keep(page, recording.settings());
+            last = files.keep(page, generation, recording.settings());
             listener.stored(last, page);
           } catch (IOException | RuntimeException failure) {
             LOG.atWarn()

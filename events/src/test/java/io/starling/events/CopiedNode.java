@@ -18,6 +18,7 @@ import io.starling.router.port.Outlet.Taken;
 import io.starling.router.port.RemoteNode;
 import io.starling.router.port.RemoteRoutes;
 import io.starling.router.port.Route;
+import io.starling.security.durable.HistoryGeneration;
 import io.starling.store.log.JournalKeys;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.Receivers;
@@ -52,6 +53,8 @@ final class CopiedNode implements RemoteNode, RemoteRoutes, HistoryContext, Auto
   private volatile boolean isAway;
   private volatile List<Place> readers = List.of();
   private int incarnation;
+  private long generation;
+  private volatile boolean isOlder;
   private volatile Duration clockError = Duration.ZERO;
 
   /** Starts a node, and adds it to a cluster. */
@@ -69,6 +72,7 @@ final class CopiedNode implements RemoteNode, RemoteRoutes, HistoryContext, Auto
     starts.incrementAndGet();
     EventStorage opened =
         new EventStorage(folder, EventSettings.DEFAULT, JournalKeys.NONE, clock(), this);
+    opened.setGeneration(generation());
     opened.copyBy(
         new HistoryStorage.Copier() {
           @Override
@@ -132,6 +136,26 @@ final class CopiedNode implements RemoteNode, RemoteRoutes, HistoryContext, Auto
   void remove() {
     close();
     cluster.remove(this);
+  }
+
+  /** Learns that the history was deleted and created again. */
+  void learnOfGeneration(long number) {
+    generation = number;
+    storage.setGeneration(generation());
+  }
+
+  private HistoryGeneration generation() {
+    return new HistoryGeneration(REALM, settings.match(), settings.uri(), generation);
+  }
+
+  /** Makes other nodes take this one for a version that knows no generations. */
+  void actAsOlderVersion() {
+    isOlder = true;
+  }
+
+  @Override
+  public boolean knowsHistoryGenerations() {
+    return !isOlder;
   }
 
   /** Removes the realm, and makes another one of its name. */

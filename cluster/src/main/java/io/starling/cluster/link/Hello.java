@@ -39,7 +39,7 @@ record Hello(
   record Versions(int min, int max) {
 
     /** What this program speaks. */
-    static final Versions OURS = new Versions(1, 4);
+    static final Versions OURS = new Versions(1, 5);
 
     /** The first version in which nodes keep retained events of others. */
     private static final int KEEPS_EVENTS = 2;
@@ -52,6 +52,9 @@ record Hello(
 
     /** The first version in which nodes share bridges and durable consumers among them. */
     private static final int SHARES_WORK = 4;
+
+    /** The first version in which nodes mark durable events with their history's generation. */
+    private static final int KNOWS_HISTORY_GENERATIONS = 5;
 
     /** Returns whether a node that speaks these keeps retained events of others. */
     boolean keepEvents() {
@@ -73,6 +76,11 @@ record Hello(
     /** Returns whether a node that speaks these takes its part of bridges and consumers. */
     boolean shareWork() {
       return max >= SHARES_WORK;
+    }
+
+    /** Returns whether a node that speaks these marks events with their history's generation. */
+    boolean knowHistoryGenerations() {
+      return max >= KNOWS_HISTORY_GENERATIONS;
     }
 
     /** Returns whether there is a version that both speak. */

@@ -127,6 +127,11 @@ final class LinkedNode implements RemoteNode {
   }
 
   @Override
+  public boolean knowsHistoryGenerations() {
+    return versions.knowHistoryGenerations();
+  }
+
+  @Override
   public long clockOffsetMillis() {
     return clockOffsetMillis;
   }

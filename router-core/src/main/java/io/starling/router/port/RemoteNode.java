@@ -30,6 +30,11 @@ public interface RemoteNode {
    */
   boolean keepsEvents();
 
+  /** Returns whether the node distinguishes a history from a deleted one of the same name. */
+  default boolean knowsHistoryGenerations() {
+    return true;
+  }
+
   /** Returns how many milliseconds the node's clock is ahead of this one; 0 while unknown. */
   default long clockOffsetMillis() {
     return 0;

@@ -1,5 +1,6 @@
 package io.starling.security.directory;
 
+import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
 import java.util.function.Consumer;
@@ -42,6 +43,12 @@ public interface Changes {
           return true;
         });
   }
+
+  /**
+   * Deletes the stored events of a history on all nodes, including those that are offline. Inside
+   * another change, both are committed together.
+   */
+  default void deleteEvents(Uri realm, MatchPolicy match, Uri history) {}
 
   /**
    * Lists changes of the last week that do not hold since another node has changed the same at

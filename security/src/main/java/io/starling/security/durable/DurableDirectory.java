@@ -15,6 +15,7 @@ import io.starling.store.Key;
 import io.starling.store.Store;
 import io.starling.store.StoreException;
 import io.starling.store.View;
+import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.time.Instant;
 import java.util.Collection;
@@ -261,6 +262,15 @@ public final class DurableDirectory implements Changes {
 
   Follower follower() {
     return follower;
+  }
+
+  @Override
+  public void deleteEvents(Uri realm, MatchPolicy match, Uri history) {
+    call(
+        (_, proposal) -> {
+          proposal.put(HistoryGeneration.next(store, realm, match, history));
+          return true;
+        });
   }
 
   int incarnation(Uri realm) {

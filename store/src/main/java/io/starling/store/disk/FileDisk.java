@@ -97,7 +97,7 @@ public final class FileDisk implements Disk {
   }
 
   /** Makes a directory, and those above it; each is to be found there after a power cut. */
-  private static void make(Path directory) throws IOException {
+  public static void make(Path directory) throws IOException {
     Path parent = directory.toAbsolutePath().getParent();
     if (parent != null && !Files.isDirectory(parent)) {
       make(parent);

@@ -1,0 +1,86 @@
+package io.starling.distribution.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.starling.client.CallRequest;
+import io.starling.client.PublishRequest;
+import io.starling.client.WampClient;
+import io.starling.client.auth.Authentication;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What deleting a history and removing a node do to durable events, on whole nodes. */
+class HistoryLifecycleTest {
+
+  private static final String TOPIC = "com.shop.sold";
+  private static final String REALMS =
+      """
+      realms:
+        - uri: shop
+          security_enabled: false
+      """;
+
+  @TempDir private Path first;
+  @TempDir private Path second;
+
+  private static WampClient root(TestNode node) {
+    return node.join(
+        "starling.master", Authentication.wampCra("bootstrap", node.node().bootstrapToken()));
+  }
+
+  private static void setHistory(WampClient root, int copies) {
+    root.call(
+            "starling.history.set", "shop", Map.of("uri", TOPIC, "durable", true, "copies", copies))
+        .join();
+  }
+
+  private static void publish(TestNode node, String text) {
+    node.join("shop", Authentication.anonymous())
+        .publish(PublishRequest.to(TOPIC).withArgs(text).withAcknowledge())
+        .join();
+  }
+
+  private static void awaitEvents(TestNode node, String... texts) {
+    WampClient reader = node.join("shop", Authentication.anonymous());
+    long id = reader.subscribe(TOPIC, _ -> {}).join().id();
+    CallRequest request = CallRequest.to("wamp.subscription.get_events").withArgs(id);
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .ignoreExceptions()
+        .untilAsserted(
+            () ->
+                assertThat((List<?>) reader.call(request).join().args().getFirst())
+                    .extracting("args")
+                    .containsExactly(Stream.of(texts).map(List::of).toArray()));
+  }
+
+  @Test
+  void deletedEventsStayDeletedEvenOnANodeThatWasOffline() throws IOException {
+    try (TestNode one = TestNode.start(first, REALMS, TestNode.clustered("a"))) {
+      WampClient root = root(one);
+      setHistory(root, 2);
+      try (TestNode other = TestNode.start(second, REALMS, TestNode.joining("b", one))) {
+        publish(one, "old of a");
+        publish(other, "old of b");
+      }
+
+      root.call("starling.history.delete", "shop", TOPIC).join();
+      setHistory(root, 2);
+      publish(one, "new of a");
+      awaitEvents(one, "new of a");
+
+      try (TestNode other = TestNode.start(second, REALMS, TestNode.joining("b", one))) {
+        publish(other, "new of b");
+        awaitEvents(other, "new of a", "new of b");
+        awaitEvents(one, "new of a", "new of b");
+      }
+    }
+  }
+}
