@@ -2,6 +2,7 @@ package io.starling.events;
 
 import io.starling.router.memory.EventHistory.Entry;
 import io.starling.router.memory.EventRun;
+import io.starling.router.memory.Place.Mark;
 import io.starling.store.log.JournalEntry;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -12,12 +13,33 @@ import org.jspecify.annotations.Nullable;
  * Events that follow each other, in the form on disk.
  *
  * @param entries the events
+ * @param previous see {@link EventRun#previous}
  */
-record DiskRun(long sequence, boolean isOwn, long from, long last, List<JournalEntry> entries)
+record DiskRun(
+    long sequence,
+    boolean isOwn,
+    long from,
+    long last,
+    List<JournalEntry> entries,
+    @Nullable Mark previous)
     implements EventRun {
 
   private static final int HEADER = 3 * Long.BYTES + 1 + Integer.BYTES;
   private static final int ENTRY_HEADER = 2 * Long.BYTES + Integer.BYTES;
+
+  private static final byte COPY = 0;
+  private static final byte OWN = 1;
+
+  /** A header of this kind precedes its run, and holds the previous event's id and time. */
+  private static final byte MARK = 2;
+
+  DiskRun(long sequence, boolean isOwn, long from, long last, List<JournalEntry> entries) {
+    this(sequence, isOwn, from, last, entries, null);
+  }
+
+  DiskRun withPrevious(@Nullable Mark mark) {
+    return new DiskRun(sequence, isOwn, from, last, entries, mark);
+  }
 
   @Override
   public long to() {
@@ -53,19 +75,24 @@ record DiskRun(long sequence, boolean isOwn, long from, long last, List<JournalE
         && !other.isDamaged();
   }
 
-  /** Writes runs for another node. */
+  /** Writes runs for another node. They have marks only if that node has asked for them. */
   static byte[] write(List<DiskRun> runs) {
     int length = 0;
     for (DiskRun run : runs) {
-      length += HEADER;
+      length += run.previous == null ? HEADER : 2 * HEADER;
       for (JournalEntry entry : run.entries) {
         length += ENTRY_HEADER + entry.bytes().length;
       }
     }
     ByteBuffer out = ByteBuffer.allocate(length);
     for (DiskRun run : runs) {
+      Mark mark = run.previous;
+      if (mark != null) {
+        out.putLong(run.sequence).putLong(mark.publication()).putLong(mark.unixMillis());
+        out.put(MARK).putInt(0);
+      }
       out.putLong(run.sequence).putLong(run.from).putLong(run.last);
-      out.put((byte) (run.isOwn ? 1 : 0)).putInt(run.entries.size());
+      out.put(run.isOwn ? OWN : COPY).putInt(run.entries.size());
       for (JournalEntry entry : run.entries) {
         out.putLong(entry.id()).putLong(entry.millis());
         out.putInt(entry.bytes().length).put(entry.bytes());
@@ -77,12 +104,17 @@ record DiskRun(long sequence, boolean isOwn, long from, long last, List<JournalE
   /** Reads what another node has written. */
   static List<DiskRun> read(ByteBuffer in) {
     List<DiskRun> runs = new ArrayList<>();
+    Mark previous = null;
     while (in.hasRemaining()) {
       long sequence = in.getLong();
       long from = in.getLong();
       long last = in.getLong();
-      boolean isOwn = in.get() == 1;
+      byte kind = in.get();
       int count = in.getInt();
+      if (kind == MARK) {
+        previous = new Mark(from, last);
+        continue;
+      }
       List<JournalEntry> entries = new ArrayList<>();
       for (int i = 0; i < count; i++) {
         long id = in.getLong();
@@ -91,7 +123,8 @@ record DiskRun(long sequence, boolean isOwn, long from, long last, List<JournalE
         in.get(bytes);
         entries.add(new JournalEntry(id, millis, bytes));
       }
-      runs.add(new DiskRun(sequence, isOwn, from, last, entries));
+      runs.add(new DiskRun(sequence, kind == OWN, from, last, entries, previous));
+      previous = null;
     }
     return runs;
   }

@@ -2,7 +2,9 @@ package io.starling.events;
 
 import io.starling.router.memory.EventHistory.Entry;
 import io.starling.router.memory.Place;
+import io.starling.router.memory.Place.Mark;
 import io.starling.router.port.HistorySettings;
+import io.starling.store.log.JournalEntry;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -35,7 +37,7 @@ record Searches(EventFiles files, HistorySettings bounds) {
       long number = log.number(publication);
       Place horizon = log.horizon(number);
       if (horizon != null) {
-        return horizon.with(log.sequence(), number);
+        return horizon.with(log.sequence(), number, mark(log, number));
       }
     }
     return null;
@@ -51,9 +53,44 @@ record Searches(EventFiles files, HistorySettings bounds) {
     EventLog mine = files.own(bounds);
     List<DiskRun> runs = new ArrayList<>();
     for (EventLog log : files.all(bounds)) {
-      runs.add(log.behind(place, log.equals(mine), bytes, since));
+      DiskRun run =
+          log.behind(rewound(place, log, log.equals(mine)), log.equals(mine), bytes, since);
+      runs.add(needsMark(place, run) ? run.withPrevious(mark(log, run.from() - 1)) : run);
     }
     return runs;
+  }
+
+  /**
+   * Detects a log that was restored from an older state: it lacks the reader's marked event, and
+   * has given numbers that the reader has passed to later events. Returns the position before those
+   * events, or the unchanged position.
+   */
+  private static Place rewound(Place place, EventLog log, boolean isOwn) throws IOException {
+    Mark mark = place.marks().get(log.sequence());
+    boolean isLaggingReplica = !isOwn && log.latest() < place.of(log.sequence());
+    if (mark == null || isLaggingReplica || log.number(mark.publication()) != 0) {
+      return place;
+    }
+    long later = log.behind(Place.at(mark.unixMillis() + 1), false, 1, 0).from();
+    boolean isPassed = later <= Math.min(place.of(log.sequence()), log.latest());
+    return isPassed ? place.with(log.sequence(), later - 1) : place;
+  }
+
+  /** A position gets its marks from the events it reads, unless it starts or jumps here. */
+  private static boolean needsMark(Place place, DiskRun run) {
+    return place.hasHistory()
+        && (!place.marks().containsKey(run.sequence())
+            || run.from() - 1 != place.of(run.sequence()));
+  }
+
+  /** Returns null for an event that is deleted or damaged. */
+  private static @Nullable Mark mark(EventLog log, long number) throws IOException {
+    for (JournalEntry entry : log.only(number)) {
+      if (entry.bytes().length > 0) {
+        return new Mark(entry.id(), entry.millis());
+      }
+    }
+    return null;
   }
 
   /** Returns some of the first events behind a position; none only at the end. */

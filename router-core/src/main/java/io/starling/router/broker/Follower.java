@@ -66,6 +66,9 @@ abstract class Follower extends Timer {
   /** Is told how far the history has come with other topics while it rests. */
   void passed(Place reached) {}
 
+  /** Has taken all events that are stored now. */
+  void caughtUp() {}
+
   /** Is told why nothing can be read now. */
   void waits(String reason) {}
 

@@ -20,6 +20,7 @@ final class FollowingMember extends Follower {
   private static final long DELAY_NANOS_MAX = 16 * DELAY_NANOS_MIN;
 
   private final Membership membership;
+  private final HistoryTails tails;
   private final Rules rules;
   private final Peer peer;
   private final Loop loop;
@@ -27,9 +28,11 @@ final class FollowingMember extends Follower {
   private long missed;
   private boolean isAllowed;
 
-  FollowingMember(HistoryTail tail, Membership membership, Place place, Rules rules) {
+  FollowingMember(
+      HistoryTails tails, HistoryTail tail, Membership membership, Place place, Rules rules) {
     super(tail, membership.members.match, membership.members.uri, place);
     this.membership = membership;
+    this.tails = tails;
     this.rules = rules;
     this.peer = membership.subscriber.peer;
     this.loop = peer.loop();
@@ -70,8 +73,11 @@ final class FollowingMember extends Follower {
     }
   }
 
+  /** Continues in another history that covers the subscription, or else with live events. */
   @Override
   void ended() {
-    membership.follow(null); // From now on it gets live events as others do.
+    HistoryTail next = tails.of(match, uri);
+    membership.follow(
+        next == null ? null : new FollowingMember(tails, next, membership, place(), rules));
   }
 }

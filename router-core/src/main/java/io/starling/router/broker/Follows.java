@@ -4,6 +4,8 @@ import io.starling.router.broker.Members.Membership;
 import io.starling.router.loop.Loop;
 import io.starling.router.loop.Peer;
 import io.starling.router.memory.EventReader;
+import io.starling.router.memory.KeptEvent;
+import io.starling.router.memory.Place;
 import io.starling.router.memory.Start;
 import io.starling.router.meta.Refusal;
 import io.starling.router.port.Authorizer.Action;
@@ -17,7 +19,9 @@ import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,32 +68,69 @@ final class Follows {
     MatchPolicy match = request.options().match();
     Uri topic = request.topic();
     Start start = Start.of(after(request.options()));
-    HistoryTail tail = tails.of(match, topic);
     if (start == null) {
       refuse(peer, request, Refusal.invalidArgument(AFTER + ": " + Start.FORMS));
-    } else if (tail == null) {
-      refuse(peer, request, HistoryPages.noHistory(topic.text()));
+      return;
+    }
+    peer.pauseReading(); // One such request at a time.
+    begin(
+        match,
+        topic,
+        start,
+        HistoryView.of(0, match, topic, peer)::shows,
+        (tail, place) -> {
+          peer.resumeReading();
+          if (rules.forbids(peer, Action.SUBSCRIBE, topic, match)) {
+            refuse(peer, request, new Refusal(WampUris.NOT_AUTHORIZED, "not any more"));
+          } else {
+            join(
+                subscriber,
+                request,
+                membership -> new FollowingMember(tails, tail, membership, place, rules));
+          }
+        },
+        refusal -> {
+          peer.resumeReading();
+          refuse(peer, request, refusal);
+        });
+  }
+
+  /** Finds the history and the position at which a subscription begins. */
+  private void begin(
+      MatchPolicy match,
+      Uri topic,
+      Start start,
+      Predicate<KeptEvent> shows,
+      BiConsumer<HistoryTail, Place> then,
+      Consumer<Refusal> otherwise) {
+    tails.find(
+        match,
+        topic,
+        start,
+        (tail, from) ->
+            begin(tail.pages(), from, shows, place -> then.accept(tail, place), otherwise),
+        otherwise);
+  }
+
+  private static void begin(
+      HistoryPages pages,
+      Start start,
+      Predicate<KeptEvent> shows,
+      Consumer<Place> then,
+      Consumer<Refusal> otherwise) {
+    if (start instanceof Start.AfterPublication) { // Reads a page if the event is not found.
+      pages
+          .memory()
+          .forPage(
+              memory ->
+                  pages.begin(
+                      start,
+                      shows,
+                      ReadMemory.closing(memory, then),
+                      ReadMemory.closing(memory, otherwise)),
+              otherwise);
     } else {
-      peer.pauseReading(); // One such request at a time.
-      tail.pages()
-          .begin(
-              start,
-              HistoryView.of(0, match, topic, peer)::shows,
-              place -> {
-                peer.resumeReading();
-                if (rules.forbids(peer, Action.SUBSCRIBE, topic, match)) {
-                  refuse(peer, request, new Refusal(WampUris.NOT_AUTHORIZED, "not any more"));
-                } else {
-                  join(
-                      subscriber,
-                      request,
-                      membership -> new FollowingMember(tail, membership, place, rules));
-                }
-              },
-              refusal -> {
-                peer.resumeReading();
-                refuse(peer, request, refusal);
-              });
+      pages.begin(start, shows, then, otherwise);
     }
   }
 
@@ -124,34 +165,30 @@ final class Follows {
       Start start,
       EventReader reader,
       BiConsumer<String, Start> otherwise) {
-    HistoryTail tail = tails.of(match, topic);
-    if (tail == null) {
-      otherwise.accept(HistoryPages.noHistory(topic.text()).text(), start);
-      return;
-    }
     Subscribe request = new Subscribe(1, SubscribeOptions.DEFAULT.withMatch(match), topic);
-    tail.pages()
-        .begin(
-            start,
-            _ -> true,
-            place ->
-                join(
-                    subscriber,
-                    request,
-                    _ -> {
-                      reader.begins(place);
-                      return new InsideFollower(
-                          tail,
-                          match,
-                          topic,
-                          place,
-                          loop,
-                          reader,
-                          end -> {
-                            subscriptions.leave(subscriber);
-                            otherwise.accept("the history is gone", new Start.After(end));
-                          });
-                    }),
-            refusal -> otherwise.accept(refusal.text(), start));
+    begin(
+        match,
+        topic,
+        start,
+        _ -> true,
+        (tail, place) ->
+            join(
+                subscriber,
+                request,
+                _ -> {
+                  reader.begins(place);
+                  return new InsideFollower(
+                      tail,
+                      match,
+                      topic,
+                      place,
+                      loop,
+                      reader,
+                      end -> {
+                        subscriptions.leave(subscriber);
+                        otherwise.accept("the history is gone", new Start.After(end));
+                      });
+                }),
+        refusal -> otherwise.accept(refusal.text(), start));
   }
 }

@@ -93,6 +93,15 @@ public final class Histories {
     return byId.values();
   }
 
+  /** Returns those that readers can follow from a position. */
+  List<History> numbered() {
+    return all().stream().filter(history -> history.numbered() != null).toList();
+  }
+
+  Uri realm() {
+    return realm;
+  }
+
   /** Returns the history of an id, or null. */
   @Nullable History get(long id) {
     return byId.get(id);

@@ -62,12 +62,24 @@ final class HistoryMeta {
       throw new Refusal(denial, "may not subscribe to " + view.uri());
     }
     HistoryQuery query = query(call);
-    HistoryTail tail = tails.of(view.match(), view.uri());
+    tails
+        .memory()
+        .forQuery(
+            memory -> {
+              MetaCall charged = call.whenAnswered(memory::close);
+              charged.attempt(() -> read(charged, view, query, procedures));
+            },
+            call::refuse);
+  }
+
+  private void read(
+      MetaCall call, HistoryView view, HistoryQuery query, MetaProcedures procedures) {
     Object after = call.keyword(AFTER_PLACE);
     if (after != null) {
-      goOn(call, view, query, after, tail);
+      goOn(call, view, query, after);
       return;
     }
+    HistoryTail tail = tails.of(view.match(), view.uri());
     resolve(
         call,
         view,
@@ -84,20 +96,17 @@ final class HistoryMeta {
   }
 
   /** Answers with the events behind a place, and with the next place. */
-  private static void goOn(
-      MetaCall call,
-      HistoryView view,
-      HistoryQuery query,
-      Object after,
-      @Nullable HistoryTail tail) {
+  private void goOn(MetaCall call, HistoryView view, HistoryQuery query, Object after) {
     Start start = Start.of(after);
     if (start == null) {
       throw Refusal.invalidArgument(AFTER_PLACE + ": " + Start.FORMS);
     }
-    if (tail == null) {
-      throw HistoryPages.noHistory(view.uri().text());
-    }
-    new PlacedSearch(call, view, query, tail.pages()).begin(start);
+    tails.find(
+        view.match(),
+        view.uri(),
+        start,
+        (tail, from) -> new PlacedSearch(call, view, query, tail.pages()).begin(from),
+        call::refuse);
   }
 
   private HistoryView view(MetaCall call) {

@@ -1,6 +1,7 @@
 package io.starling.router.broker;
 
 import io.starling.router.loop.Loop;
+import io.starling.router.loop.Mail;
 import io.starling.router.memory.EventPage;
 import io.starling.router.memory.KeptEvent;
 import io.starling.router.memory.NumberedHistory;
@@ -18,6 +19,8 @@ import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,8 +44,8 @@ final class HistoryPages {
   private static final String PART = "starling.nodes.history_part";
   private static final String PLACE = "starling.nodes.history_place";
 
-  /** What a page takes, but for its last event; the nodes share it. */
-  private static final int PAGE_BYTES = 1 << 20;
+  /** A keyword of {@link #PART}: the asking node handles marks, and runs that rewind. */
+  private static final String WITH_MARKS = "with_marks";
 
   private static final int PART_BYTES_MIN = 16 << 10;
 
@@ -53,40 +56,97 @@ final class HistoryPages {
   private final MetaProcedures procedures;
   private final History history;
   private final NumberedHistory events;
+  private final ReadMemory memory;
+  private final Function<Place, @Nullable HistoryPages> owners;
 
   /**
    * Makes a reader of a history on a loop.
    *
    * @param procedures ask other nodes
-   * @param events those of the history
+   * @param history a durable one
+   * @param owners finds the history that a position belongs to
    */
-  HistoryPages(Loop loop, MetaProcedures procedures, History history, NumberedHistory events) {
+  HistoryPages(
+      Loop loop,
+      MetaProcedures procedures,
+      History history,
+      ReadMemory memory,
+      Function<Place, @Nullable HistoryPages> owners) {
     this.loop = loop;
     this.procedures = procedures;
     this.history = history;
-    this.events = events;
+    this.events = Objects.requireNonNull(history.numbered());
+    this.memory = memory;
+    this.owners = owners;
+  }
+
+  History history() {
+    return history;
+  }
+
+  /** Returns the budget in which callers reserve memory before they read pages. */
+  ReadMemory memory() {
+    return memory;
   }
 
   /**
-   * Reads the next events behind a place, none at the end; soon, and never at once.
+   * Reads the next events after a position; soon, and never at once. At the end, the page is empty
+   * and starts at the same position.
    *
    * @param otherwise is told why they cannot be read
    */
   void next(Place place, Consumer<EventPage> then, Consumer<Refusal> otherwise) {
+    if (!place.hasHistory()) {
+      read(place.in(history), then, otherwise);
+    } else if (place.belongsTo(history)) {
+      read(place, then, otherwise);
+    } else {
+      new Handover(this, then, otherwise).read(place, owners.apply(place));
+    }
+  }
+
+  private void read(Place place, Consumer<EventPage> then, Consumer<Refusal> otherwise) {
     int nodes = 1 + loop.nodes().nodes().size();
-    long room = Math.min(PAGE_BYTES, loop.limits().outboundSoft() / 4);
-    int bytes = (int) Math.max(room / nodes, PART_BYTES_MIN);
+    int bytes = (int) Math.max(memory.pageBytes() / nodes, PART_BYTES_MIN);
+    Place asked = place.withSince(place.newSequencesSince());
     procedures.askOthers(
         loop,
         PART,
-        Payload.of(history.match().wireName(), history.uri().text(), place.text(), bytes),
+        Payload.of(
+            List.of(history.match().wireName(), history.uri().text(), asked.text(), bytes),
+            Map.of(WITH_MARKS, true)),
         result -> (byte[]) Objects.requireNonNull(result.getFirst()),
         replies -> {
           List<byte[]> parts = Reply.results(replies);
           boolean isWhole =
               loop.nodes().isWhole() && replies.stream().allMatch(HistoryPages::hasToldAll);
-          search(loop, events, () -> events.next(place, bytes, parts, isWhole), then, otherwise);
+          search(
+              loop,
+              events,
+              () -> events.next(asked, bytes, parts, isWhole),
+              page -> {
+                Place start = page.start().withSince(place.since());
+                then.accept(
+                    new EventPage(
+                        isWhole ? start.completed() : start, page.events(), page.missed()));
+              },
+              otherwise);
         });
+  }
+
+  /** Runs a task on the loop after the current one. */
+  void later(Runnable task) {
+    loop.post(loop, task::run, 0);
+  }
+
+  /** Finds out whether any log of this history has one of a position's sequences. */
+  void recognizes(Place place, Consumer<Boolean> then, Consumer<Refusal> otherwise) {
+    next(
+        END,
+        page ->
+            then.accept(
+                !Collections.disjoint(page.start().numbers().keySet(), place.numbers().keySet())),
+        otherwise);
   }
 
   /** A node that cannot read its disk now may have what others lack. */
@@ -107,16 +167,29 @@ final class HistoryPages {
             .search(search)
             .handle(
                 (found, failure) -> {
-                  Runnable next =
-                      failure == null
-                          ? () -> then.accept(found)
-                          : () ->
-                              otherwise.accept(
-                                  new Refusal(
-                                      WampUris.UNAVAILABLE, String.valueOf(failure.getMessage())));
-                  Loop.postFromOutside(loop, next::run, 0);
+                  Loop.postFromOutside(loop, new Outcome<>(found, failure, then, otherwise), 0);
                   return null;
                 });
+  }
+
+  /** The result of a search. The caller hears of every failure, so it can release its memory. */
+  private record Outcome<T extends @Nullable Object>(
+      T found, @Nullable Throwable failure, Consumer<T> then, Consumer<Refusal> otherwise)
+      implements Mail {
+
+    @Override
+    public void deliver() {
+      if (failure == null) {
+        then.accept(found);
+      } else {
+        otherwise.accept(new Refusal(WampUris.UNAVAILABLE, String.valueOf(failure.getMessage())));
+      }
+    }
+
+    @Override
+    public void failed() {
+      otherwise.accept(new Refusal(WampUris.INTERNAL_ERROR, "reading the history failed"));
+    }
   }
 
   // -------------------------------------------------------------------------------- beginning
@@ -131,19 +204,23 @@ final class HistoryPages {
       Start start, Predicate<KeptEvent> shows, Consumer<Place> then, Consumer<Refusal> otherwise) {
     switch (start) {
       case Start.Earliest _ -> then.accept(Place.START);
-      case Start.Since(Instant time) -> then.accept(Place.at(time.toEpochMilli()));
+      case Start.Since(Instant time) -> then.accept(Place.at(time.toEpochMilli()).in(history));
       case Start.After(Place place) -> then.accept(place);
       case Start.AfterPublication(long publication) ->
-          find(publication, then, () -> forgotten(publication, shows, otherwise), otherwise);
+          find(
+              publication,
+              place -> then.accept(place.in(history)),
+              () -> forgotten(publication, shows, otherwise),
+              otherwise);
       case Start.Now _ -> {
         long now = loop.unixMillis();
-        next(END, page -> then.accept(new Place(now, page.start().numbers())), otherwise);
+        next(END, page -> then.accept(page.start().withSince(now)), otherwise);
       }
     }
   }
 
-  private void find(
-      long publication, Consumer<Place> then, Runnable unknown, Consumer<Refusal> otherwise) {
+  /** Finds the position after a publication, on this node or on others. */
+  void find(long publication, Consumer<Place> then, Runnable unknown, Consumer<Refusal> otherwise) {
     search(
         loop,
         events,
@@ -167,7 +244,7 @@ final class HistoryPages {
         replies ->
             Reply.results(replies).stream()
                 .flatMap(Optional::stream)
-                .findFirst()
+                .max(Comparator.comparingInt(place -> place.marks().size()))
                 .ifPresentOrElse(then, unknown));
   }
 
@@ -204,7 +281,9 @@ final class HistoryPages {
         PART,
         Signature.of(Argument.TEXT, Argument.TEXT, Argument.TEXT, Argument.ID),
         call -> {
-          Place place = Objects.requireNonNull(Place.of(call.text(2)));
+          Place asked = Objects.requireNonNull(Place.of(call.text(2)));
+          Place place =
+              call.flagKeyword(WITH_MARKS) ? asked : new Place(asked.since(), asked.numbers());
           answer(call, histories, events -> events.part(place, (int) call.id(3)));
         });
     procedures.addPart(

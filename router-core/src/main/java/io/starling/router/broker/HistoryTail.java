@@ -6,6 +6,7 @@ import io.starling.router.memory.EventPage;
 import io.starling.router.memory.Place;
 import io.starling.router.memory.PlacedEvent;
 import io.starling.router.meta.Refusal;
+import io.starling.router.port.Reservation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -13,8 +14,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -69,8 +68,13 @@ final class HistoryTail extends Timer {
     }
 
     void begin() {
+      pages.memory().forPage(this::fetch, this::failed);
+    }
+
+    private void fetch(Reservation memory) {
       heardBefore = heard;
-      pages.next(place, this::read, this::failed);
+      pages.next(
+          place, ReadMemory.closing(memory, this::read), ReadMemory.closing(memory, this::failed));
     }
 
     private void read(EventPage page) {
@@ -174,10 +178,10 @@ final class HistoryTail extends Timer {
    */
   private static Place deliver(EventPage page, List<Follower> readers) {
     List<Follower> willing = readers.stream().filter(reader -> reader.begin(page)).toList();
-    SortedMap<Long, Long> reached = new TreeMap<>(page.start().numbers());
+    PlaceCursor reached = new PlaceCursor(page.start());
     for (PlacedEvent event : page.events()) {
-      reached.put(event.sequence(), event.number());
-      NextEvent next = new NextEvent(event, page.start().since(), reached);
+      reached.advance(event);
+      NextEvent next = new NextEvent(event, reached);
       for (Follower reader : willing) {
         if (reader.isFor(event)) {
           reader.take(next);
@@ -185,7 +189,7 @@ final class HistoryTail extends Timer {
       }
     }
     long since = page.start().since();
-    Place place = new Place(since - Math.floorMod(since, SINCE_MILLIS), reached);
+    Place place = reached.place().withSince(since - Math.floorMod(since, SINCE_MILLIS));
     for (Follower reader : willing) {
       reader.end(place);
     }
@@ -193,7 +197,12 @@ final class HistoryTail extends Timer {
   }
 
   private void rest(List<Follower> readers) {
-    readers.stream().filter(followers::contains).forEach(resting::add);
+    for (Follower reader : readers) {
+      if (followers.contains(reader)) {
+        resting.add(reader);
+        reader.caughtUp();
+      }
+    }
     if (isTimeToTell) {
       isTimeToTell = false;
       resting.tell();

@@ -1,14 +1,21 @@
 package io.starling.router.broker;
 
 import io.starling.router.loop.Loop;
-import io.starling.router.memory.NumberedHistory;
+import io.starling.router.memory.Place;
+import io.starling.router.memory.Start;
+import io.starling.router.memory.TopicMatch;
 import io.starling.router.meta.MetaProcedures;
+import io.starling.router.meta.Refusal;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,11 +28,14 @@ final class HistoryTails {
   private final Loop loop;
   private final Histories histories;
   private final Map<History, HistoryTail> tails = new HashMap<>();
+  private final ReadMemory memory;
   private @Nullable MetaProcedures procedures;
+  private boolean isClosed;
 
   HistoryTails(Loop loop, Histories histories) {
     this.loop = loop;
     this.histories = histories;
+    this.memory = new ReadMemory(loop, histories.realm());
   }
 
   /** Adds what other nodes ask for, and has them asked. */
@@ -34,18 +44,98 @@ final class HistoryTails {
     HistoryPages.addTo(all, histories);
   }
 
-  /** Returns the durable history that a subscription reads from, or null. */
+  ReadMemory memory() {
+    return memory;
+  }
+
+  /** Returns the closest durable history that covers a subscription, or null. */
   @Nullable HistoryTail of(MatchPolicy match, Uri uri) {
-    History history = histories.covering(match, uri);
-    NumberedHistory events = history == null ? null : history.numbered();
-    if (history == null || events == null) {
-      return null;
-    }
+    History history = TopicMatch.closest(histories.numbered(), match, uri);
+    return history == null || isClosed ? null : of(history);
+  }
+
+  private HistoryTail of(History history) {
     return tails.computeIfAbsent(
         history,
         _ ->
             new HistoryTail(
-                loop, new HistoryPages(loop, Objects.requireNonNull(procedures), history, events)));
+                loop,
+                new HistoryPages(
+                    loop, Objects.requireNonNull(procedures), history, memory, this::ownerOf)));
+  }
+
+  private @Nullable HistoryPages ownerOf(Place place) {
+    return histories.numbered().stream()
+        .filter(place::belongsTo)
+        .findAny()
+        .map(history -> of(history).pages())
+        .orElse(null);
+  }
+
+  /**
+   * Finds the history that a subscription reads from a start; see {@link Place#historyAmong}.
+   *
+   * @param then takes the history, and the start to use with it
+   */
+  void find(
+      MatchPolicy match,
+      Uri uri,
+      Start start,
+      BiConsumer<HistoryTail, Start> then,
+      Consumer<Refusal> otherwise) {
+    Place place = start instanceof Start.After(Place after) ? after : Place.START;
+    Consumer<Place> choose =
+        identified -> {
+          History history = identified.historyAmong(histories.numbered(), match, uri);
+          if (history == null || isClosed) {
+            otherwise.accept(HistoryPages.noHistory(uri.text()));
+          } else {
+            then.accept(of(history), identified.hasHistory() ? new Start.After(identified) : start);
+          }
+        };
+    boolean isAmbiguous = !place.hasHistory() && !place.numbers().isEmpty();
+    List<History> candidates = isAmbiguous ? overlapping(match, uri) : List.of();
+    if (candidates.size() > 1) {
+      identify(place, candidates.iterator(), choose, otherwise);
+    } else {
+      choose.accept(place);
+    }
+  }
+
+  /** Returns the histories that cover a subscription or are covered by it, the narrowest first. */
+  private List<History> overlapping(MatchPolicy match, Uri uri) {
+    return histories.numbered().stream()
+        .filter(
+            history ->
+                TopicMatch.covers(history.match(), history.uri(), match, uri)
+                    || TopicMatch.covers(match, uri, history.match(), history.uri()))
+        .sorted(Comparator.comparingInt(history -> -history.uri().length()))
+        .toList();
+  }
+
+  /** Finds the history of a position that names none, as older versions wrote, by its sequences. */
+  private void identify(
+      Place place,
+      Iterator<History> candidates,
+      Consumer<Place> then,
+      Consumer<Refusal> otherwise) {
+    if (!candidates.hasNext()) {
+      then.accept(place);
+      return;
+    }
+    History history = candidates.next();
+    of(history)
+        .pages()
+        .recognizes(
+            place,
+            isKnown -> {
+              if (isKnown) {
+                then.accept(place.in(history));
+              } else {
+                identify(place, candidates, then, otherwise);
+              }
+            },
+            otherwise);
   }
 
   /** Ends those that the settings do not name any more. */
@@ -59,6 +149,7 @@ final class HistoryTails {
 
   /** The realm is gone. */
   void close() {
+    isClosed = true;
     List.copyOf(tails.keySet()).forEach(this::end);
   }
 

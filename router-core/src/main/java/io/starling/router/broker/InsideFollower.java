@@ -62,6 +62,9 @@ final class InsideFollower extends Follower {
       isWaiting = false;
       reader.begins(place()); // It goes on, though there may be no event for long.
     }
+    if (page.start().generation() != place().generation()) {
+      reader.moved(page.start());
+    }
     if (page.missed() > 0) {
       reader.missed(page.missed());
     }
@@ -76,6 +79,11 @@ final class InsideFollower extends Follower {
   @Override
   void passed(Place reached) {
     reader.passed(reached);
+  }
+
+  @Override
+  void caughtUp() {
+    reader.caughtUp();
   }
 
   @Override

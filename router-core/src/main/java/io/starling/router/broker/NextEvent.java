@@ -1,11 +1,9 @@
 package io.starling.router.broker;
 
-import io.starling.router.memory.Place;
 import io.starling.router.memory.PlacedEvent;
 import io.starling.wamp.message.Event;
 import io.starling.wamp.uri.MatchPolicy;
 import java.util.Map;
-import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,19 +21,16 @@ final class NextEvent {
   private static final String MISSED = "x_missed";
 
   final PlacedEvent placed;
-  private final long since;
-  private final SortedMap<Long, Long> reached;
+  private final PlaceCursor reached;
   private @Nullable Event made;
 
   /**
    * Makes an event.
    *
-   * @param since of the place behind it
-   * @param reached the numbers of that place, until the next event is taken
+   * @param reached the position after it, until the next event is taken
    */
-  NextEvent(PlacedEvent placed, long since, SortedMap<Long, Long> reached) {
+  NextEvent(PlacedEvent placed, PlaceCursor reached) {
     this.placed = placed;
-    this.since = since;
     this.reached = reached;
   }
 
@@ -57,6 +52,6 @@ final class NextEvent {
   }
 
   private String place() {
-    return new Place(since, reached).text();
+    return reached.place().text();
   }
 }

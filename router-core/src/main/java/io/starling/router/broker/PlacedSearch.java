@@ -45,19 +45,20 @@ final class PlacedSearch {
   }
 
   private void take(Place after, EventPage page) {
-    place = page.start();
+    PlaceCursor cursor = new PlaceCursor(page.start());
     missed += page.missed();
     for (PlacedEvent event : page.events()) {
       if (found.size() == query.limit() || bytesLeft < 0) {
         break;
       }
-      place = place.with(event.sequence(), event.number());
+      cursor.advance(event);
       Entry entry = new Entry(0, event.unixMillis(), event.event());
       if (view.shows(event.event()) && query.fits(entry)) {
         found.add(RecordedEvent.dict(entry, view.subscription(), view.match()));
         bytesLeft -= event.event().bytes();
       }
     }
+    place = cursor.place();
     boolean isEnd = page.events().isEmpty() && place.equals(after);
     if (isEnd || found.size() == query.limit() || bytesLeft < 0) {
       answer();

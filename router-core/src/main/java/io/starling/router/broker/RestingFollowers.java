@@ -11,12 +11,11 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The followers of a history that have caught up. Those at the same numbers are a group, which goes
- * along with whoever reads on from there. So an event costs nothing for the followers of other
+ * The followers of a history that have caught up. Those at the same position are a group, which
+ * goes along with whoever reads on from there. So an event costs nothing for the followers of other
  * topics, however many they are, and none of them falls behind.
  *
  * <p>Threads: belongs to one loop.
@@ -25,17 +24,17 @@ final class RestingFollowers {
 
   private static final class Group {
     private final Set<Follower> followers = new LinkedHashSet<>();
-    private SortedMap<Long, Long> numbers;
+    private Place place;
 
     /** Whether it has moved since its followers were told where they are. */
     private boolean hasMoved;
 
-    private Group(SortedMap<Long, Long> numbers) {
-      this.numbers = numbers;
+    private Group(Place place) {
+      this.place = place;
     }
   }
 
-  private final Map<SortedMap<Long, Long>, Group> groups = new HashMap<>();
+  private final Map<Place, Group> groups = new HashMap<>();
   private final Map<Follower, Group> groupOf = new HashMap<>();
 
   /** All followers, also those that do not rest: they come and go far less often than they wake. */
@@ -62,7 +61,7 @@ final class RestingFollowers {
 
   /** Lets a follower rest at its place. */
   void add(Follower follower) {
-    Group group = groups.computeIfAbsent(follower.place().numbers(), Group::new);
+    Group group = groups.computeIfAbsent(key(follower.place()), Group::new);
     group.followers.add(follower);
     groupOf.put(follower, group);
   }
@@ -79,7 +78,13 @@ final class RestingFollowers {
   }
 
   private static Place placeIn(Group group, Follower follower) {
-    return new Place(follower.place().since(), group.numbers);
+    Place own = follower.place();
+    return new Place(own.since(), group.place.numbers(), group.place.marks(), own.scope());
+  }
+
+  /** Returns the part of a position that the followers of a group share. */
+  private static Place key(Place place) {
+    return new Place(0, place.numbers(), place.marks(), Place.Scope.UNKNOWN);
   }
 
   /** Ends the rest of a follower, at the place of its group; false when it did not rest. */
@@ -91,14 +96,14 @@ final class RestingFollowers {
     follower.end(placeIn(group, follower));
     group.followers.remove(follower);
     if (group.followers.isEmpty()) {
-      groups.remove(group.numbers);
+      groups.remove(group.place);
     }
     return true;
   }
 
   /** Ends the rest of all at a place, and returns them. */
   List<Follower> wakeAll(Place place) {
-    Group group = groups.get(place.numbers());
+    Group group = groups.get(key(place));
     List<Follower> all = group == null ? List.of() : List.copyOf(group.followers);
     all.forEach(this::wake);
     return all;
@@ -106,7 +111,7 @@ final class RestingFollowers {
 
   /** Ends the rest of those at a place that one of the next events is for, and returns them. */
   List<Follower> wakeFor(Place place, List<PlacedEvent> events) {
-    Group group = groups.get(place.numbers());
+    Group group = groups.get(key(place));
     if (group == null) {
       return List.of();
     }
@@ -127,14 +132,14 @@ final class RestingFollowers {
 
   /** Moves those at a place over events that are not for them; false when nobody is there. */
   boolean move(Place from, Place to) {
-    Group group = groups.remove(from.numbers());
+    Group group = groups.remove(key(from));
     if (group == null) {
       return false;
     }
     group.hasMoved |= !from.numbers().equals(to.numbers());
-    Group joined = join(group, groups.get(to.numbers()));
-    joined.numbers = to.numbers();
-    groups.put(to.numbers(), joined);
+    Group joined = join(group, groups.get(key(to)));
+    joined.place = key(to);
+    groups.put(joined.place, joined);
     return true;
   }
 

@@ -1,11 +1,14 @@
 package io.starling.router.memory;
 
 import io.starling.router.memory.EventHistory.Entry;
+import io.starling.router.memory.Place.Mark;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +22,12 @@ import org.jspecify.annotations.Nullable;
 public record EventPage(Place start, List<PlacedEvent> events, long missed) {
 
   /**
+   * How many sequences a position keeps although no log has them. Their nodes may be offline, but a
+   * client can also invent them, and every event carries the position.
+   */
+  private static final int UNKNOWN_SEQUENCES_MAX = 64;
+
+  /**
    * Puts together what the logs of all nodes have behind a place. Of each sequence it takes the log
    * that goes on where the place is, be it a copy, and brings all in the order of their positions.
    *
@@ -30,9 +39,29 @@ public record EventPage(Place start, List<PlacedEvent> events, long missed) {
     for (EventRun run : runs) {
       sequences.computeIfAbsent(run.sequence(), _ -> new ArrayList<>()).add(run);
     }
-    Merge merge = new Merge(place, isWhole);
+    Merge merge = new Merge(pruned(place, sequences.keySet()), isWhole);
     sequences.values().forEach(merge::add);
     return merge.page();
+  }
+
+  /** Drops the excess of unknown sequences, keeping those that were read most recently. */
+  private static Place pruned(Place place, Set<Long> known) {
+    if (place.numbers().size() <= UNKNOWN_SEQUENCES_MAX) {
+      return place;
+    }
+    Mark none = new Mark(0, 0);
+    Comparator<Long> byTime =
+        Comparator.comparingLong(
+            sequence -> place.marks().getOrDefault(sequence, none).unixMillis());
+    Set<Long> kept = new HashSet<>(known);
+    place.numbers().keySet().stream()
+        .filter(sequence -> !known.contains(sequence))
+        .sorted(byTime.reversed())
+        .limit(UNKNOWN_SEQUENCES_MAX)
+        .forEach(kept::add);
+    TreeMap<Long, Long> numbers = new TreeMap<>(place.numbers());
+    numbers.keySet().retainAll(kept);
+    return place.withNumbers(numbers);
   }
 
   /** What was put together so far. */
@@ -79,7 +108,11 @@ public record EventPage(Place start, List<PlacedEvent> events, long missed) {
       while (damaged < entries.size() && entries.get(damaged) == null) {
         damaged++;
       }
-      missed += gap + damaged;
+      missed += Math.max(gap, 0) + damaged;
+      moveTo(next);
+      if (gap < 0) { // The log was restored, and has given the reader's numbers to other events.
+        start = start.succeeding(start);
+      }
       start = start.with(sequence, next.from() - 1 + damaged);
       long number = next.from();
       long position = 0;
@@ -95,6 +128,14 @@ public record EventPage(Place start, List<PlacedEvent> events, long missed) {
       if (position > 0 && logs.stream().anyMatch(log -> log.last() > next.to())) {
         end = Math.min(end, position);
       }
+    }
+
+    private void moveTo(EventRun run) {
+      Mark previous = run.previous();
+      start =
+          previous == null
+              ? start.with(run.sequence(), run.from() - 1)
+              : start.with(run.sequence(), run.from() - 1, previous);
     }
 
     EventPage page() {

@@ -23,6 +23,16 @@ public interface EventReader {
   /** Is told that it has been given all its events up to a place: the rest has other topics. */
   default void passed(Place place) {}
 
+  /** Is told that it has been given all events that are stored now. */
+  default void caughtUp() {}
+
+  /**
+   * Is told that its position was translated to another history, or rewound because a log was
+   * restored from an older state. All events after the new position follow, and their numbers may
+   * equal those of earlier events.
+   */
+  default void moved(Place place) {}
+
   /** Is told how many events were forgotten before it could read them; later ones follow. */
   void missed(long events);
 

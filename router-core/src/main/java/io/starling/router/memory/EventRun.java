@@ -1,6 +1,7 @@
 package io.starling.router.memory;
 
 import io.starling.router.memory.EventHistory.Entry;
+import io.starling.router.memory.Place.Mark;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,11 @@ public interface EventRun {
 
   /** Returns the number of the last event of the log. */
   long last();
+
+  /** Returns the mark of the event before the first one, if the reader needs it and it exists. */
+  default @Nullable Mark previous() {
+    return null;
+  }
 
   /** Reads the events, with null for one that is damaged; only of runs that are used. */
   List<@Nullable Entry> events();

@@ -25,7 +25,7 @@ public interface NumberedHistory extends EventHistory {
   /**
    * Returns the place behind an event; null when this node does not have it, or not any more. What
    * other nodes published within the ten seconds before it comes again: nobody knows whether it was
-   * there before.
+   * there before. Only the event's own sequence has a mark.
    */
   @Nullable Place behind(long publication);
 }

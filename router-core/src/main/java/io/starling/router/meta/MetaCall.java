@@ -74,6 +74,30 @@ public final class MetaCall {
     return new MetaCall(caller, procedure, args, kwargs, other);
   }
 
+  /** Returns the same call, which runs an action after its final answer. */
+  public MetaCall whenAnswered(Runnable action) {
+    return answeredTo(
+        new Answers() {
+          @Override
+          public void result(Payload payload) {
+            try {
+              answers.result(payload);
+            } finally {
+              action.run();
+            }
+          }
+
+          @Override
+          public void error(Uri error, Payload payload) {
+            try {
+              answers.error(error, payload);
+            } finally {
+              action.run();
+            }
+          }
+        });
+  }
+
   /** Reads what the router itself has answered. */
   @SuppressWarnings("NullAway") // Values that were read may be null, which their type cannot tell.
   List<@Nullable Object> read(Payload payload) {

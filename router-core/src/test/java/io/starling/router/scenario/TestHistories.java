@@ -24,6 +24,8 @@ final class TestHistories implements HistoryStorage {
   private final long node;
   private final List<List<EventRun>> told;
   private final List<Numbered> all = new ArrayList<>();
+  private long sequences;
+  private long clockAhead;
 
   /**
    * Makes the histories of a node.
@@ -49,7 +51,7 @@ final class TestHistories implements HistoryStorage {
 
   @Override
   public EventHistory open(Uri realm, HistorySettings settings, Stamps stamps) {
-    Numbered made = new Numbered(stamps);
+    Numbered made = new Numbered(stamps, nextSequence());
     all.add(made);
     return made;
   }
@@ -59,7 +61,25 @@ final class TestHistories implements HistoryStorage {
     all.forEach(history -> history.forgotten += events);
   }
 
-  private record Run(long sequence, long from, long last, List<EventHistory.Entry> events)
+  /** Acts as a new node with empty logs, whose clock is ahead by so many milliseconds. */
+  void replaceNode(long ahead) {
+    clockAhead = ahead;
+    for (Numbered history : all) {
+      history.sequence = nextSequence();
+      history.events.clear();
+    }
+  }
+
+  private long nextSequence() {
+    return node + 100 * sequences++;
+  }
+
+  private record Run(
+      long sequence,
+      long from,
+      long last,
+      List<EventHistory.Entry> events,
+      Place.@Nullable Mark previous)
       implements EventRun {
 
     @Override
@@ -78,15 +98,17 @@ final class TestHistories implements HistoryStorage {
     private final Stamps stamps;
     private final List<Entry> events = new ArrayList<>();
     private int forgotten;
+    private long sequence;
 
-    Numbered(Stamps stamps) {
+    Numbered(Stamps stamps, long sequence) {
+      this.sequence = sequence;
       this.stamps = stamps;
     }
 
     private List<EventRun> runs(Place place) {
       long next = 1;
-      if (place.has(node)) {
-        next = place.of(node) + 1;
+      if (place.has(sequence)) {
+        next = place.of(sequence) + 1;
       } else {
         while (next <= events.size() && events.get((int) next - 1).unixMillis() < place.since()) {
           next++;
@@ -95,7 +117,20 @@ final class TestHistories implements HistoryStorage {
       int from = (int) Math.max(next, forgotten + 1);
       int to = Math.min(events.size(), from - 1 + AT_ONCE);
       return List.of(
-          new Run(node, from, events.size(), from > to ? List.of() : events.subList(from - 1, to)));
+          new Run(
+              sequence,
+              from,
+              events.size(),
+              from > to ? List.of() : events.subList(from - 1, to),
+              mark(from - 1)));
+    }
+
+    private Place.@Nullable Mark mark(int number) {
+      if (number <= forgotten || number > events.size()) {
+        return null;
+      }
+      Entry entry = events.get(number - 1);
+      return new Place.Mark(entry.event().id(), entry.unixMillis());
     }
 
     @Override
@@ -115,7 +150,7 @@ final class TestHistories implements HistoryStorage {
     public @Nullable Place behind(long publication) {
       for (int i = forgotten; i < events.size(); i++) {
         if (events.get(i).event().id() == publication) {
-          return Place.at(events.get(i).unixMillis() - 10_000).with(node, i + 1L);
+          return Place.at(events.get(i).unixMillis() - 10_000).with(sequence, i + 1L, mark(i + 1));
         }
       }
       return null;
@@ -123,7 +158,7 @@ final class TestHistories implements HistoryStorage {
 
     @Override
     public Added add(KeptEvent event, long unixMillis, long now) {
-      events.add(new Entry(stamps.next(unixMillis), unixMillis, event));
+      events.add(new Entry(stamps.next(unixMillis), unixMillis + clockAhead, event));
       return new Added(true, 0, 0, 0);
     }
 
