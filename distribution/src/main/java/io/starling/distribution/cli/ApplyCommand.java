@@ -5,10 +5,12 @@ import io.starling.wamp.message.WampUris;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -29,8 +31,8 @@ import picocli.CommandLine.Parameters;
 class ApplyCommand implements Callable<Integer> {
   private static final String[] COLUMNS = {"realm", "action", "kind", "name", "changes"};
 
-  /** That of realms on which no others depend. */
-  private static final int DEPTH = 2;
+  /** The key of a realm that lists names which the node accepts although they do not exist. */
+  private static final String UNRESOLVED = "unresolved";
 
   /** What the first release does not know: its nodes compare a realm with those that they have. */
   private static final String BESIDE = "beside";
@@ -84,11 +86,36 @@ class ApplyCommand implements Callable<Integer> {
   private Rows send(RealmFile realms, String procedure, Rows rows) throws IOException {
     try (AdminOptions.Session session = admin.session()) {
       session.logs();
+      RealmOrder order = new RealmOrder(realms, () -> prototypes(session));
       if (!procedure.equals(DIFF)) {
-        check(realms, session);
+        check(realms, order, session);
       }
-      new Sending(realms, session, procedure, rows).all();
+      new Sending(realms, order, session, procedure, rows).all();
       return rows;
+    }
+  }
+
+  /** Returns the prototype of each realm of the node; nothing if the user may not list realms. */
+  private static Map<String, String> prototypes(AdminOptions.Session session) {
+    Map<String, String> prototypes = new HashMap<>();
+    try {
+      Listing parts = session.list("realm.list", List.of(), Map.of(), "uri");
+      while (parts.hasNext()) {
+        for (Object each : parts.next()) {
+          if (each instanceof Map<?, ?> realm && realm.get("prototype_uri") instanceof String uri) {
+            prototypes.put(String.valueOf(realm.get("uri")), uri);
+          }
+        }
+      }
+    } catch (CommandFailure failure) {
+      ignoreIfNotAuthorized(failure);
+    }
+    return prototypes;
+  }
+
+  private static void ignoreIfNotAuthorized(CommandFailure failure) {
+    if (!String.valueOf(failure.getMessage()).contains(WampUris.NOT_AUTHORIZED.text())) {
+      throw failure;
     }
   }
 
@@ -96,24 +123,24 @@ class ApplyCommand implements Callable<Integer> {
    * Has the node compare several realms, which fails before any of them is changed. It cannot when
    * one is there twice, whose second part may need the first, nor for those who may only apply.
    */
-  private void check(RealmFile realms, AdminOptions.Session session) throws IOException {
+  private void check(RealmFile realms, RealmOrder order, AdminOptions.Session session)
+      throws IOException {
     int count = realms.realms().size();
     Stream<?> uris = realms.realms().stream().map(realm -> realm.content().get("uri"));
     if (count == 1 || uris.distinct().count() < count) {
       return;
     }
     try {
-      new Sending(realms, session, DIFF, null).all();
+      new Sending(realms, order, session, DIFF, null).all();
     } catch (CommandFailure failure) {
-      if (!String.valueOf(failure.getMessage()).contains(WampUris.NOT_AUTHORIZED.text())) {
-        throw failure;
-      }
+      ignoreIfNotAuthorized(failure);
     }
   }
 
   /** Sends the realms of a file in parts. */
   private final class Sending {
     private final RealmFile realms;
+    private final RealmOrder order;
     private final AdminOptions.Session session;
     private final String procedure;
     private final @Nullable Rows rows;
@@ -130,27 +157,40 @@ class ApplyCommand implements Callable<Integer> {
      *
      * @param rows gets what differs; null when only mistakes matter
      */
-    Sending(RealmFile realms, AdminOptions.Session session, String procedure, @Nullable Rows rows) {
+    Sending(
+        RealmFile realms,
+        RealmOrder order,
+        AdminOptions.Session session,
+        String procedure,
+        @Nullable Rows rows) {
       this.realms = realms;
+      this.order = order;
       this.session = session;
       this.procedure = procedure;
       this.rows = rows;
-      this.dependencies = procedure.equals(DIFF) ? new Dependencies() : null;
+      this.dependencies = procedure.equals(DIFF) ? new Dependencies(order) : null;
     }
 
     void all() throws IOException {
-      for (int depth = 0; depth <= DEPTH; depth++) {
-        realmsOf(depth);
+      for (Set<String> round : order.rounds()) {
+        realms.read(
+            realm -> round.contains(RealmOrder.uri(realm)), new Upload(Upload.PART, this::send));
       }
     }
 
-    private void realmsOf(int depth) throws IOException {
-      if (realms.realms().stream().anyMatch(realm -> depth(realm) == depth)) {
-        realms.read(realm -> depth(realm) == depth, new Upload(Upload.PART, this::send));
+    /** Lets a realm name single sign-on realms that are sent after it. */
+    private void allowForwardReferences(Map<String, @Nullable Object> part, RealmFile.Realm realm) {
+      Set<String> later = order.forwardReferences(RealmOrder.uri(realm));
+      if (!later.isEmpty()) {
+        List<?> written = part.get(UNRESOLVED) instanceof List<?> names ? names : List.of();
+        part.put(UNRESOLVED, Stream.concat(written.stream(), later.stream()).toList());
       }
     }
 
     private void send(Map<String, @Nullable Object> part, RealmFile.@Nullable Realm last) {
+      if (last != null) {
+        allowForwardReferences(part, last);
+      }
       if (dependencies != null) {
         dependencies.add(part, last != null);
       }
@@ -224,13 +264,5 @@ class ApplyCommand implements Callable<Integer> {
       named.add(row);
     }
     return named;
-  }
-
-  /** Realms that others depend upon come first. */
-  private static int depth(RealmFile.Realm document) {
-    Map<String, @Nullable Object> realm = document.content();
-    return Boolean.TRUE.equals(realm.get("is_sso_realm"))
-        ? 0
-        : Boolean.TRUE.equals(realm.get("is_prototype")) ? 1 : DEPTH;
   }
 }

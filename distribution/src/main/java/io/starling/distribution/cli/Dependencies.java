@@ -1,8 +1,6 @@
 package io.starling.distribution.cli;
 
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,11 +13,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class Dependencies {
 
-  private static final List<String> NAMED_BY = List.of("sso_realm_uri", "prototype_uri");
   private static final Set<String> LEFT_OUT = Set.of("users", "sources", "grants");
 
-  private final Map<Object, Map<String, @Nullable Object>> realms = new HashMap<>();
+  private final RealmOrder order;
+  private final List<Map<String, @Nullable Object>> realms = new ArrayList<>();
   private final List<@Nullable Object> groups = new ArrayList<>();
+
+  Dependencies(RealmOrder order) {
+    this.order = order;
+  }
 
   /**
    * Takes a part of a realm.
@@ -37,31 +39,19 @@ final class Dependencies {
         realm.put("groups", List.copyOf(groups));
       }
       groups.clear();
-      realms.put(String.valueOf(part.get("uri")), realm);
-    }
-  }
-
-  /**
-   * Returns those of a realm, each behind its own; two that depend upon each other, in either
-   * order.
-   */
-  List<Map<String, @Nullable Object>> of(Map<String, @Nullable Object> realm) {
-    List<Map<String, @Nullable Object>> all = new ArrayList<>();
-    add(realm, new HashSet<>(Set.of(String.valueOf(realm.get("uri")))), all);
-    return all;
-  }
-
-  private void add(
-      Map<String, @Nullable Object> realm,
-      Set<@Nullable Object> visited,
-      List<Map<String, @Nullable Object>> all) {
-    for (String key : NAMED_BY) {
-      Object uri = realm.get(key);
-      Map<String, @Nullable Object> named = realms.get(uri);
-      if (named != null && visited.add(uri)) {
-        add(named, visited, all);
-        all.add(named);
+      if (order.isNeeded(uri(realm))) {
+        realms.add(realm);
       }
     }
+  }
+
+  /** Returns the dependencies of a realm, in the order in which they were sent. */
+  List<Map<String, @Nullable Object>> of(Map<String, @Nullable Object> realm) {
+    Set<String> wanted = order.dependencies(uri(realm));
+    return realms.stream().filter(other -> wanted.contains(uri(other))).toList();
+  }
+
+  private static String uri(Map<?, ?> realm) {
+    return String.valueOf(realm.get("uri"));
   }
 }
