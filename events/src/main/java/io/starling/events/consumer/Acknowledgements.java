@@ -27,11 +27,23 @@ final class Acknowledgements {
     private final TreeSet<Long> open = new TreeSet<>();
   }
 
+  /**
+   * Events that an earlier reading saw and this one did not receive.
+   *
+   * @param unprocessed how many of them were still open, and are lost
+   * @param processed how many of them needed no further work
+   */
+  record Gaps(long unprocessed, long processed) {
+
+    static final Gaps NONE = new Gaps(0, 0);
+  }
+
   /** Where sequences begin of which no event has come yet. */
   private final long since;
 
   private final Map<Long, Sequence> sequences = new HashMap<>();
   private final Map<EventNumber, Retry> retries;
+  private Gaps gaps = Gaps.NONE;
 
   /** Goes on with what was done before; events come from its {@link Acknowledged#place}. */
   Acknowledgements(Acknowledged before) {
@@ -61,7 +73,7 @@ final class Acknowledgements {
     if (number <= sequence.come) {
       return false;
     }
-    sequence.open.subSet(sequence.come + 1, number).clear(); // The history has forgotten them.
+    skipTo(sequence, number - 1);
     sequence.come = number;
     if (number > sequence.read) {
       sequence.read = number;
@@ -78,13 +90,37 @@ final class Acknowledgements {
       Sequence sequence = sequences.computeIfAbsent(reached.getKey(), _ -> new Sequence());
       long number = reached.getValue();
       if (number > sequence.come) {
-        sequence.open.subSet(sequence.come, false, number, true).clear(); // They are forgotten.
+        skipTo(sequence, number);
         sequence.come = number;
         sequence.read = Math.max(sequence.read, number);
         hasMoved = true;
       }
     }
     return hasMoved;
+  }
+
+  /** Closes the open events up to a number, which the history no longer delivers. */
+  private void skipTo(Sequence sequence, long last) {
+    long seen = Math.min(last, sequence.read) - sequence.come;
+    if (seen > 0) {
+      SortedSet<Long> lost = sequence.open.subSet(sequence.come, false, last, true);
+      gaps = new Gaps(gaps.unprocessed + lost.size(), gaps.processed + seen - lost.size());
+      lost.clear();
+    }
+  }
+
+  /** Returns the gaps since the last call. */
+  Gaps takeGaps() {
+    Gaps taken = gaps;
+    gaps = Gaps.NONE;
+    return taken;
+  }
+
+  /** Returns the position after the last event that has arrived. */
+  Place received() {
+    TreeMap<Long, Long> numbers = new TreeMap<>();
+    sequences.forEach((id, sequence) -> numbers.put(id, sequence.come));
+    return new Place(since, numbers);
   }
 
   /** An event is done. */

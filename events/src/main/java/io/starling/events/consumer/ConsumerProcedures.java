@@ -251,7 +251,8 @@ final class ConsumerProcedures {
     view.put(
         "behind_since",
         state.behindSince() == 0 ? null : Instant.ofEpochMilli(state.behindSince()).toString());
-    view.put("missed", state.missed());
+    view.put("missed", state.missed().total());
+    view.put("missed_by_cause", state.missed().byCause());
     view.put("waits", definition.isPaused() ? "until it is resumed" : state.waits());
     view.put("last_error", state.lastError());
     return view;

@@ -1,10 +1,14 @@
 package io.starling.events.consumer;
 
+import io.starling.administration.feature.FeatureContext;
 import io.starling.events.consumer.Definition.Creator;
 import io.starling.events.consumer.DurableConsumer.FullName;
 import io.starling.events.consumer.ProgressWriter.Update;
 import io.starling.router.Router;
 import io.starling.router.port.Authorizer;
+import io.starling.router.port.MemoryAccount;
+import io.starling.router.port.MemoryBudget;
+import io.starling.router.port.MemoryHolder;
 import io.starling.security.authorization.DirectoryAuthorizer;
 import io.starling.security.directory.Change;
 import io.starling.security.directory.SecurityDirectory;
@@ -62,6 +66,7 @@ final class Consumers implements Surroundings, AutoCloseable {
   private final String node;
   private final Supplier<Set<String>> members;
   private final ProgressWriter progress;
+  private final MemoryBudget budget;
   private final Authorizer rights;
   private final HandlerGuard guard;
   private final Map<FullName, DurableConsumer> all = new ConcurrentHashMap<>();
@@ -71,7 +76,7 @@ final class Consumers implements Surroundings, AutoCloseable {
   /** What waits for a new consumer to begin, by {@link Definition#made}. */
   private final Map<Long, CompletableFuture<@Nullable Void>> beginning = new ConcurrentHashMap<>();
 
-  /** The consumers of which this node has written that they wait, or have events to do. */
+  /** The consumers of which this node has written that they wait, lag or have lost events. */
   private final Set<DurableConsumer> busy = ConcurrentHashMap.newKeySet();
 
   /** The consumers of which there is more to write. */
@@ -104,21 +109,16 @@ final class Consumers implements Surroundings, AutoCloseable {
   private volatile @Nullable Source source;
 
   /**
-   * Follows what a store has.
+   * Follows the consumers in a node's store.
    *
-   * @param node the name of this node
-   * @param members gives the names of the nodes that are up
-   * @param directory has the histories, and what users have been granted
    * @param guard is told which procedures are called
    */
-  Consumers(
-      String node,
-      Supplier<Set<String>> members,
-      SecretStore store,
-      SecurityDirectory directory,
-      HandlerGuard guard) {
-    this.node = node;
-    this.members = members;
+  Consumers(FeatureContext context, HandlerGuard guard) {
+    SecretStore store = context.secrets();
+    SecurityDirectory directory = context.directory();
+    this.node = context.name();
+    this.members = context::nodes;
+    this.budget = context.budget();
     this.progress = new ProgressWriter(store);
     this.rights = new DirectoryAuthorizer(directory);
     this.unread = new Unread(directory, all.values());
@@ -434,6 +434,11 @@ final class Consumers implements Surroundings, AutoCloseable {
   @Override
   public Traffic trafficIn(Uri realm) {
     return traffic.computeIfAbsent(realm, _ -> new Traffic());
+  }
+
+  @Override
+  public MemoryAccount memoryIn(Uri realm) {
+    return budget.account(realm, MemoryHolder.CONSUMERS);
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.starling.events.consumer;
 
 import io.starling.router.memory.PlacedEvent;
+import io.starling.router.port.CallOutcome.Failure;
 import org.jspecify.annotations.Nullable;
 
 /** An event that a consumer has to do, and how often it was tried. */
@@ -13,6 +14,7 @@ final class Delivery {
   private final long turn;
 
   private Retry retry;
+  private @Nullable Failure defect;
 
   Delivery(PlacedEvent event, @Nullable Object key, long turn, Retry retry) {
     this.event = event;
@@ -28,6 +30,15 @@ final class Delivery {
   /** Returns what events have in common that are done one after the other; null for none. */
   @Nullable Object key() {
     return key;
+  }
+
+  /** Returns why no worker can be called with this event; null for an ordinary event. */
+  @Nullable Failure defect() {
+    return defect;
+  }
+
+  void reject(Failure reason) {
+    defect = reason;
   }
 
   long turn() {

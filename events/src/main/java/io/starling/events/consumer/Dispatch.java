@@ -24,9 +24,9 @@ import org.jspecify.annotations.Nullable;
  * event is done. It ends when nobody can be called; then another one begins where it was.
  *
  * <pre>
- *   Router.follow -> take -> Window -> Router.call -> done
- *                              ^                        |
- *                              +--- again, later <------+
+ *   Router.follow -> Intake -> Window -> Router.call -> done
+ *                                ^                        |
+ *                                +--- again, later <------+
  * </pre>
  *
  * <p>Threads: safe for all; waits for nothing.
@@ -40,6 +40,13 @@ final class Dispatch implements EventReader {
 
   /** How often busy callees are offered more calls, in milliseconds. */
   private static final long BUSY = 100;
+
+  /** How often a consumer that holds events asks again for memory, in milliseconds. */
+  private static final long MEMORY_RETRY = 1_000;
+
+  private static final String NO_MEMORY =
+      "the realm's memory budget for consumers is in use; speed up or pause other consumers, or"
+          + " raise limits.memory-budget";
 
   /** Is told what becomes of it, on any thread, and must not wait. */
   interface Listener {
@@ -57,7 +64,6 @@ final class Dispatch implements EventReader {
   private final CreatorRights rights;
   private final Handler handler;
   private final Traffic traffic;
-  private final @Nullable EventKey key;
 
   private final long startMillis = System.currentTimeMillis();
   private final long startNanos = System.nanoTime();
@@ -65,6 +71,7 @@ final class Dispatch implements EventReader {
   /** Guards what follows. */
   private final Object lock = new Object();
 
+  private final Intake intake;
   private @Nullable Window window;
   private @Nullable Following reading;
   private @Nullable Runnable proceed;
@@ -78,6 +85,9 @@ final class Dispatch implements EventReader {
   private @Nullable Long widens;
 
   private @Nullable Long wakes;
+
+  /** When a stalled intake asks for memory again, if it still holds events. */
+  private long memoryRetry;
 
   /**
    * Makes one that does nothing yet.
@@ -98,8 +108,13 @@ final class Dispatch implements EventReader {
     this.rights = surroundings.rightsOf(definition);
     this.traffic = surroundings.trafficIn(definition.realm());
     this.handler = new Handler(definition, surroundings.router());
-    String expression = definition.document().key();
-    this.key = expression == null ? null : new EventKey(expression);
+    this.intake =
+        new Intake(
+            definition.document(),
+            this::isForCreator,
+            state.missed(),
+            traffic,
+            surroundings.memoryIn(definition.realm()));
     if (before != null) {
       window =
           new Window(definition.document().window(), before.dueBy(now() + BACKOFF_MAX.toMillis()));
@@ -114,10 +129,13 @@ final class Dispatch implements EventReader {
   /** Begins to read. */
   void begin() {
     Window known = window;
-    Start start =
+    read(
         known == null
             ? Objects.requireNonNull(Start.of(definition.document().start()))
-            : new Start.After(known.acknowledged().place());
+            : new Start.After(known.acknowledged().place()));
+  }
+
+  private void read(Start start) {
     Following opened =
         surroundings
             .source()
@@ -159,32 +177,64 @@ final class Dispatch implements EventReader {
   @Override
   public void take(List<PlacedEvent> events, Runnable more) {
     synchronized (lock) {
-      Window present = Objects.requireNonNull(window);
-      for (PlacedEvent event : events) {
-        if (!present.isNew(event)) {
-          continue;
-        }
-        if (isForCreator(event.event())) {
-          present.take(event, keyOf(event.event()));
-        } else {
-          present.skip(event);
-        }
+      if (hasEnded) {
+        return;
       }
-      proceed = more;
-      state = state.waiting(null);
+      intake.take(Objects.requireNonNull(window), events);
+      if (intake.isStalled()) {
+        memoryRetry = now() + MEMORY_RETRY;
+      } else {
+        proceed = more;
+        state = state.waiting(null);
+      }
     }
     listener.progressed(); // Events that are skipped are done, and others wait from now on.
     goOn();
+  }
+
+  /** Continues reading after a stall as soon as there is memory. */
+  private void retryMemory(Window present, long now) {
+    boolean isEmpty = present.bytes() == 0;
+    boolean isDue = memoryRetry - now <= 0;
+    if ((isEmpty || isDue) && intake.tryResume(present, () -> surroundings.later(this::goOn, 0))) {
+      Start start = new Start.After(present.received());
+      surroundings.later(() -> readAgain(start), 0);
+      return;
+    }
+    if (isEmpty && isDue) {
+      state = state.waiting(NO_MEMORY);
+      listener.progressed();
+    }
+    memoryRetry = isDue ? now + MEMORY_RETRY : memoryRetry;
+    wakeAt(memoryRetry, now);
+  }
+
+  private void readAgain(Start start) {
+    Following stalled;
+    synchronized (lock) {
+      stalled = reading;
+      reading = null;
+    }
+    if (stalled != null) {
+      stalled.close();
+      read(start);
+    }
   }
 
   /** Events of other topics are worth a report only to a history that waits for it. */
   @Override
   public void passed(Place place) {
     boolean hasMoved;
+    boolean hasMissed;
     synchronized (lock) {
-      hasMoved = window != null && window.passed(place);
+      if (window == null || hasEnded || intake.isStalled()) {
+        return;
+      }
+      Missed before = intake.missed();
+      hasMoved = intake.passed(window, place);
+      hasMissed = !intake.missed().equals(before);
     }
-    if (hasMoved && surroundings.keepsUnread(definition)) {
+    if (hasMissed || (hasMoved && surroundings.keepsUnread(definition))) {
       listener.progressed();
     }
   }
@@ -194,22 +244,11 @@ final class Dispatch implements EventReader {
     return event.receivers().include(0, CreatorRights.authid(creator), "");
   }
 
-  /** Without a key a window of one keeps the order of all, and a larger one of none. */
-  private @Nullable Object keyOf(KeptEvent event) {
-    if (key != null) {
-      return key.of(event);
-    }
-    return definition.document().window() == 1 ? "" : null;
-  }
-
   @Override
   public void missed(long events) {
     synchronized (lock) {
-      state =
-          new State(state.behindSince(), state.missed() + events, state.waits(), state.lastError());
+      intake.expired(events);
     }
-    traffic.missed(events);
-    listener.progressed();
   }
 
   @Override
@@ -253,11 +292,20 @@ final class Dispatch implements EventReader {
     Delivery next = isStuck ? null : present.next(now);
     while (next != null) {
       Delivery open = next;
-      handler.call(open, outcome -> answered(open, outcome));
+      Failure defect = open.defect();
+      if (defect == null) {
+        handler.call(open, outcome -> answered(open, outcome));
+      } else {
+        failed(present, open, defect);
+        listener.progressed();
+      }
       next = present.next(now);
     }
     wakeAt(widens, now);
     wakeAt(isStuck ? null : present.due(), now); // Until then nothing is tried.
+    if (intake.isStalled()) {
+      retryMemory(present, now);
+    }
     if (!present.hasRoom()) {
       return null;
     }
@@ -291,7 +339,7 @@ final class Dispatch implements EventReader {
       Window present = Objects.requireNonNull(window);
       switch (outcome) {
         case CallOutcome.Result _ -> {
-          present.done(delivery);
+          finish(present, delivery);
           traffic.done();
           isStuck = false;
         }
@@ -306,6 +354,11 @@ final class Dispatch implements EventReader {
     }
     listener.progressed();
     goOn();
+  }
+
+  private void finish(Window present, Delivery delivery) {
+    present.done(delivery);
+    intake.settle(present);
   }
 
   /** No callee could take an event, which is no attempt. */
@@ -326,7 +379,8 @@ final class Dispatch implements EventReader {
     state = state.failed(failure.text());
     int attempts = delivery.attempts() + 1;
     int limit = definition.document().attempts();
-    int left = limit == 0 ? Integer.MAX_VALUE : limit - attempts;
+    int allowed = delivery.defect() == null ? limit : 1;
+    int left = limit == 0 ? Integer.MAX_VALUE : allowed - attempts;
     boolean hasCrashed = isWorkerLost(failure);
     if (left > 0 || (hasCrashed && !present.isAlone(delivery))) {
       Pauses backoff = new Pauses(BACKOFF_FIRST, BACKOFF_MAX, ThreadLocalRandom.current());
@@ -347,7 +401,7 @@ final class Dispatch implements EventReader {
       Window present = Objects.requireNonNull(window);
       if (refused == null) {
         traffic.givenUp();
-        present.done(delivery);
+        finish(present, delivery);
       } else {
         state = state.failed(refused);
         present.failed(delivery, now() + BACKOFF_MAX.toMillis());
@@ -373,6 +427,9 @@ final class Dispatch implements EventReader {
       open = reading;
       reading = null;
       proceed = null;
+      if (isOver()) {
+        intake.close();
+      }
     }
     if (open != null) {
       open.close();
@@ -399,7 +456,7 @@ final class Dispatch implements EventReader {
       Delivery oldest = window == null ? null : window.oldest();
       return new State(
           oldest == null ? 0 : oldest.event().unixMillis(),
-          state.missed(),
+          intake.missed(),
           state.waits(),
           state.lastError());
     }

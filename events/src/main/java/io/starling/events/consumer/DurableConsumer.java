@@ -135,7 +135,7 @@ final class DurableConsumer {
     for (Report report : reports.values()) {
       if (report.made() == made && merged.add(report)) {
         done = done == null ? report.acknowledged() : done.merged(report.acknowledged());
-        state = report.state();
+        state = report.state().withMissed(state.missed().merged(report.state().missed()));
       }
     }
     merged.retainAll(reports.values());

@@ -20,6 +20,12 @@ final class ErrorText {
         + ELLIPSIS;
   }
 
+  /** Returns the error URI at the start of a string such as {@code com.error: no paper}. */
+  static String withoutMessage(String text) {
+    int end = text.indexOf(": ");
+    return end < 0 ? text : text.substring(0, end);
+  }
+
   static @Nullable String shortenOrNull(@Nullable String text) {
     return text == null ? null : shorten(text);
   }

@@ -6,12 +6,14 @@ import io.starling.documents.expression.Expression;
 import io.starling.documents.expression.ExpressionException;
 import io.starling.documents.expression.MemoryLimit;
 import io.starling.router.memory.KeptEvent;
+import io.starling.wamp.message.EncodedPayload;
 import io.starling.wamp.message.ProtocolViolation;
 import io.starling.wamp.serializer.PayloadReader;
 import io.starling.wamp.serializer.Serializers;
+import io.starling.wamp.serializer.ValueBound;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +28,12 @@ final class EventKey {
   private static final String ARGS = "args";
   private static final String KWARGS = "kwargs";
   private static final List<String> NAMES = List.of(TOPIC, ARGS, KWARGS);
+
+  /** The memory for the values that an expression builds. */
+  private static final long RESULT_MAX = 1 << 20;
+
+  /** A key is held as long as its event, so longer strings and collections are hashed. */
+  private static final int KEPT_LENGTH_MAX = 100;
 
   private final PayloadReader payloads = new PayloadReader(Serializers.NESTING_LIMIT);
   private final Expression expression;
@@ -60,20 +68,65 @@ final class EventKey {
             + " is not known; there are event.topic, event.args and event.kwargs";
   }
 
-  /** Returns the value for an event. */
-  Object of(KeptEvent event) {
+  /** Returns the memory that computing an event's key takes. */
+  long parsedSize(KeptEvent event) {
+    if (!(event.payload() instanceof EncodedPayload all)) {
+      return 0;
+    }
+    try {
+      return payloads.parsedSize(
+          new EncodedPayload(
+              all.format(),
+              all.buffer(),
+              all.argsIndex(),
+              needsArgs ? all.argsLength() : 0,
+              all.kwargsIndex(),
+              needsKwargs ? all.kwargsLength() : 0));
+    } catch (ProtocolViolation unreadable) {
+      return 0; // Parsing then fails at once, and the event has no key.
+    }
+  }
+
+  /**
+   * Returns an event's key.
+   *
+   * @param parsedSize from {@link #parsedSize}; the caller has reserved it
+   */
+  Object of(KeptEvent event, long parsedSize) {
+    ValueBound memory = new ValueBound(parsedSize);
     try {
       Map<String, Object> facts =
           Map.of(
               TOPIC,
               event.topic().text(),
               ARGS,
-              needsArgs ? payloads.args(event.payload()) : List.of(),
+              needsArgs ? payloads.args(event.payload(), memory) : List.of(),
               KWARGS,
-              needsKwargs ? payloads.kwargs(event.payload()) : Map.of());
-      return Objects.requireNonNullElse(expression.valueIn(Context.of(Map.of("event", facts))), "");
+              needsKwargs ? payloads.kwargs(event.payload(), memory) : Map.of());
+      Context context = new Context(Map.of("event", facts), new MemoryLimit(RESULT_MAX));
+      return switch (expression.valueIn(context)) {
+        case null -> "";
+        case Number number -> number;
+        case String text when text.length() <= KEPT_LENGTH_MAX -> text;
+        case Object large -> hash(large);
+      };
     } catch (ExpressionException | ProtocolViolation none) {
       return "";
     }
+  }
+
+  /** A collision is harmless: it only makes two keys share one order. */
+  private static int hash(@Nullable Object value) {
+    return switch (value) {
+      case null -> 0;
+      case byte[] bytes -> Arrays.hashCode(bytes);
+      case List<?> list ->
+          list.stream().mapToInt(EventKey::hash).reduce(1, (sum, next) -> 31 * sum + next);
+      case Map<?, ?> dict ->
+          dict.entrySet().stream()
+              .mapToInt(entry -> hash(entry.getKey()) ^ hash(entry.getValue()))
+              .sum();
+      default -> value.hashCode();
+    };
   }
 }

@@ -5,11 +5,7 @@ import io.starling.router.memory.KeptEvent;
 import io.starling.router.port.CallOutcome;
 import io.starling.router.port.CallOutcome.Failure;
 import io.starling.router.port.IngressEvent;
-import io.starling.wamp.message.Payload;
-import io.starling.wamp.message.ProtocolViolation;
 import io.starling.wamp.message.PublishOptions;
-import io.starling.wamp.serializer.PayloadReader;
-import io.starling.wamp.serializer.Serializers;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,7 +28,6 @@ final class Handler {
 
   private static final Duration PATIENCE = Duration.ofSeconds(10);
 
-  private final PayloadReader payloads = new PayloadReader(Serializers.NESTING_LIMIT);
   private final Definition definition;
   private final Router router;
 
@@ -51,7 +46,7 @@ final class Handler {
         document.procedure(),
         keyword == null
             ? event.payload()
-            : with(event.payload(), keyword, details(delivery), event.payload()),
+            : KeywordAppender.append(event.payload(), keyword, details(delivery)),
         document.timeout(),
         then);
   }
@@ -64,21 +59,6 @@ final class Handler {
     details.put("time", Instant.ofEpochMilli(delivery.event().unixMillis()).toString());
     details.put("attempt", delivery.attempts() + 1);
     return details;
-  }
-
-  /**
-   * Adds a keyword argument.
-   *
-   * @param otherwise is returned for a payload that cannot be read: publishers can send such
-   */
-  private Payload with(Payload payload, String keyword, Object value, Payload otherwise) {
-    try {
-      Map<String, Object> keywords = payloads.kwargs(payload);
-      keywords.put(keyword, value);
-      return Payload.of(payloads.args(payload), keywords);
-    } catch (ProtocolViolation _) {
-      return otherwise;
-    }
   }
 
   /**
@@ -98,16 +78,13 @@ final class Handler {
         List.of(
             new IngressEvent(
                 topic,
-                with(
-                    delivery.event().event().payload(),
-                    DEAD_LETTER,
-                    reason,
-                    Payload.of(List.of(), Map.of(DEAD_LETTER, reason))),
+                KeywordAppender.append(delivery.event().event().payload(), DEAD_LETTER, reason),
                 PublishOptions.DEFAULT.withAcknowledge(true))),
         PATIENCE,
         refused -> {
           Uri error = refused.getFirst();
-          then.accept(error == null ? null : "cannot publish to " + topic + ": " + error);
+          then.accept(
+              error == null ? null : error + ": cannot publish the dead letter to " + topic);
         });
   }
 }

@@ -41,13 +41,14 @@ record Report(
    *
    * @param behindSince when the oldest event was published that is not done, in milliseconds since
    *     1970; 0 when all are done
-   * @param missed how many events the history had forgotten before they were read
+   * @param missed the events that the consumer has lost
    * @param waits for what it waits; null when it goes on
    * @param lastError why an event failed last; null when none did
    */
-  record State(long behindSince, long missed, @Nullable String waits, @Nullable String lastError) {
+  record State(
+      long behindSince, Missed missed, @Nullable String waits, @Nullable String lastError) {
 
-    static final State NEW = new State(0, 0, null, null);
+    static final State NEW = new State(0, Missed.NONE, null, null);
 
     /** Limits the strings, so that a report always fits in the store. */
     State {
@@ -55,8 +56,13 @@ record Report(
       lastError = ErrorText.shortenOrNull(lastError);
     }
 
+    /** Returns whether nothing in this state can raise an alarm. */
     boolean isResting() {
-      return behindSince == 0 && waits == null;
+      return behindSince == 0 && waits == null && !missed.isRecent(System.currentTimeMillis());
+    }
+
+    State withMissed(Missed counts) {
+      return new State(behindSince, counts, waits, lastError);
     }
 
     State failed(String error) {
@@ -84,7 +90,9 @@ record Report(
     form.put("open", open);
     form.put("retries", writeRetries(acknowledged.retries()));
     form.put("behind_since", state.behindSince);
-    form.put("missed", state.missed);
+    form.put("missed", state.missed.total());
+    form.put("missed_by_cause", state.missed.byCause());
+    form.put("missed_at", state.missed.latestMillis());
     form.put("waits", state.waits);
     form.put("last_error", state.lastError);
     return new Entry(realm, KIND, id(consumer, node), Json.write(form), null);
@@ -116,7 +124,7 @@ record Report(
         new Acknowledged(read, open, readRetries(form.get("retries"))),
         new State(
             number(form, "behind_since"),
-            number(form, "missed"),
+            readMissed(form),
             (String) form.get("waits"),
             (String) form.get("last_error")));
   }
@@ -145,6 +153,17 @@ record Report(
           new Retry(((Long) row.get(2)).intValue(), (Long) row.get(3), (Boolean) row.get(4)));
     }
     return retries;
+  }
+
+  /** Older nodes write only the total, and count only expired events. */
+  private static Missed readMissed(Map<?, ?> form) {
+    if (form.get("missed_by_cause") instanceof Map<?, ?> written) {
+      TreeMap<String, Long> byCause = new TreeMap<>();
+      written.forEach((cause, events) -> byCause.put((String) cause, (Long) events));
+      return new Missed(byCause, number(form, "missed_at"));
+    }
+    long total = number(form, "missed");
+    return total == 0 ? Missed.NONE : Missed.NONE.plus(Missed.EXPIRED, total, 0);
   }
 
   private static long number(Map<?, ?> form, String name) {

@@ -4,6 +4,7 @@ import io.starling.router.Router;
 import io.starling.router.memory.EventReader;
 import io.starling.router.memory.Following;
 import io.starling.router.memory.Start;
+import io.starling.router.port.MemoryAccount;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 
@@ -32,6 +33,8 @@ interface Surroundings {
   boolean keepsUnread(Definition definition);
 
   Traffic trafficIn(Uri realm);
+
+  MemoryAccount memoryIn(Uri realm);
 
   /** Runs something that must not wait, after some nanoseconds. */
   void later(Runnable task, long nanos);

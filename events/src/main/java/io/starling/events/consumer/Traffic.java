@@ -1,8 +1,11 @@
 package io.starling.events.consumer;
 
 import io.starling.administration.feature.Feature.Measure;
+import io.starling.wamp.uri.Uri;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
@@ -15,7 +18,9 @@ final class Traffic {
   private final LongAdder done = new LongAdder();
   private final LongAdder failed = new LongAdder();
   private final LongAdder givenUp = new LongAdder();
-  private final LongAdder missed = new LongAdder();
+  private final LongAdder skipped = new LongAdder();
+  private final Map<String, LongAdder> missed =
+      new ConcurrentHashMap<>(Map.of(Missed.EXPIRED, new LongAdder()));
 
   void done() {
     done.increment();
@@ -29,15 +34,28 @@ final class Traffic {
     givenUp.increment();
   }
 
-  void missed(long events) {
-    missed.add(events);
+  void skipped() {
+    skipped.increment();
   }
 
-  List<Measure> measures(Map<String, String> tags) {
-    return List.of(
-        new Measure("starling.consumer.done", tags, done.sum()),
-        new Measure("starling.consumer.failed", tags, failed.sum()),
-        new Measure("starling.consumer.dead.letters", tags, givenUp.sum()),
-        new Measure("starling.consumer.missed", tags, missed.sum()));
+  void missed(String cause, long events) {
+    missed.computeIfAbsent(cause, _ -> new LongAdder()).add(events);
+  }
+
+  List<Measure> measures(Uri realm) {
+    Map<String, String> tags = Map.of("realm", realm.text());
+    List<Measure> measures = new ArrayList<>();
+    measures.add(new Measure("starling.consumer.done", tags, done.sum()));
+    measures.add(new Measure("starling.consumer.failed", tags, failed.sum()));
+    measures.add(new Measure("starling.consumer.dead.letters", tags, givenUp.sum()));
+    measures.add(new Measure("starling.consumer.skipped", tags, skipped.sum()));
+    missed.forEach(
+        (cause, events) ->
+            measures.add(
+                new Measure(
+                    "starling.consumer.missed",
+                    Map.of("realm", realm.text(), "cause", cause),
+                    events.sum())));
+    return measures;
   }
 }

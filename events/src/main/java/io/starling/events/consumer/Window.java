@@ -1,5 +1,6 @@
 package io.starling.events.consumer;
 
+import io.starling.events.consumer.Acknowledgements.Gaps;
 import io.starling.router.memory.Place;
 import io.starling.router.memory.PlacedEvent;
 import java.util.ArrayDeque;
@@ -82,21 +83,20 @@ final class Window {
    *
    * @param key events with an equal one keep their order; null for one that has none to keep
    */
-  void take(PlacedEvent event, @Nullable Object key) {
+  Delivery take(PlacedEvent event, @Nullable Object key) {
     Delivery delivery = new Delivery(event, key, turns++, acknowledgements.retryOf(event));
     left.add(delivery);
     bytes += event.event().bytes();
-    if (key == null) {
-      enqueue(delivery);
-      return;
-    }
-    Deque<Delivery> before = behind.get(key);
-    if (before == null) {
-      behind.put(key, new ArrayDeque<>(0));
-      enqueue(delivery);
-    } else {
+    Deque<Delivery> before = key == null ? null : behind.get(key);
+    if (before != null) {
       before.add(delivery);
+      return delivery;
     }
+    if (key != null) {
+      behind.put(key, new ArrayDeque<>(0));
+    }
+    enqueue(delivery);
+    return delivery;
   }
 
   /** An event that failed before this window existed waits for the rest of its back-off. */
@@ -197,6 +197,21 @@ final class Window {
   /** Returns how many events are open. */
   int open() {
     return open;
+  }
+
+  /** Returns the size of the events that are not done. */
+  long bytes() {
+    return bytes;
+  }
+
+  /** Returns the position after the last event that has arrived. */
+  Place received() {
+    return acknowledgements.received();
+  }
+
+  /** See {@link Acknowledgements#takeGaps}. */
+  Gaps takeGaps() {
+    return acknowledgements.takeGaps();
   }
 
   /** Returns whether more events may come. */

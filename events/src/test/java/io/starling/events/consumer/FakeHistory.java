@@ -26,12 +26,17 @@ final class FakeHistory implements Surroundings.Source, AutoCloseable {
   private final ExecutorService loop = Executors.newSingleThreadExecutor();
   private final List<PlacedEvent> events = new ArrayList<>();
   private final List<Reading> readings = new CopyOnWriteArrayList<>();
+  private int expired;
 
   void publish(Object argument, Map<String, ?> keywords) {
     publish(Payload.of(List.of(argument), keywords));
   }
 
   void publish(Payload payload) {
+    publish(payload, Receivers.ALL);
+  }
+
+  void publish(Payload payload, Receivers receivers) {
     loop.execute(
         () -> {
           long number = events.size() + 1;
@@ -45,7 +50,7 @@ final class FakeHistory implements Surroundings.Source, AutoCloseable {
                       Uri.of("com.shop.sold"),
                       0,
                       false,
-                      Receivers.ALL,
+                      receivers,
                       null,
                       -1,
                       null,
@@ -54,6 +59,11 @@ final class FakeHistory implements Surroundings.Source, AutoCloseable {
                       null)));
           readings.forEach(Reading::goOn);
         });
+  }
+
+  /** Drops the events up to a number, as a history does at its limits. */
+  void expire(int last) {
+    loop.execute(() -> expired = last);
   }
 
   int readers() {
@@ -98,6 +108,10 @@ final class FakeHistory implements Surroundings.Source, AutoCloseable {
     void goOn() {
       if (isWanted && next < events.size() && readings.contains(this)) {
         isWanted = false;
+        if (next < expired) {
+          reader.missed(expired - next);
+          next = expired;
+        }
         List<PlacedEvent> page =
             List.copyOf(events.subList(next, Math.min(next + PAGE, events.size())));
         next += page.size();

@@ -1,0 +1,81 @@
+package io.starling.events.consumer;
+
+import io.starling.administration.feature.Condition;
+import io.starling.administration.feature.Condition.Severity;
+import io.starling.events.consumer.Report.State;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The alarms of consumers. The node that runs a consumer raises them. */
+final class ConsumerAlarms {
+
+  private final Consumers consumers;
+  private final String node;
+  private final ConsumerSettings settings;
+
+  ConsumerAlarms(Consumers consumers, String node, ConsumerSettings settings) {
+    this.consumers = consumers;
+    this.node = node;
+    this.settings = settings;
+  }
+
+  List<Condition> conditions() {
+    return List.of(
+        new Condition("consumer_behind", Severity.WARNING, () -> find(this::behind)),
+        new Condition(
+            "consumer_missed_events", Severity.CRITICAL, () -> find((_, state) -> missed(state))));
+  }
+
+  /** Returns the alarm text of each consumer for which the check returns one. */
+  private Map<String, String> find(BiFunction<Definition, State, @Nullable String> check) {
+    Map<String, String> found = new TreeMap<>();
+    for (DurableConsumer consumer : consumers.busy()) {
+      Report latest = consumer.latest();
+      Definition definition = consumer.definition();
+      if (definition != null && latest != null && latest.node().equals(node)) {
+        String text = check.apply(definition, latest.state());
+        if (text != null) {
+          found.put(consumer.id().toString(), text);
+        }
+      }
+    }
+    return found;
+  }
+
+  /** A consumer that is blocked before it has read any event raises the alarm at once. */
+  private @Nullable String behind(Definition definition, State state) {
+    long limit = System.currentTimeMillis() - settings.lateAfter().toMillis();
+    boolean isBehind =
+        state.behindSince() == 0 ? state.waits() != null : state.behindSince() < limit;
+    if (!isBehind || definition.isPaused()) {
+      return null;
+    }
+    if (state.waits() != null) {
+      return "the consumer is blocked: " + state.waits();
+    }
+    String error = state.lastError();
+    return error == null
+        ? "events arrive faster than they are processed; start more workers, or set window or key"
+        : "an event keeps failing with "
+            + ErrorText.withoutMessage(error)
+            + "; fix the worker, or set dead_letter";
+  }
+
+  private static @Nullable String missed(State state) {
+    Missed missed = state.missed();
+    if (!missed.isRecent(System.currentTimeMillis())) {
+      return null;
+    }
+    return missed.byCause().entrySet().stream()
+        .map(count -> count.getValue() + " " + count.getKey())
+        .collect(
+            Collectors.joining(
+                ", ",
+                "the consumer has missed events (",
+                "); raise the history's limits, or set full: refuse"));
+  }
+}

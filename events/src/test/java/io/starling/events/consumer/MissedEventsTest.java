@@ -1,0 +1,77 @@
+package io.starling.events.consumer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(60)
+class MissedEventsTest {
+
+  private final ConsumerNode shop = new ConsumerNode();
+
+  @AfterEach
+  void stop() {
+    shop.close();
+  }
+
+  private void publish(long first, long last) {
+    for (long number = first; number <= last; number++) {
+      shop.history.publish(number, Map.of());
+    }
+  }
+
+  private void pause() {
+    ConsumerNode.call(shop.root(), "pause", "billing");
+    await().until(() -> shop.history.readers() == 0);
+  }
+
+  @Test
+  void expiredEventsAreCountedWithTheirCauseAndRaiseAnAlarmThatSurvivesARestart() {
+    shop.create();
+    pause();
+    publish(1, 5);
+    shop.history.expire(3);
+    List<Object> processed = shop.work();
+    assertThat(shop.alarm("consumer_missed_events")).isEmpty();
+
+    ConsumerNode.call(shop.root(), "resume", "billing");
+
+    await().until(() -> processed.size() == 2);
+    assertThat(shop.metric("starling.consumer.missed"))
+        .containsEntry(Map.of("realm", "shop", "cause", "expired"), 3L);
+    shop.restart();
+    assertThat(shop.get("billing"))
+        .containsEntry("missed", 3L)
+        .containsEntry("missed_by_cause", Map.of("expired", 3L));
+    assertThat(shop.alarm("consumer_missed_events").get("billing in shop")).contains("3 expired");
+  }
+
+  @Test
+  void eventsThatExpireAfterTheyWereProcessedAreNotCounted() {
+    shop.create("window", 10);
+    List<Object> processed = new CopyOnWriteArrayList<>();
+    shop.register(
+        invocation -> {
+          if (invocation.args().getFirst().equals(1L)) {
+            throw new IllegalStateException("no paper");
+          }
+          return processed.add(invocation.args().getFirst());
+        });
+    publish(1, 5);
+    await().until(() -> processed.size() == 4);
+    pause();
+    publish(6, 7);
+    shop.history.expire(6);
+
+    ConsumerNode.call(shop.root(), "resume", "billing");
+
+    await().until(() -> !shop.get("billing").get("missed").equals(0L));
+    assertThat(shop.get("billing")).containsEntry("missed", 2L); // Events 1 and 6.
+  }
+}
