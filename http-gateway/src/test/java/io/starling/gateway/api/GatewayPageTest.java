@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** The specifications of {@code docs/gateway.md} do what the page says. */
+/** The specifications of the gateway and migration pages do what the pages say. */
 class GatewayPageTest {
 
   private static String page() throws IOException {
@@ -40,7 +40,7 @@ class GatewayPageTest {
 
   @Test
   void theServicesOfCrossbarAreReplaced() throws IOException {
-    String page = page();
+    String page = Files.readString(Path.of("../docs/migration.md"));
     int begin = page.indexOf("    \"/call\":");
     String paths = page.substring(begin, page.indexOf("\n\n", begin));
     String specification =
