@@ -272,7 +272,7 @@ public final class Session extends Peer {
     if (error.requestType() != MessageType.INVOCATION) {
       violate("ERROR.Type: expected 68 (INVOCATION), found " + error.requestType().code());
     } else if (hasRole(Role.CALLEE)) {
-      LimitExceeded limitExceeded = allowance.tooLarge(error.payload().size());
+      LimitExceeded limitExceeded = allowance.tooLarge(InputSize.of(error));
       realm
           .dealer()
           .error(
@@ -388,7 +388,7 @@ public final class Session extends Peer {
     if (allowance.isFree()) {
       return true;
     }
-    long payload = message.payload().size();
+    long payload = InputSize.of(message);
     LimitExceeded limitExceeded = allowance.take(payload);
     if (limitExceeded != null && !allowance.endsForFlood(limitExceeded, payload)) {
       refuse(message, request, limitExceeded);
@@ -427,7 +427,7 @@ public final class Session extends Peer {
     if (allowance.isFree()) {
       return true;
     }
-    long payload = yield.payload().size();
+    long payload = InputSize.of(yield);
     LimitExceeded limitExceeded =
         yield.options().progress() ? allowance.take(payload) : allowance.tooLarge(payload);
     if (limitExceeded != null && !allowance.endsForFlood(limitExceeded, payload)) {
