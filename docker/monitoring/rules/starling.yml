@@ -101,6 +101,15 @@ groups:
         expr: starling_alarm{name="memory_short"} == 1
         labels: {severity: critical}
         annotations: {summary: "{{ $labels.instance }} is short of memory and refuses new sessions"}
+      - alert: StarlingMemoryBudgetReached
+        expr: starling_alarm{name="memory_budget_reached"} == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "The memory budget of {{ $labels.instance }} refuses memory for {{ $labels.subject }}"}
+      - alert: StarlingTooManyHistories
+        expr: starling_alarm{name="too_many_histories"} == 1
+        labels: {severity: warning}
+        annotations: {summary: "The number of histories in {{ $labels.subject }} exceeds its limit"}
       - alert: StarlingClockSet
         expr: increase(starling_clock_jumps_total[5m]) > 0
         labels: {severity: warning}

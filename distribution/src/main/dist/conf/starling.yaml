@@ -280,6 +280,9 @@ limits:
   trace-rate: 200
   trace-time: 10m
   traces-per-realm: 16                 # per user in the master realm
+  # Event histories in one realm, and in all realms together.
+  histories-per-realm: 1000
+  histories: 10000
   # Percent of the heap in use from which on new sessions are refused, then publishers slowed, and
   # then the heaviest sessions closed.
   memory-short: 80
@@ -319,6 +322,7 @@ limits:
   testaments-per-session: 100
   testament-size: 1MiB
   publication-names: 1000000           # by which a realm recognises repetitions (x_id)
+  bridge-id-time: 30d                  # how long the deduplication ids of bridges are kept
   hello-timeout: 10s
   tls-handshake-timeout: 10s
   goodbye-timeout: 5s

@@ -11,7 +11,10 @@ import io.starling.router.memory.NamedPublications;
 import io.starling.router.memory.NumberedHistory;
 import io.starling.router.memory.Place;
 import io.starling.router.memory.PlacedEvent;
+import io.starling.router.port.EventLimits;
 import io.starling.router.port.HistorySettings;
+import io.starling.router.port.MemoryAccount;
+import io.starling.router.port.MemoryHolder;
 import io.starling.router.port.NodeMessage;
 import io.starling.router.port.Outlet.Failure;
 import io.starling.router.port.Outlet.Taken;
@@ -100,7 +103,9 @@ final class CopiedNode implements RemoteNode, RemoteRoutes, HistoryContext, Auto
 
   private EventHistory openHistory() {
     EventHistory opened = storage.open(REALM, settings, new Stamps(this));
-    named = new NamedPublications(1_000_000, System.nanoTime());
+    named =
+        new NamedPublications(
+            EventLimits.DEFAULT, MemoryAccount.unlimited(MemoryHolder.DEDUPLICATION_IDS));
     opened.tellNames(named);
     storage.awaitNames();
     return opened;

@@ -15,6 +15,7 @@ import io.starling.router.port.CallTimes;
 import io.starling.router.port.IngressEvent;
 import io.starling.router.port.IngressWait;
 import io.starling.router.port.Limits;
+import io.starling.router.port.MemoryBudget;
 import io.starling.router.port.MemoryPressure;
 import io.starling.router.port.NodeListener;
 import io.starling.router.port.Observer;
@@ -84,6 +85,7 @@ public final class Router {
   private final Parties addresses = new Parties();
   private final OtherNodes otherNodes = new OtherNodes(realms::values);
   private final RoutingMemory memory;
+  private final MemoryBudget budget;
   private final List<RouterLoop> loops = new ArrayList<>();
   private final AtomicInteger nextCaller = new AtomicInteger();
   private final AtomicLong intakes = new AtomicLong();
@@ -144,6 +146,7 @@ public final class Router {
     this.directory = ports.realms();
     this.routes = ports.nodes();
     this.authorizer = ports.authorizer();
+    this.budget = ports.values().budget();
     randomness.secret().nextBytes(ownKey);
     long size = limits.quotas().of(Quota.ROUTING_SIZE);
     this.memory = new RoutingMemory(size == 0 ? UNBOUNDED : size, loopCount);
@@ -267,7 +270,14 @@ public final class Router {
     }
     Realm made =
         new Realm(
-            settings, limits, routes, otherNodes.histories(), this::routingKey, loops.size(), now);
+            settings,
+            limits,
+            routes,
+            otherNodes.histories(),
+            budget,
+            this::routingKey,
+            loops.size(),
+            now);
     realms.put(uri, made);
     routes.opened(uri);
     if (!routes.nodes().isEmpty()) {
@@ -506,7 +516,9 @@ public final class Router {
    * still has a realm of this name, clients may join it anew. From any thread.
    */
   public void closeRealm(Uri realm, GoodbyeNotice goodbyeNotice) {
-    if (realms.remove(realm) != null) {
+    Realm closed = realms.remove(realm);
+    if (closed != null) {
+      closed.release();
       routes.closed(realm);
     }
     loops.forEach(loop -> loop.post(realm, local -> loop.close(local, goodbyeNotice)));

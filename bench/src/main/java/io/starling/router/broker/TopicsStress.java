@@ -6,6 +6,9 @@ import static org.openjdk.jcstress.annotations.Expect.FORBIDDEN;
 import io.starling.router.loop.Stamps;
 import io.starling.router.memory.HistoryStorage;
 import io.starling.router.memory.NamedPublications;
+import io.starling.router.port.EventLimits;
+import io.starling.router.port.MemoryAccount;
+import io.starling.router.port.MemoryHolder;
 import io.starling.router.port.RemoteRoutes;
 import io.starling.router.realm.RoutingIds;
 import io.starling.router.routing.Matches;
@@ -45,7 +48,9 @@ public final class TopicsStress {
                 Uri.of("realm1"),
                 new Stamps(RemoteRoutes.NONE),
                 HistoryStorage.NONE,
-                new NamedPublications(1, 0)));
+                new NamedPublications(
+                    EventLimits.DEFAULT, MemoryAccount.unlimited(MemoryHolder.DEDUPLICATION_IDS)),
+                MemoryAccount.unlimited(MemoryHolder.HISTORIES)));
 
     Subscribed() {
       topics.join(MatchPolicy.PREFIX, PREFIX, 1, 0, id -> {});

@@ -95,11 +95,33 @@ final class StatusCommand implements Callable<Integer> {
                 + " of "
                 + mebibytes(after, "heap_max_bytes")
                 + " MiB"));
+    if (after.get("memory_budget") instanceof Map<?, ?> budget) {
+      addBudget(budget, cells);
+    }
     lines.addAll(Table.aligned(cells));
     if (after.get("warnings") instanceof List<?> warnings) {
       warnings.forEach(warning -> lines.add("warning: " + warning));
     }
     return lines;
+  }
+
+  private static void addBudget(Map<?, ?> budget, List<List<String>> cells) {
+    cells.add(
+        List.of(
+            "budget",
+            mebibytes(budget, "used_bytes") + " of " + mebibytes(budget, "size_bytes") + " MiB"));
+    if (budget.get("holders") instanceof List<?> holders) {
+      holders.forEach(holder -> cells.add(List.of("", holding((Map<?, ?>) holder))));
+    }
+  }
+
+  private static String holding(Map<?, ?> holder) {
+    long waiting = number(holder, "waiting");
+    return count(Math.ceilDiv(number(holder, "bytes"), 1 << 10))
+        + " KiB for "
+        + holder.get("holder")
+        + ("".equals(holder.get("realm")) ? "" : " in " + holder.get("realm"))
+        + (waiting == 0 ? "" : ", " + count(waiting) + " waiting");
   }
 
   private static long number(Map<?, ?> status, String key) {

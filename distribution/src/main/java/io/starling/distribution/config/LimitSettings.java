@@ -1,5 +1,6 @@
 package io.starling.distribution.config;
 
+import io.starling.administration.HistoryLimits;
 import io.starling.administration.TraceSettings;
 import io.starling.router.port.Limits;
 import io.starling.router.port.ValueLimits;
@@ -47,6 +48,7 @@ public record LimitSettings(
                     + " publishers, and then closes the sessions that take most.")
         int memoryShort,
     @Key(inline = true, doc = "What administrators see of messages.") TraceSettings traces,
+    @Key(inline = true, doc = "The number of event histories.") HistoryLimits histories,
     @Key(inline = true, doc = "How long a client may be silent.") SilenceLimits silence,
     @Key(
             fallback = "11m",

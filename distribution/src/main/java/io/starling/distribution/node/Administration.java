@@ -124,7 +124,7 @@ final class Administration implements AutoCloseable {
         new AdminProcedures(
                 new AdminContext(
                     directory,
-                    durable,
+                    configuration.limits().histories().guard(durable, directory),
                     passwords,
                     (user, password) -> Passwords.verify(password, user.passwords()),
                     declared::routing,

@@ -118,6 +118,7 @@ record MetricNames(String name, @Nullable String label, String value) {
       case EVENTS_RETAINED -> of("starling.events.retained");
       case RETENTIONS_REFUSED -> of("starling.retentions.refused");
       case PUBLICATIONS_REPEATED -> of("starling.publications.repeated");
+      case DEDUPLICATION_IDS_EVICTED -> of("starling.deduplication.ids.evicted");
       case HISTORY_EVENTS -> of("starling.history.events.recorded");
       case HISTORY_EVENTS_REFUSED -> of("starling.history.events.refused");
       case HISTORY_EVENTS_FORGOTTEN_NUMBER -> because(HISTORY_FORGOTTEN, "events");

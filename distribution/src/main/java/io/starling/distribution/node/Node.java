@@ -246,6 +246,12 @@ public final class Node {
             new NodeConditions(
                     configuration.node().name(), data.path(), administration, resourceMonitor)
                 .all());
+    all.add(BudgetReport.condition(values.budget()));
+    all.add(
+        new Condition(
+            "too_many_histories",
+            Condition.Severity.WARNING,
+            () -> configuration.limits().histories().exceeded(administration.directory())));
     all.add(ListenerProcedures.condition(listeners));
     all.addAll(new CertificateConditions(this::certificates, InstantSource.system()).all());
     all.add(new Condition("issuer_away", Condition.Severity.WARNING, issuers::away));

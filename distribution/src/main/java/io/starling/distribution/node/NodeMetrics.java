@@ -66,6 +66,7 @@ final class NodeMetrics {
   private final MultiGauge detachedBytes;
   private final MultiGauge alarming;
   private @Nullable Alarms alarms;
+  private @Nullable BudgetMetrics budget;
   private @Nullable FeatureMetrics features;
 
   /**
@@ -269,6 +270,7 @@ final class NodeMetrics {
 
   /** Tells of the memory for what the node reads itself as well. */
   NodeMetrics with(ValueMemory values) {
+    budget = new BudgetMetrics(values.budget(), registry);
     Gauge.builder(MetricNames.VALUES_BYTES, values, ValueMemory::taken).register(registry);
     FunctionCounter.builder(MetricNames.VALUES_REFUSED, values, ValueMemory::refusals)
         .register(registry);
@@ -291,6 +293,9 @@ final class NodeMetrics {
   synchronized String write() {
     if (features != null) {
       features.update();
+    }
+    if (budget != null) {
+      budget.update();
     }
     if (alarms != null) {
       alarming.register(alarms.uncleared().stream().map(NodeMetrics::row).toList(), true);

@@ -42,6 +42,23 @@ class StatusCommandTest {
             """);
   }
 
+  @Test
+  void showsWhoHoldsTheMemoryBudget() {
+    Map<?, ?> status =
+        read(
+            """
+            {"memory_budget": {"size_bytes": 201326592, "used_bytes": 20971520, "holders": [
+              {"realm": "com.shop", "holder": "consumers", "bytes": 4194304, "waiting": 3},
+              {"realm": "", "holder": "requests", "bytes": 100, "waiting": 0}]}}
+            """);
+
+    assertThat(StatusCommand.lines(status, status))
+        .endsWith(
+            "budget       20 of 192 MiB",
+            "             4,096 KiB for consumers in com.shop, 3 waiting",
+            "             1 KiB for requests");
+  }
+
   private static Map<?, ?> read(String json) {
     return (Map<?, ?>) Json.read(json);
   }

@@ -656,6 +656,7 @@ class ConfigurationsTest {
               testaments-per-session: 100
               testament-size: 1MiB
               publication-names: 1000000
+              bridge-id-time: 30d
               resume-timeout: 30s
               resume-buffer: 1MiB
               detached-sessions: 10000
@@ -692,11 +693,15 @@ class ConfigurationsTest {
               on-rate-limit: error
               values-size: "0"
               values-per-request: "0"
+              memory-budget: "0"
               outbound-size: "0"
               upload-size: "0"
               memory-short: 80
               trace-rate: 200
               trace-time: 10m
+              traces-per-realm: 16
+              histories-per-realm: 1000
+              histories: 10000
               tls-handshake-timeout: 10s
               ping-interval: 30s
               ping-missed: 2
@@ -720,6 +725,7 @@ class ConfigurationsTest {
               slow-calls: off
             metrics:
               enabled: true
+              require-login: false
             events:
               queue-size: 64MiB
               space-left: 256MiB

@@ -109,6 +109,8 @@ class MetricsPageTest {
                 "starling_agents_server_calls server",
                 "starling_agents_server_errors server",
                 "starling_telemetry_spans outcome",
+                "starling_memory_budget_used_bytes realm, holder",
+                "starling_memory_budget_waiting realm, holder",
                 "starling_registrations realm",
                 "starling_subscriptions realm",
                 "starling_retained_events realm",

@@ -7,9 +7,11 @@ import io.starling.router.memory.HistoryStorage;
 import io.starling.router.memory.NamedPublications;
 import io.starling.router.memory.TopicMatch;
 import io.starling.router.port.HistorySettings;
+import io.starling.router.port.MemoryAccount;
 import io.starling.router.routing.PatternTable;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -33,6 +35,7 @@ public final class Histories {
   private final Stamps stamps;
   private final HistoryStorage storage;
   private final NamedPublications named;
+  private final MemoryAccount memory;
 
   /**
    * Makes none yet.
@@ -40,12 +43,19 @@ public final class Histories {
    * @param stamps order the events of all histories
    * @param storage keeps what outlives the node
    * @param named learns what the storage has
+   * @param memory is charged with the events of in-memory histories
    */
-  public Histories(Uri realm, Stamps stamps, HistoryStorage storage, NamedPublications named) {
+  public Histories(
+      Uri realm,
+      Stamps stamps,
+      HistoryStorage storage,
+      NamedPublications named,
+      MemoryAccount memory) {
     this.realm = realm;
     this.stamps = stamps;
     this.storage = storage;
     this.named = named;
+    this.memory = memory;
   }
 
   /**
@@ -55,6 +65,7 @@ public final class Histories {
    * @param ids the ids that subscriptions have or will have
    */
   void set(List<HistorySettings> settings, BiFunction<MatchPolicy, Uri, Long> ids) {
+    List<History> unused = new ArrayList<>(all());
     PatternTable<History> table = PatternTable.empty();
     Map<Long, History> left = new LinkedHashMap<>();
     for (HistorySettings one : settings) {
@@ -69,12 +80,19 @@ public final class Histories {
     }
     byUri = table;
     byId = Collections.unmodifiableMap(left);
+    unused.removeIf(history -> history.equals(left.get(history.id())));
+    unused.forEach(history -> history.events().release());
+  }
+
+  /** Releases the memory of all histories, because the realm was deleted. */
+  public void release() {
+    all().forEach(history -> history.events().release());
   }
 
   /** Adds one at once, so that the next one does not get the same id. */
   private History add(HistorySettings one, long id) {
     EventHistory events =
-        one.durable() ? storage.open(realm, one, stamps) : new HistoryInMemory(one, stamps);
+        one.durable() ? storage.open(realm, one, stamps) : new HistoryInMemory(one, stamps, memory);
     events.tellNames(named);
     History history = new History(id, one.match(), one.uri(), one.durable(), events);
     Map<Long, History> next = new LinkedHashMap<>(byId);

@@ -1,12 +1,14 @@
 package io.starling.router.broker;
 
 import io.starling.router.loop.Loop;
+import io.starling.router.loop.Timer;
 import io.starling.router.memory.NamedPublications;
 import io.starling.router.memory.NamedPublications.Name;
 import io.starling.router.memory.NamedPublications.Named;
 import io.starling.router.meta.Argument;
 import io.starling.router.meta.MetaProcedures;
 import io.starling.router.meta.Signature;
+import io.starling.router.port.Counter;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.uri.Uri;
 import java.util.function.Consumer;
@@ -17,7 +19,7 @@ import java.util.function.Consumer;
  *
  * <p>Threads: belongs to one loop.
  */
-final class Repetitions {
+final class Repetitions extends Timer {
 
   private static final String NAME = "starling.nodes.publication_name";
 
@@ -38,13 +40,35 @@ final class Repetitions {
         call -> {
           Name name = new Name(call.text(0), Uri.of(call.text(1)), call.text(2));
           named.recall(name, call.id(3), loop.now());
+          added();
           call.result();
         });
   }
 
   /** Returns the first publication of a name, which may be this one. */
   Named first(Name name, long publication) {
-    return named.add(name, publication, loop.now());
+    Named first = named.add(name, publication, loop.now());
+    added();
+    return first;
+  }
+
+  private void added() {
+    loop.counters().add(Counter.DEDUPLICATION_IDS_EVICTED, named.takeEvictions());
+    if (!isScheduled()) {
+      scheduleExpiry(loop.now());
+    }
+  }
+
+  private void scheduleExpiry(long now) {
+    loop.timers().schedule(this, now + NamedPublications.LIFETIME.toNanos());
+  }
+
+  /** Releases expired ids even if their publishers have left. */
+  @Override
+  public void expired(long nowNanos) {
+    if (named.expire(nowNanos)) {
+      scheduleExpiry(nowNanos);
+    }
   }
 
   /**

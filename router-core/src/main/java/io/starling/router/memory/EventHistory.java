@@ -84,6 +84,9 @@ public interface EventHistory {
    */
   int clear();
 
+  /** Returns the history's memory to the budget, because the realm has stopped using it. */
+  default void release() {}
+
   /** Returns the event of a publication, or null when it is not or no longer there. */
   @Nullable Entry find(long publication, long now);
 

@@ -2,6 +2,9 @@ package io.starling.router.memory;
 
 import io.starling.router.loop.Stamps;
 import io.starling.router.port.HistorySettings;
+import io.starling.router.port.MemoryAccount;
+import io.starling.router.port.MemoryHolder;
+import io.starling.router.port.Reservation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * A history in memory, bounded by number, bytes and time: the oldest events make room for new ones.
  * An event whose time is over is not found any more, and is forgotten when others are added.
  *
+ * <p>The events are charged to the memory budget. If the budget refuses, the history stops growing
+ * as if it had reached its size.
+ *
  * <p>Threads: safe for all; reading takes no lock.
  */
 public final class HistoryInMemory implements EventHistory {
@@ -25,9 +31,13 @@ public final class HistoryInMemory implements EventHistory {
   /** How many events that are over one addition forgets, for it shall not take long. */
   private static final int OVER_AT_ONCE = 100;
 
+  /** The most that is reserved ahead, so that few events take the budget's lock. */
+  private static final long SPARE_MAX = 64 << 10;
+
   private record Kept(Entry entry, long bytes, long nanos) {}
 
   private final Stamps stamps;
+  private final Reservation memory;
   private final Object writing = new Object();
   private volatile ConcurrentSkipListMap<Long, Kept> byPosition = new ConcurrentSkipListMap<>();
   private volatile ConcurrentMap<Long, Kept> byPublication = new ConcurrentHashMap<>();
@@ -40,10 +50,17 @@ public final class HistoryInMemory implements EventHistory {
    * Begins without events.
    *
    * @param stamps those of the realm
+   * @param account is charged with the events until {@link #release}
    */
-  public HistoryInMemory(HistorySettings bounds, Stamps stamps) {
+  public HistoryInMemory(HistorySettings bounds, Stamps stamps, MemoryAccount account) {
     this.bounds = bounds;
     this.stamps = stamps;
+    this.memory = account.open();
+  }
+
+  /** Creates a history that only its own bounds limit, for a router without event storage. */
+  public HistoryInMemory(HistorySettings bounds, Stamps stamps) {
+    this(bounds, stamps, MemoryAccount.unlimited(MemoryHolder.HISTORIES));
   }
 
   @Override
@@ -65,8 +82,12 @@ public final class HistoryInMemory implements EventHistory {
         forgetFirst();
         overNumber++;
       }
+      long limit = Math.min(most.bytes(), reserve(Math.min(bytes + room, most.bytes())));
+      if (room > limit) {
+        return new Added(false, overNumber, 0, overTime);
+      }
       int overBytes = 0;
-      while (bytes + room > most.bytes()) {
+      while (bytes + room > limit) {
         forgetFirst();
         overBytes++;
       }
@@ -78,6 +99,15 @@ public final class HistoryInMemory implements EventHistory {
       position = kept.entry.position();
       return new Added(true, overNumber, overBytes, overTime);
     }
+  }
+
+  /** Adjusts the reservation to the needed bytes, and returns the bytes that it has. */
+  private long reserve(long needed) {
+    long spare = Math.min(needed / 8, SPARE_MAX);
+    if (needed > memory.bytes() || needed + 2 * spare < memory.bytes()) {
+      memory.tryResize(needed + spare);
+    }
+    return memory.bytes();
   }
 
   private int forgetOver(long now) {
@@ -120,8 +150,15 @@ public final class HistoryInMemory implements EventHistory {
       byPosition = new ConcurrentSkipListMap<>();
       byPublication = new ConcurrentHashMap<>();
       account(-cleared, -bytes);
+      memory.resize(0);
       return cleared;
     }
+  }
+
+  @Override
+  public void release() {
+    memory.close();
+    clear();
   }
 
   @Override

@@ -1,26 +1,48 @@
 package io.starling.router.memory;
 
+import io.starling.router.port.EventLimits;
+import io.starling.router.port.MemoryAccount;
 import io.starling.router.port.Outlet.Failure;
 import io.starling.router.port.Principal;
+import io.starling.router.port.Reservation;
 import io.starling.wamp.uri.Uri;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The latest publications that have names of their publishers' ({@code x_id}), by which a
- * repetition is recognised for two minutes, or four at most; but see {@link BridgedPublications}.
+ * The deduplication ids ({@code x_id}) of a realm's recent publications.
+ *
+ * <p>An id expires after two minutes. The ids of bridges are kept much longer, because a bridge
+ * resends its unacknowledged events after an outage of any length. At the realm's limit, in number
+ * or in memory, the publishers with the most ids lose their oldest ones, so a flood of ids evicts
+ * only the flooder's own.
  *
  * <p>Threads: safe for all.
  */
 public final class NamedPublications {
 
-  private static final long PERIOD_MILLIS = TimeUnit.MINUTES.toMillis(2);
-  private static final long PERIOD_NANOS = TimeUnit.MILLISECONDS.toNanos(PERIOD_MILLIS);
+  /** How long an ordinary id is kept. */
+  public static final Duration LIFETIME = Duration.ofMinutes(2);
+
+  /** The prefix of the ids that bridges assign. A bridge never reuses an id. */
+  private static final String BRIDGE_PREFIX = "bridge:";
+
+  /** More than a bridge sends in the seconds that another node goes back when it takes over. */
+  private static final int BRIDGE_IDS_MAX = 100_000;
+
+  /** Memory is reserved in steps. Every realm gets the first step, even from a full budget. */
+  private static final long STEP_BYTES = 256L * PublisherIds.ID_BYTES;
+
+  /** An eviction frees this fraction of the ids, so that it is rarely needed. */
+  private static final int EVICTED_PART = 128;
 
   /** What is longer is remembered by its hash. */
   private static final int TEXT_MAX = 64;
@@ -48,12 +70,18 @@ public final class NamedPublications {
       if (name == null) {
         return null;
       }
+      // Only a publication that crossed a bridge keeps the prefix, and with it the long lifetime.
+      boolean imitatesBridge = name.startsWith(BRIDGE_PREFIX) && !attributes.containsKey("x_via");
       return new Name(
           publisher.authid(),
           topic,
-          name.length() <= TEXT_MAX
+          name.length() <= TEXT_MAX && !imitatesBridge
               ? name
               : UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)).toString());
+    }
+
+    private boolean isOfBridge() {
+      return text.startsWith(BRIDGE_PREFIX);
     }
   }
 
@@ -66,21 +94,29 @@ public final class NamedPublications {
    */
   public record Named(long id, CompletableFuture<@Nullable Failure> elsewhere) {}
 
-  private final int most;
-  private final BridgedPublications bridged;
-  private Map<Name, Named> latest = new HashMap<>();
-  private Map<Name, Named> earlier = new HashMap<>();
-  private long begun;
+  private record Owner(String publisher, boolean isBridge) {
+    Owner(Name name) {
+      this(name.publisher(), name.isOfBridge());
+    }
+  }
 
-  /**
-   * Begins without any.
-   *
-   * @param most how many are remembered; then the earlier ones are forgotten sooner
-   */
-  public NamedPublications(int most, long now) {
+  private final int most;
+  private final long bridgeLifetime;
+  private final Reservation memory;
+  private final Map<Owner, PublisherIds> tables = new HashMap<>();
+  private int size;
+  private long bytes;
+  private long evicted;
+
+  /** Creates an empty set of ids with the given limits, charged to the given account. */
+  public NamedPublications(EventLimits limits, MemoryAccount account) {
+    this(limits.publicationNames(), limits.bridgeIdTime(), account);
+  }
+
+  NamedPublications(int most, Duration bridgeIdTime, MemoryAccount account) {
     this.most = most;
-    this.bridged = new BridgedPublications(most);
-    this.begun = now;
+    this.bridgeLifetime = bridgeIdTime.isZero() ? Long.MAX_VALUE : bridgeIdTime.toNanos();
+    this.memory = account.open();
   }
 
   /**
@@ -88,19 +124,79 @@ public final class NamedPublications {
    *
    * @return it, or the one that had this name before
    */
-  public synchronized Named add(Name name, long publication, long now) {
-    if (BridgedPublications.takes(name)) {
-      return bridged.add(name, publication);
+  public Named add(Name name, long publication, long now) {
+    UUID hash = PublisherIds.hash(name);
+    synchronized (this) {
+      PublisherIds ids = tables.computeIfAbsent(new Owner(name), this::newTable);
+      change(ids, () -> ids.expire(now));
+      Named first = ids.find(hash);
+      if (first != null) {
+        return first;
+      }
+      Named added = new Named(publication, new CompletableFuture<>());
+      change(ids, () -> ids.add(hash, added, now));
+      if (name.isOfBridge() && ids.size() > BRIDGE_IDS_MAX) {
+        change(ids, ids::evictOldest);
+      }
+      if (size > most || !reserve()) {
+        evict(1 + size / EVICTED_PART);
+      }
+      return added;
     }
-    if (now - begun >= PERIOD_NANOS || latest.size() >= Math.max(1, most / 2)) {
-      earlier = now - begun >= 2 * PERIOD_NANOS ? new HashMap<>() : latest;
-      latest = new HashMap<>();
-      begun = now;
+  }
+
+  private PublisherIds newTable(Owner owner) {
+    return new PublisherIds(owner.publisher, owner.isBridge ? bridgeLifetime : LIFETIME.toNanos());
+  }
+
+  /** Changes a table and keeps the totals in step. */
+  private void change(PublisherIds ids, Runnable change) {
+    size -= ids.size();
+    bytes -= ids.bytes();
+    change.run();
+    size += ids.size();
+    bytes += ids.bytes();
+  }
+
+  private boolean reserve() {
+    if (memory.bytes() == 0) {
+      memory.resize(STEP_BYTES);
     }
-    Named before = earlier.get(name);
-    return before == null
-        ? latest.computeIfAbsent(name, _ -> new Named(publication, new CompletableFuture<>()))
-        : before;
+    return bytes <= memory.bytes() || memory.tryResize(bytes + STEP_BYTES);
+  }
+
+  /** Evicts the oldest ids of the largest tables, up to half of each. */
+  private void evict(int count) {
+    List<PublisherIds> largestFirst = new ArrayList<>(tables.values());
+    largestFirst.sort(Comparator.comparingInt(PublisherIds::size).reversed());
+    int before = size;
+    for (PublisherIds ids : largestFirst) {
+      int half = ids.size() / 2;
+      while (ids.size() > half && (before - size < count || bytes > memory.bytes())) {
+        change(ids, ids::evictOldest);
+      }
+    }
+    evicted += before - size;
+    tables.values().removeIf(ids -> ids.size() == 0);
+  }
+
+  /** Returns how many ids were evicted before their time since the last call. */
+  public synchronized long takeEvictions() {
+    long count = evicted;
+    evicted = 0;
+    return count;
+  }
+
+  /**
+   * Removes the expired ids of all publishers, and releases their memory.
+   *
+   * @return whether ids are left that expire within {@link #LIFETIME}
+   */
+  public synchronized boolean expire(long now) {
+    tables.values().forEach(ids -> change(ids, () -> ids.expire(now)));
+    tables.values().removeIf(ids -> ids.size() == 0);
+    memory.resize(Math.min(memory.bytes(), size == 0 ? 0 : bytes + STEP_BYTES));
+    return tables.keySet().stream().anyMatch(owner -> !owner.isBridge);
   }
 
   /** Remembers a publication that another node has taken, or this one before it was started. */
@@ -113,13 +209,22 @@ public final class NamedPublications {
 
   /** Returns whether a publication of this age may be repeated still. */
   public static boolean mayBeRepeated(Name name, long ageMillis) {
-    return BridgedPublications.takes(name) || ageMillis <= PERIOD_MILLIS;
+    return name.isOfBridge() || ageMillis <= LIFETIME.toMillis();
   }
 
   /** Forgets a publication that was refused. */
   public synchronized void remove(Name name) {
-    bridged.remove(name);
-    latest.remove(name);
-    earlier.remove(name);
+    PublisherIds ids = tables.get(new Owner(name));
+    if (ids != null) {
+      change(ids, () -> ids.remove(PublisherIds.hash(name)));
+    }
+  }
+
+  /** Releases all ids, because the realm was deleted. */
+  public synchronized void close() {
+    tables.clear();
+    size = 0;
+    bytes = 0;
+    memory.close();
   }
 }

@@ -40,6 +40,8 @@ public enum Counter {
   RETENTIONS_REFUSED,
   /** Publications that were repetitions of others, and reached nobody. */
   PUBLICATIONS_REPEATED,
+  /** Deduplication ids that were evicted before they expired. */
+  DEDUPLICATION_IDS_EVICTED,
   /** Publications remembered in a history, once for each. */
   HISTORY_EVENTS,
   /** Publications not remembered in a history because one alone takes more than it may. */

@@ -15,6 +15,7 @@ import java.time.Duration;
  * @param testaments the most testaments of a session
  * @param testamentBytes the most bytes that the testaments of a session take
  * @param publicationNames the most names of publications by which a realm recognises repetitions
+ * @param bridgeIdTime how long the deduplication ids of bridges are kept; zero for no limit
  */
 public record EventLimits(
     @Key(
@@ -78,14 +79,47 @@ public record EventLimits(
             min = "1",
             max = "100000000",
             doc =
-                "Names of publications (`x_id`) that a realm remembers to recognise repetitions;"
-                    + " the oldest are forgotten.")
-        int publicationNames) {
+                "Maximum number of deduplication ids (`x_id`) in one realm. The publishers with the"
+                    + " most ids lose their oldest ones.")
+        int publicationNames,
+    @Key(
+            fallback = "30d",
+            min = "2m",
+            max = "3650d",
+            zero = "no limit",
+            doc =
+                "How long a realm keeps the deduplication ids of bridges. After a longer outage,"
+                    + " the events that were in flight can arrive twice.")
+        Duration bridgeIdTime) {
 
   /** The defaults. */
   public static final EventLimits DEFAULT = Schema.defaults(EventLimits.class);
 
   private static final int NAMES = 1_000_000;
+
+  private static final int BRIDGE_ID_DAYS = 30;
+
+  /** Creates limits with the default lifetime for the ids of bridges. */
+  public EventLimits(
+      int retained,
+      long retainedBytes,
+      Duration retainedTime,
+      int replay,
+      int historyAnswer,
+      int testaments,
+      long testamentBytes,
+      int publicationNames) {
+    this(
+        retained,
+        retainedBytes,
+        retainedTime,
+        replay,
+        historyAnswer,
+        testaments,
+        testamentBytes,
+        publicationNames,
+        Duration.ofDays(BRIDGE_ID_DAYS));
+  }
 
   /** Sets all but the number of names. */
   public EventLimits(
@@ -116,7 +150,8 @@ public record EventLimits(
         || historyAnswer < 1
         || testaments < 0
         || testamentBytes < 0
-        || publicationNames < 1) {
+        || publicationNames < 1
+        || bridgeIdTime.isNegative()) {
       throw new IllegalArgumentException("a limit is too small");
     }
   }

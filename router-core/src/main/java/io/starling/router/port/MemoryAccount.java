@@ -11,6 +11,11 @@ import java.util.concurrent.CompletableFuture;
  */
 public record MemoryAccount(MemoryBudget budget, Uri realm, MemoryHolder holder) {
 
+  /** Returns an account with a budget of its own that never refuses, for tools and tests. */
+  public static MemoryAccount unlimited(MemoryHolder holder) {
+    return new MemoryBudget(Long.MAX_VALUE, Long.MAX_VALUE).account(MemoryBudget.NO_REALM, holder);
+  }
+
   /** Returns an empty reservation, which can grow. */
   public Reservation open() {
     return new Reservation(this, 0);

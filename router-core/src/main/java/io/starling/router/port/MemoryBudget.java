@@ -32,6 +32,9 @@ import org.jspecify.annotations.Nullable;
  * other holders of its realm. That item gets up to two thirds of the free memory, or an eighth if
  * the realm has already exceeded its share.
  *
+ * <p>Long-lived holders divide three quarters of the budget by the same rule. The last quarter
+ * therefore always returns to the holders that wait for memory.
+ *
  * <p>Threads: safe for all.
  */
 public final class MemoryBudget {
@@ -70,6 +73,7 @@ public final class MemoryBudget {
   private final Map<MemoryAccount, Long> byAccount = new HashMap<>();
   private final SequencedMap<MemoryAccount, SequencedSet<Waiter>> waiters = new LinkedHashMap<>();
   private long used;
+  private long usedLongLived;
   private boolean isServing;
 
   /**
@@ -100,7 +104,7 @@ public final class MemoryBudget {
 
   /** Returns the most that a holder can get in one realm, when other realms hold nothing. */
   public long limit(MemoryHolder holder) {
-    return holder.partOf(size / 2);
+    return holder.partOf((holder.isLongLived() ? longLivedSize() : size) / 2);
   }
 
   /** Returns how often a holder was refused memory. */
@@ -148,16 +152,35 @@ public final class MemoryBudget {
     long ofRealm = byRealm.getOrDefault(account.realm(), 0L);
     long ofAccount = byAccount.getOrDefault(account, 0L);
     long share = (free + ofRealm) / 2;
+    if (account.holder().isLongLived()) {
+      return ofRealm + bytes <= share
+          && ofAccount + bytes <= account.holder().partOf(longLivedShare(account.realm()));
+    }
     if (ofAccount == 0 && bytes <= itemLimit(account.holder())) {
       return bytes <= (ofRealm <= share ? free / 3 * 2 : free / 8);
     }
     return ofRealm + bytes <= share && ofAccount + bytes <= account.holder().partOf(share);
   }
 
+  private long longLivedSize() {
+    return size / 4 * 3;
+  }
+
+  private long longLivedShare(Uri realm) {
+    long ofOthers = usedLongLived;
+    for (MemoryHolder holder : MemoryHolder.values()) {
+      if (holder.isLongLived()) {
+        ofOthers -= byAccount.getOrDefault(account(realm, holder), 0L);
+      }
+    }
+    return (longLivedSize() - ofOthers) / 2;
+  }
+
   /** Charges an account unconditionally. After a negative amount, call {@link #serveWaiters}. */
   synchronized void add(MemoryAccount account, long bytes) {
     if (bytes != 0) {
       used += bytes;
+      usedLongLived += account.holder().isLongLived() ? bytes : 0;
       byRealm.merge(account.realm(), bytes, MemoryBudget::sumUnlessZero);
       byAccount.merge(account, bytes, MemoryBudget::sumUnlessZero);
     }

@@ -5,8 +5,8 @@ import java.util.Locale;
 /**
  * What memory of the {@link MemoryBudget} is used for.
  *
- * <p>Each holder is limited to a percentage of its realm's share. The holders that keep memory
- * indefinitely add up to less than 100%, so they cannot starve the holders that wait for memory.
+ * <p>Each holder is limited to a percentage of its realm's share. Long-lived holders never wait:
+ * they evict their oldest entries when they are refused.
  */
 public enum MemoryHolder {
   /** Parsed HTTP requests and administrative calls; see {@link ValueMemory}. */
@@ -22,9 +22,9 @@ public enum MemoryHolder {
   /** Messages that traces have recorded and not yet returned. */
   TRACES(25),
   /** Events in histories that are not durable. */
-  HISTORIES(60),
+  HISTORIES(70),
   /** The deduplication ids ({@code x_id}) of recent publications. */
-  DEDUPLICATION_IDS(25);
+  DEDUPLICATION_IDS(30);
 
   private final int percent;
 
@@ -35,6 +35,11 @@ public enum MemoryHolder {
   /** Returns the name in metrics, messages and the node's status. */
   public String label() {
     return name().toLowerCase(Locale.ROOT);
+  }
+
+  /** Returns whether the holder keeps its memory indefinitely, not just while it works. */
+  boolean isLongLived() {
+    return this == HISTORIES || this == DEDUPLICATION_IDS;
   }
 
   /** Returns how many bytes of a realm's share this holder may use. */

@@ -12,6 +12,8 @@ import io.starling.router.memory.RetainedEvents;
 import io.starling.router.memory.RetainedInMemory;
 import io.starling.router.port.CallTimes;
 import io.starling.router.port.Limits;
+import io.starling.router.port.MemoryBudget;
+import io.starling.router.port.MemoryHolder;
 import io.starling.router.port.RealmSettings;
 import io.starling.router.port.RemoteNode;
 import io.starling.router.port.RemoteRoutes;
@@ -52,6 +54,7 @@ public final class Realm {
    *
    * @param nodes the other nodes
    * @param storage keeps the events that outlive the node
+   * @param budget is charged with in-memory histories and deduplication ids
    * @param key makes the ids of subscriptions and registrations; asked for at the first one
    * @param loops the number of loops
    * @param now the present time
@@ -61,6 +64,7 @@ public final class Realm {
       Limits limits,
       RemoteRoutes nodes,
       HistoryStorage storage,
+      MemoryBudget budget,
       Supplier<byte[]> key,
       int loops,
       long now) {
@@ -68,8 +72,16 @@ public final class Realm {
     Object writeSection = new Object();
     this.ids = new RoutingIds(key, settings.uri());
     Stamps stamps = new Stamps(nodes);
-    this.named = new NamedPublications(limits.events().publicationNames(), now);
-    this.histories = new Histories(settings.uri(), stamps, storage, named);
+    this.named =
+        new NamedPublications(
+            limits.events(), budget.account(settings.uri(), MemoryHolder.DEDUPLICATION_IDS));
+    this.histories =
+        new Histories(
+            settings.uri(),
+            stamps,
+            storage,
+            named,
+            budget.account(settings.uri(), MemoryHolder.HISTORIES));
     this.topics = new Topics(writeSection, settings.uri(), ids, nodes, histories);
     topics.setHistories(settings.histories());
     this.procedures = new Procedures(writeSection, settings.uri(), ids, nodes);
@@ -81,6 +93,12 @@ public final class Realm {
     this.brokers = new Broker[loops];
     this.dealers = new Dealer[loops];
     this.locals = new AtomicReferenceArray<>(loops);
+  }
+
+  /** Returns the realm's memory to the budget, because the realm was deleted. */
+  public void release() {
+    histories.release();
+    named.close();
   }
 
   /** Returns what tells the realm from all others, those of other clusters too. */

@@ -58,6 +58,16 @@ class MemoryBudgetTest {
   }
 
   @Test
+  void longLivedHoldersOfAllRealmsLeaveAQuarterFree() {
+    for (int i = 0; i < 100; i++) {
+      takeAll(Uri.of("realm" + i), HISTORIES);
+      takeAll(Uri.of("realm" + i), DEDUPLICATION_IDS);
+    }
+    assertThat(budget.used()).isLessThanOrEqualTo(48 * MIB);
+    assertThat(consumers.reserveWhenFree(8 * MIB)).isCompleted();
+  }
+
+  @Test
   void aRefusalSaysWhetherARetryCanSucceed() {
     takeAll(SHOP, CONSUMERS);
     long before = budget.refusals(CONSUMERS);

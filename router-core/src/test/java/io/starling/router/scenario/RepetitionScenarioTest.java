@@ -67,11 +67,11 @@ class RepetitionScenarioTest extends ScenarioTest {
     play(
         PUBLISHED
             + """
-            A -> [16, 2, {'acknowledge': true, 'x_id': 'bridge:7'}, 'com.sold', [2]]
+            A -> [16, 2, {'acknowledge': true, 'x_id': 'bridge:7', 'x_via': [5]}, 'com.sold', [2]]
             A <- [17, 2, $Q]
-            C <- [36, $C1, $Q, {}, [2]]
+            C <- [36, $C1, $Q, {'x_via': [5]}, [2]]
             after 600000 ms
-            B -> [16, 1, {'acknowledge': true, 'x_id': 'bridge:7'}, 'com.sold', [2]]
+            B -> [16, 1, {'acknowledge': true, 'x_id': 'bridge:7', 'x_via': [5]}, 'com.sold', [2]]
             B <- [17, 1, $Q]
             C <- nothing
             """);

@@ -1,0 +1,112 @@
+package io.starling.administration;
+
+import io.starling.security.directory.Changes;
+import io.starling.security.directory.Realm;
+import io.starling.security.directory.SecurityDirectory;
+import io.starling.settings.Key;
+import io.starling.wamp.uri.Uri;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Limits the number of event histories. The limits apply to administrative changes only: histories
+ * from the configuration, the store or another node always open, so lowering a limit loses no
+ * events.
+ */
+public record HistoryLimits(
+    @Key(
+            name = "histories-per-realm",
+            fallback = "1000",
+            min = "1",
+            max = "1000000",
+            doc = "Maximum number of event histories in one realm.")
+        int perRealm,
+    @Key(
+            name = "histories",
+            fallback = "10000",
+            min = "1",
+            max = "1000000",
+            doc = "Maximum number of event histories in all realms together.")
+        int total) {
+
+  private static final String ALL_REALMS = "all realms";
+
+  /**
+   * Returns changes that are refused if they add histories beyond a limit.
+   *
+   * @param changes must edit a draft, so that {@code current} shows the state before the change
+   */
+  public Changes guard(Changes changes, SecurityDirectory current) {
+    return new Changes() {
+      @Override
+      public <T extends @Nullable Object> T call(Function<SecurityDirectory, T> change) {
+        return changes.call(
+            draft -> {
+              T result = change.apply(draft);
+              check(current, draft);
+              return result;
+            });
+      }
+
+      @Override
+      public List<String> overruled() {
+        return changes.overruled();
+      }
+
+      @Override
+      public boolean keeps(Uri realm, String username) {
+        return changes.keeps(realm, username);
+      }
+    };
+  }
+
+  private void check(SecurityDirectory before, SecurityDirectory after) {
+    int sum = 0;
+    for (Realm realm : after.realms()) {
+      int count = count(realm);
+      sum += count;
+      if (count > perRealm && count > count(before.realm(realm.uri()))) {
+        throw refusal("a realm can have " + perRealm, "histories-per-realm");
+      }
+    }
+    if (sum > total && sum > count(before)) {
+      throw refusal("all realms together can have " + total, "histories");
+    }
+  }
+
+  private static AdminException refusal(String limit, String key) {
+    return new AdminException(
+        "limit_exceeded",
+        limit + " histories; use one history for a prefix, delete one, or raise limits." + key);
+  }
+
+  /** Returns a message for each realm that is above its limit, and one if the total is. */
+  public Map<String, String> exceeded(SecurityDirectory directory) {
+    Map<String, String> messages = new TreeMap<>();
+    for (Realm realm : directory.realms()) {
+      if (count(realm) > perRealm) {
+        String uri = realm.uri().text();
+        messages.put(uri, excess(count(realm), uri, "histories-per-realm"));
+      }
+    }
+    if (count(directory) > total) {
+      messages.put(ALL_REALMS, excess(count(directory), ALL_REALMS, "histories"));
+    }
+    return messages;
+  }
+
+  private static String excess(int count, String where, String key) {
+    return count + " histories in " + where + " exceed limits." + key + "; delete some or raise it";
+  }
+
+  private static int count(SecurityDirectory directory) {
+    return directory.realms().stream().mapToInt(HistoryLimits::count).sum();
+  }
+
+  private static int count(@Nullable Realm realm) {
+    return realm == null ? 0 : realm.definition().histories().size();
+  }
+}

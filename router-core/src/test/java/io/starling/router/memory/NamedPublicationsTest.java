@@ -1,0 +1,82 @@
+package io.starling.router.memory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.starling.router.memory.NamedPublications.Name;
+import io.starling.router.port.EventLimits;
+import io.starling.router.port.MemoryAccount;
+import io.starling.router.port.MemoryBudget;
+import io.starling.router.port.MemoryHolder;
+import io.starling.wamp.uri.Uri;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Which deduplication ids are evicted or expire, and what they take from the budget. */
+class NamedPublicationsTest {
+
+  private static final long AGAIN = 1_000_000;
+  private static final Uri TOPIC = Uri.of("com.sold");
+
+  private final MemoryBudget budget = new MemoryBudget(8 << 20, 1 << 20);
+  private final MemoryAccount account =
+      budget.account(Uri.of("com.shop"), MemoryHolder.DEDUPLICATION_IDS);
+  private final NamedPublications names = new NamedPublications(100, Duration.ofDays(30), account);
+
+  private static Name name(String publisher, long number) {
+    return new Name(publisher, TOPIC, "bridge:" + number);
+  }
+
+  @Test
+  void aBusyBridgeForgetsItsOwnAndNotThoseOfOneThatIsAway() {
+    names.add(name("away", 1), 1, 0);
+    for (int number = 2; number <= 1000; number++) {
+      names.add(name("busy", number), number, 0);
+    }
+
+    assertThat(names.add(name("away", 1), AGAIN, 0).id()).isEqualTo(1);
+    assertThat(names.add(name("busy", 902), AGAIN, 0).id()).isEqualTo(902);
+    assertThat(names.add(name("busy", 901), AGAIN, 0).id()).isEqualTo(AGAIN);
+  }
+
+  @Test
+  void whatWasRefusedMayComeAgain() {
+    names.add(name("plant", 1), 1, 0);
+
+    names.remove(name("plant", 1));
+
+    assertThat(names.add(name("plant", 1), AGAIN, 0).id()).isEqualTo(AGAIN);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"order ", "bridge:"})
+  void aFloodStaysWithinTheBudgetAndEvictsOnlyItsOwnIds(String prefix) {
+    NamedPublications ids = new NamedPublications(EventLimits.DEFAULT, account);
+    Name honest = new Name("ann", TOPIC, "order 1");
+    ids.add(honest, 1, 0);
+    ids.add(name("plant", 2), 2, 0);
+
+    Uri topic = Uri.of("com." + "x".repeat(1_000));
+    for (int i = 0; i < 20_000; i++) {
+      ids.add(new Name("eve", topic, prefix + i), 10 + i, 0);
+    }
+
+    long kept = 20_002 - ids.takeEvictions();
+    assertThat(budget.used())
+        .isBetween(kept * PublisherIds.ID_BYTES, budget.limit(MemoryHolder.DEDUPLICATION_IDS));
+    assertThat(ids.add(honest, AGAIN, 0).id()).isEqualTo(1);
+    assertThat(ids.add(name("plant", 2), AGAIN, 0).id()).isEqualTo(2);
+    assertThat(ids.add(new Name("eve", topic, prefix + 19_000), AGAIN, 0).id()).isEqualTo(19_010);
+  }
+
+  @Test
+  void theIdsOfBridgesExpireAfterTheirOwnLifetime() {
+    names.add(name("plant", 1), 1, 0);
+
+    names.expire(Duration.ofDays(29).toNanos());
+    assertThat(budget.used()).isPositive();
+    names.expire(Duration.ofDays(31).toNanos());
+    assertThat(budget.used()).isZero();
+  }
+}
