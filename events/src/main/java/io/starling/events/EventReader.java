@@ -48,7 +48,7 @@ final class EventReader {
             Objects.requireNonNull(
                 reader.read(Unpooled.wrappedBuffer(entry.bytes()), frame, in.limit() - frame));
     long position = Objects.requireNonNull(event.retained()).stamp();
-    return new Entry(position, entry.millis(), KeptEvent.of(event));
+    return new Entry(position, entry.millis(), KeptEvent.of(event).publishedAt(entry.millis()));
   }
 
   /** Returns the {@link Horizon} of an event. */

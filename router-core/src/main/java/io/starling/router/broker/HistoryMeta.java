@@ -219,7 +219,8 @@ final class HistoryMeta {
             procedures.askOthers(
                 call,
                 EVENTS,
-                call.forOthers(view.arguments(List.of(bounds.after(), bounds.before()))),
+                call.forOthers(
+                    view.arguments(List.of(bounds.after(), bounds.before(), view.createdMillis()))),
                 HistoryMeta::events,
                 replies -> answer(call, query, here, replies)));
   }
@@ -239,13 +240,14 @@ final class HistoryMeta {
     }
   }
 
+  /** The list of a request has the two bounds, and from newer nodes the user's creation time. */
   private void tellEvents(MetaCall call) {
-    List<?> bounds = call.list(HistoryView.MORE);
+    List<?> more = call.list(HistoryView.MORE);
     find(
         call,
-        HistoryView.of(call),
+        HistoryView.of(call).createdAt(more.size() > 2 ? (Long) more.get(2) : 0),
         query(call),
-        new HistoryBounds((Long) bounds.get(0), (Long) bounds.get(1)),
+        new HistoryBounds((Long) more.get(0), (Long) more.get(1)),
         found -> call.result(found.stream().map(FoundEvent::values).toList()));
   }
 

@@ -18,9 +18,16 @@ import java.util.Objects;
  * @param match of the subscription
  * @param uri of the subscription
  * @param session whose view it is
+ * @param createdMillis when the session's user was created; 0 if unknown
  */
 record HistoryView(
-    long subscription, MatchPolicy match, Uri uri, long session, String authid, String authrole) {
+    long subscription,
+    MatchPolicy match,
+    Uri uri,
+    long session,
+    String authid,
+    String authrole,
+    long createdMillis) {
 
   /** The arguments that tell a view to another node. */
   static final Signature SIGNATURE =
@@ -43,7 +50,8 @@ record HistoryView(
         uri,
         viewer.id(),
         viewer.principal().authid(),
-        viewer.principal().authrole());
+        viewer.principal().authrole(),
+        viewer.principal().createdMillis());
   }
 
   /** Returns the view that another node has told. */
@@ -54,7 +62,13 @@ record HistoryView(
         Uri.of(call.text(2)),
         call.id(3),
         call.text(4),
-        call.text(5));
+        call.text(5),
+        0);
+  }
+
+  /** Returns the same view for a user who was created at a time. */
+  HistoryView createdAt(long unixMillis) {
+    return new HistoryView(subscription, match, uri, session, authid, authrole, unixMillis);
   }
 
   /** Returns the arguments for another node, with a list of more. */
@@ -65,6 +79,7 @@ record HistoryView(
   /** Returns whether an event is one of the subscription, and for who looks. */
   boolean shows(KeptEvent event) {
     return TopicMatch.matches(match, uri, event.topic())
-        && event.receivers().include(session, authid, authrole);
+        && event.receivers().include(session, authid, authrole)
+        && !event.predates(createdMillis);
   }
 }

@@ -104,17 +104,18 @@ record Publication(
   KeptEvent kept() {
     long notTo = retained == null ? excludedPublisher() : retained.publisher();
     return new KeptEvent(
-        id,
-        topic,
-        notTo,
-        notTo != 0,
-        receivers,
-        told.disclosed(),
-        told.trustlevel(),
-        told.passthru(),
-        told.attributes(),
-        payload.onHeap(),
-        null);
+            id,
+            topic,
+            notTo,
+            notTo != 0,
+            receivers,
+            told.disclosed(),
+            told.trustlevel(),
+            told.passthru(),
+            told.attributes(),
+            payload.onHeap(),
+            null)
+        .retainedAs(retained);
   }
 
   /** Returns who has published it, as far as this node knows. */

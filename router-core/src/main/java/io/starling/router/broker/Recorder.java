@@ -83,8 +83,10 @@ final class Recorder {
   /** Records a publication that is wanted. */
   void record(KeptEvent event) {
     Counters counters = loop.counters();
+    long unixMillis = loop.unixMillis();
+    KeptEvent dated = event.publishedAt(unixMillis);
     for (History history : of(event.topic())) {
-      Added added = history.events().add(event, loop.unixMillis(), loop.now());
+      Added added = history.events().add(dated, unixMillis, loop.now());
       counters.add(added.kept() ? Counter.HISTORY_EVENTS : Counter.HISTORY_EVENTS_REFUSED);
       counters.add(Counter.HISTORY_EVENTS_FORGOTTEN_NUMBER, added.overNumber());
       counters.add(Counter.HISTORY_EVENTS_FORGOTTEN_SIZE, added.overBytes());

@@ -1,5 +1,6 @@
 package io.starling.router.memory;
 
+import io.starling.router.loop.Stamps;
 import io.starling.router.memory.NamedPublications.Name;
 import io.starling.router.port.NodeMessage.Published;
 import io.starling.router.port.Principal;
@@ -34,6 +35,8 @@ import org.jspecify.annotations.Nullable;
  * @param attributes the custom attributes that the realm relays
  * @param payload the payload, {@linkplain Payload#onHeap() on the heap}
  * @param name what a history on disk recognises a repetition by after a restart, or null
+ * @param addressedMillis when it was published to a list of authids, in milliseconds since 1970; 0
+ *     for an event without such a list
  */
 public record KeptEvent(
     long id,
@@ -46,10 +49,39 @@ public record KeptEvent(
     @Nullable Passthru passthru,
     Map<String, Object> attributes,
     Payload payload,
-    @Nullable Name name) {
+    @Nullable Name name,
+    long addressedMillis) {
 
   private static final int BYTES_OF_EVENT = 256;
   private static final int BYTES_OF_ENTRY = 64;
+
+  /** Creates an event whose publication time is not known yet; see {@link #publishedAt}. */
+  public KeptEvent(
+      long id,
+      Uri topic,
+      long publisher,
+      boolean excludePublisher,
+      Receivers receivers,
+      @Nullable Discloser disclosed,
+      long trustlevel,
+      @Nullable Passthru passthru,
+      Map<String, Object> attributes,
+      Payload payload,
+      @Nullable Name name) {
+    this(
+        id,
+        topic,
+        publisher,
+        excludePublisher,
+        receivers,
+        disclosed,
+        trustlevel,
+        passthru,
+        attributes,
+        payload,
+        name,
+        0);
+  }
 
   /**
    * Returns the event that another node has told, or this one has written down.
@@ -61,21 +93,36 @@ public record KeptEvent(
     long publisher = how == null ? 0 : how.publisher();
     Told told = message.told();
     return new KeptEvent(
-        message.id(),
-        message.topic(),
-        publisher,
-        publisher != 0,
-        message.receivers(),
-        told.disclosed(),
-        told.trustlevel(),
-        told.passthru(),
-        told.attributes(),
-        message.payload(),
-        null);
+            message.id(),
+            message.topic(),
+            publisher,
+            publisher != 0,
+            message.receivers(),
+            told.disclosed(),
+            told.trustlevel(),
+            told.passthru(),
+            told.attributes(),
+            message.payload(),
+            null)
+        .retainedAs(how);
   }
 
   /** Returns the same with a name. */
   public KeptEvent named(Name given) {
+    return copy(given, addressedMillis);
+  }
+
+  /** Returns the event with its publication time, which only an event for some authids keeps. */
+  public KeptEvent publishedAt(long unixMillis) {
+    return receivers.eligibleAuthid() == null ? this : copy(name, unixMillis);
+  }
+
+  /** Returns the event with the time of its retention, if it has one. */
+  public KeptEvent retainedAs(@Nullable Retained how) {
+    return how == null ? this : publishedAt(Stamps.unixMillis(how.stamp()));
+  }
+
+  private KeptEvent copy(@Nullable Name otherName, long otherMillis) {
     return new KeptEvent(
         id,
         topic,
@@ -87,7 +134,8 @@ public record KeptEvent(
         passthru,
         attributes,
         payload,
-        given);
+        otherName,
+        otherMillis);
   }
 
   /**
@@ -113,7 +161,16 @@ public record KeptEvent(
    */
   public boolean isFor(long session, Principal principal) {
     return !(excludePublisher && session == publisher)
-        && receivers.include(session, principal.authid(), principal.authrole());
+        && receivers.include(session, principal.authid(), principal.authrole())
+        && !predates(principal.createdMillis());
+  }
+
+  /**
+   * Returns whether it was addressed to authids before a user was created. That user inherits only
+   * the name of the intended receiver.
+   */
+  public boolean predates(long createdMillis) {
+    return receivers.eligibleAuthid() != null && addressedMillis < createdMillis;
   }
 
   /** Returns whether every session but the publisher's may receive it. */

@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  *     the same, so that decisions are cached once for all of them
  * @param credential the name of what the client has proven its identity with, if that can end
  *     before the session does, such as a ticket; otherwise null. Peers are not told
+ * @param createdMillis when the user was created, in milliseconds since 1970; 0 if unknown. Stored
+ *     events addressed to the authid before then were meant for an earlier user of that name
  */
 public record Principal(
     String authid,
@@ -24,7 +26,20 @@ public record Principal(
     String authprovider,
     Map<String, Object> authextra,
     Rights rights,
-    @Nullable String credential) {
+    @Nullable String credential,
+    long createdMillis) {
+
+  /** Creates an identity whose creation time is unknown. */
+  public Principal(
+      String authid,
+      String authrole,
+      String authmethod,
+      String authprovider,
+      Map<String, Object> authextra,
+      Rights rights,
+      @Nullable String credential) {
+    this(authid, authrole, authmethod, authprovider, authextra, rights, credential, 0);
+  }
 
   /** Somebody whose credentials have no name. */
   public Principal(

@@ -196,7 +196,8 @@ final class LoginPolicy {
             PROVIDER,
             withMeta(proof.authextra(), user),
             rights.of(realm.uri(), user.username(), roles.groups()),
-            proof.credential()),
+            proof.credential(),
+            directory.createdMillis(realm.uri(), user.username())),
         proof.validFor());
   }
 

@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.ToLongBiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +48,7 @@ public final class SecurityDirectory implements RealmDirectory {
   private final List<Consumer<Change>> listeners = new CopyOnWriteArrayList<>();
   private final EditRules editRules = new EditRules(this::realm);
   private final @Nullable Draft draft;
+  private volatile ToLongBiFunction<Uri, String> creationTimes = (_, _) -> 0;
   private boolean isFollowing;
   private long lastVersion;
 
@@ -65,6 +67,11 @@ public final class SecurityDirectory implements RealmDirectory {
   public @Nullable Realm realm(Uri uri) {
     Realm realm = realms.get(uri);
     return realm != null || draft == null ? realm : draft.take(uri, realms, this::realm);
+  }
+
+  /** Returns when a user was created, in milliseconds since 1970; 0 if that is not recorded. */
+  public long createdMillis(Uri realm, String username) {
+    return creationTimes.applyAsLong(realm, username);
   }
 
   /** Returns the realms, in no order. */
@@ -369,6 +376,11 @@ public final class SecurityDirectory implements RealmDirectory {
      */
     public void take(RealmUpdate update) {
       directory.take(update);
+    }
+
+    /** Sets the source of {@link SecurityDirectory#createdMillis}. */
+    public void readCreationTimesFrom(ToLongBiFunction<Uri, String> source) {
+      directory.creationTimes = source;
     }
 
     /** Takes that there is no such realm. */

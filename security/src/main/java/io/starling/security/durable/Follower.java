@@ -7,6 +7,7 @@ import io.starling.security.directory.Changer;
 import io.starling.security.directory.RealmUpdate;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.token.SecretStore;
+import io.starling.store.Cell;
 import io.starling.store.Commit;
 import io.starling.store.Dot;
 import io.starling.store.Entry;
@@ -81,12 +82,18 @@ final class Follower implements Listener {
     this.isKept = isKept;
     this.consequences = consequences;
     this.overtaken = overtaken;
+    following.readCreationTimesFrom(this::createdMillis);
     directory.onChange(
         change -> {
           if (Thread.holdsLock(this)) { // Others change users who are not kept.
             told.add(change);
           }
         });
+  }
+
+  private long createdMillis(Uri realm, String username) {
+    Entry user = store.view().get(EntryForms.userKey(realm, username));
+    return user == null ? 0 : Incarnation.createdMillis(user.value(Cell.WHOLE));
   }
 
   /** Takes all that there is, and each change from then on. */

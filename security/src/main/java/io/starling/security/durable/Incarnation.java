@@ -39,6 +39,15 @@ final class Incarnation {
     return now() | YIELDING;
   }
 
+  /**
+   * Returns when the object of a value was created, in milliseconds since 1970. Returns 0 if that
+   * is unknown, and for what a configuration created on an empty disk: it had no predecessor.
+   */
+  static long createdMillis(byte @Nullable [] value) {
+    Long number = of(value);
+    return number == null || (number & YIELDING) != 0 ? 0 : number >>> RANDOM_BITS;
+  }
+
   /** Returns whether a value names such a number. */
   static boolean isYielding(byte @Nullable [] value) {
     Long number = of(value);
