@@ -114,6 +114,6 @@ public record CallRequest(
   }
 
   Payload payload() {
-    return Payload.of(args, kwargs);
+    return Values.payload(args, kwargs);
   }
 }

@@ -105,6 +105,7 @@ final class Deliveries {
   private static void handle(Event event) {
     Subscription subscription = event.subscription();
     if (!subscription.isActive()) {
+      subscription.handler().discarded(event);
       return;
     }
     try {

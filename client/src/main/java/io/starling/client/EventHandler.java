@@ -13,4 +13,9 @@ public interface EventHandler {
    * @throws Exception is logged; the subscription goes on
    */
   void handle(Event event) throws Exception;
+
+  /**
+   * Called instead of {@link #handle} for an event that was waiting when the subscription ended.
+   */
+  default void discarded(Event event) {}
 }

@@ -60,7 +60,8 @@ final class FutureReply<R extends Message, T extends @Nullable Object>
     dispatcher.fail(future, SessionEnds.exception(end));
   }
 
-  static WampException exception(Error error, PayloadReader reader) {
+  static WampException exception(Error error, PayloadReader payloads) {
+    PayloadReader reader = payloads.forError(error.payload());
     return new WampException(
         new WampException.Caused(
             error.error().text(),

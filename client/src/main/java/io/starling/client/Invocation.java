@@ -101,6 +101,16 @@ public final class Invocation {
     return details.receiveProgress() && run.progress(payload.attributes(), payload.payload());
   }
 
+  /**
+   * Passes the result of another call on as a progressive result.
+   *
+   * @return false if the caller accepts none or too much waits to be sent; nothing was sent then
+   */
+  public boolean progress(CallResult result) {
+    return details.receiveProgress()
+        && run.progress(Values.passthru(result), Values.payload(result));
+  }
+
   /** Returns whether nobody waits for the answer any more, or the caller wants it soon. */
   public boolean isInterrupted() {
     return run.isInterrupted();

@@ -143,7 +143,7 @@ final class InvocationRun implements InvocationListener {
     if (cause == null) {
       answer(value);
     } else if (cause instanceof WampException error) {
-      Payload payload = Payload.of(error.args(), keywords(error));
+      Payload payload = Values.payload(error.args(), keywords(error));
       Passthru passthru = error.passthru().orElse(null);
       core.execute(() -> link.session().fail(open, Uri.of(error.uri()), passthru, payload));
     } else {
@@ -169,7 +169,7 @@ final class InvocationRun implements InvocationListener {
   }
 
   private void answer(@Nullable Object value) {
-    Passthru passthru = value instanceof PassthruPayload packed ? packed.attributes() : null;
+    Passthru passthru = Values.passthru(value);
     Payload payload = Values.payload(value);
     core.execute(() -> link.session().answer(open, passthru, payload));
   }

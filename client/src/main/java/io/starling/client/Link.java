@@ -123,7 +123,7 @@ final class Link implements TransportListener, SessionObserver {
     if (transport == null) {
       throw new IllegalStateException("the link is not joined");
     }
-    return transport;
+    return transport.reader();
   }
 
   boolean isEstablished() {

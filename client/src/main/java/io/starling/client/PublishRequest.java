@@ -88,6 +88,6 @@ public record PublishRequest(
   }
 
   Payload payload() {
-    return Payload.of(args, kwargs);
+    return Values.payload(args, kwargs);
   }
 }

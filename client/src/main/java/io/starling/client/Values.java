@@ -1,5 +1,6 @@
 package io.starling.client;
 
+import io.starling.wamp.message.Passthru;
 import io.starling.wamp.message.Payload;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -26,13 +27,30 @@ final class Values {
     return kwargs.isEmpty() ? Map.of() : Collections.unmodifiableMap(new LinkedHashMap<>(kwargs));
   }
 
+  /** Returns the payload of arguments; a relay's only argument is the payload itself. */
+  static Payload payload(List<?> args, Map<String, ?> kwargs) {
+    return args.size() == 1 && kwargs.isEmpty() && args.getFirst() instanceof Payload opaque
+        ? opaque
+        : Payload.of(args, kwargs);
+  }
+
   /** Returns the payload of a procedure's return value. */
   static Payload payload(@Nullable Object value) {
     return switch (value) {
       case null -> Payload.EMPTY;
       case Payload payload -> payload;
       case PassthruPayload packed -> packed.payload();
+      case CallResult result -> payload(result.args(), result.kwargs());
       default -> Payload.of(value);
+    };
+  }
+
+  /** Returns the passthru attributes of a procedure's return value, or null. */
+  static @Nullable Passthru passthru(@Nullable Object value) {
+    return switch (value) {
+      case PassthruPayload packed -> packed.attributes();
+      case CallResult result -> result.details().passthru();
+      case null, default -> null;
     };
   }
 }

@@ -11,6 +11,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -74,7 +75,11 @@ public final class WampClient implements AutoCloseable {
    * @throws IllegalArgumentException when the configuration makes no sense
    */
   public static CompletableFuture<WampClient> connect(ClientConfig config) {
-    List<ConnectorSettings> routers = routers(config);
+    return connect(config, routers(config, OptionalInt.empty()));
+  }
+
+  private static CompletableFuture<WampClient> connect(
+      ClientConfig config, List<ConnectorSettings> routers) {
     return connect(
         config,
         loop ->
@@ -115,11 +120,29 @@ public final class WampClient implements AutoCloseable {
     return joined;
   }
 
+  /**
+   * Joins the realm as a relay, which passes messages on to another session. A relay differs from
+   * an ordinary client in three ways:
+   *
+   * <ul>
+   *   <li>Payloads are not parsed. The only argument of an event, invocation or result is its
+   *       {@link io.starling.wamp.message.Payload}, and such a list of arguments is sent unchanged.
+   *   <li>A message above the router's size limit fails alone, with {@code
+   *       wamp.error.payload_size_exceeded}.
+   *   <li>The connection is alive while data makes progress in both directions, however slowly.
+   * </ul>
+   *
+   * @param sendBytesMax the largest message to send, unless the router announces a lower limit
+   */
+  public static CompletableFuture<WampClient> relay(ClientConfig config, int sendBytesMax) {
+    return connect(config, routers(config, OptionalInt.of(sendBytesMax)));
+  }
+
   private static void leave(ClientCore core) {
     CompletableFuture<?> ignored = core.close(WampUris.CLOSE_REALM.text());
   }
 
-  private static List<ConnectorSettings> routers(ClientConfig config) {
+  private static List<ConnectorSettings> routers(ClientConfig config, OptionalInt relayBytesMax) {
     List<Endpoint> endpoints = config.urls().stream().map(Endpoint::of).toList();
     SslContext tls =
         endpoints.stream().anyMatch(Endpoint::isTls)
@@ -139,7 +162,8 @@ public final class WampClient implements AutoCloseable {
                     config.timing().connect(),
                     config.timing().ping(),
                     config.timing().pong(),
-                    config.compression()))
+                    config.compression(),
+                    relayBytesMax))
         .toList();
   }
 

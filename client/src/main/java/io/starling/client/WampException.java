@@ -1,6 +1,7 @@
 package io.starling.client;
 
 import io.starling.wamp.message.Passthru;
+import io.starling.wamp.message.Payload;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -78,7 +79,9 @@ public class WampException extends RuntimeException {
   }
 
   private static String text(String uri, List<Object> args) {
-    return args.isEmpty() ? uri : uri + ": " + args.getFirst();
+    return args.isEmpty() || args.getFirst() instanceof Payload
+        ? uri
+        : uri + ": " + args.getFirst();
   }
 
   /** Returns the error URI. */

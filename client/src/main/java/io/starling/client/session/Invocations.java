@@ -99,8 +99,15 @@ final class Invocations {
     if (invocation.hasEnded() || !invocation.receivesProgress() || !mayPass(passthru)) {
       return false;
     }
-    sink.send(new Yield(invocation.request(), YieldOptions.of(true, passthru), payload));
-    return true;
+    try {
+      sink.send(new Yield(invocation.request(), YieldOptions.of(true, passthru), payload));
+      return true;
+    } catch (UnrepresentableException | IllegalArgumentException e) {
+      fail(invocation, WampUris.INVALID_ARGUMENT, null, textOf(e));
+    } catch (MessageTooLongException e) {
+      fail(invocation, WampUris.PAYLOAD_SIZE_EXCEEDED, null, textOf(e));
+    }
+    return false;
   }
 
   /** Sends the final result; what cannot be sent becomes an error for the caller. */

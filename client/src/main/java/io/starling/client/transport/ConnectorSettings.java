@@ -4,6 +4,7 @@ import io.netty.handler.ssl.SslContext;
 import io.starling.wamp.message.SerializerFormat;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param pingInterval how long the router may be silent before it is pinged, zero for ever
  * @param pingTimeout how long it may be silent after that
  * @param compression whether WebSocket compression is offered
+ * @param relayBytesMax present for the connection of a {@link Relay}: the largest message that it
+ *     sends, unless the router announces a lower limit
  */
 public record ConnectorSettings(
     Endpoint endpoint,
@@ -30,7 +33,8 @@ public record ConnectorSettings(
     Duration connectTimeout,
     Duration pingInterval,
     Duration pingTimeout,
-    boolean compression) {
+    boolean compression,
+    OptionalInt relayBytesMax) {
 
   /**
    * An HTTP proxy.

@@ -157,7 +157,7 @@ public final class NettyConnector implements Connector {
         pipeline.addLast(
             settings.tls().newHandler(channel.alloc(), endpoint.host(), endpoint.port()));
       }
-      if (settings.pingInterval().isPositive()) {
+      if (settings.pingInterval().isPositive() && settings.relayBytesMax().isEmpty()) {
         Duration dead = settings.pingInterval().plus(settings.pingTimeout());
         pipeline.addLast(
             new Silence(settings.pingInterval(), IdleStateEvent.FIRST_READER_IDLE_STATE_EVENT));

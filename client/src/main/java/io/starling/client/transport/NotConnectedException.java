@@ -55,7 +55,7 @@ public final class NotConnectedException extends IOException {
               "it does not speak TLS; write " + endpoint.scheme(false) + " if it need not";
           case WebSocketClientHandshakeException page when isPage(page.response()) ->
               "there is no WebSocket at "
-                  + endpoint.path()
+                  + endpoint.path().replaceFirst("\\?.*", "") // A query may hold a secret.
                   + " ("
                   + page.response().status()
                   + ("/ws".equals(endpoint.path()) ? ")" : "); routers often have it at /ws");

@@ -12,4 +12,9 @@ public interface PayloadReader {
 
   /** Returns the keyword arguments; may be empty. */
   Map<String, Object> kwargs(Payload payload);
+
+  /** Returns the reader for the payload of an error. */
+  default PayloadReader forError(Payload payload) {
+    return this;
+  }
 }

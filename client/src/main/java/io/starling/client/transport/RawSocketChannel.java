@@ -34,7 +34,7 @@ final class RawSocketChannel extends WampChannel {
   private int lastBatchBytes;
 
   private RawSocketChannel(Offer offered, ConnectorSettings settings, TransportListener listener) {
-    super(settings.endpoint(), listener);
+    super(settings, listener);
     this.offered = offered;
     this.openLimit = settings.connectTimeout();
   }
@@ -74,6 +74,10 @@ final class RawSocketChannel extends WampChannel {
       open(offered.format());
       return;
     }
+    if (event instanceof RawSocketDecoder.Pong) {
+      pongReceived();
+      return;
+    }
     super.userEventTriggered(ctx, event);
   }
 
@@ -106,7 +110,12 @@ final class RawSocketChannel extends WampChannel {
       out.writerIndex(start);
       throw e;
     }
-    sent(out.writerIndex() - start);
+    int length = out.writerIndex() - start;
+    sent(length);
+    Relay relay = relay();
+    if (relay != null && relay.sent(length)) {
+      out.writeInt(RawSocketFrame.head(RawSocketFrame.Type.PING, 0));
+    }
     if (out.writerIndex() >= BATCH_BYTES_MAX) {
       writeBatch();
     }
@@ -119,6 +128,10 @@ final class RawSocketChannel extends WampChannel {
     int length = out.writerIndex() - start - RawSocketFrame.HEAD_LENGTH;
     if (length > lengthMax) {
       throw new MessageTooLongException(length, lengthMax);
+    }
+    Relay relay = relay();
+    if (relay != null) {
+      relay.requireFits(length);
     }
     out.setInt(start, RawSocketFrame.head(RawSocketFrame.Type.MESSAGE, length));
   }

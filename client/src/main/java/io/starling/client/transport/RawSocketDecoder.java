@@ -14,7 +14,7 @@ import java.util.List;
 
 /**
  * Reads a raw socket (WAMP, "RawSocket Transport"): the router's reply to the handshake, then
- * frames. Messages are passed on, pings are answered here, pongs are dropped.
+ * frames. Messages are passed on, pings are answered here, pongs become user events.
  */
 final class RawSocketDecoder extends ByteToMessageDecoder {
 
@@ -24,6 +24,9 @@ final class RawSocketDecoder extends ByteToMessageDecoder {
    * @param lengthMax the longest message that the router takes
    */
   record Agreed(int lengthMax) {}
+
+  /** The router has answered a ping. */
+  record Pong() {}
 
   /** The beginning of an answer over HTTP: its four letters. */
   private static final int HTTP = 0x48545450;
@@ -84,7 +87,10 @@ final class RawSocketDecoder extends ByteToMessageDecoder {
     switch (type) {
       case MESSAGE -> out.add(in.readRetainedSlice(length));
       case PING -> pong(ctx, in.readRetainedSlice(length));
-      case PONG -> in.skipBytes(length);
+      case PONG -> {
+        in.skipBytes(length);
+        ctx.fireUserEventTriggered(new Pong());
+      }
     }
   }
 

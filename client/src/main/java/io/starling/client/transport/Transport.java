@@ -10,6 +10,11 @@ import org.jspecify.annotations.Nullable;
 /** An open connection to a router. Confined to the home loop. */
 public interface Transport extends MessageSink, PayloadReader {
 
+  /** Returns the reader of the payloads that arrive. */
+  default PayloadReader reader() {
+    return this;
+  }
+
   /** Returns the format that was agreed on. */
   SerializerFormat format();
 

@@ -24,6 +24,7 @@ import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,15 +48,20 @@ abstract class WampChannel extends ChannelInboundHandlerAdapter implements Trans
 
   private final Endpoint endpoint;
   private final TransportListener listener;
+  private final @Nullable Relay relay;
+  private final PayloadReader reader;
   private @Nullable ChannelHandlerContext context;
   private @Nullable Serializer serializer;
   private @Nullable Throwable cause;
   private long unflushedBytes;
   private boolean isClosed;
 
-  WampChannel(Endpoint endpoint, TransportListener listener) {
-    this.endpoint = endpoint;
+  WampChannel(ConnectorSettings settings, TransportListener listener) {
+    this.endpoint = settings.endpoint();
     this.listener = listener;
+    OptionalInt relayBytesMax = settings.relayBytesMax();
+    this.relay = relayBytesMax.isPresent() ? new Relay(settings, relayBytesMax.getAsInt()) : null;
+    this.reader = relay == null ? this : new OpaquePayloads(this);
   }
 
   /** Returns the bytes of the message in a frame, or null when the frame has none for us. */
@@ -68,6 +74,9 @@ abstract class WampChannel extends ChannelInboundHandlerAdapter implements Trans
   final void open(SerializerFormat format) {
     serializer = SERIALIZERS.get().of(format);
     context().channel().attr(OPENED).set(true);
+    if (relay != null) {
+      relay.start(this);
+    }
     listener.opened(this);
   }
 
@@ -89,6 +98,28 @@ abstract class WampChannel extends ChannelInboundHandlerAdapter implements Trans
     ChannelFuture ignored = context().close();
   }
 
+  /** Closes a dead connection at once, without waiting for a closing handshake to be written. */
+  final void abort(String text) {
+    fail(text);
+    ChannelFuture ignored = context().pipeline().firstContext().close();
+  }
+
+  final void pongReceived() {
+    if (relay != null) {
+      relay.pongReceived();
+    }
+  }
+
+  /** Returns the relay's part of the connection; null for an ordinary client. */
+  final @Nullable Relay relay() {
+    return relay;
+  }
+
+  @Override
+  public PayloadReader reader() {
+    return reader;
+  }
+
   @Override
   public void handlerAdded(ChannelHandlerContext ctx) {
     context = ctx;
@@ -99,7 +130,11 @@ abstract class WampChannel extends ChannelInboundHandlerAdapter implements Trans
     try {
       ByteBuf content = content(frame);
       if (content != null && serializer != null) {
-        listener.received(serializer.read(content, Conformance.LENIENT));
+        Message message = serializer.read(content, Conformance.LENIENT);
+        if (relay != null) {
+          relay.received(message);
+        }
+        listener.received(message);
       }
     } catch (ProtocolViolation violation) {
       listener.garbled(violation.text());

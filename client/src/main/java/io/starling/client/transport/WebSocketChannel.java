@@ -7,7 +7,9 @@ import io.netty.channel.ChannelPipeline;
 import io.netty.handler.codec.http.HttpClientCodec;
 import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.websocketx.BinaryWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.ContinuationWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.PingWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.PongWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.WebSocketClientProtocolConfig;
 import io.netty.handler.codec.http.websocketx.WebSocketClientProtocolHandler;
@@ -35,7 +37,7 @@ final class WebSocketChannel extends WampChannel {
   private boolean isText;
 
   private WebSocketChannel(ConnectorSettings settings, TransportListener listener) {
-    super(settings.endpoint(), listener);
+    super(settings, listener);
     this.settings = settings;
   }
 
@@ -75,6 +77,7 @@ final class WebSocketChannel extends WampChannel {
                 .map(SerializerFormat::subprotocol)
                 .collect(Collectors.joining(",")))
         .generateOriginHeader(false) // That is for web pages, and routers judge them by it.
+        .dropPongFrames(false)
         .allowExtensions(settings.compression())
         .maxFramePayloadLength(settings.messageBytesMax())
         .handshakeTimeoutMillis(settings.connectTimeout().toMillis())
@@ -111,6 +114,8 @@ final class WebSocketChannel extends WampChannel {
         return ((WebSocketFrame) frame).content();
       }
       fail("the router sent a " + (isText ? "binary" : "text") + " message");
+    } else if (frame instanceof PongWebSocketFrame) {
+      pongReceived();
     }
     return null;
   }
@@ -119,14 +124,45 @@ final class WebSocketChannel extends WampChannel {
   @Override
   public void send(Message message) {
     ByteBuf out = context().alloc().buffer(INITIAL_BYTES);
+    Relay relay = relay();
     try {
       serializer().write(message, out);
+      if (relay != null) {
+        relay.requireFits(out.readableBytes());
+      }
     } catch (RuntimeException e) {
       out.release();
       throw e;
     }
     sent(out.readableBytes());
-    Object frame = isText ? new TextWebSocketFrame(out) : new BinaryWebSocketFrame(out);
+    if (relay == null) {
+      write(firstFrame(true, out));
+    } else {
+      writeFragments(out, relay);
+    }
+  }
+
+  /** Puts pings between the fragments of a large message: their pongs show its progress. */
+  private void writeFragments(ByteBuf message, Relay relay) {
+    for (boolean isFirst = true; message.isReadable(); isFirst = false) {
+      int length = Math.min(message.readableBytes(), Liveness.PING_BYTES);
+      ByteBuf part = message.readRetainedSlice(length);
+      boolean isLast = !message.isReadable();
+      write(isFirst ? firstFrame(isLast, part) : new ContinuationWebSocketFrame(isLast, 0, part));
+      if (relay.sent(length)) {
+        write(ping(context()));
+      }
+    }
+    message.release();
+  }
+
+  private WebSocketFrame firstFrame(boolean isLast, ByteBuf content) {
+    return isText
+        ? new TextWebSocketFrame(isLast, 0, content)
+        : new BinaryWebSocketFrame(isLast, 0, content);
+  }
+
+  private void write(Object frame) {
     ChannelFuture ignored = context().write(frame, context().voidPromise());
   }
 

@@ -22,6 +22,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -57,7 +58,8 @@ class RawSocketChannelTest {
             Duration.ofSeconds(1),
             Duration.ZERO,
             Duration.ZERO,
-            false),
+            false,
+            OptionalInt.empty()),
         listener);
     // The handlers of an embedded channel come after it became active.
     channel.pipeline().fireChannelActive();

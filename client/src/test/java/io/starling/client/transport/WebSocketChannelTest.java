@@ -14,9 +14,11 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
@@ -38,6 +40,10 @@ class WebSocketChannelTest {
   }
 
   private void connect(SerializerFormat... formats) {
+    connect(OptionalInt.empty(), formats);
+  }
+
+  private void connect(OptionalInt relayBytesMax, SerializerFormat... formats) {
     channel = new EmbeddedChannel();
     WebSocketChannel.addTo(
         channel.pipeline(),
@@ -51,7 +57,8 @@ class WebSocketChannelTest {
             Duration.ofSeconds(1),
             Duration.ZERO,
             Duration.ZERO,
-            false),
+            false,
+            relayBytesMax),
         listener);
     channel.pipeline().fireChannelActive();
   }
@@ -214,6 +221,25 @@ class WebSocketChannelTest {
     channel.close();
 
     assertThat(listener.cause).hasMessageContaining("silent");
+  }
+
+  @Test
+  void aRelayPutsPingsBetweenTheFragmentsOfALargeMessage() throws Exception {
+    connect(OptionalInt.of(1 << 20), SerializerFormat.JSON);
+    upgrade("wamp.2.json");
+    sent();
+    Transport transport = channel.pipeline().get(WebSocketChannel.class);
+
+    transport.send(new Goodbye(Map.of("message", "x".repeat(70_000)), WampUris.CLOSE_REALM));
+    transport.flush();
+
+    List<Integer> heads = new ArrayList<>();
+    for (ByteBuf frames = sent(); frames.isReadable(); ) {
+      heads.add((int) frames.readUnsignedByte());
+      int length = frames.readUnsignedByte() & 0x7F;
+      frames.skipBytes((length == 126 ? frames.readUnsignedShort() : length) + 4);
+    }
+    assertThat(heads).containsExactly(0x01, 0x89, 0x00, 0x89, 0x80);
   }
 
   @Test
