@@ -171,6 +171,10 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations: {summary: "{{ $labels.instance }} cannot share what it should over the bridge {{ $labels.subject }}: starling bridge status tells why"}
+      - alert: StarlingBridgeEventsLost
+        expr: starling_alarm{name="bridge_events_lost"} == 1
+        labels: {severity: critical}
+        annotations: {summary: "The bridge {{ $labels.subject }} has lost durable events: starling alarm list shows how many and why"}
       - alert: StarlingCollectorAway
         expr: starling_alarm{name="collector_away"} == 1
         for: 5m

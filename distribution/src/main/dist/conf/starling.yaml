@@ -425,6 +425,8 @@ kafka:
 bridges:
   files: []                            # files with bridges to other clusters, see docs/edge.md
   backlog: 16MiB                       # events that wait for a slow line, for each entry of topics
+  ping-interval: 10s                   # time without an answer before a ping
+  ping-timeout: 5s                     # time without progress after the ping before a reconnect
 
 # Traces for a collector of OpenTelemetry: docs/tracing.md.
 telemetry:

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param document as it was loaded
  * @param urls where the other side is
+ * @param messageSize the largest message to send, unless the other side announces a lower limit
  */
 record BridgeDocument(
     String name,
@@ -23,6 +24,7 @@ record BridgeDocument(
     Optional<HttpProxy> proxy,
     TlsTrust trust,
     Optional<ClientCertificate> certificate,
+    int messageSize,
     List<SpanDocument> realms) {
 
   /** What is shown in place of a secret. */

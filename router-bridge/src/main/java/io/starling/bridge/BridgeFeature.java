@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -85,9 +84,10 @@ public final class BridgeFeature implements Feature {
             (name, spans) -> {
               for (Span span : spans) {
                 Map<String, String> tags = Map.of("bridge", name, "realm", span.realm());
-                all.add(new Measure("starling.bridge.up", tags, span.problem() == null ? 1 : 0));
-                add(all, tags, "out", span.out());
-                add(all, tags, "in", span.in());
+                boolean isOpen = span.state().kind() == SpanState.Kind.OPEN;
+                all.add(new Measure("starling.bridge.up", tags, isOpen ? 1 : 0));
+                add(all, tags, "out", span.ledger().out());
+                add(all, tags, "in", span.ledger().in());
               }
             });
     return all;
@@ -100,42 +100,19 @@ public final class BridgeFeature implements Feature {
     all.add(new Measure("starling.bridge.events", tags, traffic.events()));
     all.add(new Measure("starling.bridge.events.lost", tags, traffic.lost()));
     all.add(new Measure("starling.bridge.calls", tags, traffic.calls()));
+    all.add(new Measure("starling.bridge.dead.letters", tags, traffic.deadLetters()));
+    Map<String, Long> lost = traffic.lostByCause();
+    for (LossCause cause : LossCause.values()) {
+      Map<String, String> withCause = new TreeMap<>(tags);
+      withCause.put("cause", cause.label());
+      all.add(
+          new Measure("starling.bridge.losses", withCause, lost.getOrDefault(cause.label(), 0L)));
+    }
   }
 
   @Override
   public List<Condition> conditions() {
-    return List.of(new Condition("bridge_down", Condition.Severity.WARNING, this::down));
-  }
-
-  private Map<String, String> down() {
-    Map<String, String> down = new TreeMap<>();
-    bridges
-        .spans()
-        .forEach(
-            (name, spans) -> {
-              for (Span span : spans) {
-                String problem = span.problem();
-                if (span.isImpaired()) {
-                  down.put(
-                      name + " " + span.realm(),
-                      "the bridge "
-                          + name
-                          + " shares less of the realm "
-                          + span.realm()
-                          + " than it should since "
-                          + span.since()
-                          + ": "
-                          + (problem == null ? refusals(span) : problem));
-                }
-              }
-            });
-    return down;
-  }
-
-  private static String refusals(Span span) {
-    return span.refused().entrySet().stream()
-        .map(each -> each.getKey() + ": " + each.getValue())
-        .collect(Collectors.joining("; "));
+    return new BridgeAlarms(bridges).conditions();
   }
 
   @Override

@@ -12,13 +12,9 @@ import io.starling.administration.Pages;
 import io.starling.bridge.Bridges.Held;
 import io.starling.router.Router;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -55,7 +51,7 @@ final class BridgeProcedures {
             .tells("bridge.deleted")
             .at("DELETE /bridges/{name}")
             .formerly("router.bridge.remove"),
-        ofMaster("bridge.status", _ -> status())
+        ofMaster("bridge.status", _ -> new BridgeStatus(bridges, router.get()).rows())
             .at("GET /services/bridge_status")
             .formerly("router.bridge.status"),
         ofMaster("bridge.pause", call -> setPaused(call, true), text("name"))
@@ -65,7 +61,10 @@ final class BridgeProcedures {
         ofMaster("bridge.resume", call -> setPaused(call, false), text("name"))
             .tells("bridge.resumed")
             .at("DELETE /bridges/{name}/paused")
-            .formerly("router.bridge.start"));
+            .formerly("router.bridge.start"),
+        ofMaster("bridge.skip", this::skip, text("name"))
+            .tells("bridge.skipped")
+            .at("POST /bridges/{name}/skip"));
   }
 
   private Object load(AdminCall call) {
@@ -116,67 +115,19 @@ final class BridgeProcedures {
     return new AdminException("no_such_bridge", "there is no bridge " + call.text(0));
   }
 
-  // ------------------------------------------------------------------------------ status
-
-  /** Returns a row for each realm of the bridges that this node has, and for each other bridge. */
-  private Object status() {
-    Map<String, List<Span>> here = bridges.spans();
-    Map<Span, Map<String, CompletableFuture<Optional<String>>>> waits = new HashMap<>();
-    here.values().forEach(spans -> spans.forEach(span -> waits.put(span, search(span))));
-    List<Map<String, @Nullable Object>> rows = new ArrayList<>();
-    bridges
-        .all()
-        .forEach(
-            (name, held) -> {
-              if (here.containsKey(name)) {
-                here.get(name)
-                    .forEach(span -> rows.add(row(name, span, waits.getOrDefault(span, Map.of()))));
-              } else {
-                rows.add(row(name, held.isPaused() ? "paused" : "on another node"));
-              }
-            });
-    return rows;
-  }
-
-  /** Begins to find out since when events wait, by their topics. */
-  private Map<String, CompletableFuture<Optional<String>>> search(Span span) {
-    Map<String, CompletableFuture<Optional<String>>> searches = new HashMap<>();
-    for (Backlog backlog : span.backlogs()) {
-      searches.put(backlog.names().from(), backlog.since(router.get()));
+  private Object skip(AdminCall call) {
+    String name = find(call).bridge().name();
+    List<Span> spans = bridges.spans().get(name);
+    if (spans == null) {
+      throw AdminException.invalid(
+          find(call).isPaused()
+              ? "bridge " + name + " is paused; resume it first"
+              : "bridge " + name + " runs on node " + bridges.holder(name) + "; ask that node");
     }
-    return searches;
-  }
-
-  private Map<String, @Nullable Object> row(String name, String state) {
-    Map<String, @Nullable Object> row = new LinkedHashMap<>();
-    row.put("bridge", name);
-    row.put("node", bridges.holder(name));
-    row.put("state", state);
-    return row;
-  }
-
-  private Map<String, @Nullable Object> row(
-      String name, Span span, Map<String, CompletableFuture<Optional<String>>> searches) {
-    Map<String, String> waits = new TreeMap<>();
-    searches.forEach((topics, since) -> since.join().ifPresent(time -> waits.put(topics, time)));
-    String problem = span.problem();
-    Map<String, @Nullable Object> row = row(name, problem == null ? "open" : "down");
-    row.put("realm", span.realm());
-    row.put("since", span.since().toString());
-    row.put("problem", problem);
-    row.put("refused", span.refused());
-    row.put("waits", waits);
-    row.put("out", row(span.out()));
-    row.put("in", row(span.in()));
-    return row;
-  }
-
-  private static Map<String, @Nullable Object> row(Traffic traffic) {
-    Map<String, @Nullable Object> row = new LinkedHashMap<>();
-    row.put("events", traffic.events());
-    row.put("calls", traffic.calls());
-    row.put("lost", traffic.lost());
-    row.put("last_loss", traffic.lastLoss());
-    return row;
+    List<String> skipped = spans.stream().flatMap(span -> span.skip().stream()).toList();
+    if (skipped.isEmpty()) {
+      throw AdminException.invalid("no refused event is blocking bridge " + name);
+    }
+    return Map.of("skipped", skipped);
   }
 }

@@ -8,6 +8,8 @@ import io.starling.documents.Fields;
 import io.starling.documents.Findings;
 import io.starling.documents.expression.Compiler;
 import io.starling.documents.expression.MemoryLimit;
+import io.starling.router.memory.TopicMatch;
+import io.starling.router.port.UriPatterns;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.net.URI;
@@ -31,6 +33,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Threads: one for each.
  */
 final class BridgeReader {
+
+  private static final int MESSAGE_SIZE_MIN = 4096;
 
   private final Predicate<Uri> hasRealm;
   private final Findings findings;
@@ -76,6 +80,7 @@ final class BridgeReader {
     String authorities = tls.text("ca", "");
     Optional<ClientCertificate> certificate = certificate(tls);
     tls.warnOfOthers();
+    int messageSize = messageSize(fields);
     fields.find("realms"); // Whose name may be misspelt.
     fields.warnOfOthers();
     List<SpanDocument> realms =
@@ -95,6 +100,7 @@ final class BridgeReader {
             proxy,
             authorities.isEmpty() ? TlsTrust.system() : TlsTrust.authorities(Path.of(authorities)),
             certificate,
+            messageSize,
             realms);
   }
 
@@ -104,6 +110,15 @@ final class BridgeReader {
     } catch (URISyntaxException _) {
       return false;
     }
+  }
+
+  private int messageSize(Fields fields) {
+    long bytes = fields.number("message_size", Integer.MAX_VALUE);
+    if (bytes < MESSAGE_SIZE_MIN) {
+      findings.fault(
+          fields.pointer("message_size"), "must be at least " + MESSAGE_SIZE_MIN + " bytes");
+    }
+    return (int) Math.min(bytes, Integer.MAX_VALUE);
   }
 
   private Optional<HttpProxy> proxy(Fields fields) {
@@ -218,8 +233,29 @@ final class BridgeReader {
     if (!isTopic) {
       fields.ignore("registration"); // Of Bondy's, where it has no effect either.
     }
+    Names names = new Names(uri, as, match);
+    Optional<String> deadLetter = isTopic ? deadLetter(fields, names, delivery) : Optional.empty();
     fields.warnOfOthers();
-    return new Share(new Names(uri, as, match), direction, delivery);
+    return new Share(names, direction, delivery, deadLetter);
+  }
+
+  private Optional<String> deadLetter(Fields topic, Names names, Delivery delivery) {
+    String uri = topic.text("dead_letter", "");
+    if (uri.isEmpty()) {
+      return Optional.empty();
+    }
+    String at = topic.pointer("dead_letter");
+    String mistake = UriPatterns.mistake(MatchPolicy.EXACT, Uri.of(uri));
+    if (mistake != null) {
+      findings.unusable(at, mistake);
+    } else if (delivery != Delivery.DURABLE) {
+      findings.unusable(at, "has no effect without \"durable\": true");
+    } else if (TopicMatch.matches(names.match(), Uri.of(names.from()), Uri.of(uri))) {
+      findings.unusable(at, "matches the entry itself; choose a topic that does not cross");
+    } else {
+      return Optional.of(uri);
+    }
+    return Optional.empty();
   }
 
   private Delivery delivery(Fields topic) {

@@ -3,22 +3,34 @@ package io.starling.bridge;
 import io.starling.settings.ByteSize;
 import io.starling.settings.Key;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 
 /** The section {@code bridges}. */
 public record BridgeSettings(
-    @Key(
-            fallback = "[]",
-            doc = "Files with [bridges](edge.md) to other clusters, which each start loads.")
+    @Key(fallback = "[]", doc = "Files with [bridges](edge.md) that the node loads at every start.")
         List<Path> files,
     @Key(
             fallback = "16MiB",
             min = "64KiB",
             max = "1GiB",
             doc =
-                "Events that wait in memory for a slow line, for each entry of a bridge's `topics`."
-                    + " Further ones are lost, unless they are durable.")
-        ByteSize backlog) {
+                "Memory for events that wait for a slow connection, for each entry of a bridge's"
+                    + " `topics`. Further events are lost, unless they are durable.")
+        ByteSize backlog,
+    @Key(
+            fallback = "10s",
+            min = "100ms",
+            max = "1h",
+            doc =
+                "Time without an answer from the remote router after which a bridge sends a ping.")
+        Duration pingInterval,
+    @Key(
+            fallback = "5s",
+            min = "100ms",
+            max = "1h",
+            doc = "Time without progress after that ping, after which a bridge reconnects.")
+        Duration pingTimeout) {
 
   public BridgeSettings {
     files = List.copyOf(files);

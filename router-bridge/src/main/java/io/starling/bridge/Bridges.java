@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -49,6 +50,8 @@ final class Bridges {
   private final FeatureContext node;
   private final Dialer dialer;
   private final Places places;
+  private final DurableLosses losses;
+  private final Map<SpanId, Ledger> ledgers = new ConcurrentHashMap<>();
   private final Semaphore news = new Semaphore(0);
   private final Thread thread = Thread.ofVirtual().name("starling-bridges").unstarted(this::run);
   private volatile Map<String, Held> held = Map.of();
@@ -62,6 +65,7 @@ final class Bridges {
     this.node = node;
     this.dialer = new Dialer(settings);
     this.places = new Places(node);
+    this.losses = new DurableLosses(node);
     node.secrets().follow(KIND, this::take);
   }
 
@@ -146,18 +150,31 @@ final class Bridges {
   }
 
   private Span open(BridgeDocument bridge, SpanDocument realm) {
-    return Span.start(bridge, realm, places.of(bridge.name(), realm.realm().text()), node, dialer);
+    SpanId id = new SpanId(bridge.name(), realm.realm().text());
+    return Span.start(bridge, realm, places.of(id), ledger(id), node, dialer);
+  }
+
+  /** Returns the counters of a span, which this node keeps until the bridge is deleted. */
+  Ledger ledger(SpanId id) {
+    return ledgers.computeIfAbsent(
+        id, _ -> Ledger.reportingTo((description, events) -> losses.add(id, description, events)));
+  }
+
+  /** Returns the durable events that bridges have lost, on any node. */
+  Map<SpanId, DurableLosses.Total> durableLosses() {
+    return losses.all();
   }
 
   private void keepPlaces() {
     try {
       Map<String, List<Span>> spans = spans();
       spans.keySet().retainAll(held.keySet());
+      losses.save(); // First, because the positions have moved past the lost events.
       places.keep(spans);
     } catch (RuntimeException full) {
       LOG.atWarn()
           .addKeyValue("error", full.getMessage())
-          .log("the places of bridges are not kept");
+          .log("cannot save the positions of bridges");
     }
   }
 
@@ -208,6 +225,7 @@ final class Bridges {
       }
     }
     held = Map.copyOf(all);
+    ledgers.keySet().removeIf(id -> !all.containsKey(id.bridge()));
     news.release();
   }
 
@@ -308,6 +326,7 @@ final class Bridges {
               }
               writing.remove(node.masterRealm(), KIND, name);
               places.forget(found.bridge(), writing);
+              losses.forget(name, writing);
               return true;
             });
   }

@@ -1,38 +1,43 @@
 package io.starling.bridge;
 
+import io.starling.client.CallChunk;
 import io.starling.client.CallRequest;
 import io.starling.client.CallResult;
 import io.starling.client.ConnectionException;
 import io.starling.client.Invocation;
-import io.starling.client.PassthruPayload;
 import io.starling.client.PendingCall;
 import io.starling.client.RegisterRequest;
 import io.starling.client.Registration;
 import io.starling.client.WampException;
+import io.starling.router.port.MemoryAccount;
+import io.starling.router.port.MemoryRefusal;
+import io.starling.router.port.Reservation;
 import io.starling.wamp.message.CallOptions;
+import io.starling.wamp.message.CancelMode;
 import io.starling.wamp.message.InvocationDetails;
 import io.starling.wamp.message.InvocationPolicy;
-import io.starling.wamp.message.Passthru;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.RegisterOptions;
 import io.starling.wamp.message.WampUris;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Has procedures of one end called at the other, where it is a callee of last resort.
  *
  * <p>Threads: safe for all.
  */
-final class CallCrossing {
+final class CallCrossing implements Crossing {
 
   private final Way way;
+  private final MemoryAccount account;
 
   /** Makes one that has not begun. */
-  CallCrossing(Way way) {
+  CallCrossing(Way way, MemoryAccount account) {
+    this.account = account;
     this.way = way;
   }
 
@@ -40,7 +45,8 @@ final class CallCrossing {
    * Registers. Other bridges may offer the same. The latest of them is called first: an earlier one
    * may be this very bridge, on a connection whose end the other side has not noticed yet.
    */
-  CompletableFuture<Registration> begin() {
+  @Override
+  public CompletableFuture<Registration> begin() {
     RegisterOptions options =
         RegisterOptions.DEFAULT
             .withMatch(way.names().match())
@@ -58,6 +64,7 @@ final class CallCrossing {
       throw new WampException(
           WampUris.NO_SUCH_PROCEDURE.text(), "no callee has registered " + invocation.procedure());
     }
+    Reservation memory = reserve(payload(invocation.args()));
     way.traffic().call();
     CallOptions options =
         CallOptions.DEFAULT
@@ -76,41 +83,62 @@ final class CallCrossing {
                     invocation.args(),
                     invocation.kwargs(),
                     details.receiveProgress()
-                        ? Optional.of(result -> progress(invocation, result))
+                        ? Optional.of(invocation::progress)
                         : Optional.empty()));
     CompletionStage<?> _ = invocation.interrupted().thenAccept(call::cancel);
+    CompletableFuture<CallResult> outcome = new CompletableFuture<>();
     if (details.progress()) {
-      invocation.onChunk(
-          chunk -> {
-            CompletableFuture<?> _ =
-                call.send(Payload.of(chunk.args(), chunk.kwargs()), chunk.isLast());
-          });
+      invocation.onChunk(chunk -> forward(chunk, call, outcome));
     }
-    return call.result().handle(CallCrossing::answer);
+    CompletableFuture<?> _ =
+        call.result()
+            .whenComplete(
+                (result, failure) -> {
+                  memory.close();
+                  if (failure == null) {
+                    outcome.complete(result);
+                  } else {
+                    outcome.completeExceptionally(error(failure));
+                  }
+                });
+    return outcome;
   }
 
-  private static void progress(Invocation invocation, CallResult result) {
-    if (answer(result) instanceof PassthruPayload packed) {
-      invocation.progress(packed);
-    } else {
-      invocation.progress(Payload.of(result.args(), result.kwargs()));
+  /** Charges the arguments of a call, which the bridge holds until the call ends. */
+  private Reservation reserve(Payload arguments) {
+    try {
+      return account.reserve(arguments.size());
+    } catch (MemoryRefusal refusal) {
+      throw new WampException(refusal.error().text(), refusal.text());
     }
   }
 
-  private static Object answer(@Nullable CallResult result, @Nullable Throwable failure) {
-    if (result != null) {
-      return answer(result);
-    }
-    throw failure instanceof ConnectionException broken
-        ? new WampException(
-            WampUris.NETWORK_FAILURE.text(), "the bridge has broken: " + broken.getMessage())
-        : (RuntimeException) failure;
+  /** Forwards a chunk of a progressive call; one that cannot be sent fails the call. */
+  private static void forward(CallChunk chunk, PendingCall call, CompletableFuture<?> outcome) {
+    CompletableFuture<?> _ =
+        call.send(payload(chunk.args()), chunk.isLast())
+            .exceptionally(
+                failure -> {
+                  outcome.completeExceptionally(error(failure));
+                  call.cancel(CancelMode.KILLNOWAIT);
+                  return false;
+                });
   }
 
-  private static Object answer(CallResult result) {
-    Passthru packed = result.details().passthru();
-    return packed != null && result.value() instanceof byte[] bytes
-        ? new PassthruPayload(packed, bytes)
-        : Payload.of(result.args(), result.kwargs());
+  /** Returns the unparsed payload that a relay receives as its only argument. */
+  private static Payload payload(List<Object> args) {
+    return args.isEmpty() ? Payload.EMPTY : (Payload) args.getFirst();
+  }
+
+  private static Throwable error(Throwable failure) {
+    return switch (failure) {
+      case ConnectionException broken ->
+          new WampException(
+              WampUris.NETWORK_FAILURE.text(), "the bridge is down: " + broken.getMessage());
+      case IllegalArgumentException unrepresentable ->
+          new WampException(
+              WampUris.INVALID_ARGUMENT.text(), String.valueOf(unrepresentable.getMessage()));
+      default -> failure;
+    };
   }
 }

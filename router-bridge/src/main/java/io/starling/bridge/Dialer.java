@@ -7,7 +7,6 @@ import io.starling.client.ReconnectPolicy;
 import io.starling.client.SessionListener;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -19,15 +18,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class Dialer implements AutoCloseable {
 
-  private static final Duration PING_INTERVAL = Duration.ofSeconds(10);
-  private static final Duration PING_TIMEOUT = Duration.ofSeconds(5);
-
+  private final BridgeSettings settings;
   private final ClientLimits limits;
 
   /** Most nodes have no bridge, and never make them. */
   private @Nullable ClientLoops loops;
 
   Dialer(BridgeSettings settings) {
+    this.settings = settings;
     this.limits = ClientLimits.DEFAULT.withEventBytesWaiting(settings.backlog().bytes());
   }
 
@@ -44,14 +42,14 @@ final class Dialer implements AutoCloseable {
             .authentication(shared.logins().toArray(Authentication[]::new))
             .agent("starling-bridge")
             .trust(bridge.trust())
-            .pingInterval(PING_INTERVAL, PING_TIMEOUT)
+            .pingInterval(settings.pingInterval(), settings.pingTimeout())
             .reconnect(ReconnectPolicy.never())
             .limits(limits)
             .loops(loops())
             .listener(sessions);
     bridge.certificate().ifPresent(config::certificate);
     bridge.proxy().ifPresent(config::proxy);
-    return WampClient.connect(config.build());
+    return WampClient.relay(config.build(), bridge.messageSize());
   }
 
   private synchronized ClientLoops loops() {

@@ -3,6 +3,7 @@ package io.starling.bridge;
 import io.starling.client.SessionInfo;
 import io.starling.client.Subscription;
 import io.starling.client.WampClient;
+import io.starling.client.transport.Relay;
 import io.starling.wamp.message.Receivers;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param realm what tells the realm from all others
  * @param receivers who gets the events that the bridge publishes there
  * @param clock that of its router, as far as it has told
+ * @param messageSize the largest message that its router accepts
  * @param pace is told of the subscriptions whose events come from disk
  */
 record End(
@@ -28,6 +30,7 @@ record End(
     Object realm,
     Receivers receivers,
     InstantSource clock,
+    long messageSize,
     Consumer<Subscription> pace) {
 
   /** Behind which event a subscription can begin again, in the details of events from disk. */
@@ -53,16 +56,20 @@ record End(
    *
    * @param place names the realm when the router has no id for it
    */
-  static End of(WampClient client, String place, Consumer<Subscription> pace) {
+  static End of(WampClient client, String place, int messageSize, Consumer<Subscription> pace) {
     SessionInfo session =
         client
             .session()
             .orElseThrow(() -> new IllegalStateException("the session has ended at once"));
     Object id = session.details().get(REALM_ID);
+    long size =
+        session.details().get(Relay.MESSAGE_SIZE) instanceof Long announced
+            ? Math.min(announced, messageSize)
+            : messageSize;
     // Such a router does not tell either what an event has passed, so the bridge's own are refused.
     return id == null
-        ? new End(client, place, exceptFor(session.authid()), clock(session), pace)
-        : new End(client, id, Receivers.ALL, clock(session), pace);
+        ? new End(client, place, exceptFor(session.authid()), clock(session), size, pace)
+        : new End(client, id, Receivers.ALL, clock(session), size, pace);
   }
 
   private static InstantSource clock(SessionInfo session) {
@@ -83,9 +90,8 @@ record End(
    * @param attributes those that it has come with
    */
   @Nullable Map<String, Object> attributesTo(End other, Map<String, Object> attributes) {
-    List<Object> via =
-        new ArrayList<>(attributes.get(VIA) instanceof List<?> passed ? passed : List.of());
-    if (via.contains(other.realm) || via.size() >= VIA_MAX) {
+    List<Object> via = new ArrayList<>(via(attributes));
+    if (other.hasSeen(attributes) || via.size() >= VIA_MAX) {
       return null;
     }
     via.add(realm);
@@ -94,5 +100,14 @@ record End(
     next.remove(MISSED);
     next.put(VIA, via);
     return next;
+  }
+
+  /** Returns whether an event or call with these custom options has been in this realm. */
+  boolean hasSeen(Map<String, Object> attributes) {
+    return via(attributes).contains(realm);
+  }
+
+  private static List<?> via(Map<String, Object> attributes) {
+    return attributes.get(VIA) instanceof List<?> passed ? passed : List.of();
   }
 }

@@ -9,6 +9,8 @@ import io.starling.client.Subscription;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.client.transport.Connector;
+import io.starling.client.transport.OpaquePayloads;
+import io.starling.client.transport.PayloadReader;
 import io.starling.client.transport.Transport;
 import io.starling.client.transport.TransportListener;
 import io.starling.transport.LocalClient;
@@ -41,8 +43,10 @@ final class InnerConnection implements Connector, Transport, LocalClient.Receive
 
   private static final String URL = "inner:router";
 
-  /** Reads payloads of all formats. */
-  private final Serializer reader = new Serializers().of(SerializerFormat.JSON);
+  /** Parses small errors, in any format. */
+  private final Serializer parser = new Serializers().of(SerializerFormat.JSON);
+
+  private final PayloadReader reader = new OpaquePayloads(this);
 
   /** The subscriptions whose events come from disk. */
   private final List<Subscription> paced = new CopyOnWriteArrayList<>();
@@ -76,6 +80,7 @@ final class InnerConnection implements Connector, Transport, LocalClient.Receive
 
   /** Has the router read events from disk only as fast as they cross. From any thread. */
   void pace(Subscription subscription) {
+    paced.removeIf(earlier -> !earlier.isActive());
     paced.add(subscription);
   }
 
@@ -162,13 +167,18 @@ final class InnerConnection implements Connector, Transport, LocalClient.Receive
   }
 
   @Override
+  public PayloadReader reader() {
+    return reader;
+  }
+
+  @Override
   public List<Object> args(Payload payload) {
-    return Collections.unmodifiableList(reader.args(payload));
+    return Collections.unmodifiableList(parser.args(payload));
   }
 
   @Override
   public Map<String, Object> kwargs(Payload payload) {
-    return Collections.unmodifiableMap(reader.kwargs(payload));
+    return Collections.unmodifiableMap(parser.kwargs(payload));
   }
 
   // ------------------------------------------------------------------------------ what the router

@@ -50,13 +50,9 @@ final class Places {
     return places;
   }
 
-  private static String id(String bridge, String realm) {
-    return bridge + " " + realm;
-  }
-
   /** Returns the places of a realm of a bridge, by topics. */
-  Map<String, String> of(String bridge, String realm) {
-    return kept.getOrDefault(id(bridge, realm), Map.of());
+  Map<String, String> of(SpanId span) {
+    return kept.getOrDefault(span.toString(), Map.of());
   }
 
   /** Keeps where bridges are now, if any has moved on. */
@@ -66,9 +62,10 @@ final class Places {
         (bridge, spans) -> {
           for (Span span : spans) {
             Map<String, String> places = span.places();
-            if (!places.equals(of(bridge, span.realm()))) {
-              String id = id(bridge, span.realm());
-              moved.add(new Entry(node.masterRealm(), KIND, id, Json.write(places), null));
+            SpanId id = new SpanId(bridge, span.realm());
+            if (!places.equals(of(id))) {
+              moved.add(
+                  new Entry(node.masterRealm(), KIND, id.toString(), Json.write(places), null));
             }
           }
         });
@@ -85,7 +82,8 @@ final class Places {
   /** Forgets a bridge, in a change that removes it. */
   void forget(BridgeDocument bridge, SecretStore.Writing writing) {
     for (SpanDocument realm : bridge.realms()) {
-      writing.remove(node.masterRealm(), KIND, id(bridge.name(), realm.realm().text()));
+      writing.remove(
+          node.masterRealm(), KIND, new SpanId(bridge.name(), realm.realm().text()).toString());
     }
   }
 }

@@ -1,33 +1,30 @@
 package io.starling.bridge;
 
 import io.starling.administration.feature.FeatureContext;
-import io.starling.client.Registration;
 import io.starling.client.SessionListener;
-import io.starling.client.Subscription;
 import io.starling.client.WampClient;
-import io.starling.router.memory.Start;
+import io.starling.router.port.MemoryHolder;
 import io.starling.router.port.Pauses;
+import io.starling.wamp.uri.MatchPolicy;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Joins a realm on this side with one on the other: has a session in each, and between them what
- * crosses. When one of the two ends, both are made anew, for ever.
+ * Joins a local realm with a remote one: it has a session in each, and forwards between them. When
+ * either session ends, it opens both again.
  *
- * <p>Threads: one of its own, which waits; the rest is safe for all.
+ * <p>Threads: has one of its own, which blocks; the rest is safe for all.
  */
 final class Span {
 
@@ -35,79 +32,73 @@ final class Span {
 
   private static final Duration STOP_MAX = Duration.ofSeconds(2);
 
-  private static final String NOT_YET = "not connected yet";
-  private static final String OUT = "out ";
-  private static final String IN = "in ";
+  /** How often refused subscriptions and registrations are retried. */
+  private static final Duration RETRY_PERIOD = Duration.ofSeconds(2);
 
-  /** After an outage of this length, the other side is tried less often. */
+  /** After an outage of this length, the remote side is tried less often. */
   private static final Duration LONG_OUTAGE = Duration.ofMinutes(10);
+
+  private static final String NOT_YET = "not connected yet";
 
   private final BridgeDocument bridge;
   private final SpanDocument shared;
   private final FeatureContext node;
   private final Dialer dialer;
-  private final Traffic out = new Traffic();
-  private final Traffic in = new Traffic();
-  private final Map<String, String> refused = new ConcurrentHashMap<>();
-  private final Map<String, Progress> durable = new ConcurrentHashMap<>();
+  private final Ledger ledger;
+  private final Positions positions;
+  private final OutageCounter outage;
   private final Pauses soon = pauses(Duration.ofMillis(200), Duration.ofSeconds(10));
   private final Pauses later = pauses(Duration.ofMinutes(1), Duration.ofMinutes(1));
   private final Thread thread;
 
-  /** Why nothing crosses; null when it does. */
-  private volatile @Nullable String problem = NOT_YET;
+  /** The entries of the current or the latest connection. */
+  private volatile Crossings crossings = new Crossings();
 
-  /** When that became so. */
+  /** Why there is no connection; null while there is one. */
+  private volatile @Nullable String outageReason = NOT_YET;
+
+  /** When the connection was opened or lost. */
   private volatile Instant since = Instant.now();
-
-  /** Why the latest connection has ended. */
-  private volatile String end = "";
 
   private Span(
       BridgeDocument bridge,
       SpanDocument shared,
-      Map<String, String> places,
+      Map<String, String> saved,
+      Ledger ledger,
       FeatureContext node,
       Dialer dialer) {
     this.dialer = dialer;
     this.bridge = bridge;
     this.shared = shared;
+    this.ledger = ledger;
     this.node = node;
+    this.positions = new Positions(shared, saved, since);
+    this.outage =
+        new OutageCounter(
+            shared,
+            ledger.out(),
+            () -> joinLocally(new InnerConnection(), new SessionListener() {}));
     this.thread = Thread.ofVirtual().name("starling-bridge-" + bridge.name()).unstarted(this::run);
-    for (Share share : shared.topics()) {
-      if (share.delivery() == Delivery.DURABLE && share.direction().isOut()) {
-        String topics = topics(OUT, share);
-        durable.put(topics, new Progress(places.getOrDefault(topics, since.toString())));
-      }
-      if (share.delivery() == Delivery.DURABLE && share.direction().isIn()) {
-        String topics = topics(IN, share);
-        durable.put(topics, new Progress(places.get(topics))); // The clock here may be wrong.
-      }
-    }
-  }
-
-  /** Returns what the place of durable topics is known by. */
-  private static String topics(String direction, Share share) {
-    return direction + share.names().match().wireName() + " " + share.names().from();
   }
 
   /**
-   * Begins.
+   * Starts a span.
    *
-   * @param places how far durable topics have crossed before, as {@link #places} has told
+   * @param saved the positions of durable entries, from an earlier call of {@link #places}
    */
   static Span start(
       BridgeDocument bridge,
       SpanDocument shared,
-      Map<String, String> places,
+      Map<String, String> saved,
+      Ledger ledger,
       FeatureContext node,
       Dialer dialer) {
-    Span span = new Span(bridge, shared, places, node, dialer);
+    Span span = new Span(bridge, shared, saved, ledger, node, dialer);
     span.thread.start();
     return span;
   }
 
-  /** Ends, and returns at once. */
+  /** Stops, and returns at once. */
   void stop() {
     thread.interrupt();
   }
@@ -125,7 +116,7 @@ final class Span {
     return new Pauses(first, longest, new Random());
   }
 
-  // ------------------------------------------------------------------------------ its life
+  // ------------------------------------------------------------------------------ connecting
 
   private void run() {
     try {
@@ -134,14 +125,16 @@ final class Span {
         try {
           join();
         } catch (ExecutionException failed) {
-          away(reason(failed));
+          disconnected(reason(failed));
         } catch (RuntimeException failed) {
-          away(String.valueOf(failed.getMessage()));
+          disconnected(String.valueOf(failed.getMessage()));
         }
+        outage.start();
         Thread.sleep(pause(Duration.between(began, since)));
       }
     } catch (InterruptedException _) {
-      problem = "stopped";
+      outageReason = "stopped";
+      outage.stop();
     }
   }
 
@@ -152,24 +145,32 @@ final class Span {
 
   /** Joins both realms, and returns when either session has ended. */
   private void join() throws InterruptedException, ExecutionException {
-    end = "";
     InnerConnection inner = new InnerConnection();
-    try (WampClient there = await(dialer.join(bridge, shared, new News(in)));
-        WampClient here =
-            await(
-                inner.join(
-                    node,
-                    shared.realm(),
-                    "bridge." + bridge.name(),
-                    dialer.limits(),
-                    new News(out)))) {
-      begin(
-          End.of(here, shared.realm().text(), inner::pace),
-          End.of(there, bridge.urls().getFirst() + " " + shared.remoteRealm(), _ -> {}));
-      back();
-      await(CompletableFuture.anyOf(here.closed(), there.closed()));
-      away("the connection is lost: " + end);
+    try (Crossings all = new Crossings();
+        WampClient there = await(dialer.join(bridge, shared, all.listener(ledger.in())));
+        WampClient here = await(joinLocally(inner, all.listener(ledger.out())))) {
+      String remoteName = bridge.urls().getFirst() + " " + shared.remoteRealm();
+      addEntries(
+          all,
+          End.of(here, shared.realm().text(), Integer.MAX_VALUE, inner::pace),
+          End.of(there, remoteName, bridge.messageSize(), _ -> {}));
+      outage.stop();
+      all.begin();
+      crossings = all;
+      connected();
+      CountDownLatch ended = new CountDownLatch(1);
+      CompletableFuture<?> _ =
+          CompletableFuture.anyOf(here.closed(), there.closed()).thenRun(ended::countDown);
+      while (!ended.await(RETRY_PERIOD.toMillis(), TimeUnit.MILLISECONDS)) {
+        all.begin();
+      }
+      disconnected("the connection is lost: " + all.end());
     }
+  }
+
+  private CompletableFuture<WampClient> joinLocally(
+      InnerConnection inner, SessionListener listener) {
+    return inner.join(node, shared.realm(), "bridge." + bridge.name(), dialer.limits(), listener);
   }
 
   private static <T> T await(CompletableFuture<T> future)
@@ -181,162 +182,122 @@ final class Span {
     }
   }
 
-  private static String reason(ExecutionException failed) {
+  static String reason(ExecutionException failed) {
     Throwable cause = failed.getCause();
     return String.valueOf(cause == null ? failed.getMessage() : cause.getMessage());
   }
 
-  private void begin(End here, End there) throws InterruptedException {
-    Map<String, CompletableFuture<?>> begun = new LinkedHashMap<>();
+  private void addEntries(Crossings all, End here, End there) {
     for (Share share : shared.topics()) {
       Names names = share.names();
+      boolean isDurable = share.delivery() == Delivery.DURABLE;
       if (share.direction().isOut()) {
-        begun.put("topic " + names.from(), events(new Way(here, there, names, out), share, OUT));
+        Way way = new Way(here, there, names, ledger.out());
+        all.add("topic " + names.from(), isDurable, () -> events(way, share, Direction.OUT, here));
       }
       if (share.direction().isIn()) {
-        begun.put(
+        Way way = new Way(there, here, names.reversed(), ledger.in());
+        all.add(
             "topic " + names.to() + " of the other side",
-            events(new Way(there, here, names.reversed(), in), share, IN));
+            isDurable,
+            () -> events(way, share, Direction.IN, here));
       }
     }
     for (Share share : shared.procedures()) {
       Names names = share.names();
       if (share.direction().isOut()) {
-        begun.put(
-            "procedure " + names.to() + " on the other side",
-            new CallCrossing(new Way(there, here, names.reversed(), in)).begin());
+        Way way = new Way(there, here, names.reversed(), ledger.in());
+        all.add("procedure " + names.to() + " on the other side", false, () -> calls(way));
       }
       if (share.direction().isIn()) {
-        begun.put(
-            "procedure " + names.from(),
-            new CallCrossing(new Way(here, there, names, out)).begin());
-      }
-    }
-    refused.clear();
-    for (Map.Entry<String, CompletableFuture<?>> each : begun.entrySet()) {
-      try {
-        await(each.getValue());
-      } catch (ExecutionException failed) {
-        refused.put(each.getKey(), reason(failed));
+        Way way = new Way(here, there, names, ledger.out());
+        all.add("procedure " + names.from(), false, () -> calls(way));
       }
     }
   }
 
-  private CompletableFuture<?> events(Way way, Share share, String direction) {
-    Progress progress = durable.get(topics(direction, share));
-    return new EventCrossing(way, share.delivery(), progress).begin();
+  private Crossing events(Way way, Share share, Direction direction, End here) {
+    return switch (share.delivery()) {
+      case LIVE -> EventCrossing.live(way);
+      case RETAINED -> EventCrossing.retained(way);
+      case DURABLE ->
+          EventCrossing.durable(
+              way,
+              positions.of(DurableEntry.of(direction, share)),
+              share.deadLetter().map(topic -> deadLetters(here, topic)).orElse(null));
+    };
   }
 
-  private void back() {
-    problem = null;
+  private DeadLetters deadLetters(End here, String topic) {
+    return new DeadLetters(
+        here,
+        topic,
+        () ->
+            LocalHistories.isDurable(
+                node.directory().realm(shared.realm()), MatchPolicy.EXACT, topic));
+  }
+
+  private Crossing calls(Way way) {
+    return new CallCrossing(way, node.budget().account(shared.realm(), MemoryHolder.BRIDGES));
+  }
+
+  private void connected() {
     since = Instant.now();
+    outageReason = null;
     LOG.atInfo()
         .addKeyValue("bridge", bridge.name())
         .addKeyValue("realm", shared.realm())
         .log("a bridge is open");
   }
 
-  private void away(String reason) {
-    if (problem == null) {
+  private void disconnected(String reason) {
+    if (outageReason == null) {
       since = Instant.now();
     }
-    if (!reason.equals(problem)) {
+    if (!reason.equals(outageReason)) {
       LOG.atWarn()
           .addKeyValue("bridge", bridge.name())
           .addKeyValue("realm", shared.realm())
           .addKeyValue("error", reason)
           .log("a bridge is down");
     }
-    problem = reason;
+    outageReason = reason;
   }
 
-  /** What a session tells while it lasts. */
-  private final class News implements SessionListener {
+  // ------------------------------------------------------------------------------ state
 
-    private final Traffic traffic;
-
-    News(Traffic traffic) {
-      this.traffic = traffic;
-    }
-
-    @Override
-    public void closed(RuntimeException reason) {
-      if (end.isEmpty()) {
-        end = String.valueOf(reason.getMessage());
-      }
-    }
-
-    @Override
-    public void subscriptionEnded(Subscription subscription, String reason) {
-      refused.put("topic " + subscription.topic(), reason);
-    }
-
-    @Override
-    public void registrationEnded(Registration registration, String reason) {
-      refused.put("procedure " + registration.procedure(), reason);
-    }
-
-    @Override
-    public void eventDropped(Subscription subscription, long dropped) {
-      traffic.lost(subscription.topic(), 1, "unreadable, or too many wait for the other side");
-    }
-  }
-
-  // ------------------------------------------------------------------------------ its state
-
-  /** Returns the realm on this side. */
+  /** Returns the local realm. */
   String realm() {
     return shared.realm().text();
   }
 
-  /** Returns why nothing crosses; null when it does. */
-  @Nullable String problem() {
-    return problem;
-  }
-
-  /** Returns whether somebody should see to it: it was tried in vain, or something is refused. */
-  boolean isImpaired() {
-    String present = problem;
-    return (present != null && !present.equals(NOT_YET)) || !refused.isEmpty();
-  }
-
-  /** Returns since when it is as it is. */
-  Instant since() {
-    return since.truncatedTo(ChronoUnit.SECONDS);
-  }
-
-  /** Returns what one of the sides does not let cross, and why. */
-  Map<String, String> refused() {
-    return new TreeMap<>(refused);
-  }
-
-  /** Returns how far durable topics have crossed. */
-  Map<String, String> places() {
-    Map<String, String> places = new TreeMap<>();
-    durable.forEach((topics, progress) -> places.compute(topics, (_, _) -> progress.place()));
-    return places;
-  }
-
-  /** Returns what has yet to go to the other side, for each entry of durable topics. */
-  List<Backlog> backlogs() {
-    List<Backlog> backlogs = new ArrayList<>();
-    for (Share share : shared.topics()) {
-      Progress progress = durable.get(topics(OUT, share));
-      Start start = progress == null ? null : Start.of(progress.place());
-      if (start != null) {
-        backlogs.add(new Backlog(shared.realm(), share.names(), start));
-      }
+  /** Returns the current state. */
+  SpanState state() {
+    String reason = outageReason;
+    Crossings all = crossings;
+    Instant second = since.truncatedTo(ChronoUnit.SECONDS);
+    if (reason != null) {
+      return new SpanState(SpanState.Kind.DOWN, second, reason, Map.of(), !reason.equals(NOT_YET));
     }
-    return backlogs;
+    List<String> blockages = all.blockages();
+    Map<String, String> refused = all.refused();
+    return blockages.isEmpty()
+        ? new SpanState(SpanState.Kind.OPEN, second, null, refused, !refused.isEmpty())
+        : new SpanState(
+            SpanState.Kind.BLOCKED, second, String.join("; ", blockages), refused, true);
   }
 
-  /** Returns what has gone to the other side. */
-  Traffic out() {
-    return out;
+  /** Gives up the event that blocks each entry, and returns their descriptions. */
+  List<String> skip() {
+    return crossings.skip();
   }
 
-  /** Returns what has come from there. */
-  Traffic in() {
-    return in;
+  /** Returns the positions of the durable entries. */
+  Map<String, String> places() {
+    return positions.toSave();
+  }
+
+  Ledger ledger() {
+    return ledger;
   }
 }

@@ -6,6 +6,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
 
 /** A line to a router that can be cut, and that can come back. */
 final class Line implements AutoCloseable {
@@ -14,6 +15,7 @@ final class Line implements AutoCloseable {
   private final List<Socket> sockets = new CopyOnWriteArrayList<>();
   private final int port;
   private volatile boolean isCut;
+  private volatile boolean isUplinkStalled;
 
   /** Makes a line to an address like {@code 127.0.0.1:80}. */
   Line(String router) throws IOException {
@@ -31,6 +33,11 @@ final class Line implements AutoCloseable {
     sockets.forEach(Line::end);
   }
 
+  /** Discards what clients send from now on, while the router's data still arrives. */
+  void stallUplink() {
+    isUplinkStalled = true;
+  }
+
   void mend() {
     isCut = false;
   }
@@ -45,8 +52,8 @@ final class Line implements AutoCloseable {
         } else {
           Socket router = new Socket(InetAddress.getLoopbackAddress(), port);
           sockets.add(router);
-          Thread.startVirtualThread(() -> pump(client, router));
-          Thread.startVirtualThread(() -> pump(router, client));
+          Thread.startVirtualThread(() -> pump(client, router, () -> isUplinkStalled));
+          Thread.startVirtualThread(() -> pump(router, client, () -> false));
         }
       }
     } catch (IOException closed) {
@@ -54,10 +61,15 @@ final class Line implements AutoCloseable {
     }
   }
 
-  private static void pump(Socket from, Socket to) {
+  private static void pump(Socket from, Socket to, BooleanSupplier isStalled) {
     try (from;
         to) {
-      from.getInputStream().transferTo(to.getOutputStream());
+      byte[] buffer = new byte[8192];
+      for (int length; (length = from.getInputStream().read(buffer)) >= 0; ) {
+        if (!isStalled.getAsBoolean()) {
+          to.getOutputStream().write(buffer, 0, length);
+        }
+      }
     } catch (IOException cut) {
       // So is the other direction.
     }

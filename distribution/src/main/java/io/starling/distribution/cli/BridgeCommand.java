@@ -10,7 +10,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code starling bridge}. */
-@Command(name = "bridge", description = "Loads and checks bridges to other clusters.")
+@Command(name = "bridge", description = "Manages bridges to other clusters.")
 final class BridgeCommand {
 
   private final Terminal terminal;
@@ -19,37 +19,41 @@ final class BridgeCommand {
     this.terminal = terminal;
   }
 
-  @Command(name = "load", description = "Opens the bridge that a file describes.")
+  @Command(name = "load", description = "Creates or replaces a bridge from a file.")
   int load(
       @Mixin AdminOptions admin,
-      @Option(names = "--strict", description = "Takes unknown keys for errors.") boolean strict,
+      @Option(names = "--strict", description = "Treats warnings as errors.") boolean strict,
       @Parameters(paramLabel = "FILE") Path file) {
     return admin.run("bridge.load", List.of(Documents.read(file)), Map.of("strict", strict));
   }
 
   @Command(
       name = "check",
-      description = "Says without a node whether a file with a bridge is right, or all faults.")
+      description = "Validates a bridge file and prints all errors. Needs no running node.")
   int check(@Mixin DocumentCheck check) {
     return check.run(terminal, BridgeFeature::check);
   }
 
-  @Command(name = "list", description = "Lists the bridges; with --json in full.")
+  @Command(name = "list", description = "Lists the bridges. Add --json for the full documents.")
   int list(@Mixin AdminOptions admin) {
     return admin.run("bridge.list", List.of(), "name", "urls");
   }
 
-  @Command(name = "get", description = "Prints a bridge as it was loaded, without secrets.")
+  @Command(name = "get", description = "Prints a bridge's document, with secrets hidden.")
   int get(@Mixin AdminOptions admin, @Parameters(paramLabel = "NAME") String name) {
     return admin.run("bridge.get", List.of(name));
   }
 
-  @Command(name = "delete", description = "Closes a bridge for ever.")
+  @Command(
+      name = "delete",
+      description = "Deletes a bridge, including its positions in durable topics.")
   int delete(@Mixin AdminOptions admin, @Parameters(paramLabel = "NAME") String name) {
     return admin.run("bridge.delete", List.of(name));
   }
 
-  @Command(name = "status", description = "Shows which bridges are open, and why others are not.")
+  @Command(
+      name = "status",
+      description = "Shows the state of each bridge, and why it is down or blocked.")
   int status(@Mixin AdminOptions admin) {
     return admin.run(
         "bridge.status",
@@ -60,17 +64,25 @@ final class BridgeCommand {
         "state",
         "since",
         "waits",
+        "lost",
         "problem",
         "refused");
   }
 
-  @Command(name = "pause", description = "Closes a bridge until it is resumed.")
+  @Command(name = "pause", description = "Disconnects a bridge until it is resumed.")
   int pause(@Mixin AdminOptions admin, @Parameters(paramLabel = "NAME") String name) {
     return admin.run("bridge.pause", List.of(name));
   }
 
-  @Command(name = "resume", description = "Opens a bridge that was paused.")
+  @Command(name = "resume", description = "Reconnects a paused bridge.")
   int resume(@Mixin AdminOptions admin, @Parameters(paramLabel = "NAME") String name) {
     return admin.run("bridge.resume", List.of(name));
+  }
+
+  @Command(
+      name = "skip",
+      description = "Drops the refused durable event that blocks a bridge. It is counted as lost.")
+  int skip(@Mixin AdminOptions admin, @Parameters(paramLabel = "NAME") String name) {
+    return admin.run("bridge.skip", List.of(name));
   }
 }

@@ -190,8 +190,8 @@ class DurableBridgeTest {
     ClientConfig json =
         ClientConfig.builder(url, "shop").serializers(SerializerFormat.JSON).build();
     try (WampClient client = WampClient.connect(json).join()) {
-      BigInteger long70 = BigInteger.TWO.pow(70); // MessagePack has none as large.
-      client.publish(PublishRequest.to("com.sold").withArgs(long70).withAcknowledge()).join();
+      BigInteger huge = BigInteger.TWO.pow(2000); // Too large even for a MessagePack float.
+      client.publish(PublishRequest.to("com.sold").withArgs(huge).withAcknowledge()).join();
     }
     publish(plant, "com.sold", 0, 10);
 
@@ -200,7 +200,7 @@ class DurableBridgeTest {
   }
 
   @Test
-  void aRateOfTheOtherSideDelaysEventsAndLosesNone() throws IOException {
+  void aRateLimitDelaysEventsAndKeepsTheirOrder() throws IOException {
     centre.close();
     String slow = REALMS.replace("event_history", "message_rate_per_user: 300\n    event_history");
     centre = TestNode.start(folder("centre"), slow, "listeners.http.bind=" + address);
@@ -208,6 +208,6 @@ class DurableBridgeTest {
 
     List<Object> values = follow(centre, "com.sold");
     await().atMost(Duration.ofMinutes(1)).until(() -> values.size() >= 900);
-    assertThat(values).containsExactlyInAnyOrderElementsOf(numbers(900));
+    assertThat(values).isEqualTo(numbers(900));
   }
 }

@@ -75,6 +75,8 @@ class MetricsPageTest {
                 "starling_bridge_up bridge, realm",
                 "starling_bridge_events bridge, realm, direction",
                 "starling_bridge_events_lost bridge, realm, direction",
+                "starling_bridge_losses bridge, realm, direction, cause",
+                "starling_bridge_dead_letters bridge, realm, direction",
                 "starling_bridge_calls bridge, realm, direction",
                 "starling_kafka_sent rules",
                 "starling_kafka_sent_bytes rules",

@@ -32,6 +32,7 @@ public abstract class Peer {
   private final Principal principal;
   private final PeerRoles roles;
   private @Nullable Discloser discloser;
+  private @Nullable BrokenChains brokenChains;
   private boolean open = true;
   private boolean silenced;
   private int pauses;
@@ -139,11 +140,22 @@ public abstract class Peer {
   /** Refuses a request, with an answer unless it is a PUBLISH that wants none; on the home loop. */
   public final void refuse(Uri realm, Message request, Error refusal) {
     loop.lost(Passage.refused(realm, request, party(), refusal));
+    if (request instanceof Publish publish && BrokenChains.isBrokenBy(publish, refusal.error())) {
+      if (brokenChains == null) {
+        brokenChains = new BrokenChains();
+      }
+      brokenChains.add(publish);
+    }
     if (request instanceof Publish publish && !publish.options().acknowledge()) {
       loop.count(Counter.PUBLICATIONS_REFUSED);
     } else {
       send(refusal);
     }
+  }
+
+  /** Returns whether an earlier publication of the same chain was refused. */
+  public final boolean followsRefusal(Publish publish) {
+    return brokenChains != null && brokenChains.contain(publish);
   }
 
   /** Queues a message for this peer unless its session is closed; on the home loop. */

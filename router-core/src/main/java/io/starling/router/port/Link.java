@@ -33,6 +33,11 @@ public interface Link {
     return Integer.MAX_VALUE;
   }
 
+  /** Returns the largest message that the router accepts on this link, in bytes. */
+  default int receiveSizeMax() {
+    return Integer.MAX_VALUE;
+  }
+
   /** Returns whether there is a client now: while there is none, what can wait is not sent. */
   default boolean isAttached() {
     return true;

@@ -165,6 +165,9 @@ public final class Connection extends Timer {
     details.put("realm", realm.uri().text());
     details.put("x_realm_id", session.realm().id());
     details.put("x_time", Math.max(0, loop.unixMillis()));
+    if (link.receiveSizeMax() < Integer.MAX_VALUE) {
+      details.put("x_message_size", (long) link.receiveSizeMax());
+    }
     details.put("authid", principal.authid());
     details.put("authrole", principal.authrole());
     details.put("authmethod", principal.authmethod());

@@ -3,6 +3,7 @@ package io.starling.router.session;
 import io.starling.router.broker.Broker;
 import io.starling.router.broker.Subscriber;
 import io.starling.router.dealer.Participant;
+import io.starling.router.loop.BrokenChains;
 import io.starling.router.loop.Loop;
 import io.starling.router.loop.Peer;
 import io.starling.router.loop.Traffic;
@@ -196,7 +197,9 @@ public final class Session extends Peer {
       }
       case Publish publish -> {
         count(Measure.EVENTS, publish);
-        if (accepts(publish.request(), Role.PUBLISHER) && maySend(publish, publish.request())) {
+        if (accepts(publish.request(), Role.PUBLISHER)
+            && maySend(publish, publish.request())
+            && isInOrder(publish)) {
           realm.broker().publish(this, publish);
         }
       }
@@ -417,6 +420,15 @@ public final class Session extends Peer {
       refuse(
           realm.settings().uri(), call, Errors.of(MessageType.CALL, call.request(), limitExceeded));
     }
+  }
+
+  /** Refuses a publication that would overtake a refused one of its chain. */
+  private boolean isInOrder(Publish publish) {
+    if (!followsRefusal(publish)) {
+      return true;
+    }
+    refuse(realm.settings().uri(), publish, BrokenChains.refusal(publish));
+    return false;
   }
 
   /**

@@ -408,6 +408,11 @@ abstract class ClientLink extends ChannelInboundHandlerAdapter
   }
 
   @Override
+  public final int receiveSizeMax() {
+    return loop.messageSize();
+  }
+
+  @Override
   public final SendResult send(Message message, @Nullable SharedFrames frames) {
     Serializer writer = serializer;
     if (!isOpen() || writer == null) {

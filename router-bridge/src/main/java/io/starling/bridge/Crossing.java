@@ -1,0 +1,24 @@
+package io.starling.bridge;
+
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** One entry of a bridge in one direction, on one connection. */
+interface Crossing {
+
+  /** Subscribes or registers; the future fails if the router refuses. */
+  CompletableFuture<?> begin();
+
+  /** Returns which event holds up the others and why; null if none does. */
+  default @Nullable String blockage() {
+    return null;
+  }
+
+  /** Gives up the event that holds up the others, and returns its description; null if none. */
+  default @Nullable String skip() {
+    return null;
+  }
+
+  /** Releases what it holds, after its subscription, registration or connection has ended. */
+  default void close() {}
+}

@@ -1,0 +1,176 @@
+package io.starling.bridge;
+
+import io.starling.client.Registration;
+import io.starling.client.SessionListener;
+import io.starling.client.Subscription;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The entries of a span on one connection. A subscription or registration that a router refuses or
+ * revokes is retried.
+ *
+ * <p>Threads: one thread adds, begins and closes; the rest is safe for all.
+ */
+final class Crossings implements AutoCloseable {
+
+  private static final class Entry {
+
+    final String label;
+    final boolean isDurable;
+    final Supplier<Crossing> factory;
+    volatile @Nullable Crossing crossing;
+
+    /** The subscription or registration; null while there is none. */
+    volatile @Nullable Object handle;
+
+    volatile @Nullable String refusal;
+
+    Entry(String label, boolean isDurable, Supplier<Crossing> factory) {
+      this.label = label;
+      this.isDurable = isDurable;
+      this.factory = factory;
+    }
+
+    void close() {
+      Crossing present = crossing;
+      if (present != null) {
+        present.close();
+      }
+    }
+
+    @Nullable String blockage() {
+      Crossing present = crossing;
+      if (isDurable && refusal != null) {
+        return label + " is refused: " + refusal;
+      }
+      return present == null ? null : present.blockage();
+    }
+  }
+
+  private final List<Entry> entries = new CopyOnWriteArrayList<>();
+
+  /** Why subscriptions and registrations were revoked, until {@link #begin} replaces them. */
+  private final Map<Object, String> revoked = new ConcurrentHashMap<>();
+
+  /** Why the first of the two sessions ended. */
+  private volatile String end = "";
+
+  /**
+   * Adds an entry.
+   *
+   * @param label names it in the status
+   * @param factory creates the crossing, again for each retry
+   */
+  void add(String label, boolean isDurable, Supplier<Crossing> factory) {
+    entries.add(new Entry(label, isDurable, factory));
+  }
+
+  /** Begins every entry that is not active, and waits for the routers' answers. */
+  void begin() throws InterruptedException {
+    Map<Entry, CompletableFuture<?>> answers = new HashMap<>();
+    for (Entry entry : entries) {
+      Object handle = entry.handle;
+      String revocation = handle == null ? null : revoked.get(handle);
+      if (revocation != null) {
+        entry.refusal = revocation;
+        entry.handle = null;
+        revoked.remove(handle);
+      }
+      if (entry.handle == null) {
+        entry.close();
+        Crossing crossing = entry.factory.get();
+        entry.crossing = crossing;
+        answers.put(entry, crossing.begin());
+      }
+    }
+    for (Map.Entry<Entry, CompletableFuture<?>> answer : answers.entrySet()) {
+      Entry entry = answer.getKey();
+      try {
+        entry.handle = answer.getValue().get();
+        entry.refusal = null;
+      } catch (ExecutionException failed) {
+        entry.refusal = Span.reason(failed);
+      }
+    }
+  }
+
+  /** Returns the entries that a router has refused or revoked, with the reasons. */
+  Map<String, String> refused() {
+    Map<String, String> refused = new TreeMap<>();
+    for (Entry entry : entries) {
+      Object handle = entry.handle;
+      String reason = handle == null ? entry.refusal : revoked.get(handle);
+      if (reason != null) {
+        refused.put(entry.label, reason);
+      }
+    }
+    return refused;
+  }
+
+  /** Returns why durable events cannot cross, for each entry that is blocked. */
+  List<String> blockages() {
+    return entries.stream().map(Entry::blockage).filter(Objects::nonNull).toList();
+  }
+
+  /** Gives up the event that blocks each entry, and returns their descriptions. */
+  List<String> skip() {
+    List<String> skipped = new ArrayList<>();
+    for (Entry entry : entries) {
+      Crossing crossing = entry.crossing;
+      String event = crossing == null ? null : crossing.skip();
+      if (event != null) {
+        skipped.add(event);
+      }
+    }
+    return skipped;
+  }
+
+  /** Returns why the connection has ended. */
+  String end() {
+    return end;
+  }
+
+  /** Returns the listener of the session whose incoming events {@code traffic} counts. */
+  SessionListener listener(Traffic traffic) {
+    return new SessionListener() {
+      @Override
+      public void closed(RuntimeException reason) {
+        if (end.isEmpty()) {
+          end = String.valueOf(reason.getMessage());
+        }
+      }
+
+      @Override
+      public void subscriptionEnded(Subscription subscription, String reason) {
+        revoked.put(subscription, reason);
+      }
+
+      @Override
+      public void registrationEnded(Registration registration, String reason) {
+        revoked.put(registration, reason);
+      }
+
+      @Override
+      public void eventDropped(Subscription subscription, long dropped) {
+        traffic.lost(
+            LossCause.BACKLOG_FULL, subscription.topic(), 1, "too many events are waiting");
+      }
+    };
+  }
+
+  @Override
+  public void close() {
+    entries.forEach(Entry::close);
+  }
+}

@@ -1,0 +1,79 @@
+package io.starling.bridge;
+
+import io.starling.client.Event;
+import io.starling.wamp.message.PublishOptions;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** An event from a durable history. It is retried until accepted, dead-lettered or skipped. */
+final class DurableEvent extends OutgoingEvent {
+
+  private final @Nullable DeadLetters deadLetters;
+  private final Runnable advance;
+
+  /** Why the event goes to the dead-letter topic; null while it goes to the other side. */
+  private @Nullable Refusal poison;
+
+  /**
+   * Creates an event.
+   *
+   * @param deadLetters null if the entry has no dead-letter topic
+   * @param advance moves the entry's position past this event
+   */
+  DurableEvent(
+      Way way,
+      Event event,
+      PublishOptions options,
+      @Nullable DeadLetters deadLetters,
+      Runnable advance) {
+    super(way, event, options);
+    this.deadLetters = deadLetters;
+    this.advance = advance;
+  }
+
+  @Override
+  public CompletableFuture<?> publish(long chain) {
+    if (poison == null || deadLetters == null) {
+      return super.publish(chain);
+    }
+    Map<String, Object> why = Map.of("x_topic", event.topic(), "x_error", poison.text());
+    return publish(deadLetters.end(), deadLetters.topic(), why);
+  }
+
+  @Override
+  public void accepted() {
+    if (poison == null) {
+      way.traffic().event();
+    } else {
+      way.traffic().deadLetter();
+    }
+    advance.run();
+  }
+
+  @Override
+  public boolean retries(Refusal refusal) {
+    if (refusal.isPoison() && deadLetters != null && deadLetters.isDurable().getAsBoolean()) {
+      poison = poison == null ? refusal : poison;
+    } else if (refusal.kind() == Refusal.Kind.UNREPRESENTABLE) {
+      lose(LossCause.UNREPRESENTABLE, "cannot be encoded", refusal); // No setting can fix that.
+      return false;
+    }
+    return true;
+  }
+
+  @Override
+  public void skipped(Refusal refusal) {
+    lose(LossCause.SKIPPED, "was skipped", refusal);
+  }
+
+  private void lose(LossCause cause, String what, Refusal refusal) {
+    String reason = "event " + event.publication() + " " + what + ": " + refusal.text();
+    way.traffic().lostDurable(cause, event.topic(), 1, reason);
+    advance.run();
+  }
+
+  /** The position has not moved, so the next connection reads the event again. */
+  @Override
+  public void abandoned() {}
+}

@@ -1,0 +1,43 @@
+package io.starling.bridge;
+
+import io.starling.client.Event;
+import io.starling.wamp.message.PublishOptions;
+
+/** An event that crosses at most once. It waits for a rate limit; any other failure loses it. */
+final class LiveEvent extends OutgoingEvent {
+
+  LiveEvent(Way way, Event event, PublishOptions options) {
+    super(way, event, options);
+  }
+
+  @Override
+  public void accepted() {
+    way.traffic().event();
+  }
+
+  @Override
+  public boolean retries(Refusal refusal) {
+    if (refusal.isBackpressure()) {
+      return true;
+    }
+    LossCause cause =
+        switch (refusal.kind()) {
+          case TOO_LARGE -> LossCause.TOO_LARGE;
+          case UNREPRESENTABLE -> LossCause.UNREPRESENTABLE;
+          default -> LossCause.REFUSED;
+        };
+    way.traffic().lost(cause, event.topic(), 1, refusal.text());
+    return false;
+  }
+
+  @Override
+  public void skipped(Refusal refusal) {
+    way.traffic().lost(LossCause.SKIPPED, event.topic(), 1, refusal.text());
+  }
+
+  @Override
+  public void abandoned() {
+    way.traffic()
+        .lost(LossCause.DISCONNECTED, event.topic(), 1, "not acknowledged before a disconnect");
+  }
+}

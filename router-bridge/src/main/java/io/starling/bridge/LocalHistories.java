@@ -1,0 +1,22 @@
+package io.starling.bridge;
+
+import io.starling.router.memory.TopicMatch;
+import io.starling.router.port.HistorySettings;
+import io.starling.security.directory.Realm;
+import io.starling.wamp.uri.MatchPolicy;
+import io.starling.wamp.uri.Uri;
+import org.jspecify.annotations.Nullable;
+
+/** Looks up the event histories of a local realm. */
+final class LocalHistories {
+
+  private LocalHistories() {}
+
+  /** Returns whether a durable history stores all topics that match a pattern. */
+  static boolean isDurable(@Nullable Realm realm, MatchPolicy match, String uri) {
+    return realm != null
+        && realm.effectiveRouting().routing().eventHistory().stream()
+            .filter(HistorySettings::durable)
+            .anyMatch(each -> TopicMatch.covers(each.match(), each.uri(), match, Uri.of(uri)));
+  }
+}

@@ -1,0 +1,81 @@
+package io.starling.bridge;
+
+import io.starling.client.Event;
+import io.starling.client.PublishRequest;
+import io.starling.client.WampException;
+import io.starling.wamp.message.PublishOptions;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+/** An event on its way across a bridge. The subclasses decide what happens if it is refused. */
+abstract sealed class OutgoingEvent implements Outbox.Item permits LiveEvent, DurableEvent {
+
+  /** The receiver has the event, but has not yet written it to disk or Kafka. */
+  private static final String DEFERRED = "starling.error.deferred";
+
+  /** Another serializer can triple a payload: a CBOR half float becomes a double. */
+  private static final int GROWTH_MAX = 3;
+
+  /** Room for the topic and the options of a message. */
+  private static final int ENVELOPE_BYTES = 4096;
+
+  final Way way;
+  final Event event;
+  private final PublishOptions options;
+
+  OutgoingEvent(Way way, Event event, PublishOptions options) {
+    this.way = way;
+    this.event = event;
+    this.options = options;
+  }
+
+  @Override
+  public CompletableFuture<?> publish(long chain) {
+    return publish(way.to(), way.names().rename(event.topic()), Map.of(Outbox.CHAIN, chain));
+  }
+
+  /** Publishes the event at an end, with additional custom options. */
+  final CompletableFuture<?> publish(End end, String topic, Map<String, Object> more) {
+    Map<String, Object> attributes = new HashMap<>(options.attributes());
+    attributes.putAll(more);
+    PublishOptions all = options.withReceivers(end.receivers()).withAttributes(attributes);
+    CompletableFuture<Boolean> answer = new CompletableFuture<>();
+    CompletableFuture<?> _ =
+        end.client()
+            .publishInline(new PublishRequest(topic, all, event.args(), event.kwargs()))
+            .whenComplete(
+                (_, failure) -> {
+                  if (failure == null
+                      || (failure instanceof WampException error && error.uri().equals(DEFERRED))) {
+                    answer.complete(true);
+                  } else {
+                    leaveIfBroken(end, failure);
+                    answer.completeExceptionally(failure);
+                  }
+                });
+    return answer;
+  }
+
+  /** The outbox closes after such a failure, so the span must reconnect. */
+  private static void leaveIfBroken(End end, Throwable failure) {
+    if (Refusal.of(failure).kind() == Refusal.Kind.DISCONNECTED) {
+      CompletableFuture<?> _ = end.client().leave();
+    }
+  }
+
+  @Override
+  public final int size() {
+    return event.size();
+  }
+
+  @Override
+  public final boolean travelsAlone() {
+    return (long) GROWTH_MAX * size() + ENVELOPE_BYTES > way.to().messageSize();
+  }
+
+  @Override
+  public final String describe() {
+    return "event " + event.publication() + " of " + event.topic();
+  }
+}
