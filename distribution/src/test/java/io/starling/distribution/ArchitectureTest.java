@@ -16,9 +16,6 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -139,19 +136,12 @@ class ArchitectureTest {
 
   /** The compiler sees to it in the other modules, which have descriptors. */
   @Test
-  void theDistributionImportsOnlyWhatModulesExport() throws IOException {
+  void theDistributionImportsOnlyWhatModulesExport() {
     Set<String> exported = new TreeSet<>(Set.of("io.starling.distribution.."));
-    try (var folders = Files.newDirectoryStream(Path.of(".."), Files::isDirectory)) {
-      for (Path folder : folders) {
-        Path descriptor = folder.resolve("src/main/java/module-info.java");
-        if (Files.exists(descriptor)) {
-          EXPORT
-              .matcher(Files.readString(descriptor))
-              .results()
-              .forEach(export -> exported.add(export.group(1)));
-        }
-      }
-    }
+    Sources.main().stream()
+        .filter(file -> file.endsWith("module-info.java"))
+        .flatMap(descriptor -> EXPORT.matcher(Sources.read(descriptor)).results())
+        .forEach(export -> exported.add(export.group(1)));
     check(
         noClasses()
             .that()

@@ -3,10 +3,8 @@ package io.starling.distribution;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -15,7 +13,6 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -71,7 +68,7 @@ class ConformancePageTest {
 
   private static SortedMap<Integer, SortedSet<String>> testsByNumber() throws IOException {
     SortedMap<Integer, SortedSet<String>> tests = new TreeMap<>();
-    for (Path source : sources()) {
+    for (Path source : Sources.tests()) {
       String file = source.getFileName().toString();
       String text = Files.readString(source);
       Matcher matcher = NUMBERED.matcher(text);
@@ -92,24 +89,5 @@ class ConformancePageTest {
       }
     }
     return tests;
-  }
-
-  private static List<Path> sources() throws IOException {
-    List<Path> sources = new ArrayList<>();
-    try (Stream<Path> modules = Files.list(Path.of(".."))) {
-      modules
-          .map(module -> module.resolve("src/test/java"))
-          .filter(Files::isDirectory)
-          .forEach(tests -> addFiles(tests, sources));
-    }
-    return sources;
-  }
-
-  private static void addFiles(Path directory, List<Path> files) {
-    try (Stream<Path> all = Files.walk(directory)) {
-      all.filter(file -> file.toString().endsWith(".java")).forEach(files::add);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 }

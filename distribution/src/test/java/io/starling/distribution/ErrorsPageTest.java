@@ -72,21 +72,7 @@ class ErrorsPageTest {
     return pattern.matcher(text).results();
   }
 
-  private static List<String> sources() throws IOException {
-    try (Stream<Path> files = Files.find(Path.of(".."), 20, (path, _) -> isSource(path))) {
-      return files.map(ErrorsPageTest::read).toList();
-    }
-  }
-
-  private static boolean isSource(Path path) {
-    return path.toString().matches("\\.\\./[a-z-]+/src/main/java/.*\\.java");
-  }
-
-  private static String read(Path file) {
-    try {
-      return Files.readString(file);
-    } catch (IOException e) {
-      throw new java.io.UncheckedIOException(e);
-    }
+  private static List<String> sources() {
+    return Sources.main().stream().map(Sources::read).toList();
   }
 }

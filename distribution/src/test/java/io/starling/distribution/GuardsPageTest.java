@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Compares the guards of {@code docs/internals/guards.md} with the tests that they name. */
@@ -42,20 +41,11 @@ class GuardsPageTest {
     }
   }
 
-  private static Map<String, String> testSources() throws IOException {
+  private static Map<String, String> testSources() {
     Map<String, String> sources = new HashMap<>();
-    try (Stream<Path> modules = Files.list(Path.of(".."))) {
-      for (Path module : modules.toList()) {
-        Path tests = module.resolve("src/test/java");
-        if (Files.isDirectory(tests)) {
-          try (Stream<Path> files = Files.walk(tests)) {
-            for (Path file : files.filter(path -> path.toString().endsWith(".java")).toList()) {
-              String name = file.getFileName().toString().replace(".java", "");
-              sources.merge(name, Files.readString(file), String::concat);
-            }
-          }
-        }
-      }
+    for (Path file : Sources.tests()) {
+      String name = file.getFileName().toString().replace(".java", "");
+      sources.merge(name, Sources.read(file), String::concat);
     }
     return sources;
   }

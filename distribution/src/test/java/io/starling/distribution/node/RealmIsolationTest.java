@@ -15,6 +15,7 @@ import io.starling.client.SubscribeRequest;
 import io.starling.client.WampClient;
 import io.starling.client.WampException;
 import io.starling.client.auth.Authentication;
+import io.starling.distribution.Sources;
 import io.starling.distribution.config.ConfigurationSources;
 import io.starling.distribution.config.Configurations;
 import io.starling.gateway.admin.AdminApi;
@@ -22,7 +23,6 @@ import io.starling.gateway.testing.HttpAdmin;
 import io.starling.kafka.TestBroker;
 import io.starling.wamp.uri.MatchPolicy;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -292,22 +292,9 @@ class RealmIsolationTest {
 
   private static Set<String> namesInSources() {
     Set<String> names = new TreeSet<>();
-    try (Stream<Path> modules = Files.list(Path.of(".."))) {
-      for (Path module : modules.toList()) {
-        Path sources = module.resolve("src/main/java");
-        if (Files.isDirectory(sources)) {
-          try (Stream<Path> files = Files.walk(sources)) {
-            for (Path file : files.filter(path -> path.toString().endsWith(".java")).toList()) {
-              NAME.matcher(Files.readString(file))
-                  .results()
-                  .forEach(match -> names.add(match.group(1)));
-            }
-          }
-        }
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    Sources.main().stream()
+        .flatMap(file -> NAME.matcher(Sources.read(file)).results())
+        .forEach(match -> names.add(match.group(1)));
     names.removeIf(name -> name.endsWith("."));
     return names;
   }
