@@ -32,6 +32,10 @@
 set -euf
 [ "${MVNW_VERBOSE-}" != debug ] || set -x
 
+# Starling's only change to the wrapper: prefer a JDK 25 to an older default JDK.
+jdk=$(sh "$(dirname "$0")/.mvn/find-jdk.sh")
+[ -z "$jdk" ] || export JAVA_HOME="$jdk"
+
 # OS specific support.
 native_path() { printf %s\\n "$1"; }
 case "$(uname)" in

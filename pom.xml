@@ -80,6 +80,7 @@
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <testcontainers.version>2.0.5</testcontainers.version>
 
+    <starling.java>${java.home}/bin/java</starling.java>
     <skipTests>false</skipTests>
 
     <!-- What the gates have not seen stays apart, so that verify compiles it again. -->
@@ -90,7 +91,11 @@
     <!-- check, or apply: ./mvnw -N verify -Dformat=apply -->
     <format>check</format>
 
-    <starling.test.jvm-flags>--enable-native-access=ALL-UNNAMED -Dio.netty.leakDetection.level=paranoid</starling.test.jvm-flags>
+    <!-- Modules that manage Netty's buffers themselves raise it to paranoid. -->
+    <starling.leak-detection>simple</starling.leak-detection>
+    <!-- Most tests end before the optimizing JIT pays off. Long runs set it to 4. -->
+    <starling.jit-level>1</starling.jit-level>
+    <starling.test.jvm-flags>--enable-native-access=ALL-UNNAMED -XX:TieredStopAtLevel=${starling.jit-level} -Dio.netty.leakDetection.level=${starling.leak-detection} -Dio.netty.leakDetection.targetRecords=0</starling.test.jvm-flags>
     <argLine>${starling.test.jvm-flags}</argLine>
   </properties>
 
@@ -470,6 +475,9 @@
               <!-- classfile: annotations that dependencies were compiled with and do not ship. -->
               <arg>-Xlint:all,-requires-automatic,-requires-transitive-automatic,-classfile</arg>
               <arg>-Werror</arg>
+              <!-- A compiler in a toolchain lives for seconds, too short for the optimizing JIT to pay off. -->
+              <arg>-J-XX:TieredStopAtLevel=1</arg>
+              <arg>-J-XX:+UseSerialGC</arg>
             </compilerArgs>
           </configuration>
         </plugin>
@@ -496,6 +504,15 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
           <version>3.5.1</version>
+          <executions>
+            <execution>
+              <id>support-for-tests-of-other-modules</id>
+              <configuration>
+                <!-- A minimal build leaves an empty jar that is newer than the classes. -->
+                <forceCreation>true</forceCreation>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -519,48 +536,59 @@
         </plugin>
       </plugins>
     </pluginManagement>
-
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <executions>
-          <execution>
-            <!-- Maven prints this id when it finds none. -->
-            <id>Starling needs a JDK 25, looked in JAVA_HOME, JAVA*_HOME, /usr/lib/jvm and its like, ~/.sdkman, ~/.jdks and ~/.m2/toolchains.xml</id>
-            <goals>
-              <goal>select-jdk-toolchain</goal>
-            </goals>
-            <configuration>
-              <version>[${java.version},26)</version>
-              <useJdk>Never</useJdk>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <executions>
-          <execution>
-            <!-- Maven's archiver reads the module descriptor with the JDK that Maven itself runs on, which may be 17. -->
-            <id>module-descriptor</id>
-            <phase>process-classes</phase>
-            <goals>
-              <goal>compile</goal>
-            </goals>
-            <configuration>
-              <release>17</release>
-              <includes>
-                <include>module-info.java</include>
-              </includes>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
   </build>
   <profiles>
+    <profile>
+      <!-- mvnw found no JDK 25, or Maven was started without it. Compilers and tests then run in a toolchain. -->
+      <id>maven-on-another-jdk</id>
+      <activation>
+        <jdk>!25</jdk>
+      </activation>
+      <properties>
+        <starling.java>java</starling.java>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-toolchains-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- Maven prints this id when it finds none. -->
+                <id>Starling needs a JDK 25, looked in JAVA_HOME, JAVA*_HOME, /usr/lib/jvm and its like, ~/.sdkman, ~/.jdks and ~/.m2/toolchains.xml</id>
+                <goals>
+                  <goal>select-jdk-toolchain</goal>
+                </goals>
+                <configuration>
+                  <version>[${java.version},26)</version>
+                  <useJdk>Never</useJdk>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- Maven's archiver reads the module descriptor with the JDK that Maven itself runs on, which may be 17. -->
+                <id>module-descriptor</id>
+                <phase>process-classes</phase>
+                <goals>
+                  <goal>compile</goal>
+                </goals>
+                <configuration>
+                  <release>17</release>
+                  <includes>
+                    <include>module-info.java</include>
+                  </includes>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <id>quick</id>
       <activation>
@@ -703,7 +731,6 @@
               <execution>
                 <id>default-compile</id>
                 <configuration>
-                  <fork>true</fork>
                   <annotationProcessorPaths>
                     <path>
                       <groupId>com.google.errorprone</groupId>
@@ -720,8 +747,6 @@
                     <arg>-XDcompilePolicy=simple</arg>
                     <arg>--should-stop=ifError=FLOW</arg>
                     <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.* -Xep:MissingSummary:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.starling -XepOpt:NullAway:JSpecifyMode=true</arg>
-                    <arg>-J-XX:TieredStopAtLevel=1</arg>
-                    <arg>-J-XX:+UseSerialGC</arg>
                     <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
                     <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
                     <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
@@ -738,7 +763,6 @@
               <execution>
                 <id>default-testCompile</id>
                 <configuration>
-                  <fork>true</fork>
                   <annotationProcessorPaths>
                     <path>
                       <groupId>com.google.errorprone</groupId>
@@ -750,8 +774,6 @@
                     <arg>-XDcompilePolicy=simple</arg>
                     <arg>--should-stop=ifError=FLOW</arg>
                     <arg>-Xplugin:ErrorProne -XepDisableAllWarnings</arg>
-                    <arg>-J-XX:TieredStopAtLevel=1</arg>
-                    <arg>-J-XX:+UseSerialGC</arg>
                     <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
                     <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
                     <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
@@ -826,7 +848,7 @@
                   <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <executable>java</executable>
+                  <executable>${starling.java}</executable>
                   <arguments>
                     <argument>-XX:TieredStopAtLevel=1</argument>
                     <argument>--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</argument>
@@ -868,6 +890,89 @@
                     <suppressAnnotation>io.starling.**.SuppressForbidden</suppressAnnotation>
                   </suppressAnnotations>
                 </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!--
+        -DskipTests builds only what runs: no gates, test classes, benchmarks or list of components.
+        -P-minimal brings them back. This profile overrides gates, so it has to come after it.
+      -->
+      <id>minimal</id>
+      <activation>
+        <property>
+          <name>skipTests</name>
+          <value>true</value>
+        </property>
+      </activation>
+      <properties>
+        <starling.classes>quick-classes</starling.classes>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>rules</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-compile</id>
+                <phase>none</phase>
+              </execution>
+              <execution>
+                <id>default-testCompile</id>
+                <phase>none</phase>
+              </execution>
+              <execution>
+                <id>without-gates</id>
+                <goals>
+                  <goal>compile</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-test</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-jar-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- Stays empty. Maven resolves a module's test dependencies even if it compiles no test. -->
+                <id>support-for-tests-of-other-modules</id>
+                <configuration>
+                  <testClassesDirectory>src/test/java</testClassesDirectory>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>analyze</id>
+                <phase>none</phase>
               </execution>
             </executions>
           </plugin>

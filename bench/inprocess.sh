@@ -17,7 +17,7 @@ here=$(cd "$(dirname "$0")/.." && pwd)
 node=$here/distribution/target/starling
 bench=$(echo "$here"/bench/target/starling-bench-*.jar)
 if [ ! -x "$node/bin/starling" ] || [ ! -f "$bench" ]; then
-  echo "build first: ./mvnw -B package -DskipTests" >&2
+  echo "build first: ./mvnw -B package -DskipTests -P-minimal" >&2
   exit 2
 fi
 # shellcheck disable=SC2086

@@ -51,8 +51,7 @@ final class BuildConsole {
     try (Stream<Path> beside = Files.list(console);
         Stream<Path> sources = Files.walk(console.resolve("src"));
         Stream<Path> others = Files.walk(console.resolve("public"))) {
-      return Stream.of(
-              beside, sources, others, Stream.of(console.resolveSibling("docs/operations.md")))
+      return Stream.of(beside, sources, others, Stream.of(console.resolveSibling("docs/alarms.md")))
           .flatMap(files -> files)
           .filter(Files::isRegularFile)
           .allMatch(source -> timeOf(source).compareTo(time) < 0);

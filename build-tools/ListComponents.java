@@ -16,7 +16,8 @@ import java.util.TreeSet;
  * Completes what a packaged tree tells of its components: {@code ListComponents TREE CONSOLE}. The
  * list in {@code legal/sbom.cdx.json}, which Maven has made of the libraries, gets the Java runtime
  * and what the console is made of, and {@code legal/THIRD-PARTY.txt} tells the licenses for people.
- * Maven makes the list only online; without it, the second file says what is missing.
+ * Maven makes the list only online, and not in a minimal build. Without the list, the second file
+ * says how to get it.
  *
  * <p>Runs with the libraries of the tree, of which it uses our JSON.
  */
@@ -36,8 +37,8 @@ final class ListComponents {
       Files.createDirectories(legal);
       Files.writeString(
           legal.resolve("THIRD-PARTY.txt"),
-          "This tree was built offline, where Maven does not list the components. Build it online"
-              + " before you give it to others.\n");
+          "This build did not list its components. Before you distribute it, build it again online"
+              + " with ./mvnw -B package -DskipTests -P-minimal.\n");
       return;
     }
     Map<String, Object> document = new LinkedHashMap<>();

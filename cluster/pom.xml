@@ -13,6 +13,10 @@
   <name>Starling :: cluster</name>
   <description>Links between nodes, and the routes that they tell each other</description>
 
+  <properties>
+    <starling.leak-detection>paranoid</starling.leak-detection>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.starling</groupId>

@@ -14,8 +14,6 @@
   <description>The starling command, configuration and packaging</description>
 
   <properties>
-    <!-- The transport's tests look for leaks; here each octet that a client masks would leave a stack trace. -->
-    <starling.test.jvm-flags>--enable-native-access=ALL-UNNAMED -Dio.netty.leakDetection.level=simple</starling.test.jvm-flags>
     <starling.tree>${project.build.directory}/starling</starling.tree>
     <!--
       java.naming, java.xml: logback. jdk.net: socket options of NIO channels. jdk.unsupported: Unsafe in Netty.
@@ -389,7 +387,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>java</executable>
+              <executable>${starling.java}</executable>
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>${project.basedir}/../build-tools/BuildConsole.java</argument>
@@ -404,7 +402,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>java</executable>
+              <executable>${starling.java}</executable>
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>${project.basedir}/../build-tools/LinkRuntime.java</argument>
@@ -425,7 +423,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>java</executable>
+              <executable>${starling.java}</executable>
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>${project.basedir}/../build-tools/RenewClasses.java</argument>
@@ -440,7 +438,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>java</executable>
+              <executable>${starling.java}</executable>
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>-cp</argument>
@@ -459,7 +457,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>java</executable>
+              <executable>${starling.java}</executable>
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>${project.basedir}/../build-tools/TrainCache.java</argument>
@@ -472,4 +470,30 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>minimal</id>
+      <activation>
+        <property>
+          <name>skipTests</name>
+          <value>true</value>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.cyclonedx</groupId>
+            <artifactId>cyclonedx-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>components</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

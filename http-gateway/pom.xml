@@ -14,6 +14,7 @@
   <description>HTTP in front of WAMP: administration</description>
 
   <properties>
+    <starling.leak-detection>paranoid</starling.leak-detection>
     <!-- Only tests use it, but modules that this one is compiled with require it. -->
     <starling.declared-ahead>io.starling:starling-store</starling.declared-ahead>
   </properties>

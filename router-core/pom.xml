@@ -14,6 +14,7 @@
   <description>Realms, sessions, dealer, broker and meta API as a pure state machine</description>
 
   <properties>
+    <starling.leak-detection>paranoid</starling.leak-detection>
     <!-- Until the module's code has arrived; then remove, so that unused dependencies fail the build. -->
     <starling.declared-ahead>*:*</starling.declared-ahead>
   </properties>

@@ -75,17 +75,12 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>default-compile</id>
-            <configuration>
-              <compilerArgs combine.children="append">
-                <!-- Testcontainers is no module and has no name for one, so it stays on the class path. -->
-                <arg>--add-reads=io.starling.testkit=ALL-UNNAMED</arg>
-              </compilerArgs>
-            </configuration>
-          </execution>
-        </executions>
+        <configuration>
+          <compilerArgs combine.children="append">
+            <!-- Testcontainers is no module and has no name for one, so it stays on the class path. -->
+            <arg>--add-reads=io.starling.testkit=ALL-UNNAMED</arg>
+          </compilerArgs>
+        </configuration>
       </plugin>
     </plugins>
   </build>

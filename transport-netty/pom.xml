@@ -14,6 +14,10 @@
   <description>Listeners and pipelines: WebSocket, raw sockets, TLS, HTTP</description>
 
 
+  <properties>
+    <starling.leak-detection>paranoid</starling.leak-detection>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.starling</groupId>
