@@ -70,7 +70,7 @@
     <micrometer.version>1.17.2</micrometer.version>
     <msgpack.version>0.9.12</msgpack.version>
     <nimbus-jose-jwt.version>10.10</nimbus-jose-jwt.version>
-    <netty.version>4.2.18.Final</netty.version>
+    <netty.version>4.2.21.Final</netty.version>
     <nullaway.version>0.14.3</nullaway.version>
     <opentelemetry.version>1.66.0</opentelemetry.version>
     <opentelemetry-proto.version>1.10.0-alpha</opentelemetry-proto.version>
