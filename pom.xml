@@ -59,7 +59,7 @@
     <errorprone.version>2.50.0</errorprone.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <json-schema.version>1.8.2</json-schema.version>
-    <jackson.version>2.22.4</jackson.version>
+    <jackson.version>2.23.0</jackson.version>
     <jctools.version>4.0.7</jctools.version>
     <jcstress.version>0.16</jcstress.version>
     <jmh.version>1.37</jmh.version>
