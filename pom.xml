@@ -66,7 +66,7 @@
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
     <kafka.version>4.3.1</kafka.version>
-    <logback.version>1.6.6</logback.version>
+    <logback.version>1.6.8</logback.version>
     <micrometer.version>1.17.2</micrometer.version>
     <msgpack.version>0.9.12</msgpack.version>
     <nimbus-jose-jwt.version>10.10</nimbus-jose-jwt.version>
