@@ -67,7 +67,7 @@
     <junit.version>6.1.3</junit.version>
     <kafka.version>4.3.1</kafka.version>
     <logback.version>1.6.8</logback.version>
-    <micrometer.version>1.17.2</micrometer.version>
+    <micrometer.version>1.18.0</micrometer.version>
     <msgpack.version>0.9.12</msgpack.version>
     <nimbus-jose-jwt.version>10.10</nimbus-jose-jwt.version>
     <netty.version>4.2.21.Final</netty.version>
