@@ -72,7 +72,7 @@
     <nimbus-jose-jwt.version>10.10</nimbus-jose-jwt.version>
     <netty.version>4.2.21.Final</netty.version>
     <nullaway.version>0.14.3</nullaway.version>
-    <opentelemetry.version>1.66.0</opentelemetry.version>
+    <opentelemetry.version>1.68.0</opentelemetry.version>
     <opentelemetry-proto.version>1.10.0-alpha</opentelemetry-proto.version>
     <picocli.version>4.7.7</picocli.version>
     <protobuf.version>4.34.0</protobuf.version>
