@@ -65,7 +65,7 @@
     <jmh.version>1.37</jmh.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
-    <kafka.version>4.3.1</kafka.version>
+    <kafka.version>4.4.0</kafka.version>
     <logback.version>1.6.8</logback.version>
     <micrometer.version>1.18.0</micrometer.version>
     <msgpack.version>0.9.12</msgpack.version>
