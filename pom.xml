@@ -20,6 +20,7 @@
   </licenses>
 
   <modules>
+    <module>build-tools</module>
     <module>settings</module>
     <module>wamp</module>
     <module>store</module>
@@ -87,9 +88,6 @@
     <starling.classes>classes</starling.classes>
     <starling.cache>make</starling.cache>
 
-    <google-java-format.version>1.37.0</google-java-format.version>
-    <!-- check, or apply: ./mvnw -N verify -Dformat=apply -->
-    <format>check</format>
 
     <!-- Modules that manage Netty's buffers themselves raise it to paranoid. -->
     <starling.leak-detection>simple</starling.leak-detection>
@@ -808,61 +806,6 @@
                   <ignoredNonTestScopedDependencies>
                     <ignored>${starling.declared-ahead}</ignored>
                   </ignoredNonTestScopedDependencies>
-                </configuration>
-              </execution>
-              <execution>
-                <id>formatter</id>
-                <phase>verify</phase>
-                <inherited>false</inherited>
-                <goals>
-                  <goal>copy</goal>
-                </goals>
-                <configuration>
-                  <artifactItems>
-                    <artifactItem>
-                      <groupId>com.google.googlejavaformat</groupId>
-                      <artifactId>google-java-format</artifactId>
-                      <version>${google-java-format.version}</version>
-                      <classifier>all-deps</classifier>
-                      <destFileName>google-java-format-${google-java-format.version}.jar</destFileName>
-                    </artifactItem>
-                  </artifactItems>
-                  <outputDirectory>${project.build.directory}/tools</outputDirectory>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <!--
-              The formatter parses with the compiler of the JDK that it runs in, so it has to run in JDK 25.
-              Spotless can only run it in Maven's own JDK, which may be 17 and does not know our syntax.
-            -->
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>format</id>
-                <phase>verify</phase>
-                <inherited>false</inherited>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <executable>${starling.java}</executable>
-                  <arguments>
-                    <argument>-XX:TieredStopAtLevel=1</argument>
-                    <argument>--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</argument>
-                    <argument>--add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</argument>
-                    <argument>--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</argument>
-                    <argument>--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</argument>
-                    <argument>--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</argument>
-                    <argument>--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</argument>
-                    <argument>-cp</argument>
-                    <argument>${project.build.directory}/tools/google-java-format-${google-java-format.version}.jar</argument>
-                    <argument>${project.basedir}/build-tools/FormatSources.java</argument>
-                    <argument>${format}</argument>
-                    <argument>${project.basedir}</argument>
-                  </arguments>
                 </configuration>
               </execution>
             </executions>

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.spi.ToolProvider;
 
 /**
- * Checks or applies google-java-format over every Java file of the repository. The root pom starts
+ * Checks or applies google-java-format over every Java file of the repository. The pom here starts
  * it in JDK 25 with the formatter on the class path: {@code FormatSources check|apply DIRECTORY}.
  */
 final class FormatSources {
@@ -36,7 +36,7 @@ final class FormatSources {
     PrintWriter err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
     int status = formatter.run(out, err, arguments.toArray(String[]::new));
     if (status != 0 && !apply) {
-      err.println("Format the files above with: ./mvnw -N verify -Dformat=apply");
+      err.println("Format the files above with: ./mvnw -pl build-tools verify -Dformat=apply");
     }
     System.exit(status);
   }
