@@ -1,28 +1,27 @@
 package io.starling.store;
 
+import static io.starling.store.FrameKinds.FIRST_PART;
+import static io.starling.store.FrameKinds.LAST_PART;
+import static io.starling.store.FrameKinds.MERGE;
+import static io.starling.store.FrameKinds.NEXT_PART;
+import static io.starling.store.FrameKinds.REPLACEMENT;
+import static io.starling.store.FrameKinds.TRANSACTION;
+
 import io.starling.store.disk.Disk;
-import io.starling.store.log.CheckpointFile;
-import io.starling.store.log.Frame;
 import io.starling.store.log.Log;
 import io.starling.store.log.LogSettings;
-import io.starling.store.log.Replay;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.EnumMap;
-import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,32 +37,14 @@ final class Core implements Closeable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Core.class);
 
-  /** Kinds of frames. */
-  private static final int TRANSACTION = 1;
-
-  private static final int FACTS = 2;
-  private static final int ENTRIES = 3;
-
-  /** Parts of a transaction, which counts when the last of them is there. */
-  private static final int FIRST_PART = 4;
-
-  private static final int NEXT_PART = 5;
-  private static final int LAST_PART = 6;
-
-  /** What another node had. */
-  private static final int MERGE = 7;
-
-  /** The same, and what is not among it is gone. */
-  private static final int REPLACEMENT = 8;
-
-  private static final int BLOCK = 1 << 16;
   private static final long TICK_MILLIS = 1000;
 
   private final StoreSettings settings;
   private final Log log;
   private final Authors authors;
   private final Forgetting forgetting;
-  private final Map<StoreCounter, LongAdder> counts = new EnumMap<>(StoreCounter.class);
+  private final StoreCounts counts = new StoreCounts();
+  private final Checkpoints checkpoints;
   private final List<Listener> listeners = new CopyOnWriteArrayList<>();
   private final BlockWriter blocks;
   private volatile View view;
@@ -80,23 +61,17 @@ final class Core implements Closeable {
 
   private volatile @Nullable StoreException failure;
   private long lastTickMillis;
-  private long checkpointedMillis;
-  private long logBytesSinceCheckpoint;
-  private boolean isCheckpointing;
 
   private Core(StoreSettings settings, Log log, Loading loading, UUID fresh, long now) {
     this.settings = settings;
     this.log = log;
     this.authors = Authors.of(new Actor(log.node(), log.generation()), settings.shared(), fresh);
-    this.forgetting = loading.forgetting;
+    this.forgetting = loading.forgetting();
     this.blocks = new BlockWriter(settings.codec());
-    this.logBytesSinceCheckpoint = loading.logBytes;
     this.view = loading.view(log.last());
-    this.checkpointedMillis = now;
+    this.checkpoints = new Checkpoints(settings, log, counts, this::fail, now);
+    checkpoints.logged(loading.logBytes());
     this.lastTickMillis = now;
-    for (StoreCounter counter : StoreCounter.values()) {
-      counts.put(counter, new LongAdder());
-    }
     Log.Opening opening = log.opening();
     add(StoreCounter.TORN_TAILS, opening.wasTorn() ? 1 : 0);
     add(StoreCounter.DAMAGE_CUT_OFF, opening.wasCut() ? 1 : 0);
@@ -147,110 +122,6 @@ final class Core implements Closeable {
     }
     if (kept != null) {
       forgetting.stable(WireForm.clock(kept.value()));
-    }
-  }
-
-  /** Collects what the log holds. */
-  private static final class Loading implements Replay {
-
-    private final StoreSettings settings;
-    private final long now;
-    private final BlockReader blocks;
-    private Forgetting forgetting;
-    private Index.Builder index = new Index.Builder();
-    private Clock.Builder clock = new Clock.Builder(Clock.EMPTY);
-    private Map<String, Integer> incarnations = new HashMap<>();
-    private long hlc;
-    private long logBytes;
-    private @Nullable Authors authors;
-    private @Nullable Draft draft;
-
-    /** Of a transaction whose last part has not come, and the number of the first. */
-    private List<Write> writes = new ArrayList<>();
-
-    private long number;
-
-    Loading(StoreSettings settings, long now) {
-      this.settings = settings;
-      this.now = now;
-      this.blocks = new BlockReader(settings.codec(), settings.conflicts());
-      this.forgetting = new Forgetting(settings);
-    }
-
-    @Override
-    public void begin(UUID node, int generation) {
-      authors = Authors.of(new Actor(node, generation), settings.shared(), node);
-      index = new Index.Builder();
-      clock = new Clock.Builder(Clock.EMPTY);
-      incarnations = new HashMap<>();
-      forgetting = new Forgetting(settings);
-      hlc = 0;
-    }
-
-    @Override
-    public void checkpoint(Frame frame) throws IOException {
-      int items = blocks.begin(frame.payload());
-      switch (frame.kind()) {
-        case FACTS -> hlc = blocks.facts(clock, incarnations);
-        case ENTRIES -> {
-          for (int i = 0; i < items; i++) {
-            Entry entry = blocks.entry();
-            forgetting.note(entry);
-            index.add(entry);
-          }
-        }
-        default ->
-            throw new IOException("a checkpoint has a frame of unknown kind " + frame.kind());
-      }
-      blocks.end();
-    }
-
-    @Override
-    public void checkpointEnd() {
-      View loaded = new View(0, index.build(), clock.build(), incarnations, hlc);
-      draft = new Draft(settings, Objects.requireNonNull(authors), forgetting, loaded);
-    }
-
-    @Override
-    public void record(Frame frame) throws IOException {
-      if (frame.kind() == MERGE || frame.kind() == REPLACEMENT) {
-        merge(frame);
-        return;
-      }
-      switch (frame.kind()) {
-        case TRANSACTION, FIRST_PART -> {
-          writes = new ArrayList<>(); // Drops what a power cut has left of another.
-          number = frame.number();
-        }
-        case NEXT_PART, LAST_PART -> {}
-        default ->
-            throw new IOException(
-                "record " + frame.number() + " is of unknown kind " + frame.kind());
-      }
-      logBytes += frame.payload().remaining();
-      for (int rest = blocks.begin(frame.payload()); rest > 0; rest--) {
-        writes.add(blocks.write());
-      }
-      blocks.end();
-      if (frame.kind() == TRANSACTION || frame.kind() == LAST_PART) {
-        Objects.requireNonNull(draft).replay(writes, number, now);
-        writes = new ArrayList<>();
-      }
-    }
-
-    private void merge(Frame frame) throws IOException {
-      writes = new ArrayList<>();
-      logBytes += frame.payload().remaining();
-      int items = blocks.begin(frame.payload());
-      Clock complete = blocks.clock(new HashMap<>());
-      Delta delta = blocks.delta(items - 1);
-      blocks.end();
-      Request.Merge merge = Request.Merge.replayed(delta, frame.kind() == REPLACEMENT, complete);
-      Objects.requireNonNull(draft).merge(merge, frame.number(), now);
-    }
-
-    View view(long last) {
-      return Objects.requireNonNull(draft).view(last);
     }
   }
 
@@ -485,7 +356,7 @@ final class Core implements Closeable {
     }
     for (ByteBuffer record : records) {
       add(StoreCounter.LOG_BYTES, record.limit());
-      logBytesSinceCheckpoint += record.limit();
+      checkpoints.logged(record.limit());
     }
     hasRoom();
   }
@@ -667,44 +538,9 @@ final class Core implements Closeable {
     }
   }
 
-  /** An image of all entries that is being written, block by block. */
-  final class Checkpoint {
-
-    private final CheckpointFile file;
-    private final Iterator<Entry> entries;
-    private final BlockWriter image = new BlockWriter(settings.codec());
-
-    private Checkpoint(CheckpointFile file, View imaged) throws IOException {
-      this.file = file;
-      this.entries = imaged.index().iterator();
-      image.facts(imaged.hlc(), imaged.clock(), imaged.incarnations());
-      file.write(FACTS, image.take());
-    }
-
-    /**
-     * Writes a part. Any thread may do so, one at a time.
-     *
-     * @return false when that was the last and all is on the medium
-     */
-    boolean step() throws IOException {
-      while (entries.hasNext() && image.length() < BLOCK) {
-        image.entry(entries.next());
-      }
-      if (image.items() > 0) {
-        file.write(ENTRIES, image.take());
-        return true;
-      }
-      file.finish();
-      return false;
-    }
-  }
-
   /** Begins a checkpoint if one is due. */
   @Nullable Checkpoint checkpointIfDue(long now) {
-    boolean isLarge = logBytesSinceCheckpoint >= settings.disk().checkpointSize();
-    boolean isOld = now - checkpointedMillis >= settings.checkpointInterval().toMillis();
-    boolean isDue = isLarge || (isOld && logBytesSinceCheckpoint > 0);
-    return isDue && failure == null ? checkpoint(now) : null;
+    return checkpoints.isDue(now) && failure == null ? checkpoint(now) : null;
   }
 
   /**
@@ -714,63 +550,15 @@ final class Core implements Closeable {
    *     the log does
    */
   @Nullable Checkpoint checkpoint(long now) {
-    if (isCheckpointing || kept != null) {
-      return null;
-    }
-    checkpointedMillis = now;
-    @Nullable CheckpointFile file = null;
-    try {
-      file = log.beginCheckpoint();
-      Checkpoint checkpoint = new Checkpoint(file, view);
-      isCheckpointing = true;
-      logBytesSinceCheckpoint = 0;
-      return checkpoint;
-    } catch (IOException notBegun) {
-      abandoned(file, notBegun);
-      return null;
-    }
+    return kept == null ? checkpoints.begin(view, now) : null;
   }
 
-  /** Is told that a checkpoint is complete. */
   void finished(Checkpoint checkpoint) {
-    isCheckpointing = false;
-    add(StoreCounter.CHECKPOINTS, 1);
-    try {
-      log.finished(checkpoint.file);
-    } catch (IOException notDeleted) {
-      LOG.warn("old files of the store could not be deleted: {}", notDeleted.toString());
-    }
+    checkpoints.finished(checkpoint);
   }
 
-  /** Is told that a checkpoint could not be written. */
   void abandoned(Checkpoint checkpoint, Exception reason) {
-    isCheckpointing = false;
-    if (reason instanceof StoreException.Closed) {
-      remove(checkpoint.file);
-    } else {
-      abandoned(checkpoint.file, reason);
-    }
-  }
-
-  private void abandoned(@Nullable CheckpointFile file, Exception reason) {
-    add(StoreCounter.CHECKPOINT_FAILURES, 1);
-    LOG.warn("a checkpoint could not be written, the log goes on growing: {}", reason.toString());
-    logBytesSinceCheckpoint =
-        Math.max(logBytesSinceCheckpoint, settings.disk().checkpointSize() / 4 * 3);
-    if (log.failure() != null) {
-      fail(reason);
-    }
-    if (file != null) {
-      remove(file);
-    }
-  }
-
-  private static void remove(CheckpointFile file) {
-    try {
-      file.abandon();
-    } catch (IOException left) {
-      LOG.warn("a part of a checkpoint was left behind: {}", left.toString());
-    }
+    checkpoints.abandoned(checkpoint, reason);
   }
 
   /** Tells a listener of all changes behind the view that is returned. */
@@ -836,15 +624,11 @@ final class Core implements Closeable {
   }
 
   long count(StoreCounter counter) {
-    return counter(counter).sum();
+    return counts.get(counter);
   }
 
   void add(StoreCounter counter, long count) {
-    counter(counter).add(count);
-  }
-
-  private LongAdder counter(StoreCounter counter) {
-    return Objects.requireNonNull(counts.get(counter));
+    counts.add(counter, count);
   }
 
   @Override

@@ -1,6 +1,5 @@
 package io.starling.store;
 
-import io.starling.store.Core.Checkpoint;
 import io.starling.store.disk.Disk;
 import io.starling.store.disk.FileDisk;
 import java.io.IOException;

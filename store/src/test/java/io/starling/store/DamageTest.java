@@ -30,7 +30,7 @@ class DamageTest {
     Core core = Core.open(disk, SETTINGS, FRESH, NOW);
     for (int i = 100 + random.nextInt(300); i > 0; i--) {
       commit(core, model, model.draw(random));
-      Core.Checkpoint checkpoint = core.checkpointIfDue(NOW);
+      Checkpoint checkpoint = core.checkpointIfDue(NOW);
       if (checkpoint != null) {
         while (checkpoint.step()) {
           commit(core, model, model.draw(random));

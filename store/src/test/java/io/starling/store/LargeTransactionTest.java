@@ -82,7 +82,7 @@ class LargeTransactionTest {
           boolean isTaken = !commit(core, tried).isCompletedExceptionally();
           acknowledged = isTaken ? tried : acknowledged;
           assertThat(valueOf(core.view())).isEqualTo(acknowledged);
-          Core.Checkpoint checkpoint = core.checkpointIfDue(tried);
+          Checkpoint checkpoint = core.checkpointIfDue(tried);
           finish(core, checkpoint);
         }
       } catch (PowerLost cut) {
@@ -91,7 +91,7 @@ class LargeTransactionTest {
     }
   }
 
-  private static void finish(Core core, Core.Checkpoint checkpoint) {
+  private static void finish(Core core, Checkpoint checkpoint) {
     if (checkpoint == null) {
       return;
     }

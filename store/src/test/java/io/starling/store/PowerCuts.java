@@ -85,7 +85,7 @@ final class PowerCuts {
     }
     checkOpened(core);
     core.listen(commit -> commit.writes().forEach(this::checkIsNew));
-    Core.@Nullable Checkpoint checkpoint = null;
+    @Nullable Checkpoint checkpoint = null;
     for (int turns = random.nextInt(200); turns > 0 && core.failure() == null; turns--) {
       now += random.nextInt(500);
       disk.limit(random.nextInt(20) == 0 ? disk.used() + random.nextInt(3000) : Long.MAX_VALUE);
@@ -107,7 +107,7 @@ final class PowerCuts {
     }
   }
 
-  private static Core.@Nullable Checkpoint step(Core core, Core.Checkpoint checkpoint) {
+  private static @Nullable Checkpoint step(Core core, Checkpoint checkpoint) {
     try {
       if (checkpoint.step()) {
         return checkpoint;
