@@ -29,8 +29,6 @@ import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
-import io.netty.handler.codec.http.TooLongHttpHeaderException;
-import io.netty.handler.codec.http.TooLongHttpLineException;
 import io.netty.handler.codec.http2.Http2StreamChannel;
 import io.netty.handler.codec.http2.Http2StreamFrameToHttpObjectCodec;
 import io.netty.util.ReferenceCountUtil;
@@ -43,7 +41,6 @@ import io.starling.transport.link.NettyLoop;
 import io.starling.transport.link.WebSocketLink;
 import io.starling.transport.metrics.TransportCounter;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -55,9 +52,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One HTTP/1.1 connection: serves requests one after the other from the routes, or turns into a
- * WebSocket and is then gone from the pipeline. A stream of HTTP/2 is served likewise; it has one
- * request.
+ * One HTTP/1.1 connection: reads requests one after the other, hands each to its {@link
+ * RequestDispatcher} and writes the response, or turns into a WebSocket and leaves the pipeline. A
+ * stream of HTTP/2 is served likewise; it has one request.
  *
  * <p>Threads: confined to its loop, but for {@link #respond}.
  */
@@ -66,7 +63,7 @@ public final class HttpConnection extends ChannelInboundHandlerAdapter {
 
   private static final Logger log = LoggerFactory.getLogger(HttpConnection.class);
 
-  private static final int LINE_MAX = 8 << 10;
+  static final int LINE_MAX = 8 << 10;
 
   /** The most that the headers of a request may have, in octets. */
   static final int HEADERS_MAX = 16 << 10;
@@ -79,23 +76,19 @@ public final class HttpConnection extends ChannelInboundHandlerAdapter {
 
   static final String SUSPENDED = "this listener takes no new clients";
 
-  private static final String MALFORMED = "invalid_argument";
-  private static final String TOO_LONG = "payload_size_exceeded";
-  private static final String BODY_TOO_LONG = "the body is too long";
-  private static final String FOREIGN =
-      "only pages and names of this machine are served; the log says how to let in others";
+  static final String TOO_LONG = "payload_size_exceeded";
+  static final String BODY_TOO_LONG = "the body is too long";
 
   private final NettyLoop loop;
   private final Channel channel;
-  private final ListenerContext listenerContext;
   private final HttpSettings settings;
-  private final HttpRoutes routes;
   private final Pages pages;
   private final List<HttpTransports<?>> transports;
   private final Timer timer = new RequestTimer();
   private final Runnable leave = this::leave;
   private final RequestsAhead ahead;
   private final BodyGate gate;
+  private final RequestDispatcher dispatcher;
   private @Nullable FullHttpRequest current;
 
   /** Whether the client has sent something of the request that is waited for. */
@@ -117,13 +110,12 @@ public final class HttpConnection extends ChannelInboundHandlerAdapter {
       NettyLoop loop, Channel channel, ListenerContext listenerContext, HttpService service) {
     this.loop = loop;
     this.channel = channel;
-    this.listenerContext = listenerContext;
     this.settings = service.settings();
-    this.routes = service.routes();
     this.pages = service.pages();
     this.transports = service.transports();
     this.ahead = new RequestsAhead(loop);
     this.gate = new BodyGate(loop, service, new UnfinishedRequests());
+    this.dispatcher = new RequestDispatcher(this, loop, channel, listenerContext, service);
   }
 
   /** Makes a connection speak HTTP; for the listeners of this module. */
@@ -204,173 +196,48 @@ public final class HttpConnection extends ChannelInboundHandlerAdapter {
   private void serve(FullHttpRequest request) {
     current = request;
     hasBegun = false;
+    isLast = false;
     loop.timers().cancel(timer);
     loop.counters().add(TransportCounter.HTTP_REQUESTS);
     try {
-      dispatch(request);
+      dispatcher.dispatch(request);
     } finally {
       request.release();
     }
   }
 
-  private void dispatch(FullHttpRequest request) {
-    isLast = false;
-    if (!request.decoderResult().isSuccess()) {
-      refuseMalformed(request.decoderResult().cause());
-      return;
-    }
-    if (request.protocolVersion().majorVersion() != 1) {
-      refuse(
-          HttpResponseStatus.HTTP_VERSION_NOT_SUPPORTED,
-          "version_not_supported",
-          request.protocolVersion() + " is not spoken here, but HTTP/1.1 and HTTP/2 are",
-          true);
-      return;
-    }
-    ConnectionInfo connectionInfo =
-        listenerContext.arrival(channel, ForwardedHeaders.hops(request.headers()));
-    if (connectionInfo == null) {
-      refuse(HttpResponseStatus.BAD_REQUEST, MALFORMED, ForwardedHeaders.CONTRADICTION, true);
-      return;
-    }
-    HttpExchange exchange = new HttpExchange(this, request, connectionInfo);
-    String path;
-    try {
-      path = exchange.path();
-    } catch (IllegalArgumentException malformed) {
-      refuse(HttpResponseStatus.BAD_REQUEST, MALFORMED, "malformed target", false);
-      return;
-    }
-    if (listenerContext.isSuspended() && opensSession(path)) {
-      sendAway();
-      refuse(HttpResponseStatus.SERVICE_UNAVAILABLE, "suspended", SUSPENDED, false);
-      return;
-    }
-    if (isOfWebSocket(path)) {
-      HttpRoutes.FrontPage front = routes.front();
-      if (front != null
-          && isVisit(request)
-          && pages.admitVisit(request.headers(), connectionInfo)) {
-        call(it -> HttpRoutes.show(front, it, HttpResponseStatus.UPGRADE_REQUIRED), exchange);
-      } else {
-        upgrade(request, connectionInfo);
-      }
-      return;
-    }
-    for (HttpTransports<?> kind : transports) {
-      if (kind.serves(path)) {
-        kind.handle(exchange, path);
-        return;
-      }
-    }
-    if (listenerContext.isSuspended()) {
-      sendAway();
-    }
-    if (!pages.admitVisit(request.headers(), connectionInfo)) {
-      loop.counters().add(TransportCounter.HTTP_PAGES_REFUSED);
-      refuse(HttpResponseStatus.FORBIDDEN, "origin_not_allowed", FOREIGN, false);
-      return;
-    }
-    if (request.content().readableBytes() > Math.max(settings.bodySize(), routes.bodySize())) {
-      refuse(HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE, TOO_LONG, BODY_TOO_LONG, true);
-      return;
-    }
-    switch (routes.find(request.method(), path)) {
-      case HttpRoutes.Match.Found found -> call(found.handler(), exchange);
-      case HttpRoutes.Match.OtherMethods other -> {
-        FullHttpResponse response =
-            error(
-                HttpResponseStatus.METHOD_NOT_ALLOWED,
-                "method_not_allowed",
-                request.method() + " is not for this path");
-        response.headers().set(HttpHeaderNames.ALLOW, String.join(", ", other.allowed()));
-        respond(response);
-      }
-      case HttpRoutes.Match.Unknown _ ->
-          refuse(HttpResponseStatus.NOT_FOUND, "not_found", "nothing is here", false);
-    }
-  }
-
-  private boolean isOfWebSocket(String path) {
-    return !settings.webSocketPath().isEmpty() && path.equals(settings.webSocketPath());
-  }
-
-  private boolean opensSession(String path) {
-    return isOfWebSocket(path) || transports.stream().anyMatch(kind -> kind.opens(path));
-  }
-
   /** The client needs another connection for its next request, and so gets to another node. */
-  private void sendAway() {
+  void sendAway() {
     isLast = true;
     if (channel instanceof Http2StreamChannel stream) {
       Http2Connection.of(stream).leave();
     }
   }
 
-  private void call(HttpRoutes.Handler handler, HttpExchange exchange) {
-    try {
-      handler.handle(exchange);
-    } catch (RuntimeException bug) {
-      log.atError().setCause(bug).log("an HTTP handler failed");
-      if (!exchange.isResponded()) {
-        exchange.respond(HttpResponseStatus.INTERNAL_SERVER_ERROR, "");
-      }
-    }
-  }
-
-  // WebSocket.
-
-  /** Returns whether somebody has opened the URL for clients in a browser. */
-  private static boolean isVisit(FullHttpRequest request) {
-    String accepted = request.headers().get(HttpHeaderNames.ACCEPT);
-    return accepted != null
-        && accepted.contains("text/html")
-        && request.method().equals(HttpMethod.GET)
-        && !request.headers().contains(HttpHeaderNames.UPGRADE);
-  }
-
-  private void upgrade(FullHttpRequest request, ConnectionInfo connectionInfo) {
-    switch (WebSocketUpgrade.judge(request, connectionInfo, settings, pages)) {
-      case WebSocketUpgrade.Refused refused -> {
-        loop.counters().add(TransportCounter.HANDSHAKES_REFUSED_WEBSOCKET);
-        FullHttpResponse response = plain(refused.status(), refused.reason());
-        refused.headers().forEach((name, value) -> response.headers().set(name, value));
-        respond(response);
-      }
-      case WebSocketUpgrade.Agreed agreed -> {
-        Map<String, String> kept = WebSocketUpgrade.keptHeaders(request.headers(), settings);
-        FullHttpResponse response =
-            new DefaultFullHttpResponse(
-                HttpVersion.HTTP_1_1, HttpResponseStatus.SWITCHING_PROTOCOLS);
-        response.headers().set(agreed.headers());
-        channel.write(response, channel.voidPromise());
-        WebSocketLink link = new WebSocketLink(loop, channel, agreed.terms());
-        ChannelPipeline pipeline = channel.pipeline();
-        pipeline.addLast(link);
-        pipeline.remove(this);
-        pipeline.remove(DATE);
-        pipeline.remove(GATE);
-        pipeline.remove(AGGREGATOR);
-        pipeline.remove(BEGINNING);
-        link.begin(pages.arrived(request.headers(), connectionInfo, true), kept);
-        channel.flush();
-        // Removing the codec hands over what the client sent behind its request.
-        pipeline.remove(CODEC);
-      }
-    }
+  /** Completes the upgrade, and leaves the pipeline to the WebSocket. */
+  void becomeWebSocket(
+      WebSocketUpgrade.Agreed agreed, ConnectionInfo connectionInfo, Map<String, String> kept) {
+    FullHttpResponse response =
+        new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.SWITCHING_PROTOCOLS);
+    response.headers().set(agreed.headers());
+    channel.write(response, channel.voidPromise());
+    WebSocketLink link = new WebSocketLink(loop, channel, agreed.terms());
+    ChannelPipeline pipeline = channel.pipeline();
+    pipeline.addLast(link);
+    pipeline.remove(this);
+    pipeline.remove(DATE);
+    pipeline.remove(GATE);
+    pipeline.remove(AGGREGATOR);
+    pipeline.remove(BEGINNING);
+    link.begin(connectionInfo, kept);
+    channel.flush();
+    // Removing the codec hands over what the client sent behind its request.
+    pipeline.remove(CODEC);
   }
 
   // Responses.
 
-  private static FullHttpResponse plain(HttpResponseStatus status, String text) {
-    FullHttpResponse response =
-        new DefaultFullHttpResponse(
-            HttpVersion.HTTP_1_1, status, Unpooled.copiedBuffer(text, StandardCharsets.UTF_8));
-    response.headers().set(HttpHeaderNames.CONTENT_TYPE, "text/plain; charset=utf-8");
-    return response;
-  }
-
-  private FullHttpResponse error(HttpResponseStatus status, String code, String text) {
+  FullHttpResponse error(HttpResponseStatus status, String code, String text) {
     FullHttpResponse response =
         transports.isEmpty()
             ? JsonErrors.ofAdministration(status, code, text)
@@ -386,32 +253,6 @@ public final class HttpConnection extends ChannelInboundHandlerAdapter {
       return gate.head();
     }
     return request.decoderResult().isSuccess() ? request.headers() : EmptyHttpHeaders.INSTANCE;
-  }
-
-  private void refuseMalformed(Throwable cause) {
-    switch (cause) {
-      case TooLongHttpLineException _ ->
-          refuse(
-              HttpResponseStatus.REQUEST_URI_TOO_LONG,
-              "uri_too_long",
-              "the first line is longer than " + LINE_MAX + " octets",
-              true);
-      case TooLongHttpHeaderException _ ->
-          refuse(
-              HttpResponseStatus.REQUEST_HEADER_FIELDS_TOO_LARGE,
-              "headers_too_long",
-              "the headers are longer than " + HEADERS_MAX + " octets",
-              true);
-      default -> refuse(HttpResponseStatus.BAD_REQUEST, MALFORMED, "malformed request", true);
-    }
-  }
-
-  private void refuse(HttpResponseStatus status, String code, String text, boolean close) {
-    FullHttpResponse response = error(status, code, text);
-    if (close) {
-      response.headers().set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
-    }
-    respond(response);
   }
 
   /** Responds to the current request; from any thread. */
