@@ -13,8 +13,11 @@ import io.starling.security.directory.Realm;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.durable.HistoryGeneration;
 import io.starling.wamp.uri.Uri;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -24,6 +27,8 @@ import java.util.function.Function;
  * {@code events}.
  */
 public final class EventFeature implements Feature {
+
+  private static final String FOLDER = "events";
 
   private final SecurityDirectory directory;
   private final EventStorage storage;
@@ -39,7 +44,7 @@ public final class EventFeature implements Feature {
     this.directory = node.directory();
     this.storage =
         new EventStorage(
-            node.data().resolve("events"),
+            node.data().resolve(FOLDER),
             settings,
             node.journalKeys(),
             Clock.systemUTC(),
@@ -54,9 +59,22 @@ public final class EventFeature implements Feature {
                 return readers.apply(history);
               }
             });
-    this.folder = node.data().resolve("events").toString();
+    this.folder = node.data().resolve(FOLDER).toString();
     HistoryGeneration.follow(node.secrets(), storage::setGeneration);
     storage.readRetained(directory.realms().stream().map(Realm::uri).toList());
+  }
+
+  /**
+   * Lets realms keep their retained events when a backup replaces them in the store of a stopped
+   * node. The store counts that as a deletion.
+   *
+   * @param data the node's data directory
+   */
+  public static void keepRetained(Path data, Collection<Uri> realms) throws IOException {
+    HistoryFolders folders = new HistoryFolders(data.resolve(FOLDER));
+    for (Uri realm : realms) {
+      new RetainedOwner(folders.retained(realm)).release();
+    }
   }
 
   @Override

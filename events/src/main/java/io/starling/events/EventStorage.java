@@ -97,7 +97,7 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
     this.folders = new HistoryFolders(folder);
     this.clock = clock;
     this.work = new EventWork(folder, settings, clock);
-    this.retained = new RetainedOnDisk(folders, keys, clock, RETAINED_PAUSE);
+    this.retained = new RetainedOnDisk(folders, keys, clock, RETAINED_PAUSE, context::incarnation);
   }
 
   @Override

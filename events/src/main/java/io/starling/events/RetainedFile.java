@@ -58,6 +58,8 @@ final class RetainedFile {
 
   private final Path folder;
   private final Uri realm;
+  private final int incarnation;
+  private final RetainedOwner owner;
   private final JournalKeys keys;
   private final InstantSource clock;
   private final EventWriter writer;
@@ -70,6 +72,7 @@ final class RetainedFile {
   private @Nullable Journal journal;
   private boolean mustRewrite;
   private boolean hasEnded;
+  private boolean isOwnerRecorded;
 
   /** Whether the realm has what is on disk; otherwise that was another one, and is replaced. */
   private boolean isRead;
@@ -78,9 +81,11 @@ final class RetainedFile {
   private long counted;
 
   /** Makes it without opening anything. */
-  RetainedFile(Path folder, Uri realm, JournalKeys keys, InstantSource clock) {
+  RetainedFile(Path folder, Uri realm, int incarnation, JournalKeys keys, InstantSource clock) {
     this.folder = folder;
     this.realm = realm;
+    this.incarnation = incarnation;
+    this.owner = new RetainedOwner(folder);
     this.keys = keys;
     this.clock = clock;
     this.writer = new EventWriter(realm);
@@ -88,6 +93,10 @@ final class RetainedFile {
 
   Uri realm() {
     return realm;
+  }
+
+  int incarnation() {
+    return incarnation;
   }
 
   // -------------------------------------------------------------------------------- writing
@@ -113,6 +122,7 @@ final class RetainedFile {
     }
     try {
       Journal open = open();
+      recordOwner();
       mustRewrite |= !isRead && open.last() > 0;
       isRead = true;
       if (!mustRewrite) {
@@ -129,6 +139,13 @@ final class RetainedFile {
     } catch (IOException | RuntimeException failure) {
       failed(failure);
       return false;
+    }
+  }
+
+  private void recordOwner() throws IOException {
+    if (!isOwnerRecorded) {
+      owner.set(incarnation);
+      isOwnerRecorded = true;
     }
   }
 
@@ -213,6 +230,7 @@ final class RetainedFile {
       return present;
     }
     close();
+    owner.deleteUnlessOf(incarnation);
     Disk opened = FileDisk.open(folder);
     disk = opened;
     Journal made =
@@ -241,6 +259,14 @@ final class RetainedFile {
               .toList();
       counted = records.stream().mapToLong(record -> record.bytes().length).sum();
       isRead = true;
+      try {
+        recordOwner();
+      } catch (IOException full) { // The events are still served, and the next write tries again.
+        LOG.atWarn()
+            .addKeyValue("realm", realm)
+            .addKeyValue("error", full)
+            .log("the owner of retained events cannot be recorded");
+      }
       return records;
     } finally {
       close();

@@ -19,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.ToIntFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,6 +42,7 @@ final class RetainedOnDisk implements RetainedStorage, AutoCloseable {
   private final JournalKeys keys;
   private final InstantSource clock;
   private final Duration pause;
+  private final ToIntFunction<Uri> incarnations;
   private final Map<Uri, RetainedFile> files = new ConcurrentHashMap<>();
 
   /** What was read, until all realms have got it. */
@@ -58,12 +60,19 @@ final class RetainedOnDisk implements RetainedStorage, AutoCloseable {
    *
    * @param keys encrypt the events
    * @param pause how long a change waits for more
+   * @param incarnations returns the current {@link Incarnation} of a realm
    */
-  RetainedOnDisk(HistoryFolders folders, JournalKeys keys, InstantSource clock, Duration pause) {
+  RetainedOnDisk(
+      HistoryFolders folders,
+      JournalKeys keys,
+      InstantSource clock,
+      Duration pause,
+      ToIntFunction<Uri> incarnations) {
     this.folders = folders;
     this.keys = keys;
     this.clock = clock;
     this.pause = pause;
+    this.incarnations = incarnations;
   }
 
   /** Reads what these realms had when the node stopped. */
@@ -87,7 +96,12 @@ final class RetainedOnDisk implements RetainedStorage, AutoCloseable {
   }
 
   private RetainedFile file(Uri realm) {
-    return new RetainedFile(folders.retained(realm), realm, keys, clock);
+    return new RetainedFile(folders.retained(realm), realm, incarnation(realm), keys, clock);
+  }
+
+  @Override
+  public int incarnation(Uri realm) {
+    return incarnations.applyAsInt(realm);
   }
 
   @Override
@@ -102,6 +116,10 @@ final class RetainedOnDisk implements RetainedStorage, AutoCloseable {
 
   @Override
   public Consumer<Uri> open(Uri realm, RetainedEvents events, long now) {
+    RetainedFile file = files.computeIfAbsent(realm, this::file);
+    if (file.incarnation() != events.incarnation()) {
+      return _ -> {}; // The realm is being replaced, and is opened again after that.
+    }
     Collection<RetainedRecord> records = found.get(realm);
     if (records != null) {
       EventReader reader = new EventReader();
@@ -109,7 +127,6 @@ final class RetainedOnDisk implements RetainedStorage, AutoCloseable {
         record.changes(reader, clock.millis()).forEach(change -> events.put(change, now));
       }
     }
-    RetainedFile file = files.computeIfAbsent(realm, this::file);
     return topic -> {
       file.changed(topic, events);
       writeLater();

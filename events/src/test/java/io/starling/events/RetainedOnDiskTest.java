@@ -41,6 +41,7 @@ class RetainedOnDiskTest {
 
   @TempDir Path folder;
   private Instant time = Instant.parse("2030-01-01T00:00:00Z");
+  private int incarnation;
   private RetainedOnDisk storage;
   private RetainedInMemory events;
 
@@ -52,13 +53,18 @@ class RetainedOnDiskTest {
   private void start(Path from, EventLimits limits) {
     storage =
         new RetainedOnDisk(
-            new HistoryFolders(from), JournalKeys.NONE, () -> time, Duration.ofDays(1));
+            new HistoryFolders(from),
+            JournalKeys.NONE,
+            () -> time,
+            Duration.ofDays(1),
+            _ -> incarnation);
     storage.read(List.of(REALM));
     events = realm(limits);
   }
 
   private RetainedInMemory realm(EventLimits limits) {
-    RetainedInMemory made = new RetainedInMemory(limits, new Stamps(RemoteRoutes.NONE));
+    RetainedInMemory made =
+        new RetainedInMemory(limits, new Stamps(RemoteRoutes.NONE), incarnation);
     made.tell(storage.open(REALM, made, System.nanoTime()));
     return made;
   }
@@ -136,6 +142,44 @@ class RetainedOnDiskTest {
         .usingRecursiveComparison()
         .ignoringFields("payload")
         .isEqualTo(forManagers);
+  }
+
+  @Test
+  void aRealmThatWasCreatedAgainDoesNotReadTheFilesOfTheOldOne() {
+    put(1, "com.shop.secret");
+    stop();
+    incarnation++; // The node crashed after the store had the deletion.
+
+    start();
+    assertThat(ids()).isEmpty();
+    put(2, "com.shop.open");
+    restart();
+    assertThat(ids()).containsExactly(2L);
+  }
+
+  @Test
+  void filesWithoutAnOwnerBelongToTheFirstRealmThatReadsThem() throws IOException {
+    put(1, "com.shop.open");
+    stop();
+    Files.delete(folder.resolve("realm1/retained.incarnation"));
+    incarnation = 3;
+
+    start();
+    assertThat(ids()).containsExactly(1L);
+    incarnation++;
+    restart();
+    assertThat(ids()).isEmpty();
+  }
+
+  @Test
+  void aRealmThatIsOpenedAheadOfTheDeletionGetsNothingThatWasRead() {
+    put(1, "com.shop.secret");
+    restart();
+
+    incarnation++;
+    events = realm(EventLimits.DEFAULT);
+
+    assertThat(ids()).isEmpty();
   }
 
   @Test

@@ -3,10 +3,12 @@ package io.starling.distribution.cli;
 import io.starling.administration.backup.Backup;
 import io.starling.distribution.config.EffectiveConfiguration;
 import io.starling.distribution.config.StorageSettings;
+import io.starling.events.EventFeature;
 import io.starling.security.sealing.SealingCodec;
 import io.starling.settings.FileTrouble;
 import io.starling.store.Store;
 import io.starling.store.disk.OwnerOnly;
+import io.starling.wamp.uri.Uri;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -123,6 +125,8 @@ final class BackupCommand {
               "starling: " + data + " has realms already; --force replaces them");
         }
         long restored = backup.restoreTo(store, only);
+        Set<String> replaced = only == null ? backup.realmsWithEntries() : only;
+        EventFeature.keepRetained(data, replaced.stream().map(Uri::of).toList());
         terminal.print(restored + " entries of " + backup.created() + " are in " + data);
       }
     } catch (IOException e) {

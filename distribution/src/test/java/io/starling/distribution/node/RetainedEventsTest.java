@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.Stream;
@@ -33,6 +34,23 @@ class RetainedEventsTest {
           grants: [{permissions: [wamp.publish, wamp.subscribe, wamp.call], uri: "", match: prefix, roles: all}]
           sources: [{usernames: all, authmethod: anonymous, cidr: 0.0.0.0/0}]
       """;
+
+  private static final String ADMINISTERED =
+      """
+      realms:
+        - uri: starling.master
+          authmethods: [wampcra]
+          users: [{username: root, password: secret}]
+          grants: [{permissions: [wamp.call], uri: starling., match: prefix, roles: root}]
+          sources: [{usernames: all, authmethod: wampcra}]
+      """;
+
+  private static final Map<String, Object> OPEN_SHOP =
+      Map.of("uri", "shop", "security_enabled", false);
+
+  private static WampClient root(TestNode node) {
+    return node.join("starling.master", Authentication.wampCra("root", "secret"));
+  }
 
   private static WampClient join(TestNode node) {
     return node.join("shop", Authentication.anonymous());
@@ -105,6 +123,27 @@ class RetainedEventsTest {
         TestNode one = TestNode.start(first, REALMS, TestNode.joining("a", other))) {
       assertThat(retained(one)).containsExactly("ann", "6");
       await().untilAsserted(() -> assertThat(retained(other)).containsExactly("ann", "6"));
+    }
+  }
+
+  @Test
+  void aRealmThatIsCreatedAgainGetsNothingFromANodeThatWasOffline(
+      @TempDir Path first, @TempDir Path second) throws Exception {
+    try (TestNode one = TestNode.start(first, ADMINISTERED, TestNode.clustered("a"))) {
+      WampClient root = root(one);
+      root.call("starling.realm.create", OPEN_SHOP).join();
+      try (TestNode other = TestNode.start(second, ADMINISTERED, TestNode.joining("b", one))) {
+        retain(other, "com.shop.secret", "old tenant");
+        await().until(() -> retained(one).equals(List.of("old tenant")));
+      }
+      root.call("starling.realm.delete", "shop").join();
+      root.call("starling.realm.create", OPEN_SHOP).join();
+      retain(one, "com.shop.open", "new tenant");
+
+      try (TestNode other = TestNode.start(second, ADMINISTERED, TestNode.joining("b", one))) {
+        await().untilAsserted(() -> assertThat(retained(other)).containsExactly("new tenant"));
+        assertThat(retained(one)).containsExactly("new tenant");
+      }
     }
   }
 

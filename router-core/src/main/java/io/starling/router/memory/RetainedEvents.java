@@ -39,6 +39,9 @@ public interface RetainedEvents {
    */
   record Part(List<Change> changes, @Nullable Uri next) {}
 
+  /** Returns the {@linkplain RetainedStorage#incarnation incarnation} of the events' realm. */
+  int incarnation();
+
   /** Returns the stamp of an event or removal that comes now. */
   long stamp(long unixMillis);
 

@@ -37,6 +37,7 @@ public final class RetainedInMemory implements RetainedEvents {
 
   private final EventLimits limits;
   private final Stamps stamps;
+  private final int incarnation;
   private final Object writing = new Object();
 
   private final ConcurrentSkipListMap<Uri, List<RetainedEntry>> topics =
@@ -50,14 +51,26 @@ public final class RetainedInMemory implements RetainedEvents {
   private volatile int size;
   private volatile long bytes;
 
+  /** Begins without events, in a realm whose name has not been used before. */
+  public RetainedInMemory(EventLimits limits, Stamps stamps) {
+    this(limits, stamps, 0);
+  }
+
   /**
    * Begins without events.
    *
    * @param stamps those of the realm
+   * @param incarnation of the realm
    */
-  public RetainedInMemory(EventLimits limits, Stamps stamps) {
+  public RetainedInMemory(EventLimits limits, Stamps stamps, int incarnation) {
     this.limits = limits;
     this.stamps = stamps;
+    this.incarnation = incarnation;
+  }
+
+  @Override
+  public int incarnation() {
+    return incarnation;
   }
 
   /** Says who is told each topic that changes from now on, at once and by any thread. */

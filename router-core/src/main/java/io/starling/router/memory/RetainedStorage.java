@@ -26,6 +26,11 @@ public interface RetainedStorage {
         }
       };
 
+  /** Returns how often a realm of this name has been deleted, as far as this node knows. */
+  default int incarnation(Uri realm) {
+    return 0;
+  }
+
   /** Returns the realms that had events when the node stopped. */
   Collection<Uri> realms();
 

@@ -41,6 +41,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>One node is asked after the other, so what several have comes once.
  *
+ * <p>A node that was offline while a realm was deleted and created again holds the old realm's
+ * events until its store catches up. So the question names the realm's incarnation, and a node with
+ * another incarnation answers with nothing.
+ *
  * <p>Threads: belongs to one loop.
  */
 final class MemoryExchange {
@@ -171,7 +175,7 @@ final class MemoryExchange {
         List.of(task.node),
         realm.settings().uri(),
         MISSING,
-        Payload.of(digest, after),
+        Payload.of(digest, after, realm.retained().incarnation()),
         MemoryExchange::rest,
         replies -> {
           Reply<Rest> reply = replies.getFirst();
@@ -224,11 +228,20 @@ final class MemoryExchange {
       return false;
     }
     List<Object> arguments = loop.payloads().args(asked.payload());
+    if (isOfAnotherIncarnation(arguments, realm)) {
+      tell(from, asked.realm(), new Part(List.of(), null), asked.question());
+      return true;
+    }
     long[] digest = ((List<?>) arguments.get(0)).stream().mapToLong(part -> (Long) part).toArray();
     String after = (String) arguments.get(1);
     Part part = realm.retained().missing(digest, after == null ? null : Uri.of(after), loop.now());
     tell(from, asked.realm(), part, asked.question());
     return true;
+  }
+
+  /** Nodes of release 018b53a5 do not send the incarnation. */
+  private static boolean isOfAnotherIncarnation(List<Object> question, LocalRealm realm) {
+    return question.size() > 2 && (Long) question.get(2) != realm.retained().incarnation();
   }
 
   private Payload summaries() {

@@ -85,7 +85,9 @@ public final class Realm {
     this.topics = new Topics(writeSection, settings.uri(), ids, nodes, histories);
     topics.setHistories(settings.histories());
     this.procedures = new Procedures(writeSection, settings.uri(), ids, nodes);
-    RetainedInMemory events = new RetainedInMemory(limits.events(), stamps);
+    RetainedInMemory events =
+        new RetainedInMemory(
+            limits.events(), stamps, storage.retained().incarnation(settings.uri()));
     events.tell(storage.retained().open(settings.uri(), events, now));
     this.retained = events;
     this.detached = new DetachedSessions(limits.resume());

@@ -1,0 +1,109 @@
+package io.starling.router.scenario;
+
+import io.starling.router.GoodbyeNotice;
+import io.starling.router.loop.Stamps;
+import io.starling.router.memory.EventHistory;
+import io.starling.router.memory.HistoryStorage;
+import io.starling.router.memory.RetainedEvents;
+import io.starling.router.memory.RetainedStorage;
+import io.starling.router.port.HistorySettings;
+import io.starling.wamp.message.WampUris;
+import io.starling.wamp.uri.Uri;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Retained events of a realm that is deleted and created again while node 2 is offline. */
+@ParameterizedClass(name = "{0}")
+@EnumSource(names = {"TWO_NODES", "THREE_NODES_ENCODED"})
+class RecreatedRealmScenarioTest extends ScriptedTest {
+
+  private static final Uri REALM = Uri.of("realm1");
+
+  private final List<Storage> storages = new ArrayList<>();
+
+  /** Stores nothing, and knows how often its node has deleted the realm. */
+  private static final class Storage implements HistoryStorage, RetainedStorage {
+    private int deletions;
+
+    @Override
+    public int incarnation(Uri realm) {
+      return deletions;
+    }
+
+    @Override
+    public RetainedStorage retained() {
+      return this;
+    }
+
+    @Override
+    public Collection<Uri> realms() {
+      return List.of();
+    }
+
+    @Override
+    public Consumer<Uri> open(Uri realm, RetainedEvents events, long now) {
+      return RetainedStorage.NONE.open(realm, events, now);
+    }
+
+    @Override
+    public EventHistory open(Uri realm, HistorySettings settings, Stamps stamps) {
+      return HistoryStorage.NONE.open(realm, settings, stamps);
+    }
+  }
+
+  private void recreateOn(int node) {
+    storages.get(node - 1).deletions++;
+    scenario()
+        .cluster()
+        .router(node - 1)
+        .router()
+        .closeRealm(REALM, GoodbyeNotice.of(WampUris.CLOSE_REALM, "deleted"));
+  }
+
+  @Test
+  void nodesExchangeRetainedEventsOnlyWithinOneIncarnation() {
+    int nodes = scenario().cluster().nodes();
+    for (int node = 0; node < nodes; node++) {
+      storages.add(new Storage());
+      scenario().cluster().router(node).router().keepHistories(storages.getLast());
+    }
+    play(
+        """
+        A joins
+        B joins
+        B -> [16, 1, {'retain': true}, 'com.old', ['secret']]
+        node 1 loses node 2
+        """);
+    recreateOn(1);
+    if (nodes == 3) {
+      play("node 3 loses node 2");
+      recreateOn(3);
+    }
+    play(
+        """
+        A <- [6, *, 'wamp.close.close_realm']
+        D connects to node 1
+        D joins
+        D -> [16, 1, {'retain': true}, 'com.new', ['mine']]
+        node 1 finds node 2
+        D -> [48, 2, {}, 'starling.retained.list', ['com.', {'match': 'prefix'}]]
+        D <- [50, 2, {}, [['com.new']]]
+        B -> [48, 2, {}, 'starling.retained.list', ['com.', {'match': 'prefix'}]]
+        B <- [50, 2, {}, [['com.old']]]
+        """);
+    recreateOn(2);
+    play(
+        """
+        B <- [6, *, 'wamp.close.close_realm']
+        E connects to node 2
+        E joins
+        E -> [48, 1, {}, 'starling.retained.list', ['com.', {'match': 'prefix'}]]
+        E <- [50, 1, {}, [['com.new']]]
+        """);
+  }
+}
