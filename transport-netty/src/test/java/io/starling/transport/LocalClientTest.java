@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.serializer.PayloadReader;
 import io.starling.wamp.serializer.Serializers;
+import io.starling.wamp.serializer.ValueBound;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ class LocalClientTest {
 
     Payload encoded = LocalClient.encoded(Payload.of(args.toArray()));
 
-    assertThat(new PayloadReader(Serializers.NESTING_LIMIT).args(encoded)).isEqualTo(args);
+    assertThat(new PayloadReader(Serializers.NESTING_LIMIT).args(encoded, new ValueBound()))
+        .isEqualTo(args);
   }
 }

@@ -17,6 +17,7 @@ import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.serializer.PayloadReader;
 import io.starling.wamp.serializer.Serializers;
+import io.starling.wamp.serializer.ValueBound;
 import io.starling.wamp.uri.Uri;
 import java.util.HashMap;
 import java.util.List;
@@ -47,6 +48,9 @@ import org.jspecify.annotations.Nullable;
 final class Exchange implements Services.Service, AutoCloseable {
 
   private static final Uri FAILED = Uri.of("starling.error.kafka_failed");
+
+  /** The memory for the parsed values of a reply. Replies are parsed one at a time. */
+  private static final long REPLY_MAX = Runtime.getRuntime().maxMemory() / 8;
 
   /** A call that waits; the answer is what gives it. */
   private record Open(ServiceCall call, CompletableFuture<Runnable> answer) {}
@@ -195,8 +199,9 @@ final class Exchange implements Services.Service, AutoCloseable {
     Runnable answer;
     try {
       Payload payload = contents.payload(reply, context);
-      List<@Nullable Object> args = payloads.args(payload);
-      Map<String, @Nullable Object> kwargs = payloads.kwargs(payload);
+      ValueBound bound = new ValueBound(REPLY_MAX);
+      List<@Nullable Object> args = payloads.args(payload, bound);
+      Map<String, @Nullable Object> kwargs = payloads.kwargs(payload, bound);
       Uri error = error(context);
       answer =
           error == null

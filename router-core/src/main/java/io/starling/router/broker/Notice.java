@@ -25,7 +25,7 @@ record Notice(Rules rules, Kind kind, Uri topic, Uri uri, MatchPolicy match) {
     if (kind == null) {
       return null;
     }
-    List<?> args = loop.payloads().args(publication.payload());
+    List<?> args = loop.nodeArguments(publication.payload());
     Map<?, ?> details =
         !args.isEmpty() && args.getLast() instanceof Map<?, ?> named ? named : Map.of();
     MatchPolicy match = MatchPolicy.of(String.valueOf(details.get("match")));

@@ -11,8 +11,10 @@ import io.starling.router.port.Tracer;
 import io.starling.router.port.ValueLimits;
 import io.starling.router.port.ValueMemory;
 import io.starling.wamp.message.Ids;
+import io.starling.wamp.message.Payload;
 import io.starling.wamp.serializer.PayloadReader;
 import io.starling.wamp.serializer.Serializers;
+import io.starling.wamp.serializer.ValueBound;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -187,6 +189,16 @@ public final class Loop {
       payloads = present;
     }
     return present;
+  }
+
+  /**
+   * Parses the arguments of a message that this node or another one has created. Such a message can
+   * contain a client's data, so its values are limited to the largest share of a realm.
+   *
+   * @throws io.starling.wamp.message.ProtocolViolation if the values exceed that limit
+   */
+  public List<Object> nodeArguments(Payload payload) {
+    return payloads().args(payload, new ValueBound(budget().size() / 2));
   }
 
   /** Returns the time of the input that is being handled, in nanoseconds of an arbitrary origin. */

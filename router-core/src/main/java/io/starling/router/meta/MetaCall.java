@@ -101,7 +101,7 @@ public final class MetaCall {
   /** Reads what the router itself has answered. */
   @SuppressWarnings("NullAway") // Values that were read may be null, which their type cannot tell.
   List<@Nullable Object> read(Payload payload) {
-    return loop().payloads().args(payload);
+    return loop().nodeArguments(payload);
   }
 
   /** Returns who calls. */

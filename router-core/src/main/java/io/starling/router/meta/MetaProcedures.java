@@ -218,9 +218,11 @@ public final class MetaProcedures {
     }
     try {
       PayloadReader reader = asker.loop().payloads();
-      List<@Nullable Object> args = entry.signature.check(reader.args(arguments), realm.text());
+      ValueBound bound = new ValueBound();
+      List<@Nullable Object> args =
+          entry.signature.check(reader.args(arguments, bound), realm.text());
       entry.procedure.handle(
-          new MetaCall(asker, procedure, args, reader.kwargs(arguments), answers));
+          new MetaCall(asker, procedure, args, reader.kwargs(arguments, bound), answers));
     } catch (Refusal refusal) {
       answers.error(refusal.error(), refusal.payload());
     } catch (ProtocolViolation e) {

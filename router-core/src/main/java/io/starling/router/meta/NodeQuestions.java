@@ -227,7 +227,7 @@ public final class NodeQuestions {
 
   @SuppressWarnings("NullAway") // Values that were read may be null, which their type cannot tell.
   private List<@Nullable Object> arguments(Payload payload) {
-    return loop.payloads().args(payload);
+    return loop.nodeArguments(payload);
   }
 
   /** A node cannot be reached any more: nobody waits for it. */

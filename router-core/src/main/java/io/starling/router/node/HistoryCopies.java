@@ -74,7 +74,7 @@ final class HistoryCopies {
     if (!asked.procedure().equals(COPY)) {
       return false;
     }
-    List<?> arguments = loop.payloads().args(asked.payload());
+    List<?> arguments = loop.nodeArguments(asked.payload());
     if (realms.apply(asked.realm()) == null) {
       reply(from, asked, HistoryStorage.REFUSED);
       return true;

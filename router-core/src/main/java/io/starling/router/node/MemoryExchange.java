@@ -227,7 +227,7 @@ final class MemoryExchange {
     if (realm == null) {
       return false;
     }
-    List<Object> arguments = loop.payloads().args(asked.payload());
+    List<Object> arguments = loop.nodeArguments(asked.payload());
     if (isOfAnotherIncarnation(arguments, realm)) {
       tell(from, asked.realm(), new Part(List.of(), null), asked.question());
       return true;

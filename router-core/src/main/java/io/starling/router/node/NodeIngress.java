@@ -76,7 +76,7 @@ final class NodeIngress {
     if (!asked.procedure().equals(KEEP_UP)) {
       return false;
     }
-    Long number = (Long) loop.payloads().args(asked.payload()).getFirst();
+    Long number = (Long) loop.nodeArguments(asked.payload()).getFirst();
     Replied reply = new Replied(asked.question(), null, Payload.EMPTY);
     IngressBatch ingressBatch = open.remove(new Key(from, number));
     if (ingressBatch == null) {

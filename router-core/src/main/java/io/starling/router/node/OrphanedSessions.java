@@ -124,13 +124,13 @@ final class OrphanedSessions {
   boolean answer(RemoteNode from, Asked asked) {
     Payload answer;
     if (asked.procedure().equals(GUARD)) {
-      take(from, loop.payloads().args(asked.payload()));
+      take(from, loop.nodeArguments(asked.payload()));
       answer = Payload.EMPTY;
     } else if (asked.procedure().equals(REVIVE)) {
-      Long number = (Long) loop.payloads().args(asked.payload()).getFirst();
+      Long number = (Long) loop.nodeArguments(asked.payload()).getFirst();
       answer = Payload.of(guardian.revive(from.process(), number));
     } else if (asked.procedure().equals(EPOCHS)) {
-      String process = (String) loop.payloads().args(asked.payload()).getFirst();
+      String process = (String) loop.nodeArguments(asked.payload()).getFirst();
       answer =
           Payload.of(
               guardian.epochs(UUID.fromString(process)).entrySet().stream()

@@ -96,7 +96,7 @@ public final class NodeRelays {
 
   @SuppressWarnings("NullAway") // Values that were read may be null, which their type cannot tell.
   private List<@Nullable Object> arguments(Relayed message) {
-    return sessions.loop().payloads().args(message.payload());
+    return sessions.loop().nodeArguments(message.payload());
   }
 
   /** A node cannot be reached any more. */

@@ -2,6 +2,7 @@ package io.starling.router.scenario;
 
 import io.starling.router.port.Outlet;
 import io.starling.wamp.serializer.PayloadReader;
+import io.starling.wamp.serializer.ValueBound;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +38,7 @@ final class TestOutlet implements Outlet {
 
   @Override
   public Taken take(Outgoing event, Consumer<@Nullable Failure> then) {
-    taken.add(event.topic() + " " + new PayloadReader(100).args(event.payload()));
+    taken.add(event.topic() + " " + new PayloadReader(100).args(event.payload(), new ValueBound()));
     if (answer == Taken.LATER) {
       waiting.add(then);
     }

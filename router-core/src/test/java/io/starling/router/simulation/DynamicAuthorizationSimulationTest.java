@@ -23,6 +23,7 @@ import io.starling.wamp.message.Role;
 import io.starling.wamp.message.SerializerFormat;
 import io.starling.wamp.message.Subscribed;
 import io.starling.wamp.serializer.PayloadReader;
+import io.starling.wamp.serializer.ValueBound;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
@@ -145,7 +146,8 @@ class DynamicAuthorizationSimulationTest {
       client.onReceive(
           received -> {
             if (received.message() instanceof Invocation invocation) {
-              Object uri = new PayloadReader(64).args(invocation.payload()).get(1);
+              Object uri =
+                  new PayloadReader(64).args(invocation.payload(), new ValueBound()).get(1);
               if (!uri.equals("com.ask.silence")) {
                 client.sendJson(
                     "[70,%d,{},[{\"allow\":%s,\"cache\":%s}]]"

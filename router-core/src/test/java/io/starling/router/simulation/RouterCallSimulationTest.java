@@ -14,6 +14,7 @@ import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.PeerRoles;
 import io.starling.wamp.message.Role;
 import io.starling.wamp.message.SerializerFormat;
+import io.starling.wamp.serializer.ValueBound;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -128,6 +129,8 @@ class RouterCallSimulationTest {
   }
 
   private static Object number(SimulatedRouter router, Invocation invocation) {
-    return new io.starling.wamp.serializer.PayloadReader(64).args(invocation.payload()).getFirst();
+    return new io.starling.wamp.serializer.PayloadReader(64)
+        .args(invocation.payload(), new ValueBound())
+        .getFirst();
   }
 }

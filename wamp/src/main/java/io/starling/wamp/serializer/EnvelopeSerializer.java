@@ -56,12 +56,12 @@ final class EnvelopeSerializer implements Serializer {
 
   @Override
   public List<Object> args(Payload payload) {
-    return payloads.args(payload);
+    return payloads.args(payload, new ValueBound(Long.MAX_VALUE));
   }
 
   @Override
   public Map<String, Object> kwargs(Payload payload) {
-    return payloads.kwargs(payload);
+    return payloads.kwargs(payload, new ValueBound(Long.MAX_VALUE));
   }
 
   @Override

@@ -16,6 +16,10 @@ import java.util.function.LongConsumer;
 /**
  * Makes values of payloads of any format; see {@link ValuePayload} for their types.
  *
+ * <p>Parsed values can take 100 times their encoded size, so every method that creates them needs a
+ * memory argument: a reservation from the node's budget, or a {@link ValueBound} if the values are
+ * dropped at once.
+ *
  * <p>Threads: belongs to one thread.
  */
 public final class PayloadReader {
@@ -40,17 +44,9 @@ public final class PayloadReader {
   /**
    * Returns the positional arguments, may hold nulls; the list is the caller's.
    *
+   * @param memory is charged with each value before it is created, and throws to refuse it
    * @throws io.starling.wamp.message.ProtocolViolation when a value cannot be made, as a string
    *     that stands for a binary value and is not base64
-   */
-  public List<Object> args(Payload payload) {
-    return args(payload, bytes -> {});
-  }
-
-  /**
-   * Returns the positional arguments as {@link #args(Payload)}.
-   *
-   * @param memory is told about how many bytes are needed before they are taken, and may throw
    */
   public List<Object> args(Payload payload, LongConsumer memory) {
     return switch (payload) {
@@ -70,13 +66,9 @@ public final class PayloadReader {
   /**
    * Returns the keyword arguments, may hold nulls; the map is the caller's.
    *
+   * @param memory as in {@link #args}
    * @throws io.starling.wamp.message.ProtocolViolation as {@link #args}
    */
-  public Map<String, Object> kwargs(Payload payload) {
-    return kwargs(payload, bytes -> {});
-  }
-
-  /** Returns the keyword arguments, counted as in {@link #args(Payload, LongConsumer)}. */
   public Map<String, Object> kwargs(Payload payload, LongConsumer memory) {
     return switch (payload) {
       case ValuePayload values -> new LinkedHashMap<>(values.kwargs());
@@ -101,7 +93,7 @@ public final class PayloadReader {
    */
   public long parsedSize(Payload payload) {
     return switch (payload) {
-      case ValuePayload _ -> 0;
+      case ValuePayload values -> 0;
       case EncodedPayload encoded ->
           parsedSize(encoded, ValueKind.LIST, encoded.argsIndex(), encoded.argsLength())
               + parsedSize(encoded, ValueKind.DICT, encoded.kwargsIndex(), encoded.kwargsLength());

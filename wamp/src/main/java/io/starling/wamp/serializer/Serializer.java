@@ -61,6 +61,9 @@ public interface Serializer {
   /**
    * Returns the positional arguments of a payload as application values; mutable, may be empty.
    *
+   * <p>This method and {@link #kwargs} do not limit memory, and are for client applications. Code
+   * that runs in a node uses {@link PayloadReader}.
+   *
    * @param payload a payload of any format
    * @throws ProtocolViolation when a value is well-formed but cannot be an application value: a
    *     binary value in JSON that is not base64, a key that is neither string nor integer, an

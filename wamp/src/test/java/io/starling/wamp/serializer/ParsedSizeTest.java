@@ -9,11 +9,22 @@ import io.starling.wamp.message.SerializerFormat;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongConsumer;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class ParsedSizeTest {
+
+  @Test
+  void noPublicMethodParsesWithoutAMemoryArgument() {
+    assertThat(PayloadReader.class.getMethods())
+        .filteredOn(method -> Set.of(List.class, Map.class).contains(method.getReturnType()))
+        .isNotEmpty()
+        .allSatisfy(method -> assertThat(method.getParameterTypes()).contains(LongConsumer.class));
+  }
 
   @ParameterizedTest
   @EnumSource

@@ -42,8 +42,8 @@ class ValueCodecTest {
     Payload payload = codec.argument(codec.write(VALUE));
 
     PayloadReader reader = new PayloadReader(10);
-    assertThat(reader.args(payload)).containsExactly(VALUE);
-    assertThat(reader.kwargs(payload)).isEmpty();
+    assertThat(reader.args(payload, new ValueBound())).containsExactly(VALUE);
+    assertThat(reader.kwargs(payload, new ValueBound())).isEmpty();
   }
 
   @ParameterizedTest
