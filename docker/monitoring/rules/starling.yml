@@ -146,6 +146,10 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations: {summary: "{{ $labels.instance }} refuses publications until consumers catch up: {{ $labels.subject }}"}
+      - alert: StarlingConsumerMissedEvents
+        expr: starling_alarm{name="consumer_missed_events"} == 1
+        labels: {severity: critical}
+        annotations: {summary: "The consumer {{ $labels.subject }} has lost events"}
       - alert: StarlingConsumerBehind
         expr: starling_alarm{name="consumer_behind"} == 1
         for: 5m

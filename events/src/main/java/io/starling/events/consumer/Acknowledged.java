@@ -54,11 +54,14 @@ record Acknowledged(
   Place place() {
     TreeMap<Long, Long> numbers = new TreeMap<>(read.numbers());
     open.forEach((sequence, left) -> numbers.put(sequence, left.first() - 1));
-    return new Place(read.since(), numbers);
+    return read.withNumbers(numbers);
   }
 
-  /** Returns what is done when either has done it. */
+  /** Returns what is done when either has done it. Of two generations, the later one wins. */
   Acknowledged merged(Acknowledged other) {
+    if (read.generation() != other.read.generation()) {
+      return read.generation() > other.read.generation() ? this : other;
+    }
     TreeMap<Long, SortedSet<Long>> left = new TreeMap<>();
     keep(left, other);
     other.keep(left, this);

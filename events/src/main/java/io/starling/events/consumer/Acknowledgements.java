@@ -1,13 +1,16 @@
 package io.starling.events.consumer;
 
 import io.starling.router.memory.Place;
+import io.starling.router.memory.PlaceTracker;
 import io.starling.router.memory.PlacedEvent;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /**
  * Takes down which events have come and which are done.
@@ -38,16 +41,14 @@ final class Acknowledgements {
     static final Gaps NONE = new Gaps(0, 0);
   }
 
-  /** Where sequences begin of which no event has come yet. */
-  private final long since;
-
+  private final PlaceTracker tracker;
   private final Map<Long, Sequence> sequences = new HashMap<>();
   private final Map<EventNumber, Retry> retries;
   private Gaps gaps = Gaps.NONE;
 
   /** Goes on with what was done before; events come from its {@link Acknowledged#place}. */
   Acknowledgements(Acknowledged before) {
-    since = before.read().since();
+    tracker = new PlaceTracker(before.read());
     retries = new HashMap<>(before.retries());
     Place place = before.place();
     before
@@ -73,6 +74,7 @@ final class Acknowledgements {
     if (number <= sequence.come) {
       return false;
     }
+    tracker.came(event);
     skipTo(sequence, number - 1);
     sequence.come = number;
     if (number > sequence.read) {
@@ -84,6 +86,7 @@ final class Acknowledgements {
 
   /** All events up to a place have come that ever will; returns whether that is new. */
   boolean passed(Place place) {
+    tracker.passed(place);
     boolean hasMoved = false;
     for (Map.Entry<Long, Long> reached : place.numbers().entrySet()) {
       hasMoved |= !sequences.containsKey(reached.getKey());
@@ -118,9 +121,7 @@ final class Acknowledgements {
 
   /** Returns the position after the last event that has arrived. */
   Place received() {
-    TreeMap<Long, Long> numbers = new TreeMap<>();
-    sequences.forEach((id, sequence) -> numbers.put(id, sequence.come));
-    return new Place(since, numbers);
+    return tracker.at(bySequence(sequence -> sequence.come), bySequence(sequence -> sequence.open));
   }
 
   /** An event is done. */
@@ -143,13 +144,13 @@ final class Acknowledgements {
 
   /** Returns what is done now. */
   Acknowledged now() {
-    TreeMap<Long, Long> read = new TreeMap<>();
-    TreeMap<Long, SortedSet<Long>> open = new TreeMap<>();
-    sequences.forEach(
-        (id, sequence) -> {
-          read.put(id, sequence.read);
-          open.put(id, sequence.open);
-        });
-    return new Acknowledged(new Place(since, read), open, retries);
+    SortedMap<Long, SortedSet<Long>> open = bySequence(sequence -> sequence.open);
+    return new Acknowledged(tracker.at(bySequence(sequence -> sequence.read), open), open, retries);
+  }
+
+  private <T> SortedMap<Long, T> bySequence(Function<Sequence, T> value) {
+    SortedMap<Long, T> values = new TreeMap<>();
+    sequences.forEach((id, sequence) -> values.put(id, value.apply(sequence)));
+    return values;
   }
 }

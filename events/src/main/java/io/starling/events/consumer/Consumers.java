@@ -121,7 +121,7 @@ final class Consumers implements Surroundings, AutoCloseable {
     this.budget = context.budget();
     this.progress = new ProgressWriter(store);
     this.rights = new DirectoryAuthorizer(directory);
-    this.unread = new Unread(directory, all.values());
+    this.unread = new Unread(directory);
     this.guard = guard;
     store.follow(Definition.KIND, this::takeDefinitions);
     store.follow(Report.KIND, this::takeReports);
@@ -187,9 +187,9 @@ final class Consumers implements Surroundings, AutoCloseable {
                       known == null ? new DurableConsumer(name, node) : known;
                   news.accept(consumer);
                   noteIfBusy(consumer);
+                  unread.update(consumer);
                   return consumer;
                 })));
-    unread.changed();
   }
 
   private void noteIfBusy(DurableConsumer consumer) {

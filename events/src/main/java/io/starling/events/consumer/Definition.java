@@ -1,6 +1,7 @@
 package io.starling.events.consumer;
 
 import io.starling.documents.json.Json;
+import io.starling.router.memory.Start;
 import io.starling.security.token.SecretStore.Entry;
 import io.starling.wamp.uri.Uri;
 import java.util.HashMap;
@@ -41,6 +42,11 @@ record Definition(
 
   String name() {
     return document.name();
+  }
+
+  /** Returns where the consumer starts if it has saved no progress yet. */
+  Start start() {
+    return Objects.requireNonNull(Start.of(document.start()));
   }
 
   Definition withPaused(boolean paused) {

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threads: safe for all; waits for nothing.
  */
-final class Dispatch implements EventReader {
+final class Dispatch {
 
   /** The back-off after an event's first failure. It doubles with each further failure. */
   private static final Duration BACKOFF_FIRST = Duration.ofMillis(200);
@@ -73,8 +73,7 @@ final class Dispatch implements EventReader {
 
   private final Intake intake;
   private @Nullable Window window;
-  private @Nullable Following reading;
-  private @Nullable Runnable proceed;
+  private @Nullable Reading reading;
   private State state;
   private boolean hasEnded;
 
@@ -129,29 +128,7 @@ final class Dispatch implements EventReader {
   /** Begins to read. */
   void begin() {
     Window known = window;
-    read(
-        known == null
-            ? Objects.requireNonNull(Start.of(definition.document().start()))
-            : new Start.After(known.acknowledged().place()));
-  }
-
-  private void read(Start start) {
-    Following opened =
-        surroundings
-            .source()
-            .follow(
-                definition.realm(),
-                definition.document().match(),
-                definition.document().topic(),
-                start,
-                this);
-    synchronized (lock) {
-      reading = opened;
-      if (!hasEnded) {
-        return;
-      }
-    }
-    opened.close();
+    read(known == null ? definition.start() : new Start.After(known.acknowledged().place()));
   }
 
   Definition definition() {
@@ -160,45 +137,34 @@ final class Dispatch implements EventReader {
 
   // ---------------------------------------------------------------------------- reading
 
-  @Override
-  public void begins(Place place) {
+  private void read(Start start) {
+    Reading next = new Reading();
+    ConsumerDocument document = definition.document();
     synchronized (lock) {
-      if (window == null) {
-        window = new Window(definition.document().window(), Acknowledged.upTo(place));
-      }
       if (!hasEnded) {
-        state = state.waiting(null); // What it could not read before.
+        reading = next;
+        next.following =
+            surroundings
+                .source()
+                .follow(definition.realm(), document.match(), document.topic(), start, next);
       }
     }
-    listener.turned();
-    goOn();
   }
 
-  @Override
-  public void take(List<PlacedEvent> events, Runnable more) {
-    synchronized (lock) {
-      if (hasEnded) {
-        return;
-      }
-      intake.take(Objects.requireNonNull(window), events);
-      if (intake.isStalled()) {
-        memoryRetry = now() + MEMORY_RETRY;
-      } else {
-        proceed = more;
-        state = state.waiting(null);
-      }
+  /** Closes the reading. What it still delivers is ignored, and read again later. */
+  private void stopReading() {
+    if (reading != null) {
+      reading.following.close();
+      reading = null;
     }
-    listener.progressed(); // Events that are skipped are done, and others wait from now on.
-    goOn();
   }
 
-  /** Continues reading after a stall as soon as there is memory. */
-  private void retryMemory(Window present, long now) {
+  /** Continues reading after a stall as soon as the intake allows it. */
+  private void resume(Window present, long now) {
     boolean isEmpty = present.bytes() == 0;
     boolean isDue = memoryRetry - now <= 0;
     if ((isEmpty || isDue) && intake.tryResume(present, () -> surroundings.later(this::goOn, 0))) {
-      Start start = new Start.After(present.received());
-      surroundings.later(() -> readAgain(start), 0);
+      read(new Start.After(present.received()));
       return;
     }
     if (isEmpty && isDue) {
@@ -209,54 +175,101 @@ final class Dispatch implements EventReader {
     wakeAt(memoryRetry, now);
   }
 
-  private void readAgain(Start start) {
-    Following stalled;
-    synchronized (lock) {
-      stalled = reading;
-      reading = null;
+  /** One uninterrupted read of the history. */
+  private final class Reading implements EventReader {
+
+    private Following following = () -> {};
+
+    /** Asks for the next page; null while a page is being read. */
+    private @Nullable Runnable proceed;
+
+    /** Changes the dispatch's state under its lock, unless this reading was stopped. */
+    private void ifCurrent(Runnable change) {
+      synchronized (lock) {
+        if (equals(reading)) {
+          change.run();
+        }
+      }
     }
-    if (stalled != null) {
-      stalled.close();
-      read(start);
+
+    @Override
+    public void begins(Place place) {
+      ifCurrent(
+          () -> {
+            window = window == null ? emptyWindow(place) : window;
+            state = state.waiting(null);
+          });
+      listener.turned();
+      goOn();
+    }
+
+    @Override
+    public void take(List<PlacedEvent> events, Runnable more) {
+      ifCurrent(
+          () -> {
+            intake.take(Objects.requireNonNull(window), events);
+            proceed = more;
+            state = state.waiting(null);
+            if (intake.isStalled()) {
+              memoryRetry = now() + MEMORY_RETRY;
+              stopReading();
+            }
+          });
+      listener.progressed(); // Skipped events are done, and the others wait from now on.
+      goOn();
+    }
+
+    /** Events of other topics are worth a report only to a history that waits for it. */
+    @Override
+    public void passed(Place place) {
+      ifCurrent(
+          () -> {
+            Missed before = intake.missed();
+            boolean hasMoved = intake.passed(Objects.requireNonNull(window), place);
+            if (!intake.missed().equals(before)
+                || (hasMoved && surroundings.keepsUnread(definition))) {
+              listener.progressed();
+            }
+          });
+    }
+
+    /**
+     * The numbers of the new position can equal those of events in the window. These events are
+     * processed first; reading then restarts after them, and is moved again.
+     */
+    @Override
+    public void moved(Place place) {
+      ifCurrent(
+          () -> {
+            if (Objects.requireNonNull(window).bytes() == 0) {
+              window = emptyWindow(place);
+            } else {
+              intake.drain();
+              stopReading();
+            }
+          });
+      listener.progressed();
+    }
+
+    @Override
+    public void missed(long events) {
+      ifCurrent(() -> intake.expired(events));
+    }
+
+    @Override
+    public void waits(String reason) {
+      ifCurrent(() -> state = state.waiting(reason));
+      listener.progressed();
     }
   }
 
-  /** Events of other topics are worth a report only to a history that waits for it. */
-  @Override
-  public void passed(Place place) {
-    boolean hasMoved;
-    boolean hasMissed;
-    synchronized (lock) {
-      if (window == null || hasEnded || intake.isStalled()) {
-        return;
-      }
-      Missed before = intake.missed();
-      hasMoved = intake.passed(window, place);
-      hasMissed = !intake.missed().equals(before);
-    }
-    if (hasMissed || (hasMoved && surroundings.keepsUnread(definition))) {
-      listener.progressed();
-    }
+  private Window emptyWindow(Place place) {
+    return new Window(definition.document().window(), Acknowledged.upTo(place));
   }
 
   private boolean isForCreator(KeptEvent event) {
     Creator creator = definition.creator();
     return event.receivers().include(0, CreatorRights.authid(creator), "");
-  }
-
-  @Override
-  public void missed(long events) {
-    synchronized (lock) {
-      intake.expired(events);
-    }
-  }
-
-  @Override
-  public void waits(String reason) {
-    synchronized (lock) {
-      state = state.waiting(reason);
-    }
-    listener.progressed();
   }
 
   // ---------------------------------------------------------------------------- calling
@@ -304,13 +317,13 @@ final class Dispatch implements EventReader {
     wakeAt(widens, now);
     wakeAt(isStuck ? null : present.due(), now); // Until then nothing is tried.
     if (intake.isStalled()) {
-      retryMemory(present, now);
+      resume(present, now);
     }
-    if (!present.hasRoom()) {
+    if (reading == null || !present.hasRoom()) {
       return null;
     }
-    Runnable more = proceed;
-    proceed = null;
+    Runnable more = reading.proceed;
+    reading.proceed = null;
     return more;
   }
 
@@ -417,22 +430,17 @@ final class Dispatch implements EventReader {
   private void stop(String reason) {
     state = state.waiting(reason);
     hasEnded = true;
+    stopReading();
   }
 
   /** Takes and hands out no more events; those that are open may still be done. */
   void end() {
-    Following open;
     synchronized (lock) {
       hasEnded = true;
-      open = reading;
-      reading = null;
-      proceed = null;
+      stopReading();
       if (isOver()) {
         intake.close();
       }
-    }
-    if (open != null) {
-      open.close();
     }
   }
 

@@ -36,6 +36,7 @@ final class Intake {
   private final EventMemory memory;
   private final @Nullable EventKey key;
   private @Nullable Shortage shortage;
+  private boolean isDraining;
   private Missed missed;
 
   /** Expired events before the current page. They count once the position has passed them. */
@@ -136,7 +137,12 @@ final class Intake {
   }
 
   boolean isStalled() {
-    return shortage != null;
+    return shortage != null || isDraining;
+  }
+
+  /** Stalls the intake until the window is empty. */
+  void drain() {
+    isDraining = true;
   }
 
   /**
@@ -148,7 +154,8 @@ final class Intake {
   boolean tryResume(Window window, Runnable whenGranted) {
     Shortage lacking = shortage;
     if (lacking == null) {
-      return true;
+      isDraining &= window.bytes() > 0;
+      return !isDraining;
     }
     boolean hasMemory;
     if (window.bytes() == 0) {

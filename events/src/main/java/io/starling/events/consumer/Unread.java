@@ -1,81 +1,60 @@
 package io.starling.events.consumer;
 
 import io.starling.events.EventStorage.Name;
+import io.starling.events.consumer.DurableConsumer.FullName;
 import io.starling.router.memory.Place;
 import io.starling.router.memory.Start;
-import io.starling.router.memory.TopicMatch;
 import io.starling.router.port.HistorySettings;
 import io.starling.router.port.HistorySettings.Full;
 import io.starling.security.directory.Realm;
 import io.starling.security.directory.SecurityDirectory;
-import java.util.Collection;
+import io.starling.wamp.uri.Uri;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells histories that would rather refuse new events than forget unread ones how far their
- * consumers are. What counts is what nodes have written down: there a consumer goes on when its
- * node is lost.
+ * Gives each history with {@code full: refuse} the positions of its consumers, so that it keeps
+ * their unprocessed events. Only saved positions count, because a consumer restarts from there.
  *
- * <p>Threads: safe for all; never waits.
+ * <p>Threads: safe for all; never waits for the disk.
  */
 final class Unread {
 
+  /** A consumer's subscription and saved position. */
+  private record Reader(ConsumerDocument document, Place place) {}
+
   private final SecurityDirectory directory;
-  private final Collection<DurableConsumer> consumers;
+  private final Map<Uri, InRealm> realms = new ConcurrentHashMap<>();
 
-  /** Histories ask whenever they write. Replaced, not cleared: an answer may be under way. */
-  private volatile Map<Name, List<Place>> known = new ConcurrentHashMap<>();
-
-  /**
-   * Looks at consumers.
-   *
-   * @param consumers all that there are, now and later
-   */
-  Unread(SecurityDirectory directory, Collection<DurableConsumer> consumers) {
+  Unread(SecurityDirectory directory) {
     this.directory = directory;
-    this.consumers = consumers;
-    directory.onChange(_ -> changed());
   }
 
-  /** Something else is known of consumers or histories. */
-  void changed() {
-    known = new ConcurrentHashMap<>();
-  }
-
-  /** Returns the places behind which consumers have yet to do the events of a history. */
-  List<Place> places(Name history) {
-    return known.computeIfAbsent(history, this::find);
-  }
-
-  private List<Place> find(Name history) {
-    return consumers.stream()
-        .map(consumer -> place(consumer, history))
-        .filter(Objects::nonNull)
-        .distinct()
-        .toList();
-  }
-
-  /** Returns null for a consumer that needs nothing of this history. */
-  private @Nullable Place place(DurableConsumer consumer, Name history) {
+  /** Takes up a consumer's current definition and reports. */
+  void update(DurableConsumer consumer) {
+    FullName id = consumer.id();
     Definition definition = consumer.definition();
-    if (definition == null || !definition.realm().equals(history.realm())) {
-      return null;
-    }
-    HistorySettings read = historyOf(definition);
-    if (read == null || read.match() != history.match() || !read.uri().equals(history.uri())) {
-      return null;
-    }
-    Acknowledged done = consumer.reported(definition);
-    return done == null ? beginning(definition) : done.place();
+    Place place = definition == null ? null : placeOf(consumer, definition);
+    Reader reader =
+        definition == null || place == null ? null : new Reader(definition.document(), place);
+    realms.compute(
+        id.realm(),
+        (_, known) -> {
+          InRealm realm = known == null ? new InRealm(id.realm()) : known;
+          return realm.put(id.name(), reader) ? realm : null;
+        });
   }
 
-  /** Returns where a consumer will begin that has not yet, or a place before that. */
-  private static @Nullable Place beginning(Definition definition) {
-    return switch (Objects.requireNonNull(Start.of(definition.document().start()))) {
+  /** Returns the saved position, or one at or before the start; null if it needs no old events. */
+  private static @Nullable Place placeOf(DurableConsumer consumer, Definition definition) {
+    Acknowledged done = consumer.reported(definition);
+    if (done != null) {
+      return done.place();
+    }
+    return switch (definition.start()) {
       case Start.Now _ -> null;
       case Start.Since since -> Place.at(since.time().toEpochMilli());
       case Start.After after -> after.place();
@@ -83,17 +62,95 @@ final class Unread {
     };
   }
 
-  /** Returns whether the history of a consumer keeps what it has not read. */
-  boolean isKeptFor(Definition definition) {
-    HistorySettings read = historyOf(definition);
-    return read != null && read.full() == Full.REFUSE;
+  /** Returns the positions after which a history's consumers have unprocessed events. */
+  List<Place> places(Name history) {
+    InRealm realm = realms.get(history.realm());
+    return realm == null ? List.of() : realm.places(history);
   }
 
-  private @Nullable HistorySettings historyOf(Definition definition) {
-    Realm realm = directory.realm(definition.realm());
-    ConsumerDocument said = definition.document();
-    return realm == null
-        ? null
-        : TopicMatch.closest(realm.effectiveRouting().histories(), said.match(), said.topic());
+  /** Returns whether a consumer's history keeps its unprocessed events. */
+  boolean isKeptFor(Definition definition) {
+    InRealm realm = realms.get(definition.realm());
+    return realm != null && realm.isKeptFor(definition.name());
+  }
+
+  /** The consumers of one realm. Only a change of its histories makes it visit them all. */
+  private final class InRealm {
+
+    private final Uri uri;
+    private final Map<String, Reader> readers = new HashMap<>();
+    private final Map<String, HistorySettings> historyOf = new HashMap<>();
+    private final Map<Name, Map<String, Place>> byHistory = new HashMap<>();
+
+    /** Histories ask at every write. */
+    private final Map<Name, List<Place>> answers = new HashMap<>();
+
+    private List<HistorySettings> histories = List.of();
+    private List<HistorySettings> durable = List.of();
+
+    InRealm(Uri uri) {
+      this.uri = uri;
+    }
+
+    /** Replaces or removes a consumer, and returns whether any consumer is left. */
+    synchronized boolean put(String name, @Nullable Reader reader) {
+      HistorySettings before = historyOf.remove(name);
+      if (before != null) {
+        placesIn(before).remove(name);
+        answers.remove(nameOf(before));
+      }
+      if (reader == null) {
+        readers.remove(name);
+      } else {
+        readers.put(name, reader);
+        assign(name, reader);
+      }
+      return !readers.isEmpty();
+    }
+
+    synchronized List<Place> places(Name history) {
+      refresh();
+      return answers.computeIfAbsent(
+          history,
+          _ -> byHistory.getOrDefault(history, Map.of()).values().stream().distinct().toList());
+    }
+
+    synchronized boolean isKeptFor(String name) {
+      refresh();
+      HistorySettings history = historyOf.get(name);
+      return history != null && history.full() == Full.REFUSE;
+    }
+
+    private void assign(String name, Reader reader) {
+      HistorySettings history =
+          reader.place.historyAmong(durable, reader.document.match(), reader.document.topic());
+      if (history != null) {
+        historyOf.put(name, history);
+        placesIn(history).put(name, reader.place);
+        answers.remove(nameOf(history));
+      }
+    }
+
+    private void refresh() {
+      Realm realm = directory.realm(uri);
+      List<HistorySettings> current =
+          realm == null ? List.of() : realm.effectiveRouting().histories();
+      if (!current.equals(histories)) {
+        histories = current;
+        durable = current.stream().filter(HistorySettings::durable).toList();
+        historyOf.clear();
+        byHistory.clear();
+        answers.clear();
+        readers.forEach(this::assign);
+      }
+    }
+
+    private Map<String, Place> placesIn(HistorySettings history) {
+      return byHistory.computeIfAbsent(nameOf(history), _ -> new HashMap<>());
+    }
+
+    private Name nameOf(HistorySettings history) {
+      return new Name(uri, history.match(), history.uri());
+    }
   }
 }

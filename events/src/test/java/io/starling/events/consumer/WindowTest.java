@@ -123,7 +123,7 @@ class WindowTest {
     offer(next, event(1, 5), null);
     open(next, 0).forEach(next::done);
 
-    assertThat(next.acknowledged()).isEqualTo(Acknowledged.upTo(Place.START.with(1, 5)));
+    assertThat(next.acknowledged()).isEqualTo(Acknowledged.upTo(Place.START.after(event(1, 5))));
   }
 
   /**
@@ -146,7 +146,7 @@ class WindowTest {
     Set<PlacedEvent> sinceWritten = new HashSet<>();
     Acknowledged written = NOTHING;
     long now = 0;
-    while (!written.equals(Acknowledged.upTo(new Place(0, new TreeMap<>(published))))) {
+    while (!written.place().numbers().equals(published)) {
       Window window = new Window(1 + random.nextInt(8), written);
       Place from = written.place();
       List<PlacedEvent> coming =

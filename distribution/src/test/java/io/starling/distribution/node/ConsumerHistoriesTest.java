@@ -1,0 +1,137 @@
+package io.starling.distribution.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.starling.client.PublishRequest;
+import io.starling.client.WampClient;
+import io.starling.client.auth.Authentication;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A consumer of a whole node while its histories are edited. */
+@Timeout(120)
+class ConsumerHistoriesTest {
+
+  private static final String TOPIC = "com.shop.sold";
+  private static final String PROCEDURE = "com.billing.on_sold";
+  private static final Duration PATIENCE = Duration.ofSeconds(40);
+
+  private static final String REALMS =
+      """
+      realms:
+        - uri: shop
+          authmethods: [wampcra]
+          users: [{username: ann, password: secret}]
+          grants:
+            - {permissions: [wamp.publish, wamp.subscribe, wamp.call, wamp.register], uri: com., match: prefix, roles: all}
+            - {permissions: [wamp.call], uri: starling., match: prefix, roles: [ann]}
+          sources: [{usernames: all, authmethod: wampcra, cidr: 0.0.0.0/0}]
+      """;
+
+  private final List<Object> processed = new CopyOnWriteArrayList<>();
+  private TestNode node;
+  private WampClient ann;
+
+  @BeforeEach
+  void start(@TempDir Path directory) throws IOException {
+    node = TestNode.start(directory, REALMS);
+    ann = node.join("shop", Authentication.wampCra("ann", "secret"));
+    admin(
+        "history.set",
+        Map.of(
+            "uri", "com.shop.", "match", "prefix", "durable", true, "full", "refuse", "events", 5));
+  }
+
+  @AfterEach
+  void stop() {
+    node.close();
+  }
+
+  private Object admin(String procedure, Object... args) {
+    return ann.call("starling." + procedure, args).join().value();
+  }
+
+  private void createConsumer() {
+    admin("consumer.create", Map.of("name", "billing", "topic", TOPIC, "procedure", PROCEDURE));
+  }
+
+  private void addNarrowerHistory() {
+    admin("history.set", Map.of("uri", TOPIC, "durable", true));
+  }
+
+  private boolean tryPublish(long number) {
+    return ann.publish(PublishRequest.to(TOPIC).withArgs(number).withAcknowledge())
+        .handle((_, refusal) -> refusal == null)
+        .join();
+  }
+
+  private void publish(long first, long last) {
+    for (long number = first; number <= last; number++) {
+      long next = number;
+      await().pollDelay(Duration.ZERO).atMost(PATIENCE).until(() -> tryPublish(next));
+    }
+  }
+
+  private void work() {
+    ann.register(PROCEDURE, invocation -> processed.add(invocation.args().getFirst())).join();
+  }
+
+  private void awaitEachOnce(long last) {
+    await().atMost(PATIENCE).until(() -> processed.contains(last));
+    assertThat(processed).isEqualTo(LongStream.rangeClosed(1, last).boxed().toList());
+    assertThat(((Map<?, ?>) admin("consumer.get", "billing")).get("missed")).isEqualTo(0L);
+  }
+
+  @Test
+  void aNarrowerHistoryNeitherHidesWaitingEventsNorRepeatsProcessedOnes() {
+    createConsumer();
+    publish(1, 5);
+
+    addNarrowerHistory();
+
+    assertThat(tryPublish(6)).as("the full history still protects its five events").isFalse();
+    work();
+    awaitEachOnce(5);
+    publish(6, 7);
+    awaitEachOnce(7);
+
+    admin("history.delete", TOPIC);
+
+    publish(8, 8);
+    awaitEachOnce(8);
+  }
+
+  @Test
+  void eventsInFlightWhenTheirHistoryIsDeletedAreProcessedOnce() {
+    addNarrowerHistory();
+    createConsumer();
+    CompletableFuture<Object> release = new CompletableFuture<>();
+    ann.register(
+            PROCEDURE,
+            invocation -> {
+              processed.add(invocation.args().getFirst());
+              return invocation.args().getFirst().equals(2L) ? release : null;
+            })
+        .join();
+    publish(1, 3);
+    await().until(() -> processed.size() == 2);
+
+    admin("history.delete", TOPIC);
+    publish(4, 4);
+    release.complete(null);
+
+    awaitEachOnce(4);
+  }
+}
