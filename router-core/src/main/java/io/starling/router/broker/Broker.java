@@ -83,7 +83,7 @@ public final class Broker implements MetaEvents {
     publications.addTo(procedures);
     tails.addTo(procedures);
     new SubscriptionMeta(rules, topics, histories, siblings).addTo(procedures);
-    new HistoryMeta(rules, topics, histories, tails).addTo(procedures);
+    new HistoryMeta(rules, topics, histories, tails, retained.incarnation()).addTo(procedures);
     new HistoryUpkeep(histories).addTo(procedures);
     new RetentionMeta(rules, retained).addTo(procedures);
     new TopicMeta(rules, retained, written).addTo(procedures);

@@ -39,7 +39,12 @@ final class HistoryMeta {
   private final Histories histories;
   private final HistoryTails tails;
 
-  HistoryMeta(Rules rules, Topics topics, Histories histories, HistoryTails tails) {
+  /** How often a realm of this name was deleted before this one was created. */
+  private final int incarnation;
+
+  HistoryMeta(
+      Rules rules, Topics topics, Histories histories, HistoryTails tails, int incarnation) {
+    this.incarnation = incarnation;
     this.rules = rules;
     this.topics = topics;
     this.histories = histories;
@@ -220,7 +225,12 @@ final class HistoryMeta {
                 call,
                 EVENTS,
                 call.forOthers(
-                    view.arguments(List.of(bounds.after(), bounds.before(), view.createdMillis()))),
+                    view.arguments(
+                        List.of(
+                            bounds.after(),
+                            bounds.before(),
+                            view.createdMillis(),
+                            (long) incarnation))),
                 HistoryMeta::events,
                 replies -> answer(call, query, here, replies)));
   }
@@ -240,9 +250,16 @@ final class HistoryMeta {
     }
   }
 
-  /** The list of a request has the two bounds, and from newer nodes the user's creation time. */
+  /**
+   * The list of a request has the two bounds. Newer nodes add the user's creation time and the
+   * realm's incarnation: a node that was offline may still have an earlier realm of the same name.
+   */
   private void tellEvents(MetaCall call) {
     List<?> more = call.list(HistoryView.MORE);
+    if (more.size() > 3 && (Long) more.get(3) != incarnation) {
+      call.result(List.of());
+      return;
+    }
     find(
         call,
         HistoryView.of(call).createdAt(more.size() > 2 ? (Long) more.get(2) : 0),
