@@ -50,6 +50,11 @@ record CopyPage(long sequence, long oldest, long latest, long first, List<Journa
     return out.array();
   }
 
+  /** Returns whether a written page belongs to a {@link Repair} and has no events to store. */
+  static boolean isRepairQuestion(ByteBuffer page) {
+    return page.remaining() == HEADER && read(page.duplicate()).isOfRepair();
+  }
+
   /** Returns the sequence of a written page. */
   static long sequence(byte[] page) {
     return ByteBuffer.wrap(page).getLong();

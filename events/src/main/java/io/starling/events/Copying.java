@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.concurrent.Executor;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -159,14 +158,10 @@ final class Copying {
     return missing == 0;
   }
 
-  /**
-   * Returns up to which number the events of a log have been on enough nodes: later ones get their
-   * copies from here. Empty while too few nodes have answered.
-   */
-  synchronized OptionalLong done(EventLog log) {
-    return missing == 0 && log.sequence() == sequence
-        ? OptionalLong.of(needed - 1)
-        : OptionalLong.empty();
+  /** Returns up to which number the events of a log will not be sent again from here. */
+  synchronized long done(EventLog log) {
+    long reached = chosen().stream().mapToLong(holder -> holder.last).min().orElse(0);
+    return log.sequence() == sequence ? Math.max(needed - 1, Math.min(reached, last)) : 0;
   }
 
   /** Returns whether there are events that fewer nodes have than shall. */

@@ -17,7 +17,6 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
-import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -419,8 +418,13 @@ final class Recording {
   }
 
   /** See {@link Copying#done}. */
-  OptionalLong copied(EventLog log) {
+  long copied(EventLog log) {
     return copying.done(log);
+  }
+
+  /** See {@link Copying#hasNodes}. */
+  boolean hasEnoughHolders() {
+    return copying.hasNodes();
   }
 
   /** Returns whether there are events that are on fewer nodes than they shall be. */

@@ -1,15 +1,10 @@
 package io.starling.events;
 
-import io.starling.router.memory.HistoryStorage;
 import io.starling.router.port.RemoteNode;
-import io.starling.store.log.JournalEntry;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
@@ -37,9 +32,6 @@ final class Repair {
   /** Between attempts. */
   private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(3);
 
-  /** Nodes answer much sooner, or the link does for them. */
-  private static final long ANSWER_MINUTES = 1;
-
   /** What a node has of a history. */
   interface Logs {
 
@@ -49,8 +41,11 @@ final class Repair {
     /** Returns the copies of other nodes' events; waits for the disk. */
     List<Stretch> held() throws IOException;
 
-    /** Returns the own events that {@link Copying} is done with; null while that is not known. */
-    @Nullable Stretch own() throws IOException;
+    /** Returns the own events that {@link Copying} will not send again. */
+    Stretch own() throws IOException;
+
+    /** Returns whether enough nodes accept new events. Until then {@link #own} may grow. */
+    boolean hasEnoughHolders();
   }
 
   /** The events of a log from one number to another. */
@@ -58,9 +53,6 @@ final class Repair {
 
   /** What an attempt holds for. */
   private record Cluster(Set<UUID> processes, int copies) {}
-
-  /** How far a node has a sequence without a gap, from the number on that it was asked for. */
-  private record Answer(RemoteNode node, long last) {}
 
   private final String name;
   private final Copying.Nodes nodes;
@@ -138,66 +130,13 @@ final class Repair {
 
   /** Returns whether nothing is left to be looked at. */
   private boolean repairAll(List<RemoteNode> others, int wanted) throws IOException {
+    RepairPass pass = RepairPass.ofRepair(nodes, others, wanted, () -> lacksCopies = true);
     for (Stretch copy : logs.held()) {
-      repair(copy, others, wanted);
+      pass.replicate(copy);
     }
-    Stretch own = logs.own();
-    if (own != null) {
-      repair(own, others, wanted);
-    }
-    return own != null;
-  }
-
-  /** Has so many other nodes keep some events. */
-  private void repair(Stretch events, List<RemoteNode> others, int wanted) throws IOException {
-    EventLog log = events.log;
-    long next = events.first;
-    while (next <= events.last) {
-      List<Answer> answers = ask(others, log.sequence(), next);
-      if (answers.stream().anyMatch(answer -> answer.last == OWNED)) {
-        return;
-      }
-      Answer needed = answers.get(wanted - 1);
-      if (needed.last >= next) {
-        next = needed.last + 1;
-      } else {
-        lacksCopies = true;
-        send(log, next, events.last, answers);
-      }
-      next = Math.max(next, log.oldest()); // Meanwhile the oldest are forgotten.
-    }
-  }
-
-  /** Returns the answers of all, those first that have most. Each sequence prefers other nodes. */
-  private List<Answer> ask(List<RemoteNode> others, long sequence, long number) {
-    CopyPage question = CopyPage.ofRepair(sequence, number, List.of());
-    List<CompletableFuture<Answer>> asked = new ArrayList<>();
-    others.forEach(node -> asked.add(send(node, question)));
-    return asked.stream()
-        .map(CompletableFuture::join)
-        .sorted(
-            Comparator.comparingLong(Answer::last)
-                .reversed()
-                .thenComparingInt(answer -> Copying.rank(answer.node, sequence)))
-        .toList();
-  }
-
-  /** Sends some events to the first node that has said that it lacks them. */
-  private void send(EventLog log, long first, long last, List<Answer> answers) throws IOException {
-    if (answers.stream().anyMatch(answer -> answer.last == HistoryStorage.REFUSED)) {
-      throw new IOException("a node does not tell what it has");
-    }
-    RemoteNode to =
-        answers.stream().filter(answer -> answer.last < first).findFirst().orElseThrow().node;
-    List<JournalEntry> events = log.page(first).stream().limit(last - first + 1).toList();
-    if (send(to, CopyPage.ofRepair(log.sequence(), first, events)).join().last < first) {
-      throw new IOException(to.name() + " does not keep the events");
-    }
-  }
-
-  private CompletableFuture<Answer> send(RemoteNode to, CopyPage page) {
-    CompletableFuture<Answer> answer = new CompletableFuture<>();
-    nodes.send(to, page.write(), last -> answer.complete(new Answer(to, last)));
-    return answer.orTimeout(ANSWER_MINUTES, TimeUnit.MINUTES);
+    boolean isComplete = logs.hasEnoughHolders();
+    pass.replicate(logs.own());
+    pass.requireComplete();
+    return isComplete;
   }
 }

@@ -6,9 +6,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.function.LongConsumer;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -73,7 +71,9 @@ final class Replicas {
   void keep(byte[] events, LongConsumer then) {
     long generation = files.generation(); // Read before the mark is checked against it.
     ByteBuffer ours = incarnation.open(events);
-    if (ours == null || !work.takeCopy(events.length)) {
+    // A node without room still says what it has, or others could not tell what to repair.
+    long bytes = ours != null && CopyPage.isRepairQuestion(ours) ? 0 : events.length;
+    if (ours == null || (bytes > 0 && !work.takeCopy(bytes))) {
       then.accept(HistoryStorage.REFUSED);
       return;
     }
@@ -91,7 +91,7 @@ final class Replicas {
                 .addKeyValue("error", failure)
                 .log("copies of another node are not written");
           } finally {
-            work.giveCopy(events.length);
+            work.giveCopy(bytes);
             then.accept(last);
           }
         });
@@ -115,10 +115,14 @@ final class Replicas {
     }
 
     @Override
-    public @Nullable Stretch own() throws IOException {
+    public Stretch own() throws IOException {
       EventLog own = files.own(recording.settings());
-      OptionalLong copied = recording.copied(own);
-      return copied.isPresent() ? upTo(copied.getAsLong(), own) : null;
+      return upTo(recording.copied(own), own);
+    }
+
+    @Override
+    public boolean hasEnoughHolders() {
+      return recording.hasEnoughHolders();
     }
 
     private Stretch upTo(long last, EventLog log) throws IOException {

@@ -1,5 +1,7 @@
 package io.starling.events;
 
+import static org.awaitility.Awaitility.await;
+
 import io.starling.router.loop.Stamps;
 import io.starling.router.memory.EventHistory;
 import io.starling.router.memory.EventHistory.Entry;
@@ -57,6 +59,7 @@ final class CopiedNode implements RemoteNode, RemoteRoutes, HistoryContext, Auto
   private volatile List<Place> readers = List.of();
   private int incarnation;
   private long generation;
+  private EventSettings limits = EventSettings.DEFAULT;
   private volatile boolean isOlder;
   private volatile Duration clockError = Duration.ZERO;
 
@@ -73,8 +76,7 @@ final class CopiedNode implements RemoteNode, RemoteRoutes, HistoryContext, Auto
 
   private EventStorage open() {
     starts.incrementAndGet();
-    EventStorage opened =
-        new EventStorage(folder, EventSettings.DEFAULT, JournalKeys.NONE, clock(), this);
+    EventStorage opened = new EventStorage(folder, limits, JournalKeys.NONE, clock(), this);
     opened.setGeneration(generation());
     opened.copyBy(
         new HistoryStorage.Copier() {
@@ -130,6 +132,12 @@ final class CopiedNode implements RemoteNode, RemoteRoutes, HistoryContext, Auto
   /** Starts the node again with a clock that is ahead by this much; negative for behind. */
   void restartWithClock(Duration error) {
     restart(_ -> clockError = error);
+  }
+
+  /** Starts the node again with a disk that has no room for more events. */
+  void fillDisk() {
+    restart(_ -> limits = new EventSettings(limits.queueSize(), Long.MAX_VALUE));
+    await().until(() -> !storage.hasSpace());
   }
 
   /** Starts the node again with an empty disk. */

@@ -151,6 +151,33 @@ class RepairTest {
   }
 
   @Test
+  void aFullNodeDoesNotBlockTheRepairOfAnEmptyOne() {
+    CopiedNode publisher = node(2);
+    CopiedNode emptied = node(2);
+    publish(publisher, 1, 50);
+    node(2).fillDisk();
+
+    emptied.loseDisk();
+
+    awaitCopies(50, 2);
+    assertThat(emptied.followed()).isEqualTo(ids(1, 50));
+  }
+
+  @Test
+  void healthyNodesAreRepairedWhileAFullOneLeavesTooFewReplicas() {
+    CopiedNode publisher = node(3);
+    CopiedNode emptied = node(3);
+    publish(publisher, 1, 50);
+    node(3).fillDisk();
+    publish(publisher, 51, 60);
+
+    emptied.loseDisk();
+
+    soon().untilAsserted(() -> assertThat(emptied.followed()).isEqualTo(ids(1, 60)));
+    soon().untilAsserted(() -> assertThat(publisher.storage().copiesMissing()).hasSize(1));
+  }
+
+  @Test
   void whatIsClearedGoesFromRepairedCopiesAsWell() {
     CopiedNode publisher = node(2);
     CopiedNode other = node(2);
