@@ -342,7 +342,8 @@ final class EventFiles {
       throws IOException {
     Map<CopyName, EventLog> all = copies(bounds);
     for (CopyName name : repairsOf(page.sequence(), all)) {
-      if (Objects.requireNonNull(all.get(name)).latest() < page.oldest()) {
+      long latest = Objects.requireNonNull(all.get(name)).latest();
+      if (Math.max(latest, name.first()) < page.oldest()) { // A new one is still empty.
         delete(name, all);
       }
     }

@@ -24,10 +24,13 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -40,7 +43,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The durable histories of a node, each in a folder of its own, and its retained events.
  *
- * <p>Threads: safe for all. {@link #sweep} and {@link #close} wait for the disk.
+ * <p>Threads: safe for all. {@link #sweep}, {@link #handOver} and {@link #close} wait for the disk.
  */
 public final class EventStorage implements HistoryStorage, AutoCloseable {
 
@@ -76,6 +79,7 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
   /** The current generation of each history that was ever deleted. */
   private final Map<Name, Long> generations = new ConcurrentHashMap<>();
 
+  private final Lock handOverLock = new ReentrantLock();
   private volatile @Nullable Copier copier;
   private volatile @Nullable Supplier<Collection<Name>> named;
 
@@ -202,6 +206,32 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
       then.accept(REFUSED);
     } else {
       history.replicas().keep(copy.events(), then);
+    }
+  }
+
+  /** The first round moves the bulk while clients still publish, and the second moves the rest. */
+  @Override
+  public void handOver() throws IOException {
+    handOverLock.lock();
+    boolean isDone = false;
+    try {
+      handOverAll();
+      work.setLeaving(true);
+      handOverAll();
+      isDone = true;
+    } finally {
+      work.setLeaving(isDone);
+      handOverLock.unlock();
+    }
+  }
+
+  private void handOverAll() throws IOException {
+    for (Map.Entry<Name, DurableHistory> history : open.entrySet()) {
+      try {
+        history.getValue().replicas().handOver();
+      } catch (IOException | CompletionException failure) {
+        throw new IOException("history " + history.getKey() + ": " + failure.getMessage(), failure);
+      }
     }
   }
 

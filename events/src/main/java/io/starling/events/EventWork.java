@@ -54,6 +54,7 @@ final class EventWork implements AutoCloseable {
   private final AtomicLong copies = new AtomicLong();
   private final AtomicBoolean hasStarted = new AtomicBoolean();
   private volatile boolean hasSpace = true;
+  private volatile boolean isLeaving;
 
   /**
    * Makes it without any thread.
@@ -198,7 +199,16 @@ final class EventWork implements AutoCloseable {
 
   /** Returns whether more events may wait, and the disk has room for them. */
   boolean hasRoom() {
-    return hasSpace && queued.get() < settings.queueSize();
+    return hasSpace && !isLeaving && queued.get() < settings.queueSize();
+  }
+
+  /** Sets whether the node is leaving its cluster, and so acknowledges no more events. */
+  void setLeaving(boolean leaves) {
+    isLeaving = leaves;
+  }
+
+  boolean isLeaving() {
+    return isLeaving;
   }
 
   /** Returns whether the disk has as much room as shall be left. */

@@ -10,6 +10,7 @@ import io.starling.router.port.HistorySettings.Full;
 import io.starling.router.port.HistorySettings.MissingCopies;
 import io.starling.router.port.Outlet.Failure;
 import io.starling.router.port.Outlet.Taken;
+import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -184,6 +185,10 @@ final class Recording {
 
   /** Says when all events so far are on this disk and on those of other nodes. */
   Taken whenStored(Consumer<@Nullable Failure> then) {
+    if (work.isLeaving()) { // The hand-over may have missed the event.
+      then.accept(new Failure(WampUris.UNAVAILABLE, "this node is leaving the cluster"));
+      return Taken.LATER;
+    }
     return await(safe, then) ? Taken.LATER : Taken.AT_ONCE;
   }
 

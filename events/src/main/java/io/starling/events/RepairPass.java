@@ -30,19 +30,24 @@ final class RepairPass {
   private final Copying.Nodes nodes;
   private final List<RemoteNode> others;
   private final int wanted;
+  private final boolean trustsOwner;
   private final Runnable onShortage;
 
   /** The names of the nodes that have refused. They get no more events in this pass. */
   private final Set<String> refusing = new TreeSet<>();
 
-  private boolean trustsOwner;
   private boolean isComplete = true;
 
   private RepairPass(
-      Copying.Nodes nodes, List<RemoteNode> others, int wanted, Runnable onShortage) {
+      Copying.Nodes nodes,
+      List<RemoteNode> others,
+      int wanted,
+      boolean trustsOwner,
+      Runnable onShortage) {
     this.nodes = nodes;
     this.others = others;
     this.wanted = wanted;
+    this.trustsOwner = trustsOwner;
     this.onShortage = onShortage;
   }
 
@@ -54,9 +59,12 @@ final class RepairPass {
    */
   static RepairPass ofRepair(
       Copying.Nodes nodes, List<RemoteNode> others, int wanted, Runnable onShortage) {
-    RepairPass pass = new RepairPass(nodes, others, wanted, onShortage);
-    pass.trustsOwner = true;
-    return pass;
+    return new RepairPass(nodes, others, wanted, true, onShortage);
+  }
+
+  /** Returns a pass for a node that leaves. The owner of a sequence counts as one replica. */
+  static RepairPass ofHandOver(Copying.Nodes nodes, List<RemoteNode> others, int wanted) {
+    return new RepairPass(nodes, others, wanted, false, () -> {});
   }
 
   /** Gets these events onto enough other nodes, or onto as many as accept them. */

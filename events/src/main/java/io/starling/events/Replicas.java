@@ -2,6 +2,7 @@ package io.starling.events;
 
 import io.starling.events.Repair.Stretch;
 import io.starling.router.memory.HistoryStorage;
+import io.starling.router.port.RemoteNode;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -14,7 +15,7 @@ import org.slf4j.LoggerFactory;
  * The replicas of one history: stores the events that other nodes send, and restores replicas that
  * were lost.
  *
- * <p>Threads: safe for all; never waits for the disk.
+ * <p>Threads: safe for all. Only {@link #handOver} waits.
  */
 final class Replicas {
 
@@ -37,6 +38,7 @@ final class Replicas {
   private final Recording recording;
   private final EventWork work;
   private final EventFiles files;
+  private final Copying.Nodes nodes;
   private final Listener listener;
   private final Repair repair;
 
@@ -53,6 +55,7 @@ final class Replicas {
     this.recording = recording;
     this.work = work;
     this.files = files;
+    this.nodes = nodes;
     this.listener = listener;
     this.repair = new Repair(name, nodes, new Logs(), work);
   }
@@ -73,7 +76,7 @@ final class Replicas {
     ByteBuffer ours = incarnation.open(events);
     // A node without room still says what it has, or others could not tell what to repair.
     long bytes = ours != null && CopyPage.isRepairQuestion(ours) ? 0 : events.length;
-    if (ours == null || (bytes > 0 && !work.takeCopy(bytes))) {
+    if (ours == null || work.isLeaving() || (bytes > 0 && !work.takeCopy(bytes))) {
       then.accept(HistoryStorage.REFUSED);
       return;
     }
@@ -92,9 +95,39 @@ final class Replicas {
                 .log("copies of another node are not written");
           } finally {
             work.giveCopy(bytes);
-            then.accept(last);
+            then.accept(work.isLeaving() ? HistoryStorage.REFUSED : last);
           }
         });
+  }
+
+  /** Returns when other nodes have all replicas of the events that are stored here. */
+  void handOver() throws IOException {
+    recording.stored().join();
+    String trouble = recording.trouble();
+    if (trouble != null) {
+      throw new IOException("queued events cannot be written: " + trouble);
+    }
+    List<Stretch> stored = new ArrayList<>();
+    for (EventLog log : files.all(recording.settings())) {
+      stored.add(upTo(log.latest(), log));
+    }
+    List<RemoteNode> others = nodes.reachable();
+    if (others.isEmpty()) {
+      if (!nodes.isWhole() && stored.stream().anyMatch(events -> events.first() <= events.last())) {
+        throw new IOException("no other node is reachable");
+      }
+      return; // The last member of a cluster keeps its events.
+    }
+    int wanted = Math.min(recording.settings().copies(), others.size());
+    RepairPass pass = RepairPass.ofHandOver(nodes, others, wanted);
+    for (Stretch events : stored) {
+      pass.replicate(events);
+    }
+    pass.requireComplete();
+  }
+
+  private Stretch upTo(long last, EventLog log) throws IOException {
+    return new Stretch(log, log.firstShown(recording.oldestMillis()), last);
   }
 
   /** The events that readers can get from this node. */
@@ -123,10 +156,6 @@ final class Replicas {
     @Override
     public boolean hasEnoughHolders() {
       return recording.hasEnoughHolders();
-    }
-
-    private Stretch upTo(long last, EventLog log) throws IOException {
-      return new Stretch(log, log.firstShown(recording.oldestMillis()), last);
     }
   }
 }

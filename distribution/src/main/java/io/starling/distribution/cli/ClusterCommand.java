@@ -8,6 +8,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code starling cluster}. */
@@ -74,10 +75,15 @@ final class ClusterCommand {
   @Command(
       name = "leave",
       description =
-          "Removes the node from the cluster that the command talks to; the node stops. It can join"
-              + " again with an empty data directory only.")
-  int leave(@Mixin AdminOptions admin) {
-    return admin.run("cluster.leave", List.of());
+          "Moves the node's durable events to other nodes, removes the node from the cluster and"
+              + " stops it. It can join again with an empty data directory only.")
+  int leave(
+      @Mixin AdminOptions admin,
+      @Option(
+              names = "--force",
+              description = "Leaves even if durable events cannot be moved to other nodes.")
+          boolean force) {
+    return admin.run("cluster.leave", List.of(), force ? Map.of("force", true) : Map.of());
   }
 
   /** Returns the members for people. */

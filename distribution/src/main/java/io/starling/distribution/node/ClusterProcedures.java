@@ -1,6 +1,7 @@
 package io.starling.distribution.node;
 
 import static io.starling.administration.AdminProcedure.ofMaster;
+import static io.starling.administration.Argument.flag;
 import static io.starling.administration.Argument.text;
 
 import io.starling.administration.AdminCall;
@@ -8,23 +9,31 @@ import io.starling.administration.AdminException;
 import io.starling.administration.AdminProcedure;
 import io.starling.cluster.ClusterNode;
 import io.starling.cluster.port.ClusterMember;
+import io.starling.router.memory.HistoryStorage;
+import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The procedures {@code starling.cluster.*}. */
 final class ClusterProcedures {
 
+  private static final Logger LOG = LoggerFactory.getLogger(ClusterProcedures.class);
+
   private final @Nullable ClusterNode cluster;
+  private final HistoryStorage histories;
 
   /**
    * Makes them.
    *
    * @param cluster null for a node that is alone
    */
-  ClusterProcedures(@Nullable ClusterNode cluster) {
+  ClusterProcedures(@Nullable ClusterNode cluster, HistoryStorage histories) {
+    this.histories = histories;
     this.cluster = cluster;
   }
 
@@ -37,8 +46,9 @@ final class ClusterProcedures {
             .tells("cluster.member_forgotten")
             .at("DELETE /cluster/members/{name}"),
         ofMaster("cluster.leave", this::leave)
+            .keywords(flag("force"))
             .tells("cluster.member_left")
-            .at("POST /cluster/leave"));
+            .at("POST /cluster/leave?force"));
   }
 
   private Map<String, @Nullable Object> status() {
@@ -76,7 +86,20 @@ final class ClusterProcedures {
   }
 
   private Object leave(AdminCall call) {
-    return remove(call, joined().members().getFirst());
+    ClusterMember self = joined().members().getFirst();
+    try {
+      histories.handOver();
+    } catch (IOException failure) {
+      String problem = "durable events cannot be moved to other nodes: " + failure.getMessage();
+      if (!call.flagKeyword("force")) {
+        throw AdminException.invalid(
+            problem
+                + ". The node stays in the cluster. Try again, or use force to accept the loss of"
+                + " its replicas");
+      }
+      LOG.atWarn().addKeyValue("error", problem).log("the node is forced to leave with replicas");
+    }
+    return remove(call, self);
   }
 
   private ClusterNode joined() {

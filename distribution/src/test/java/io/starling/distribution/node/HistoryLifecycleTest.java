@@ -1,6 +1,7 @@
 package io.starling.distribution.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.starling.client.CallRequest;
@@ -81,6 +82,37 @@ class HistoryLifecycleTest {
         awaitEvents(other, "new of a", "new of b");
         awaitEvents(one, "new of a", "new of b");
       }
+    }
+  }
+
+  @Test
+  void aNodeMovesItsEventsAwayBeforeItLeaves() throws IOException {
+    try (TestNode one = TestNode.start(first, REALMS, TestNode.clustered("a"))) {
+      setHistory(root(one), 1);
+      try (TestNode leaving = TestNode.start(second, REALMS, TestNode.joining("b", one))) {
+        publish(leaving, "only on b");
+
+        root(leaving).call("starling.cluster.leave").join();
+      }
+
+      awaitEvents(one, "only on b");
+    }
+  }
+
+  @Test
+  void aNodeThatCannotMoveItsEventsLeavesOnlyByForce() throws IOException {
+    try (TestNode one = TestNode.start(first, REALMS, TestNode.clustered("a"))) {
+      WampClient root = root(one);
+      setHistory(root, 1);
+      TestNode.start(second, REALMS, TestNode.joining("b", one)).close();
+      publish(one, "only on a");
+
+      assertThatThrownBy(() -> root.call("starling.cluster.leave").join())
+          .hasMessageContainingAll(TOPIC, "The node stays in the cluster");
+
+      CallRequest forced =
+          CallRequest.to("starling.cluster.leave").withKwargs(Map.of("force", true));
+      assertThat(root.call(forced).join().args()).singleElement().extracting("name").isEqualTo("a");
     }
   }
 }

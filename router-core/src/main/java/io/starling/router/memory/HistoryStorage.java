@@ -5,13 +5,14 @@ import io.starling.router.port.HistorySettings;
 import io.starling.router.port.RemoteNode;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
+import java.io.IOException;
 import java.util.List;
 import java.util.function.LongConsumer;
 
 /**
  * Keeps histories that outlive the node.
  *
- * <p>Threads: safe for all; never waits for a disk.
+ * <p>Threads: safe for all; only {@link #handOver} waits for a disk.
  */
 @FunctionalInterface
 public interface HistoryStorage {
@@ -66,6 +67,14 @@ public interface HistoryStorage {
 
   /** Says who has other nodes keep copies. */
   default void copyBy(Copier copier) {}
+
+  /**
+   * Copies all stored events to other nodes, so that this node can leave its cluster. Waits until
+   * they are there. The node then refuses new events.
+   *
+   * @throws IOException if some events cannot be copied; the node keeps accepting events
+   */
+  default void handOver() throws IOException {}
 
   /**
    * Keeps events of another node.
