@@ -25,6 +25,21 @@ record CopyPage(long sequence, long oldest, long latest, long first, List<Journa
     return new CopyPage(sequence, 0, 0, first, events);
   }
 
+  /** Asks a node for replacements of damaged events; see {@link Scrubbing}. */
+  static CopyPage ofDamage(long sequence, Ranges.Range damaged) {
+    return new CopyPage(sequence, 0, damaged.last(), damaged.first(), List.of());
+  }
+
+  /** Returns replacements for damaged events. */
+  static CopyPage ofReplacements(long sequence, long first, List<JournalEntry> events) {
+    return new CopyPage(sequence, 0, first + events.size() - 1, first, events);
+  }
+
+  /** Returns whether it asks for replacements of damaged events, or contains them. */
+  boolean isAboutDamage() {
+    return isOfRepair() && latest > 0;
+  }
+
   /** Returns whether it belongs to a {@link Repair}: numbers begin with 1. */
   boolean isOfRepair() {
     return oldest == 0;

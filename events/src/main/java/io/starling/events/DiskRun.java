@@ -69,8 +69,9 @@ record DiskRun(
   }
 
   private boolean yieldsTo(DiskRun other) {
+    long firstIntact = from + entries.stream().takeWhile(EventLog::isLost).count();
     return other.sequence == sequence
-        && other.from <= to()
+        && other.from < firstIntact
         && !other.entries.isEmpty()
         && !other.isDamaged();
   }

@@ -239,7 +239,7 @@ final class EventFiles {
         return repair(page, ofGeneration, bounds);
       }
     }
-    forgetRepaired(page, bounds);
+    forgetRepaired(page.sequence(), page.oldest(), bounds);
     EventLog copy = copy(page, ofGeneration, bounds);
     if (copy == null) {
       return 0;
@@ -311,6 +311,17 @@ final class EventFiles {
     }
   }
 
+  /** Stores replacements for damaged events, like the events of a repair. */
+  void keepReplacements(CopyPage page, long ofGeneration, HistorySettings bounds)
+      throws IOException {
+    synchronized (repairing) {
+      EventLog copy = repaired(page, ofGeneration, bounds);
+      synchronized (copy) {
+        copy.follow(page.first(), page.events());
+      }
+    }
+  }
+
   /** Returns the copy that a repair goes on with, or a new one. */
   private synchronized EventLog repaired(CopyPage page, long ofGeneration, HistorySettings bounds)
       throws IOException {
@@ -338,12 +349,12 @@ final class EventFiles {
   }
 
   /** Deletes what repairs have brought, when the original has forgotten all of it. */
-  private synchronized void forgetRepaired(CopyPage page, HistorySettings bounds)
+  private synchronized void forgetRepaired(long sequence, long oldest, HistorySettings bounds)
       throws IOException {
     Map<CopyName, EventLog> all = copies(bounds);
-    for (CopyName name : repairsOf(page.sequence(), all)) {
+    for (CopyName name : repairsOf(sequence, all)) {
       long latest = Objects.requireNonNull(all.get(name)).latest();
-      if (Math.max(latest, name.first()) < page.oldest()) { // A new one is still empty.
+      if (Math.max(latest, name.first()) < oldest) { // A new one is still empty.
         delete(name, all);
       }
     }
@@ -391,6 +402,10 @@ final class EventFiles {
    */
   synchronized void tidy(HistorySettings bounds) throws IOException {
     long unixMillis = work.retention().millis(bounds.time());
+    EventLog mine = own;
+    if (mine != null) {
+      forgetRepaired(mine.sequence(), mine.oldest(), bounds);
+    }
     Map<CopyName, EventLog> present = copies(bounds);
     openMissing(present, bounds);
     Iterator<Map.Entry<CopyName, EventLog>> all = present.entrySet().iterator();

@@ -54,6 +54,9 @@ final class EventLog implements Closeable {
   private final long segment;
   private final long sequence;
 
+  /** The events that were found to be unreadable since the log was opened. */
+  private final Ranges damaged = new Ranges();
+
   /** The most events that are shown; on disk a segment more may be left. */
   private volatile int shownMax;
 
@@ -168,7 +171,7 @@ final class EventLog implements Closeable {
   }
 
   private void append(List<JournalEntry> events) throws IOException {
-    journal.append(events);
+    noteLost(journal.append(events) - events.size() + 1, events);
     long first = times.isEmpty() ? events.getFirst().millis() : times.getFirst();
     long latest = events.getLast().millis();
     long before = times.isEmpty() ? first : times.getLast();
@@ -220,6 +223,7 @@ final class EventLog implements Closeable {
       try {
         List<JournalEntry> events = reader.next(Integer.MAX_VALUE, bytes);
         if (!events.isEmpty() || from < journal.first()) {
+          noteLost(from, events);
           return events;
         }
       } catch (DamagedException damage) {
@@ -227,8 +231,34 @@ final class EventLog implements Closeable {
           throw damage;
         }
       }
-      return Collections.nCopies(Math.toIntExact(reader.skip()), LOST); // None at the end.
+      return Collections.nCopies(Math.toIntExact(skipDamage(reader)), LOST); // None at the end.
     }
+  }
+
+  private long skipDamage(JournalReader reader) throws IOException {
+    long first = reader.number();
+    long skipped = reader.skip();
+    damaged.add(Math.max(first, oldest()), first + skipped - 1);
+    return skipped;
+  }
+
+  private void noteLost(long first, List<JournalEntry> events) {
+    for (int i = 0; i < events.size(); i++) {
+      if (isLost(events.get(i))) {
+        damaged.add(first + i, first + i);
+      }
+    }
+  }
+
+  /** Returns whether an entry is the placeholder for an event that could not be read. */
+  static boolean isLost(JournalEntry entry) {
+    return entry.bytes().length == 0;
+  }
+
+  /** Returns the events that were found to be unreadable, unless they were evicted since. */
+  List<Ranges.Range> damaged() {
+    damaged.remove(0, first() - 1);
+    return damaged.list();
   }
 
   /** Forgets all events before a number, as soon as a file has no others. */
@@ -265,7 +295,7 @@ final class EventLog implements Closeable {
 
   /** Returns the number of the first event behind a place. */
   private long next(Place place) throws IOException {
-    return place.has(sequence) ? place.of(sequence) + 1 : journal.since(place.since());
+    return place.has(sequence) ? place.of(sequence) + 1 : journal.since(place.newSequencesSince());
   }
 
   /** Returns how many events are held for readers. */
@@ -388,16 +418,16 @@ final class EventLog implements Closeable {
     }
   }
 
-  private static List<JournalEntry> next(JournalReader reader, int most) throws IOException {
+  private List<JournalEntry> next(JournalReader reader, int most) throws IOException {
     while (true) {
       try {
         List<JournalEntry> events = reader.next(most, BYTES_AT_ONCE);
-        if (!events.isEmpty() || reader.skip() == 0) { // Whole files may be missing.
+        if (!events.isEmpty() || skipDamage(reader) == 0) { // Whole files may be missing.
           return events;
         }
       } catch (DamagedException damage) {
         LOG.atError().addKeyValue("error", damage.getMessage()).log("an event is left out");
-        if (reader.skip() == 0) {
+        if (skipDamage(reader) == 0) {
           throw damage;
         }
       }
@@ -420,7 +450,17 @@ final class EventLog implements Closeable {
       from = Math.max(from, firstShown(since));
       events = page(from, bytes);
     }
-    return new DiskRun(sequence, isOwn, from, last, events);
+    return new DiskRun(sequence, isOwn, from, last, untilDamage(events));
+  }
+
+  /** Ends a run before damage, so that another log can supply the damaged events. */
+  private static List<JournalEntry> untilDamage(List<JournalEntry> events) {
+    for (int i = 1; i < events.size(); i++) {
+      if (isLost(events.get(i)) && !isLost(events.get(i - 1))) {
+        return events.subList(0, i);
+      }
+    }
+    return events;
   }
 
   /**

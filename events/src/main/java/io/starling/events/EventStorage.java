@@ -29,6 +29,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongConsumer;
@@ -55,6 +56,7 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
   /** Says since when no settings name a history: the time of this file. */
   private static final String UNNAMED = "unnamed";
 
+  private static final long SCRUB_BYTES_PER_SECOND = 4 << 20;
   private static final long CLOSE_SECONDS = 10;
   private static final long NAMES_SECONDS = 10;
   private static final Duration RETAINED_PAUSE = Duration.ofSeconds(1);
@@ -79,6 +81,7 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
   /** The current generation of each history that was ever deleted. */
   private final Map<Name, Long> generations = new ConcurrentHashMap<>();
 
+  private final AtomicBoolean isScrubbing = new AtomicBoolean();
   private final Lock handOverLock = new ReentrantLock();
   private volatile @Nullable Copier copier;
   private volatile @Nullable Supplier<Collection<Name>> named;
@@ -156,6 +159,20 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
     for (DurableHistory history : open.values()) {
       history.recording().lookAround();
       history.replicas().check();
+    }
+    if (isScrubbing.compareAndSet(false, true)) {
+      work.repair(this::scrub);
+    }
+  }
+
+  private void scrub() {
+    try {
+      long left = SCRUB_BYTES_PER_SECOND;
+      for (DurableHistory history : open.values()) {
+        left = history.replicas().scrubbing().step(left);
+      }
+    } finally {
+      isScrubbing.set(false);
     }
   }
 
@@ -280,10 +297,21 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
 
   /** Returns the histories whose latest events are on fewer nodes than they shall be. */
   public Map<String, String> copiesMissing() {
-    return those(
-        history -> history.replicas().areMissing(),
-        "its events are on fewer nodes than `copies` says: too few can be reached, or lost copies"
-            + " are being made again");
+    Map<String, String> missing =
+        those(
+            history -> history.replicas().areMissing(),
+            "its events are on fewer nodes than `copies` says: too few can be reached, or lost"
+                + " copies are being made again");
+    open.forEach(
+        (name, history) -> {
+          long damaged = history.replicas().scrubbing().damagedEvents();
+          if (damaged > 0) {
+            missing.put(
+                name.toString(),
+                "damaged events on this node that no other node has replaced yet: " + damaged);
+          }
+        });
+    return missing;
   }
 
   /** Returns the histories that refuse publications until consumers have done more. */

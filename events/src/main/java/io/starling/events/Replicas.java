@@ -41,6 +41,7 @@ final class Replicas {
   private final Copying.Nodes nodes;
   private final Listener listener;
   private final Repair repair;
+  private final Scrubbing scrubbing;
 
   Replicas(
       String name,
@@ -58,6 +59,11 @@ final class Replicas {
     this.nodes = nodes;
     this.listener = listener;
     this.repair = new Repair(name, nodes, new Logs(), work);
+    this.scrubbing = new Scrubbing(name, files, recording, nodes);
+  }
+
+  Scrubbing scrubbing() {
+    return scrubbing;
   }
 
   /** Starts a repair if one is due. Called once a second. */
@@ -84,10 +90,7 @@ final class Replicas {
         () -> {
           long last = HistoryStorage.REFUSED;
           try {
-            CopyPage page = CopyPage.read(ours);
-            recording.heard(page);
-            last = files.keep(page, generation, recording.settings());
-            listener.stored(last, page);
+            last = store(CopyPage.read(ours), generation);
           } catch (IOException | RuntimeException failure) {
             LOG.atWarn()
                 .addKeyValue("history", name)
@@ -98,6 +101,17 @@ final class Replicas {
             then.accept(work.isLeaving() ? HistoryStorage.REFUSED : last);
           }
         });
+  }
+
+  private long store(CopyPage page, long generation) throws IOException {
+    if (page.isAboutDamage()) {
+      scrubbing.handle(page, generation);
+      return 0;
+    }
+    recording.heard(page);
+    long last = files.keep(page, generation, recording.settings());
+    listener.stored(last, page);
+    return last;
   }
 
   /** Returns when other nodes have all replicas of the events that are stored here. */

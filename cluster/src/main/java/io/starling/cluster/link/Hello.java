@@ -56,6 +56,9 @@ record Hello(
     /** The first version in which nodes mark durable events with their history's generation. */
     private static final int KNOWS_HISTORY_GENERATIONS = 5;
 
+    /** The first version in which nodes exchange replacements for damaged events. */
+    private static final int REPLACES_DAMAGED_EVENTS = 5;
+
     /** Returns whether a node that speaks these keeps retained events of others. */
     boolean keepEvents() {
       return max >= KEEPS_EVENTS;
@@ -81,6 +84,11 @@ record Hello(
     /** Returns whether a node that speaks these marks events with their history's generation. */
     boolean knowHistoryGenerations() {
       return max >= KNOWS_HISTORY_GENERATIONS;
+    }
+
+    /** Returns whether a node that speaks these exchanges replacements for damaged events. */
+    boolean replaceDamagedEvents() {
+      return max >= REPLACES_DAMAGED_EVENTS;
     }
 
     /** Returns whether there is a version that both speak. */

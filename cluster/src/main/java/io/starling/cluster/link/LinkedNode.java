@@ -132,6 +132,11 @@ final class LinkedNode implements RemoteNode {
   }
 
   @Override
+  public boolean replacesDamagedEvents() {
+    return versions.replaceDamagedEvents();
+  }
+
+  @Override
   public long clockOffsetMillis() {
     return clockOffsetMillis;
   }

@@ -169,7 +169,7 @@ public final class Node {
     this.lastHour = new LastHour(view, new CallQuantiles(this::showCallTimes));
     administration
         .procedures()
-        .with(new ClusterProcedures(cluster).all())
+        .with(new ClusterProcedures(cluster, features.histories()).all())
         .with(new ListenerProcedures(listeners).all())
         .with(new NodeProcedures(view, lastHour, alarms, reload).all());
     try {

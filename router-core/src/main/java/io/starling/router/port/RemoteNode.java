@@ -35,6 +35,11 @@ public interface RemoteNode {
     return true;
   }
 
+  /** Returns whether the node exchanges replacements for damaged events. */
+  default boolean replacesDamagedEvents() {
+    return true;
+  }
+
   /** Returns how many milliseconds the node's clock is ahead of this one; 0 while unknown. */
   default long clockOffsetMillis() {
     return 0;

@@ -1,0 +1,144 @@
+package io.starling.events;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.starling.router.port.HistorySettings;
+import io.starling.router.port.HistorySettings.MissingCopies;
+import io.starling.wamp.uri.MatchPolicy;
+import io.starling.wamp.uri.Uri;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Single damaged events are found and replaced from other nodes. */
+class ScrubbingTest {
+
+  /** A segment is full after several hundred events. */
+  private static final HistorySettings SETTINGS =
+      new HistorySettings(
+          MatchPolicy.EXACT,
+          Uri.of("com.shop.sold"),
+          0,
+          1 << 20,
+          Duration.ZERO,
+          true,
+          2,
+          MissingCopies.ACCEPT);
+
+  private static final List<Long> ALL = LongStream.rangeClosed(1, 2_000).boxed().toList();
+
+  @TempDir Path folder;
+  private final List<CopiedNode> cluster = new CopyOnWriteArrayList<>();
+  private CopiedNode owner;
+  private CopiedNode holder;
+
+  @BeforeEach
+  void publish() {
+    owner = new CopiedNode(cluster, folder, SETTINGS);
+    holder = new CopiedNode(cluster, folder, SETTINGS);
+    for (long first = 1; first < ALL.size(); first += 200) {
+      owner.publish(first, first + 199);
+      assertThat(owner.published()).isEmpty();
+    }
+  }
+
+  @AfterEach
+  void stop() {
+    cluster.forEach(CopiedNode::close);
+  }
+
+  private static ConditionFactory soon() {
+    return await().atMost(Duration.ofMinutes(1));
+  }
+
+  /** Returns the oldest segment of the owner's events on a node. */
+  private Path oldestSegment(CopiedNode node) throws IOException {
+    try (Stream<Path> files = Files.walk(folder.resolve(node.name()))) {
+      return files
+          .filter(file -> file.endsWith("log-00000000000000000001"))
+          .filter(file -> file.toFile().length() > 1_000)
+          .findFirst()
+          .orElseThrow();
+    }
+  }
+
+  private void flipBit(CopiedNode node, int offset) throws IOException {
+    Path segment = oldestSegment(node);
+    byte[] bytes = Files.readAllBytes(segment);
+    bytes[offset] ^= 1;
+    Files.write(segment, bytes);
+  }
+
+  /** Reads only what the node itself stores. */
+  private static void awaitAllEvents(CopiedNode node) {
+    soon()
+        .untilAsserted(
+            () -> {
+              assertThat(node.followed()).isEqualTo(ALL);
+              assertThat(node.ids()).isEqualTo(ALL);
+              assertThat(node.storage().copiesMissing()).isEmpty();
+            });
+  }
+
+  private static void awaitAlarm(CopiedNode node) {
+    soon()
+        .untilAsserted(
+            () ->
+                assertThat(node.storage().copiesMissing().values())
+                    .containsExactly(
+                        "damaged events on this node that no other node has replaced yet: 1"));
+  }
+
+  @Test
+  void ownerAndHolderReplaceEachOthersDamagedEvents() throws IOException {
+    flipBit(owner, 10_000);
+    flipBit(holder, 20_000);
+
+    awaitAllEvents(owner);
+    awaitAllEvents(holder);
+
+    holder.leave();
+    owner.restart();
+    assertThat(owner.followed()).isEqualTo(ALL);
+  }
+
+  @Test
+  void aSegmentThatWasCutOffIsReplaced() throws IOException {
+    Files.write(oldestSegment(holder), new byte[100]);
+
+    awaitAllEvents(holder);
+  }
+
+  @Test
+  void damageThatNoClientReadsRaisesAnAlarmUntilItIsReplaced() throws IOException {
+    holder.leave();
+    flipBit(owner, 10_000);
+    owner.restart();
+
+    awaitAlarm(owner);
+    holder.comeBack();
+
+    awaitAllEvents(owner);
+  }
+
+  @Test
+  void aReplicaOfADamagedLogGetsTheReplacementToo() throws IOException {
+    flipBit(owner, 10_000);
+    awaitAllEvents(owner);
+
+    holder.loseDisk();
+
+    awaitAllEvents(holder);
+  }
+}
