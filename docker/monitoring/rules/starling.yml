@@ -175,6 +175,10 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations: {summary: "{{ $labels.instance }} cannot share what it should over the bridge {{ $labels.subject }}: starling bridge status tells why"}
+      - alert: StarlingBridgeMisconfigured
+        expr: starling_alarm{name="bridge_misconfigured"} == 1
+        labels: {severity: warning}
+        annotations: {summary: "The bridge {{ $labels.subject }} needs a corrected document: starling alarm list shows why"}
       - alert: StarlingBridgeEventsLost
         expr: starling_alarm{name="bridge_events_lost"} == 1
         labels: {severity: critical}

@@ -13,99 +13,118 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The events of durable topics on this side that have yet to cross. Nobody counts them while they
- * wait: who asks has the history read up to the first one.
+ * The local durable events that an entry has not yet forwarded. They are not counted while they
+ * wait, so each question reads the history.
  *
- * @param names the topics
- * @param start behind what has crossed
+ * @param start the entry's position
  */
-record Backlog(Uri realm, Names names, Start start) {
+record Backlog(History history, Start start) {
 
   /** How long an operator waits for a history that is slow, or full of other topics. */
-  private static final Duration PATIENCE = Duration.ofSeconds(2);
+  static final Duration PATIENCE = Duration.ofSeconds(2);
 
-  /** Instead of a time, when the history has not told one: events may wait. */
+  /** Reported instead of a time if the history has not answered: events may be waiting. */
   private static final String UNKNOWN = "unknown";
 
-  /** Reads the topics. */
+  /** Reads the topics of an entry. */
   @FunctionalInterface
   interface History {
     Following follow(Start from, EventReader reader);
   }
 
-  /** Finds when the oldest of them was published; empty when none waits. */
-  CompletableFuture<Optional<String>> since(Router router) {
-    Uri topics = Uri.of(names.from());
-    return since(
-        (from, reader) -> router.follow(realm, names.match(), topics, from, reader), PATIENCE);
+  /**
+   * What a search has found.
+   *
+   * @param oldest when the first event was published; null if none was found
+   * @param isComplete false if the search gave up, so there may be more
+   */
+  record Found(long events, @Nullable Instant oldest, boolean isComplete) {
+
+    boolean isEmpty() {
+      return events == 0 && isComplete;
+    }
   }
 
-  CompletableFuture<Optional<String>> since(History history, Duration patience) {
-    Search<Place> end =
-        new Search<>() {
-          @Override
-          public void begins(Place place) {
-            found.complete(Optional.of(place));
-          }
-        };
-    return read(history, new Start.Now(), end, patience)
-        .thenCompose(
+  /** Returns the backlog of an outgoing entry after a position. */
+  static Backlog of(Router router, Uri realm, DurableEntry entry, String position) {
+    Start start = Start.of(position);
+    return new Backlog(
+        (from, reader) -> router.follow(realm, entry.match(), Uri.of(entry.uri()), from, reader),
+        start == null ? new Start.Earliest() : start);
+  }
+
+  /** Finds when the oldest event was published; empty if none is waiting. */
+  CompletableFuture<Optional<String>> since(Duration patience) {
+    return search(new Search(_ -> true, 1), patience)
+        .thenApply(
             found ->
                 found.isEmpty()
-                    ? CompletableFuture.completedFuture(Optional.empty())
-                    : read(history, start, new FirstEvent(found.get()), patience))
-        .exceptionally(_ -> Optional.of(UNKNOWN));
+                    ? Optional.empty()
+                    : Optional.of(found.oldest() == null ? UNKNOWN : found.oldest().toString()));
   }
 
-  private static <T> CompletableFuture<Optional<T>> read(
-      History history, Start from, Search<T> search, Duration patience) {
-    Following reading = history.follow(from, search);
+  /** Counts the events whose topics pass a filter. */
+  CompletableFuture<Found> count(Predicate<Uri> topics, Duration patience) {
+    return search(new Search(topics, Long.MAX_VALUE), patience);
+  }
+
+  private CompletableFuture<Found> search(Search search, Duration patience) {
+    Following reading = history.follow(start, search);
     return search
-        .found
-        .orTimeout(patience.toMillis(), TimeUnit.MILLISECONDS)
+        .hasReachedEnd
+        .completeOnTimeout(false, patience.toMillis(), TimeUnit.MILLISECONDS)
+        .thenApply(search::result)
         .whenComplete((_, _) -> reading.close());
   }
 
-  /** Reads until it has found something. */
-  private abstract static class Search<T> implements EventReader {
+  private static final class Search implements EventReader {
 
-    final CompletableFuture<Optional<T>> found = new CompletableFuture<>();
+    final CompletableFuture<Boolean> hasReachedEnd = new CompletableFuture<>();
+    private final Predicate<Uri> topics;
+    private final long enough;
+    private long count;
+    private @Nullable Instant oldest;
+
+    Search(Predicate<Uri> topics, long enough) {
+      this.topics = topics;
+      this.enough = enough;
+    }
+
+    synchronized Found result(boolean isComplete) {
+      return new Found(count, oldest, isComplete);
+    }
+
+    @Override
+    public synchronized void take(List<PlacedEvent> events, Runnable proceed) {
+      for (PlacedEvent event : events) {
+        if (topics.test(event.event().topic()) && count++ == 0) {
+          oldest = Instant.ofEpochMilli(event.unixMillis());
+        }
+      }
+      if (count >= enough) {
+        hasReachedEnd.complete(false);
+      } else {
+        proceed.run();
+      }
+    }
+
+    @Override
+    public void caughtUp() {
+      hasReachedEnd.complete(true);
+    }
 
     @Override
     public void begins(Place place) {}
 
     @Override
-    public void take(List<PlacedEvent> events, Runnable proceed) {}
-
-    @Override
     public void missed(long events) {}
 
+    /** The router tries again, until the search runs out of patience. */
     @Override
-    public void waits(String reason) {
-      found.complete(Optional.empty());
-    }
-  }
-
-  private static final class FirstEvent extends Search<String> {
-
-    private final Place end;
-
-    FirstEvent(Place end) {
-      this.end = end;
-    }
-
-    @Override
-    public void take(List<PlacedEvent> events, Runnable proceed) {
-      found.complete(Optional.of(Instant.ofEpochMilli(events.getFirst().unixMillis()).toString()));
-    }
-
-    @Override
-    public void passed(Place place) {
-      if (place.merged(end).numbers().equals(place.numbers())) {
-        found.complete(Optional.empty());
-      }
-    }
+    public void waits(String reason) {}
   }
 }

@@ -16,15 +16,25 @@ final class BridgeAlarms {
   private static final Duration LOSS_ALARM = Duration.ofHours(1);
 
   private final Bridges bridges;
+  private final BridgeLoader loader;
 
-  BridgeAlarms(Bridges bridges) {
+  BridgeAlarms(Bridges bridges, BridgeLoader loader) {
+    this.loader = loader;
     this.bridges = bridges;
   }
 
   List<Condition> conditions() {
     return List.of(
         new Condition("bridge_down", Severity.WARNING, this::down),
-        new Condition("bridge_events_lost", Severity.CRITICAL, this::losses));
+        new Condition("bridge_events_lost", Severity.CRITICAL, this::losses),
+        new Condition("bridge_misconfigured", Severity.WARNING, this::misconfigured));
+  }
+
+  private Map<String, String> misconfigured() {
+    Map<String, String> alarms = new TreeMap<>(bridges.problems());
+    loader.unapplied().forEach((name, why) -> alarms.merge(name, why, (a, b) -> a + "; " + b));
+    alarms.replaceAll((name, problem) -> "bridge " + name + " needs correction: " + problem);
+    return alarms;
   }
 
   private Map<String, String> down() {

@@ -14,12 +14,14 @@ import org.jspecify.annotations.Nullable;
  * A document that says what crosses a bridge.
  *
  * @param document as it was loaded
+ * @param isEnabled false if loading it pauses the bridge
  * @param urls where the other side is
  * @param messageSize the largest message to send, unless the other side announces a lower limit
  */
 record BridgeDocument(
     String name,
     Map<String, @Nullable Object> document,
+    boolean isEnabled,
     List<String> urls,
     Optional<HttpProxy> proxy,
     TlsTrust trust,
@@ -49,7 +51,28 @@ record BridgeDocument(
     return switch (value) {
       case Map<?, ?> object -> shown(object);
       case List<?> list -> list.stream().map(BridgeDocument::shown).toList();
+      case String text when text.contains("://") -> Urls.redact(text);
       case null, default -> value;
     };
+  }
+
+  /** Returns a message without the secrets of any URL that it quotes. */
+  String redact(String message) {
+    String redacted = message;
+    for (String url : urls) {
+      redacted = redacted.replace(url, Urls.redact(url));
+    }
+    return redacted;
+  }
+
+  /** Returns this bridge without {@code enabled: false}. */
+  BridgeDocument enabled() {
+    if (isEnabled) {
+      return this;
+    }
+    Map<String, @Nullable Object> changed = new LinkedHashMap<>(document);
+    changed.put("enabled", true);
+    return new BridgeDocument(
+        name, changed, true, urls, proxy, trust, certificate, messageSize, realms);
   }
 }

@@ -5,7 +5,9 @@ import io.starling.administration.feature.Condition;
 import io.starling.administration.feature.Feature;
 import io.starling.administration.feature.FeatureContext;
 import io.starling.administration.feature.FeatureException;
+import io.starling.documents.Findings;
 import io.starling.router.Router;
+import io.starling.settings.ConfigException;
 import io.starling.settings.FileTrouble;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,13 +26,17 @@ public final class BridgeFeature implements Feature {
   private static final Logger LOG = LoggerFactory.getLogger(BridgeFeature.class);
 
   private final BridgeSettings settings;
+  private final FeatureContext node;
   private final Bridges bridges;
+  private final BridgeLoader loader;
   private final CompletableFuture<Router> started = new CompletableFuture<>();
 
   /** Makes it; it has the bridges that the node has kept. */
   public BridgeFeature(BridgeSettings settings, FeatureContext node) {
     this.settings = settings;
     this.bridges = new Bridges(settings, node);
+    this.node = node;
+    this.loader = new BridgeLoader(bridges, node, started::join);
   }
 
   /**
@@ -41,13 +47,31 @@ public final class BridgeFeature implements Feature {
    */
   public static List<String> check(String text) {
     List<String> warnings = new ArrayList<>();
-    Bridges.read(text, _ -> true, warnings);
+    BridgeReader.read(text, _ -> true, new Findings(), warnings);
+    return warnings;
+  }
+
+  /**
+   * Checks the files that a configuration names, as {@link #check} does.
+   *
+   * @return warnings, each starting with its file
+   * @throws ConfigException for the first file that cannot be read or has errors
+   */
+  public static List<String> checkFiles(BridgeSettings settings) {
+    List<String> warnings = new ArrayList<>();
+    for (Path file : settings.files()) {
+      try {
+        check(Files.readString(file)).forEach(warning -> warnings.add(file + ": " + warning));
+      } catch (IOException | IllegalArgumentException e) {
+        throw ConfigException.of("bridges.files", file + ": " + FileTrouble.reason(e));
+      }
+    }
     return warnings;
   }
 
   @Override
   public List<AdminProcedure> procedures() {
-    return new BridgeProcedures(bridges, started::join).all();
+    return new BridgeProcedures(bridges, loader, node.directory(), started::join).all();
   }
 
   /**
@@ -60,13 +84,11 @@ public final class BridgeFeature implements Feature {
     started.complete(router);
     for (Path file : settings.files()) {
       try {
-        List<String> warnings = new ArrayList<>();
-        bridges.load(Files.readString(file), warnings, false);
-        for (String warning : warnings) {
+        for (String warning : loader.loadFile(Files.readString(file)).warnings()) {
           LOG.atWarn()
               .addKeyValue("file", file)
               .addKeyValue("warning", warning)
-              .log("a file of bridges.files may not do what it seems to");
+              .log("a bridge file has a warning");
         }
       } catch (IOException | IllegalArgumentException e) {
         throw new FeatureException("bridges.files: " + file + ": " + FileTrouble.reason(e), e);
@@ -112,7 +134,7 @@ public final class BridgeFeature implements Feature {
 
   @Override
   public List<Condition> conditions() {
-    return new BridgeAlarms(bridges).conditions();
+    return new BridgeAlarms(bridges, loader).conditions();
   }
 
   @Override

@@ -9,8 +9,9 @@ import io.starling.administration.AdminCall;
 import io.starling.administration.AdminException;
 import io.starling.administration.AdminProcedure;
 import io.starling.administration.Pages;
-import io.starling.bridge.Bridges.Held;
+import io.starling.documents.Findings;
 import io.starling.router.Router;
+import io.starling.security.directory.SecurityDirectory;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,9 +23,14 @@ import org.jspecify.annotations.Nullable;
 final class BridgeProcedures {
 
   private final Bridges bridges;
+  private final BridgeLoader loader;
+  private final SecurityDirectory directory;
   private final Supplier<Router> router;
 
-  BridgeProcedures(Bridges bridges, Supplier<Router> router) {
+  BridgeProcedures(
+      Bridges bridges, BridgeLoader loader, SecurityDirectory directory, Supplier<Router> router) {
+    this.loader = loader;
+    this.directory = directory;
     this.bridges = bridges;
     this.router = router;
   }
@@ -33,9 +39,9 @@ final class BridgeProcedures {
   List<AdminProcedure> all() {
     return List.of(
         ofMaster("bridge.load", this::load, document("bridge"))
-            .keywords(flag("strict"))
+            .keywords(flag("strict"), flag("force"))
             .tells("bridge.loaded")
-            .at("POST /bridges?strict", "name", "/bridges")
+            .at("POST /bridges?strict&force", "name", "/bridges")
             .formerly("router.bridge.add"),
         ofMaster("bridge.check", this::check, document("bridge"))
             .at("POST /services/bridge_check")
@@ -51,7 +57,7 @@ final class BridgeProcedures {
             .tells("bridge.deleted")
             .at("DELETE /bridges/{name}")
             .formerly("router.bridge.remove"),
-        ofMaster("bridge.status", _ -> new BridgeStatus(bridges, router.get()).rows())
+        ofMaster("bridge.status", _ -> new BridgeStatus(bridges, router.get(), directory).rows())
             .at("GET /services/bridge_status")
             .formerly("router.bridge.status"),
         ofMaster("bridge.pause", call -> setPaused(call, true), text("name"))
@@ -68,18 +74,19 @@ final class BridgeProcedures {
   }
 
   private Object load(AdminCall call) {
-    List<String> warnings = new ArrayList<>();
-    String name = bridges.load(call.value(0), warnings, call.flagKeyword("strict"));
-    call.about(name);
+    BridgeLoader.Loaded loaded =
+        loader.load(call.value(0), call.flagKeyword("strict"), call.flagKeyword("force"));
+    call.about(loaded.name());
     Map<String, Object> answer = new LinkedHashMap<>();
-    answer.put("name", name);
-    answer.put("warnings", warnings);
+    answer.put("name", loaded.name());
+    answer.put("warnings", loaded.warnings());
     return answer;
   }
 
   private Object check(AdminCall call) {
     List<String> warnings = new ArrayList<>();
-    Bridges.read(call.value(0), _ -> true, warnings);
+    BridgeDocument bridge = BridgeReader.read(call.value(0), _ -> true, new Findings(), warnings);
+    warnings.addAll(BridgeAdvice.about(bridge, directory));
     return Map.of("warnings", warnings);
   }
 
@@ -89,8 +96,8 @@ final class BridgeProcedures {
     return Pages.ofFew(call, all, "name");
   }
 
-  private Held find(AdminCall call) {
-    Held found = bridges.all().get(call.text(0));
+  private StoredBridge find(AdminCall call) {
+    StoredBridge found = bridges.all().get(call.text(0));
     if (found == null) {
       throw unknown(call);
     }

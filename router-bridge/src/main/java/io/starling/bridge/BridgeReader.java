@@ -7,10 +7,9 @@ import io.starling.client.auth.Authentication;
 import io.starling.documents.Fields;
 import io.starling.documents.Findings;
 import io.starling.documents.expression.Compiler;
+import io.starling.documents.expression.Expression;
 import io.starling.documents.expression.MemoryLimit;
-import io.starling.router.memory.TopicMatch;
-import io.starling.router.port.UriPatterns;
-import io.starling.wamp.uri.MatchPolicy;
+import io.starling.documents.json.Json;
 import io.starling.wamp.uri.Uri;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -36,6 +35,12 @@ final class BridgeReader {
 
   private static final int MESSAGE_SIZE_MIN = 4096;
 
+  private static final String PLACEHOLDER =
+      "has the placeholder that the node shows in place of a secret; write the secret again";
+
+  /** Keys whose values may be written in any case. */
+  private static final Set<String> CHOICES = Set.of("match", "direction");
+
   private final Predicate<Uri> hasRealm;
   private final Findings findings;
   private final Compiler compiler;
@@ -45,36 +50,54 @@ final class BridgeReader {
    *
    * @param hasRealm whether there is a realm on this side
    */
-  BridgeReader(Predicate<Uri> hasRealm, Findings findings) {
+  private BridgeReader(Predicate<Uri> hasRealm, Findings findings) {
     this.hasRealm = hasRealm;
     this.findings = findings;
     this.compiler =
         new Compiler(
             Map.of(),
-            _ -> "expressions have no meaning here",
+            _ -> "expressions are not supported in a bridge",
             findings::fault,
             MemoryLimit.ofDocument(null));
   }
 
-  /** Reads a document; null when it has faults. */
-  @Nullable BridgeDocument read(@Nullable Object value) {
+  /**
+   * Reads a document.
+   *
+   * @param document as values or as text
+   * @param findings decides by the document's origin which mistakes are errors
+   * @param warnings receives the other mistakes
+   * @throws IllegalArgumentException with all errors
+   */
+  static BridgeDocument read(
+      @Nullable Object document,
+      Predicate<Uri> hasRealm,
+      Findings findings,
+      List<String> warnings) {
+    String text = document instanceof String written ? written : "";
+    BridgeDocument read =
+        new BridgeReader(hasRealm, findings)
+            .bridge(document instanceof String ? Json.readDocument(text) : document);
+    if (read == null) {
+      throw new IllegalArgumentException(String.join("\n", findings.faults(text)));
+    }
+    warnings.addAll(findings.warnings(text));
+    return read;
+  }
+
+  private @Nullable BridgeDocument bridge(@Nullable Object value) {
     if (!(value instanceof Map<?, ?> object)) {
-      findings.fault("", "has to be an object with name, urls and realms");
+      findings.fault("", "must be an object with name, urls and realms");
       return null;
     }
     Fields fields = fields(object, "", Set.of("realms"));
     String name = fields.name("name", null);
     List<String> urls = fields.texts("urls", List.of());
     if (urls.isEmpty()) {
-      findings.fault("", "urls is missing: where the other side is, such as wss://hub.example/ws");
+      findings.fault("", "urls is missing; list the remote router, such as wss://hub.example/ws");
     }
-    for (String url : urls) {
-      if (!url.matches("(ws|wss|rs|rss)://.+")) {
-        findings.fault(fields.pointer("urls"), url + " is not ws://, wss://, rs:// or rss://");
-      } else if (!hasHost(url)) {
-        findings.fault(fields.pointer("urls"), url + " is no URL with a host");
-      }
-    }
+    urls.forEach(url -> checkUrl(url, fields.pointer("urls")));
+    boolean isEnabled = fields.flag("enabled", true);
     Optional<HttpProxy> proxy = proxy(fields);
     Fields tls = fields.section("tls");
     String authorities = tls.text("ca", "");
@@ -86,22 +109,36 @@ final class BridgeReader {
     List<SpanDocument> realms =
         each(object, "realms", "", (realm, at) -> realm(realm, at, certificate.isPresent()));
     if (realms.isEmpty()) {
-      findings.fault("", "realms is missing: what the two sides share");
+      findings.fault("", "realms is missing; list the realms to bridge");
     }
     if (realms.stream().map(SpanDocument::realm).distinct().count() < realms.size()) {
-      findings.fault("/realms", "names a realm twice: load another bridge for the second");
+      findings.fault("/realms", "lists a realm twice; use a second bridge for the other one");
     }
     return findings.hasFaults()
         ? null
         : new BridgeDocument(
             name,
-            named(object),
+            normalized(object),
+            isEnabled,
             urls,
             proxy,
             authorities.isEmpty() ? TlsTrust.system() : TlsTrust.authorities(Path.of(authorities)),
             certificate,
             messageSize,
             realms);
+  }
+
+  private void checkUrl(String url, String at) {
+    String shown = Urls.redact(url);
+    if (url.contains(BridgeDocument.HIDDEN)) {
+      findings.unusable(at, shown + " " + PLACEHOLDER);
+    } else if (!url.matches("(ws|wss|rs|rss)://.+")) {
+      findings.fault(at, shown + " is not ws://, wss://, rs:// or rss://");
+    } else if (!hasHost(url)) {
+      findings.fault(at, shown + " is not a valid URL with a host");
+    } else if (url.matches("[a-z]+://[^/?#]*@.*")) {
+      findings.warn(at, shown + ": a login in a URL is ignored; set authid and password instead");
+    }
   }
 
   private static boolean hasHost(String url) {
@@ -126,7 +163,7 @@ final class BridgeReader {
     try {
       return url.isEmpty() ? Optional.empty() : Optional.of(HttpProxy.at(url));
     } catch (IllegalArgumentException unsound) {
-      findings.fault(fields.pointer("proxy"), "has to be http://host:port");
+      findings.fault(fields.pointer("proxy"), "must be http://host:port");
       return Optional.empty();
     }
   }
@@ -135,7 +172,7 @@ final class BridgeReader {
     String certificate = tls.text("certificate", "");
     String key = tls.text("key", "");
     if (certificate.isEmpty() != key.isEmpty()) {
-      findings.fault(tls.pointer(), "certificate and key need each other");
+      findings.fault(tls.pointer(), "certificate and key need each other; set both or neither");
     }
     return certificate.isEmpty()
         ? Optional.empty()
@@ -152,15 +189,17 @@ final class BridgeReader {
     }
     String remote = fields.name("remote_uri", uri);
     List<Authentication> logins = logins(fields, hasCertificate);
+    Optional<String> runAs =
+        fields.find("run_as") == null ? Optional.empty() : Optional.of(fields.name("run_as", null));
     fields.find("topics", "procedures");
     fields.warnOfOthers();
-    List<Share> topics = each(object, "topics", at, (share, place) -> share(share, place, true));
+    List<Share> topics = each(object, "topics", at, (share, place) -> share(share, place).topic());
     List<Share> procedures =
-        each(object, "procedures", at, (share, place) -> share(share, place, false));
+        each(object, "procedures", at, (share, place) -> share(share, place).procedure());
     if (topics.isEmpty() && procedures.isEmpty()) {
       findings.fault(at, "has neither topics nor procedures, so nothing would cross");
     }
-    return new SpanDocument(Uri.of(uri), remote, logins, topics, procedures);
+    return new SpanDocument(Uri.of(uri), remote, logins, runAs, topics, procedures);
   }
 
   /** Returns the ways to log in on the other side, the best one first. */
@@ -182,13 +221,13 @@ final class BridgeReader {
       if (cryptosign.find(name) != null) {
         findings.fault(
             cryptosign.pointer(name),
-            "is not supported: the key goes into privkey, which the node encrypts and never shows");
+            "is not supported; put the key in privkey, which the node encrypts and never shows");
       }
     }
     cryptosign.warnOfOthers();
     if (!all.isEmpty() && authid.isEmpty()) {
-      findings.fault(realm.pointer(), "authid is missing: the user on the other side");
-    } else if (all.isEmpty() && !authid.isEmpty() && !hasCertificate) {
+      findings.fault(realm.pointer(), "authid is missing; name the user on the remote side");
+    } else if (all.isEmpty() && !authid.isEmpty() && !hasCertificate && !hasSecret(realm)) {
       findings.fault(realm.pointer("authid"), "needs a password, a ticket or cryptosign");
     }
     if (all.isEmpty()) {
@@ -197,15 +236,27 @@ final class BridgeReader {
     return List.copyOf(all);
   }
 
+  private static boolean hasSecret(Fields realm) {
+    return realm.find("password", "ticket") instanceof Expression.Members;
+  }
+
   private void login(
       Fields fields,
       String name,
       Function<String, List<Authentication>> made,
       List<Authentication> all) {
+    if (fields.find(name) instanceof Expression.Members) {
+      findings.fault(
+          fields.pointer(name),
+          ("must be the secret itself, as in \"%s\": \"...\"; it cannot name a file. To keep it"
+                  + " out of files, pipe the document to 'starling bridge load -'")
+              .formatted(name));
+      return;
+    }
     String secret = fields.text(name, "");
     try {
       if (secret.equals(BridgeDocument.HIDDEN)) {
-        findings.fault(fields.pointer(name), "is what the node shows in place of a secret");
+        findings.fault(fields.pointer(name), PLACEHOLDER);
       } else if (!secret.isEmpty()) {
         all.addAll(made.apply(secret));
       }
@@ -214,77 +265,8 @@ final class BridgeReader {
     }
   }
 
-  // ------------------------------------------------------------------------------- what crosses
-
-  private Share share(Map<?, ?> object, String at, boolean isTopic) {
-    Fields fields = fields(object, at, Set.of());
-    String uri = fields.name("uri", null);
-    MatchPolicy match = choice(fields, "match", "exact", MatchPolicy::of, MatchPolicy.EXACT);
-    Direction direction =
-        choice(fields, "direction", "out", BridgeReader::direction, Direction.OUT);
-    String as = fields.name("as", uri);
-    if (match == MatchPolicy.WILDCARD && !as.equals(uri)) {
-      findings.fault(fields.pointer("as"), "renames an exact URI or a prefix, no wildcard");
-    }
-    Delivery delivery = isTopic ? delivery(fields) : Delivery.LIVE;
-    if (delivery == Delivery.RETAINED && direction == Direction.BOTH) {
-      findings.fault(fields.pointer("retain"), "needs one direction: who has the last word?");
-    }
-    if (!isTopic) {
-      fields.ignore("registration"); // Of Bondy's, where it has no effect either.
-    }
-    Names names = new Names(uri, as, match);
-    Optional<String> deadLetter = isTopic ? deadLetter(fields, names, delivery) : Optional.empty();
-    fields.warnOfOthers();
-    return new Share(names, direction, delivery, deadLetter);
-  }
-
-  private Optional<String> deadLetter(Fields topic, Names names, Delivery delivery) {
-    String uri = topic.text("dead_letter", "");
-    if (uri.isEmpty()) {
-      return Optional.empty();
-    }
-    String at = topic.pointer("dead_letter");
-    String mistake = UriPatterns.mistake(MatchPolicy.EXACT, Uri.of(uri));
-    if (mistake != null) {
-      findings.unusable(at, mistake);
-    } else if (delivery != Delivery.DURABLE) {
-      findings.unusable(at, "has no effect without \"durable\": true");
-    } else if (TopicMatch.matches(names.match(), Uri.of(names.from()), Uri.of(uri))) {
-      findings.unusable(at, "matches the entry itself; choose a topic that does not cross");
-    } else {
-      return Optional.of(uri);
-    }
-    return Optional.empty();
-  }
-
-  private Delivery delivery(Fields topic) {
-    boolean isRetained = topic.flag("retain", false);
-    boolean isDurable = topic.flag("durable", false);
-    if (isRetained && isDurable) {
-      findings.fault(topic.pointer(), "retain and durable exclude each other");
-    }
-    return isDurable ? Delivery.DURABLE : isRetained ? Delivery.RETAINED : Delivery.LIVE;
-  }
-
-  private static @Nullable Direction direction(String text) {
-    for (Direction direction : Direction.values()) {
-      if (direction.name().toLowerCase(Locale.ROOT).equals(text)) {
-        return direction;
-      }
-    }
-    return null;
-  }
-
-  private <T> T choice(
-      Fields fields, String name, String usual, Function<String, @Nullable T> meaning, T faulty) {
-    String text = fields.text(name, usual);
-    T found = meaning.apply(text);
-    if (found == null) {
-      findings.fault(fields.pointer(name), "cannot be " + text);
-      return faulty;
-    }
-    return found;
+  private ShareReader share(Map<?, ?> object, String at) {
+    return new ShareReader(fields(object, at, Set.of()), findings);
   }
 
   // ------------------------------------------------------------------------------- objects
@@ -302,6 +284,22 @@ final class BridgeReader {
     return members;
   }
 
+  /** Returns the document with its choices in lower case, which every node can read. */
+  private static Map<String, @Nullable Object> normalized(Map<?, ?> object) {
+    Map<String, @Nullable Object> members = named(object);
+    members.replaceAll(
+        (name, value) ->
+            switch (value) {
+              case String text when CHOICES.contains(name) -> text.toLowerCase(Locale.ROOT);
+              case List<?> list ->
+                  list.stream()
+                      .map(item -> item instanceof Map<?, ?> inner ? normalized(inner) : item)
+                      .toList();
+              case null, default -> value;
+            });
+    return members;
+  }
+
   private <T> List<T> each(
       Map<?, ?> object, String name, String at, BiFunction<Map<?, ?>, String, T> reading) {
     Object value = object.get(name);
@@ -312,11 +310,11 @@ final class BridgeReader {
         if (list.get(i) instanceof Map<?, ?> one) {
           all.add(reading.apply(one, pointer + "/" + i));
         } else {
-          findings.fault(pointer + "/" + i, "has to be an object");
+          findings.fault(pointer + "/" + i, "must be an object");
         }
       }
     } else if (value != null) {
-      findings.fault(pointer, "has to be a list");
+      findings.fault(pointer, "must be a list");
     }
     return List.copyOf(all);
   }

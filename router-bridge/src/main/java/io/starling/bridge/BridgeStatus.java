@@ -1,7 +1,7 @@
 package io.starling.bridge;
 
 import io.starling.router.Router;
-import io.starling.router.memory.Start;
+import io.starling.security.directory.SecurityDirectory;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -18,13 +18,15 @@ final class BridgeStatus {
 
   private final Bridges bridges;
   private final Router router;
+  private final SecurityDirectory directory;
   private final Map<SpanId, DurableLosses.Total> losses;
 
   /** The time of the oldest waiting event by topic. All searches run concurrently. */
   private final Map<Span, Map<String, CompletableFuture<Optional<String>>>> searches =
       new HashMap<>();
 
-  BridgeStatus(Bridges bridges, Router router) {
+  BridgeStatus(Bridges bridges, Router router, SecurityDirectory directory) {
+    this.directory = directory;
     this.bridges = bridges;
     this.router = router;
     this.losses = bridges.durableLosses();
@@ -50,17 +52,16 @@ final class BridgeStatus {
 
   private Map<String, CompletableFuture<Optional<String>>> search(Span span) {
     Map<String, CompletableFuture<Optional<String>>> oldest = new HashMap<>();
-    span.places()
-        .forEach(
-            (key, position) -> {
-              DurableEntry entry = DurableEntry.parse(key);
-              Start start = Start.of(position);
-              if (entry.direction() == Direction.OUT && start != null) {
-                Names names = new Names(entry.uri(), entry.uri(), entry.match());
-                oldest.put(
-                    entry.uri(), new Backlog(Uri.of(span.realm()), names, start).since(router));
-              }
-            });
+    Uri realm = Uri.of(span.realm());
+    Map<String, String> positions = span.places();
+    for (DurableEntry entry : span.durableEntries()) {
+      String position = positions.get(entry.key());
+      if (entry.direction() == Direction.OUT
+          && position != null
+          && LocalHistories.isDurable(directory.realm(realm), entry.match(), entry.uri())) {
+        oldest.put(entry.uri(), Backlog.of(router, realm, entry, position).since(Backlog.PATIENCE));
+      }
+    }
     return oldest;
   }
 

@@ -1,16 +1,12 @@
 package io.starling.bridge;
 
 import io.starling.administration.feature.FeatureContext;
-import io.starling.documents.Findings;
-import io.starling.documents.Packed;
-import io.starling.documents.json.Json;
 import io.starling.security.token.SecretStore;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -18,7 +14,6 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,28 +28,24 @@ final class Bridges {
 
   private static final Logger LOG = LoggerFactory.getLogger(Bridges.class);
   private static final String KIND = "bridge";
-  private static final String DOCUMENT = "document";
-  private static final String PAUSED = "paused";
 
   /** How soon a bridge has moved when its node is gone, as soon as others know that. */
   private static final long LOOK_MILLIS = 1000;
 
   private static final Duration STOP_MAX = Duration.ofSeconds(10);
 
-  /** A document that is in force. */
-  record Held(BridgeDocument bridge, boolean isPaused) {}
-
   /** A bridge that this node has. */
-  private record Open(Held held, List<Span> spans) {}
+  private record Open(StoredBridge held, List<Span> spans) {}
 
   private final FeatureContext node;
   private final Dialer dialer;
   private final Places places;
   private final DurableLosses losses;
   private final Map<SpanId, Ledger> ledgers = new ConcurrentHashMap<>();
+  private final Map<String, String> problems = new ConcurrentHashMap<>();
   private final Semaphore news = new Semaphore(0);
   private final Thread thread = Thread.ofVirtual().name("starling-bridges").unstarted(this::run);
-  private volatile Map<String, Held> held = Map.of();
+  private volatile Map<String, StoredBridge> held = Map.of();
   private volatile Map<String, Open> open = Map.of();
 
   /** What this node should have had when it looked last; only on its thread. */
@@ -110,7 +101,7 @@ final class Bridges {
     try {
       look();
     } catch (RuntimeException bug) {
-      LOG.atError().setCause(bug).log("bridges cannot be opened or closed");
+      LOG.atError().setCause(bug).log("cannot open or close bridges");
     }
   }
 
@@ -119,7 +110,7 @@ final class Bridges {
    * node may still have it, so that nothing crosses twice.
    */
   private void look() {
-    Map<String, Held> wanted = new TreeMap<>(held);
+    Map<String, StoredBridge> wanted = new TreeMap<>(held);
     wanted
         .values()
         .removeIf(each -> each.isPaused() || !holder(each.bridge().name()).equals(node.name()));
@@ -144,14 +135,43 @@ final class Bridges {
     open = next;
   }
 
-  private Open open(Held wanted) {
+  private Open open(StoredBridge wanted) {
     BridgeDocument bridge = wanted.bridge();
-    return new Open(wanted, bridge.realms().stream().map(realm -> open(bridge, realm)).toList());
+    return new Open(wanted, bridge.realms().stream().map(realm -> open(wanted, realm)).toList());
   }
 
-  private Span open(BridgeDocument bridge, SpanDocument realm) {
-    SpanId id = new SpanId(bridge.name(), realm.realm().text());
-    return Span.start(bridge, realm, places.of(id), ledger(id), node, dialer);
+  private Span open(StoredBridge stored, SpanDocument realm) {
+    SpanId id = new SpanId(stored.bridge().name(), realm.realm().text());
+    return Span.start(stored.bridge(), realm, saved(stored, id), ledger(id), node, dialer);
+  }
+
+  private Map<String, String> saved(StoredBridge stored, SpanId id) {
+    Map<String, String> positions =
+        new HashMap<>(stored.starts().getOrDefault(id.realm(), Map.of()));
+    positions.putAll(places.of(id));
+    return positions;
+  }
+
+  /** Returns the latest positions that this node knows for one realm of a bridge. */
+  Map<String, String> positions(StoredBridge stored, Uri realm) {
+    SpanId id = new SpanId(stored.bridge().name(), realm.text());
+    Map<String, String> positions = saved(stored, id);
+    Span span = span(id);
+    if (span != null) {
+      positions.putAll(span.places());
+    }
+    return positions;
+  }
+
+  /** Returns a span that runs on this node, or null. */
+  @Nullable Span span(SpanId id) {
+    Open bridge = open.get(id.bridge());
+    return bridge == null
+        ? null
+        : bridge.spans.stream()
+            .filter(each -> each.realm().equals(id.realm()))
+            .findAny()
+            .orElse(null);
   }
 
   /** Returns the counters of a span, which this node keeps until the bridge is deleted. */
@@ -214,14 +234,15 @@ final class Bridges {
   // ------------------------------------------------------------------------------ documents
 
   private synchronized void take(List<SecretStore.Kept> together) {
-    Map<String, Held> all = new HashMap<>(held);
+    Map<String, StoredBridge> all = new HashMap<>(held);
     for (SecretStore.Kept kept : together) {
-      SecretStore.Entry after = kept.after();
-      Held read = after == null ? null : read(after);
-      if (read != null) {
-        all.put(read.bridge().name(), read);
-      } else if (kept.before() != null) {
-        all.remove(kept.before().id());
+      SecretStore.Entry before = kept.before();
+      if (before != null) {
+        all.remove(before.id());
+        problems.remove(before.id());
+      }
+      if (kept.after() != null) {
+        read(kept.after(), all);
       }
     }
     held = Map.copyOf(all);
@@ -229,75 +250,34 @@ final class Bridges {
     news.release();
   }
 
-  /** Reads a stored document; null when it cannot be followed. */
-  private static @Nullable Held read(SecretStore.Entry entry) {
-    Findings findings = Findings.ofStored();
-    if (Packed.read(entry.value()) instanceof Map<?, ?> kept) {
-      BridgeDocument bridge = new BridgeReader(_ -> true, findings).read(kept.get(DOCUMENT));
-      if (bridge != null) {
-        return new Held(bridge, Boolean.TRUE.equals(kept.get(PAUSED)));
+  private void read(SecretStore.Entry entry, Map<String, StoredBridge> into) {
+    try {
+      StoredBridge stored = StoredBridge.read(entry.value());
+      into.put(entry.id(), stored);
+      List<String> found = stored.problems();
+      if (!found.isEmpty()) {
+        problems.put(entry.id(), String.join("; ", found));
       }
+    } catch (IllegalArgumentException unreadable) {
+      problems.put(entry.id(), "it cannot run: " + unreadable.getMessage());
     }
-    LOG.atWarn()
-        .addKeyValue("bridge", entry.id())
-        .addKeyValue("faults", String.join("; ", findings.faults("")))
-        .log("a bridge that is kept cannot be followed");
-    return null;
   }
 
-  /** Returns the documents in force, by their names. */
-  Map<String, Held> all() {
+  /** Returns the bridges by name. */
+  Map<String, StoredBridge> all() {
     return new TreeMap<>(held);
   }
 
-  /**
-   * Reads a document and keeps it, in the place of one with the same name.
-   *
-   * @param document as values or as text
-   * @param warnings takes what has no effect
-   * @return its name
-   * @throws IllegalArgumentException with all faults
-   */
-  String load(@Nullable Object document, List<String> warnings, boolean isStrict) {
-    BridgeDocument read = read(document, realm -> node.directory().realm(realm) != null, warnings);
-    if (isStrict && !warnings.isEmpty()) {
-      throw new IllegalArgumentException(String.join("\n", warnings));
-    }
-    Held present = held.get(read.name());
-    if (present == null || !present.bridge().document().equals(read.document())) {
-      keep(new Held(read, present != null && present.isPaused()));
-    }
-    return read.name();
+  /** Returns what is wrong with stored documents, by the name of their bridge. */
+  Map<String, String> problems() {
+    return Map.copyOf(problems);
   }
 
-  /**
-   * Reads a document.
-   *
-   * @param document as values or as text
-   * @param warnings takes what has no effect
-   * @throws IllegalArgumentException with all faults
-   */
-  static BridgeDocument read(
-      @Nullable Object document, Predicate<Uri> hasRealm, List<String> warnings) {
-    String text = document instanceof String written ? written : "";
-    Findings findings = new Findings();
-    BridgeDocument read =
-        new BridgeReader(hasRealm, findings)
-            .read(document instanceof String ? Json.readDocument(text) : document);
-    if (read == null) {
-      throw new IllegalArgumentException(String.join("\n", findings.faults(text)));
-    }
-    warnings.addAll(findings.warnings(text));
-    return read;
-  }
-
-  private void keep(Held kept) {
-    Map<String, Object> value = new LinkedHashMap<>();
-    value.put(DOCUMENT, kept.bridge().document());
-    value.put(PAUSED, kept.isPaused());
+  /** Stores a bridge, replacing one with the same name. */
+  void put(StoredBridge bridge) {
     SecretStore.Entry entry =
         new SecretStore.Entry(
-            node.masterRealm(), KIND, kept.bridge().name(), Packed.write(value), null);
+            node.masterRealm(), KIND, bridge.bridge().name(), bridge.write(), null);
     node.secrets()
         .change(
             writing -> {
@@ -306,11 +286,11 @@ final class Bridges {
             });
   }
 
-  /** Lets a bridge rest, or work again; false when there is none. */
+  /** Pauses or resumes a bridge; false if there is none. */
   boolean setPaused(String name, boolean isPaused) {
-    Held found = held.get(name);
-    if (found != null && found.isPaused() != isPaused) {
-      keep(new Held(found.bridge(), isPaused));
+    StoredBridge found = held.get(name);
+    if (found != null && !found.withPaused(isPaused).equals(found)) {
+      put(found.withPaused(isPaused));
     }
     return found != null;
   }
@@ -320,12 +300,14 @@ final class Bridges {
     return node.secrets()
         .change(
             writing -> {
-              Held found = held.get(name);
-              if (found == null) {
+              StoredBridge found = held.get(name);
+              if (found == null && !problems.containsKey(name)) {
                 return false;
               }
               writing.remove(node.masterRealm(), KIND, name);
-              places.forget(found.bridge(), writing);
+              if (found != null) {
+                places.forget(found.bridge(), writing);
+              }
               losses.forget(name, writing);
               return true;
             });

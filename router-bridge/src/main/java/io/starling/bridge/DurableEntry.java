@@ -6,18 +6,20 @@ import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 
 /**
  * One direction of a durable entry, which has one position.
  *
  * @param direction {@code OUT} or {@code IN}
  * @param uri the topic or pattern on the local side
+ * @param source the topic or pattern on the side that the events come from
  */
-record DurableEntry(Direction direction, MatchPolicy match, String uri) {
+record DurableEntry(Direction direction, MatchPolicy match, String uri, Uri source) {
 
   static DurableEntry of(Direction direction, Share share) {
-    return new DurableEntry(direction, share.names().match(), share.names().from());
+    Names names = share.names();
+    Uri source = Uri.of(direction == Direction.OUT ? names.from() : names.to());
+    return new DurableEntry(direction, names.match(), names.from(), source);
   }
 
   /** Returns the durable entries of a realm. */
@@ -34,15 +36,6 @@ record DurableEntry(Direction direction, MatchPolicy match, String uri) {
     return all;
   }
 
-  /** Parses a {@link #key}. */
-  static DurableEntry parse(String key) {
-    String[] parts = key.split(" ", 3);
-    return new DurableEntry(
-        Direction.valueOf(parts[0].toUpperCase(Locale.ROOT)),
-        Objects.requireNonNull(MatchPolicy.of(parts[1])),
-        parts[2]);
-  }
-
   /** Returns the key under which its position is stored. */
   String key() {
     return direction.name().toLowerCase(Locale.ROOT) + " " + match.wireName() + " " + uri;
@@ -51,6 +44,11 @@ record DurableEntry(Direction direction, MatchPolicy match, String uri) {
   /** Returns whether this entry forwards every event that another one does. */
   boolean covers(DurableEntry other) {
     return direction == other.direction
-        && TopicMatch.covers(match, Uri.of(uri), other.match, Uri.of(other.uri));
+        && TopicMatch.covers(match, source, other.match, other.source);
+  }
+
+  /** Returns whether this entry forwards the events of a topic of its source. */
+  boolean matches(Uri topic) {
+    return TopicMatch.matches(match, source, topic);
   }
 }

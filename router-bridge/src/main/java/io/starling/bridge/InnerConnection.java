@@ -7,7 +7,6 @@ import io.starling.client.ClientLoops;
 import io.starling.client.SessionListener;
 import io.starling.client.Subscription;
 import io.starling.client.WampClient;
-import io.starling.client.auth.Authentication;
 import io.starling.client.transport.Connector;
 import io.starling.client.transport.OpaquePayloads;
 import io.starling.client.transport.PayloadReader;
@@ -15,8 +14,6 @@ import io.starling.client.transport.Transport;
 import io.starling.client.transport.TransportListener;
 import io.starling.transport.LocalClient;
 import io.starling.wamp.auth.ChannelBinding;
-import io.starling.wamp.message.Authenticate;
-import io.starling.wamp.message.Challenge;
 import io.starling.wamp.message.EncodedMessage;
 import io.starling.wamp.message.Message;
 import io.starling.wamp.message.Payload;
@@ -29,7 +26,6 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
@@ -54,22 +50,18 @@ final class InnerConnection implements Connector, Transport, LocalClient.Receive
   private @Nullable LocalClient router;
   private @Nullable TransportListener listener;
 
-  /**
-   * Joins a realm of this node without a proof; once.
-   *
-   * @param authid that others see
-   */
+  /** Joins a realm of this node; may be called once. */
   CompletableFuture<WampClient> join(
       FeatureContext node,
       Uri realm,
-      String authid,
+      LocalLogin login,
       ClientLimits limits,
       SessionListener sessions) {
     LocalClient connected = node.connect(node.origin(), this);
     router = connected;
     return WampClient.connect(
         ClientConfig.builder(URL, realm.text())
-            .authentication(new Trusted(authid))
+            .authentication(login)
             .agent("starling")
             .limits(limits)
             .listener(sessions)
@@ -91,25 +83,6 @@ final class InnerConnection implements Connector, Transport, LocalClient.Receive
       bytes += subscription.waitingBytes();
     }
     return bytes;
-  }
-
-  /** The node knows by the origin of the connection who it is. */
-  private record Trusted(String name) implements Authentication {
-
-    @Override
-    public String method() {
-      return "anonymous";
-    }
-
-    @Override
-    public Optional<String> authid() {
-      return Optional.of(name);
-    }
-
-    @Override
-    public Authenticate answer(Challenge challenge) {
-      throw new IllegalArgumentException("the node asks itself for a secret");
-    }
   }
 
   private LocalClient router() {

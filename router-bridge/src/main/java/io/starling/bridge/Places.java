@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How far durable topics have crossed, as all nodes know it: whoever has a bridge next goes on from
@@ -34,7 +35,7 @@ final class Places {
     for (SecretStore.Kept change : together) {
       Entry after = change.after();
       if (after != null) {
-        all.put(after.id(), read(after));
+        all.put(after.id(), strings(Json.read(after.value())));
       } else if (change.before() != null) {
         all.remove(change.before().id());
       }
@@ -42,9 +43,10 @@ final class Places {
     kept = Map.copyOf(all);
   }
 
-  private static Map<String, String> read(Entry entry) {
+  /** Returns the positions in a stored object, by {@link DurableEntry#key}. */
+  static Map<String, String> strings(@Nullable Object stored) {
     Map<String, String> places = new TreeMap<>();
-    if (Json.read(entry.value()) instanceof Map<?, ?> written) {
+    if (stored instanceof Map<?, ?> written) {
       written.forEach((topics, place) -> places.put((String) topics, (String) place));
     }
     return places;

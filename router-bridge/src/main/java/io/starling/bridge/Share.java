@@ -7,6 +7,12 @@ import java.util.Optional;
  *
  * @param names as they are called on this side, and on the other one
  * @param delivery of topics
+ * @param isLiveByDefault whether a topic is live only because the document does not say
  * @param deadLetter the local topic for durable events that can never cross
  */
-record Share(Names names, Direction direction, Delivery delivery, Optional<String> deadLetter) {}
+record Share(
+    Names names,
+    Direction direction,
+    Delivery delivery,
+    boolean isLiveByDefault,
+    Optional<String> deadLetter) {}

@@ -149,7 +149,7 @@ final class Span {
     try (Crossings all = new Crossings();
         WampClient there = await(dialer.join(bridge, shared, all.listener(ledger.in())));
         WampClient here = await(joinLocally(inner, all.listener(ledger.out())))) {
-      String remoteName = bridge.urls().getFirst() + " " + shared.remoteRealm();
+      String remoteName = Urls.redact(bridge.urls().getFirst()) + " " + shared.remoteRealm();
       addEntries(
           all,
           End.of(here, shared.realm().text(), Integer.MAX_VALUE, inner::pace),
@@ -170,7 +170,8 @@ final class Span {
 
   private CompletableFuture<WampClient> joinLocally(
       InnerConnection inner, SessionListener listener) {
-    return inner.join(node, shared.realm(), "bridge." + bridge.name(), dialer.limits(), listener);
+    LocalLogin login = LocalLogin.of(bridge, shared, node.directory().realm(shared.realm()));
+    return inner.join(node, shared.realm(), login, dialer.limits(), listener);
   }
 
   private static <T> T await(CompletableFuture<T> future)
@@ -250,7 +251,8 @@ final class Span {
         .log("a bridge is open");
   }
 
-  private void disconnected(String reason) {
+  private void disconnected(String failure) {
+    String reason = bridge.redact(failure);
     if (outageReason == null) {
       since = Instant.now();
     }
@@ -269,6 +271,11 @@ final class Span {
   /** Returns the local realm. */
   String realm() {
     return shared.realm().text();
+  }
+
+  /** Returns the durable entries. */
+  List<DurableEntry> durableEntries() {
+    return DurableEntry.allOf(shared);
   }
 
   /** Returns the current state. */

@@ -3,6 +3,7 @@ package io.starling.bridge;
 import io.starling.client.auth.Authentication;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What a document says of a realm.
@@ -10,10 +11,12 @@ import java.util.List;
  * @param realm on this side
  * @param remoteRealm on the other one
  * @param logins the ways to log in there, the best one first
+ * @param runAs the local user whose permissions the bridge has
  */
 record SpanDocument(
     Uri realm,
     String remoteRealm,
     List<Authentication> logins,
+    Optional<String> runAs,
     List<Share> topics,
     List<Share> procedures) {}

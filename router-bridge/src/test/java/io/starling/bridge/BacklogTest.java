@@ -2,10 +2,7 @@ package io.starling.bridge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.starling.router.memory.Place;
 import io.starling.router.memory.Start;
-import io.starling.wamp.uri.MatchPolicy;
-import io.starling.wamp.uri.Uri;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -15,38 +12,28 @@ import org.junit.jupiter.api.Test;
 /** What an operator is told of events that have yet to cross. */
 class BacklogTest {
 
-  private static final Place END = Place.START.with(7, 100);
-
-  private final Backlog backlog =
-      new Backlog(
-          Uri.of("shop"),
-          new Names("com.sold", "com.sold", MatchPolicy.EXACT),
-          new Start.Earliest());
-
   @Test
   void nothingWaitsWhenTheHistoryHasOtherTopicsOnly() {
     Backlog.History history =
         (_, reader) -> {
-          reader.begins(END);
-          reader.passed(END);
+          reader.caughtUp();
           return () -> {};
         };
 
-    assertThat(backlog.since(history, Duration.ofMinutes(1)).join()).isEmpty();
+    assertThat(new Backlog(history, new Start.Earliest()).since(Duration.ofMinutes(1)).join())
+        .isEmpty();
   }
 
   @Test
   void aHistoryThatIsSlowDoesNotLookLikeAnEmptyOne() throws InterruptedException {
     CountDownLatch readings = new CountDownLatch(2);
-    Backlog.History history =
-        (_, reader) -> {
-          reader.begins(END);
-          return readings::countDown;
-        };
+    Backlog backlog = new Backlog((_, _) -> readings::countDown, new Start.Earliest());
 
-    Optional<String> since = backlog.since(history, Duration.ofMillis(1)).join();
+    Optional<String> since = backlog.since(Duration.ofMillis(1)).join();
+    Backlog.Found counted = backlog.count(_ -> true, Duration.ofMillis(1)).join();
 
     assertThat(since).contains("unknown");
+    assertThat(counted.isEmpty()).isFalse();
     assertThat(readings.await(20, TimeUnit.SECONDS)).as("both readings are closed").isTrue();
   }
 }

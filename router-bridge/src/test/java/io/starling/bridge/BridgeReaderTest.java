@@ -3,6 +3,8 @@ package io.starling.bridge;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.starling.documents.Findings;
+import java.util.ArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,6 +26,25 @@ class BridgeReaderTest {
     assertThat(BridgeFeature.check(SOUND)).isEmpty();
   }
 
+  @Test
+  void aRenamedPrefixWithoutADotShowsTheResultingUri() {
+    assertThat(BridgeFeature.check(SOUND.replace("org.", "org.plant7")))
+        .singleElement()
+        .asString()
+        .contains("com.x becomes org.plant7x");
+  }
+
+  @Test
+  void choicesMayBeUpperCaseAndAreStoredInLowerCase() {
+    String upper = SOUND.replace("both", "BOTH").replace("prefix", "Prefix");
+
+    assertThat(read(upper).document()).isEqualTo(read(SOUND).document());
+  }
+
+  private static BridgeDocument read(String text) {
+    return BridgeReader.read(text, _ -> true, new Findings(), new ArrayList<>());
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -42,9 +63,16 @@ class BridgeReaderTest {
           "direction": "both" | "direction": "both", "retain": true | needs one direction
           "direction": "in" | "as": "org.x.get" | no wildcard
           "proxy": "http://proxy.example:3128" | "proxy": "proxy.example" | http://host:port
-          hub.example/ws | hub example/ws | no URL
+          hub.example/ws | hub example/ws | not a valid URL
           "realms": [ | "realms": [{"uri": "com.shop", "topics": [{"uri": "com.t"}]}, | a realm twice
           "topics" | "topic" | topics
+          "uri": "com.", "match": "prefix" | "uri": "com.heat.*" | write 'com.heat.' with match: prefix
+          "uri": "com.", "match": "prefix" | "uri": "com.heat." | add match: prefix
+          "as": "org." | "as": "org.*" | /as (line 4)
+          "password": "secret" | "password": {"file": "plant.password"} | "password": "..."
+          hub.example/ws | hub.example/ws?api_key=(hidden) | write the secret again
+          "direction": "both" | "dead_letter": "org.dead" | no effect without
+          "direction": "both" | "durable": true, "dead_letter": "com.dead" | matches the entry itself
           """)
   void faultsAreTold(String written, String wrong, String told) {
     assertThat(SOUND).contains(written);

@@ -23,8 +23,14 @@ final class BridgeCommand {
   int load(
       @Mixin AdminOptions admin,
       @Option(names = "--strict", description = "Treats warnings as errors.") boolean strict,
+      @Option(
+              names = "--force",
+              description = "Applies an edit even if it discards waiting durable events.")
+          boolean force,
       @Parameters(paramLabel = "FILE") Path file) {
-    return admin.run("bridge.load", List.of(Documents.read(file)), Map.of("strict", strict));
+    Map<String, Object> options =
+        force ? Map.of("strict", strict, "force", true) : Map.of("strict", strict);
+    return admin.run("bridge.load", List.of(Documents.read(file)), options);
   }
 
   @Command(

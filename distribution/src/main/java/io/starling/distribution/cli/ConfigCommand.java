@@ -1,5 +1,6 @@
 package io.starling.distribution.cli;
 
+import io.starling.bridge.BridgeFeature;
 import io.starling.distribution.config.ConfigurationSources;
 import io.starling.distribution.config.Configurations;
 import io.starling.distribution.config.EffectiveConfiguration;
@@ -70,6 +71,8 @@ final class ConfigCommand implements Runnable {
           Configurations.load(strict ? sources.withStrictCheck() : sources);
       loaded.warnings().forEach(warning -> terminal.complain("warning: " + warning));
       CertificateCheck.require(loaded);
+      BridgeFeature.checkFiles(loaded.configuration().features().bridges())
+          .forEach(warning -> terminal.complain("warning: " + warning));
       terminal.print(file + ": ok");
       return ExitCode.DONE;
     }

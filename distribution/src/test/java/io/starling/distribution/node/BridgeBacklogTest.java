@@ -3,6 +3,7 @@ package io.starling.distribution.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.starling.client.CallRequest;
 import io.starling.client.PublishRequest;
 import io.starling.client.SubscribeRequest;
 import io.starling.client.WampClient;
@@ -193,5 +194,71 @@ class BridgeBacklogTest {
     assertArrives(centre, "com.ok.dead", List.of(1L, 2L));
     assertArrives(plant, "com.letters", List.of(LARGE));
     assertThat(status("dead").get("out").toString()).contains("dead_letters=1", "lost=0");
+  }
+
+  private static void pause(String name) {
+    root.call("starling.bridge.pause", name).join();
+    awaitState(name, "paused");
+  }
+
+  @Test
+  void wideningEntriesKeepsTheirBacklog() {
+    String two = "{'uri': 'com.ok.w.a', 'durable': true}, {'uri': 'com.ok.w.b', 'durable': true}";
+    load("wide", two, "open");
+    publish(plant, "com.ok.w.a", List.of(-1));
+    assertArrives(centre, "com.ok.w.a", List.of(-1L));
+    pause("wide");
+    publish(plant, "com.ok.w.b", numbers(10));
+    publish(plant, "com.ok.w.a", List.of(-2));
+
+    load("wide", "{'uri': 'com.ok.w.', 'match': 'prefix', 'durable': true}", "paused");
+    root.call("starling.bridge.resume", "wide").join();
+
+    assertArrives(centre, "com.ok.w.b", numbers(10));
+    assertArrives(centre, "com.ok.w.a", List.of(-1L, -2L));
+  }
+
+  @Test
+  void anEditThatDiscardsABacklogIsRefusedUnlessForced() {
+    load("narrow", "{'uri': 'com.ok.n.', 'match': 'prefix', 'durable': true}", "open");
+    pause("narrow");
+    publish(plant, "com.ok.n.kept", numbers(3));
+    publish(plant, "com.ok.n.dropped", numbers(10));
+    CallRequest edit =
+        CallRequest.to("starling.bridge.load")
+            .withArgs(document("narrow", "{'uri': 'com.ok.n.kept', 'durable': true}"));
+
+    assertThatThrownBy(() -> root.call(edit).join())
+        .hasMessageContainingAll("would discard 10 waiting events of com.ok.n.", "--force");
+    root.call(edit.withKwargs(Map.of("force", true))).join();
+
+    awaitAlarm("bridge narrow (realm shop) has lost durable events, 10 in total");
+    root.call("starling.bridge.resume", "narrow").join();
+    assertArrives(centre, "com.ok.n.kept", numbers(3));
+  }
+
+  @Test
+  void aDisabledBridgeStaysPausedAndStartsWhereItWasLoaded() {
+    String disabled =
+        document("off", "{'uri': 'com.ok.off', 'durable': true}")
+            .replace("\"urls\"", "\"enabled\": false, \"urls\"");
+    root.call("starling.bridge.load", disabled).join();
+    publish(plant, "com.ok.off", numbers(3));
+    assertThat(status("off").get("state")).isEqualTo("paused");
+
+    root.call("starling.bridge.resume", "off").join();
+
+    assertArrives(centre, "com.ok.off", numbers(3));
+  }
+
+  @Test
+  void aLiveEntryOnADurableHistoryGetsAWarning() {
+    String implicit = document("live", "{'uri': 'com.ok.live'}");
+    String explicit = document("live", "{'uri': 'com.ok.live', 'durable': false}");
+
+    assertThat(root.call("starling.bridge.load", implicit).join().value().toString())
+        .contains("com.ok.live has a durable history");
+    assertThat(root.call("starling.bridge.load", explicit).join().value().toString())
+        .contains("warnings=[]");
   }
 }

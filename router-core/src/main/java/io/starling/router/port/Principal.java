@@ -61,6 +61,9 @@ public record Principal(
     /** The rights of the router itself, which needs none: nothing is asked about them. */
     public static final Rights ROUTER = new Rights("starling", Set.of());
 
+    /** The local side of a bridge: allowed everything that is not denied to {@code all}. */
+    public static final Rights BRIDGE = new Rights("bridge", Set.of());
+
     private final String subject;
     private final Set<String> roles;
     private final boolean isVouched;

@@ -4,7 +4,11 @@ import io.starling.router.port.Authenticator;
 import io.starling.router.port.ChannelBindings;
 import io.starling.router.port.Origin;
 import io.starling.router.port.Principal;
+import io.starling.router.port.Principal.Rights;
+import io.starling.security.directory.Realm;
+import io.starling.security.model.User;
 import io.starling.wamp.auth.ChannelBinding;
+import io.starling.wamp.message.HelloDetails;
 import io.starling.wamp.uri.Uri;
 import java.util.Map;
 import java.util.Set;
@@ -20,6 +24,11 @@ import org.jspecify.annotations.Nullable;
 public final class NodeLogins {
 
   private static final String NAME = "starling";
+
+  /** Members of {@code authextra} by which a part of the node gives up the router's rights. */
+  private static final String AS_BRIDGE = "as_bridge";
+
+  private static final String AS_USER_WITH_ROLE = "as_user_with_role";
 
   /** Equal to nothing but itself, and so is the origin that has it. */
   private static final class Own implements ChannelBindings {
@@ -41,13 +50,28 @@ public final class NodeLogins {
     return origin;
   }
 
+  /** Returns the {@code authextra} of a session that has {@link Rights#BRIDGE}. */
+  public static Map<String, Object> asBridge() {
+    return Map.of(AS_BRIDGE, true);
+  }
+
+  /**
+   * Returns the {@code authextra} of a session that has the permissions of the user named by its
+   * authid. The session may do nothing while that user is missing or disabled.
+   */
+  public static Map<String, Object> asUser(@Nullable Realm realm, String username) {
+    User user = realm == null ? null : realm.user(username);
+    Roles roles = realm == null || user == null ? null : Roles.of(realm, user, null);
+    return Map.of(AS_USER_WITH_ROLE, roles == null ? NAME : roles.name());
+  }
+
   /** Lets an authenticator judge all others. */
   public Authenticator guard(Authenticator others) {
     return new Authenticator() {
       @Override
       public void begin(Attempt attempt, Consumer<Step> next) {
         if (attempt.origin().equals(origin)) {
-          next.accept(new Accept(principal(attempt.hello().authid())));
+          next.accept(new Accept(principal(attempt.hello())));
         } else {
           others.begin(attempt, next);
         }
@@ -60,8 +84,12 @@ public final class NodeLogins {
     };
   }
 
-  private static Principal principal(@Nullable String part) {
-    return new Principal(
-        part == null ? NAME : part, NAME, NAME, NAME, Map.of(), Principal.Rights.ROUTER);
+  private static Principal principal(HelloDetails hello) {
+    String authid = hello.authid() == null ? NAME : hello.authid();
+    if (hello.authExtra().get(AS_USER_WITH_ROLE) instanceof String role) {
+      return new Principal(authid, role, NAME, NAME, Map.of(), new Rights(authid, Set.of("all")));
+    }
+    Rights rights = hello.authExtra().containsKey(AS_BRIDGE) ? Rights.BRIDGE : Rights.ROUTER;
+    return new Principal(authid, NAME, NAME, NAME, Map.of(), rights);
   }
 }

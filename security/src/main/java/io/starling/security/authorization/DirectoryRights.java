@@ -76,12 +76,18 @@ final class DirectoryRights implements RealmRights {
     if (now.open()) {
       return true;
     }
+    if (rights.equals(Rights.BRIDGE)) {
+      return !deny(rights, action, uri, match);
+    }
     Policy.Subject subject = subject(now, now.policy(), rights);
     return subject != null && subject.allows(Permission.of(action), uri, match);
   }
 
   @Override
   public boolean allowSome(Rights rights, Action action, Uri uri, MatchPolicy match) {
+    if (rights.equals(Rights.BRIDGE)) {
+      return allow(rights, action, uri, match);
+    }
     Present now = present();
     Policy.Subject subject = subject(now, now.policy(), rights);
     return subject != null && subject.allowsSome(Permission.of(action), uri, match);
@@ -89,6 +95,9 @@ final class DirectoryRights implements RealmRights {
 
   @Override
   public boolean allowByName(Rights rights, Action action, Uri uri) {
+    if (rights.equals(Rights.BRIDGE)) {
+      return true;
+    }
     Present now = present();
     Policy.Subject subject = subject(now, now.named(), rights);
     return subject != null && subject.allows(Permission.of(action), uri, MatchPolicy.EXACT);

@@ -60,6 +60,9 @@ public final class Subjects {
     if (rights.equals(Rights.ANONYMOUS)) {
       return policy.of(Set.of(Role.ANONYMOUS));
     }
+    if (rights.equals(Rights.BRIDGE)) {
+      return policy.of(Set.of());
+    }
     if (rights.isVouched()) {
       return policy.of(
           rights.roles().stream()

@@ -1,0 +1,49 @@
+package io.starling.bridge;
+
+import io.starling.security.directory.Realm;
+import io.starling.security.directory.SecurityDirectory;
+import io.starling.wamp.uri.MatchPolicy;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Warnings about a valid bridge that does not fit the local realms as they are now. */
+final class BridgeAdvice {
+
+  private BridgeAdvice() {}
+
+  static List<String> about(BridgeDocument bridge, SecurityDirectory directory) {
+    List<String> warnings = new ArrayList<>();
+    for (SpanDocument shared : bridge.realms()) {
+      Realm realm = directory.realm(shared.realm());
+      if (realm != null) {
+        shared.topics().forEach(share -> addForTopic(realm, share, warnings));
+        shared
+            .runAs()
+            .filter(user -> realm.user(user) == null)
+            .ifPresent(user -> warnings.add("run_as: " + realm.uri() + " has no user " + user));
+      }
+    }
+    return warnings;
+  }
+
+  private static void addForTopic(Realm realm, Share share, List<String> warnings) {
+    String uri = share.names().from();
+    boolean hasHistory = LocalHistories.isDurable(realm, share.names().match(), uri);
+    if (share.direction().isOut() && hasHistory && share.isLiveByDefault()) {
+      warnings.add(
+          uri
+              + " has a durable history, but its events are lost while the bridge is down;"
+              + " set \"durable\": true, or \"durable\": false if that is intended");
+    }
+    if (share.direction().isOut() && !hasHistory && share.delivery() == Delivery.DURABLE) {
+      warnings.add(uri + " has no durable history, so its events cannot cross until it has one");
+    }
+    share
+        .deadLetter()
+        .filter(topic -> !LocalHistories.isDurable(realm, MatchPolicy.EXACT, topic))
+        .ifPresent(
+            topic ->
+                warnings.add(
+                    "dead_letter: " + topic + " is unused until it has a durable history"));
+  }
+}

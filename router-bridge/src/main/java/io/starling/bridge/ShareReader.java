@@ -1,0 +1,122 @@
+package io.starling.bridge;
+
+import io.starling.documents.Fields;
+import io.starling.documents.Findings;
+import io.starling.router.memory.TopicMatch;
+import io.starling.router.port.UriPatterns;
+import io.starling.wamp.uri.MatchPolicy;
+import io.starling.wamp.uri.Uri;
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Reads one entry of a bridge's {@code topics} or {@code procedures}. */
+final class ShareReader {
+
+  private final Fields fields;
+  private final Findings findings;
+
+  ShareReader(Fields fields, Findings findings) {
+    this.fields = fields;
+    this.findings = findings;
+  }
+
+  Share topic() {
+    Names names = names();
+    Direction direction = choice("direction", Direction.OUT);
+    Delivery delivery = delivery();
+    if (delivery == Delivery.RETAINED && direction == Direction.BOTH) {
+      findings.fault(
+          fields.pointer("retain"), "needs one direction, or the sides would overwrite each other");
+    }
+    boolean isLiveByDefault = delivery == Delivery.LIVE && fields.find("durable") == null;
+    Optional<String> deadLetter = deadLetter(names, delivery);
+    fields.warnOfOthers();
+    return new Share(names, direction, delivery, isLiveByDefault, deadLetter);
+  }
+
+  Share procedure() {
+    Names names = names();
+    Direction direction = choice("direction", Direction.OUT);
+    fields.ignore("registration"); // A key of Bondy's, where it has no effect either.
+    fields.warnOfOthers();
+    return new Share(names, direction, Delivery.LIVE, false, Optional.empty());
+  }
+
+  private Names names() {
+    String uri = fields.name("uri", null);
+    MatchPolicy match = choice("match", MatchPolicy.EXACT);
+    String as = fields.name("as", uri);
+    Names names = new Names(uri, as, match);
+    checkPattern("uri", match, uri);
+    if (as.equals(uri)) {
+      return names;
+    }
+    checkPattern("as", match, as);
+    if (match == MatchPolicy.WILDCARD) {
+      findings.fault(fields.pointer("as"), "renames an exact URI or a prefix, but no wildcard");
+    } else if (match == MatchPolicy.PREFIX && endsAtComponent(uri) != endsAtComponent(as)) {
+      String example = uri + (endsAtComponent(uri) ? "x" : ".x");
+      findings.warn(
+          fields.pointer("as"),
+          "%s becomes %s; end both uri and as with a dot"
+              .formatted(example, names.rename(example)));
+    }
+    return names;
+  }
+
+  private static boolean endsAtComponent(String prefix) {
+    return prefix.isEmpty() || prefix.endsWith(".");
+  }
+
+  private boolean checkPattern(String key, MatchPolicy match, String uri) {
+    String mistake = UriPatterns.mistake(match, Uri.of(uri));
+    if (mistake != null) {
+      findings.unusable(fields.pointer(key), mistake);
+    }
+    return mistake == null;
+  }
+
+  private Delivery delivery() {
+    boolean isRetained = fields.flag("retain", false);
+    boolean isDurable = fields.flag("durable", false);
+    if (isRetained && isDurable) {
+      findings.fault(fields.pointer(), "retain and durable cannot be combined");
+    }
+    return isDurable ? Delivery.DURABLE : isRetained ? Delivery.RETAINED : Delivery.LIVE;
+  }
+
+  private Optional<String> deadLetter(Names names, Delivery delivery) {
+    String uri = fields.text("dead_letter", "");
+    if (uri.isEmpty() || !checkPattern("dead_letter", MatchPolicy.EXACT, uri)) {
+      return Optional.empty();
+    }
+    String at = fields.pointer("dead_letter");
+    if (delivery != Delivery.DURABLE) {
+      findings.unusable(at, "has no effect without \"durable\": true");
+    } else if (TopicMatch.matches(names.match(), Uri.of(names.from()), Uri.of(uri))) {
+      findings.unusable(at, "matches the entry itself; choose a topic that does not cross");
+    } else {
+      return Optional.of(uri);
+    }
+    return Optional.empty();
+  }
+
+  /** Reads the name of an enum constant, in upper or lower case. */
+  private <T extends Enum<T>> T choice(String key, T fallback) {
+    String text = fields.text(key, fallback.name());
+    T[] choices = fallback.getDeclaringClass().getEnumConstants();
+    for (T choice : choices) {
+      if (choice.name().equalsIgnoreCase(text)) {
+        return choice;
+      }
+    }
+    String all =
+        Arrays.stream(choices)
+            .map(choice -> choice.name().toLowerCase(Locale.ROOT))
+            .collect(Collectors.joining(", "));
+    findings.fault(fields.pointer(key), "cannot be " + text + "; choose one of " + all);
+    return fallback;
+  }
+}

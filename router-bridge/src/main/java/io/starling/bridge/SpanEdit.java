@@ -1,0 +1,76 @@
+package io.starling.bridge;
+
+import io.starling.router.memory.Place;
+import io.starling.router.memory.Start;
+import io.starling.wamp.uri.Uri;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+
+/**
+ * What an edit means for the durable entries of one realm. A new entry that is wider or narrower
+ * than an old one continues at the old one's position, so the backlog is kept.
+ *
+ * @param positions of the entries before the edit, by {@link DurableEntry#key}
+ */
+record SpanEdit(
+    List<DurableEntry> before, Map<String, String> positions, List<DurableEntry> after) {
+
+  /**
+   * Returns where the entries start after the edit, by {@link DurableEntry#key}.
+   *
+   * @param now for an outgoing entry without a predecessor. An incoming one is left out, because it
+   *     starts by the remote clock
+   */
+  Map<String, String> starts(Instant now) {
+    Map<String, String> starts = new TreeMap<>();
+    for (DurableEntry entry : after) {
+      before.stream()
+          .filter(old -> continues(entry, old))
+          .map(old -> positions.get(old.key()))
+          .filter(Objects::nonNull)
+          .reduce(SpanEdit::earlier)
+          .ifPresent(position -> starts.put(entry.key(), position));
+      if (entry.direction() == Direction.OUT) {
+        starts.putIfAbsent(entry.key(), now.toString());
+      }
+    }
+    return starts;
+  }
+
+  /** An entry whose key has a position keeps it. Any other one takes over from removed entries. */
+  private boolean continues(DurableEntry entry, DurableEntry old) {
+    boolean isRelated = entry.covers(old) || old.covers(entry);
+    return before.stream().anyMatch(each -> each.key().equals(entry.key()))
+        ? isRelated && entry.key().equals(old.key())
+        : isRelated && !after.contains(old);
+  }
+
+  /** Returns the old entries that may have waiting events which no new entry will forward. */
+  List<DurableEntry> dropped() {
+    return before.stream()
+        .filter(old -> positions.containsKey(old.key()))
+        .filter(
+            old -> after.stream().noneMatch(entry -> continues(entry, old) && entry.covers(old)))
+        .toList();
+  }
+
+  /** Returns whether the edit discards an old entry's waiting events of a topic. */
+  boolean discards(DurableEntry old, Uri topic) {
+    return after.stream().noneMatch(entry -> continues(entry, old) && entry.matches(topic));
+  }
+
+  private static String earlier(String one, String other) {
+    return place(one).earliest(place(other)).text();
+  }
+
+  private static Place place(String position) {
+    return switch (Start.of(position)) {
+      case Start.After(Place place) -> place;
+      case Start.Since(Instant time) -> Place.at(time.toEpochMilli());
+      case null, default -> Place.START;
+    };
+  }
+}

@@ -1,0 +1,112 @@
+package io.starling.bridge;
+
+import static io.starling.bridge.TwoSites.OPEN;
+import static io.starling.bridge.TwoSites.join;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.starling.client.WampClient;
+import io.starling.gateway.testing.SmallNode;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What a bridge may do on its own side, and what it shows of its secrets. */
+@Timeout(120)
+class BridgeAccessTest {
+
+  private static final String GUARDED =
+      """
+      realms:
+        - uri: shop
+          authmethods: [anonymous]
+          users: [{username: gate}]
+          sources: [{usernames: [anonymous], authmethod: anonymous}]
+          grants:
+            - {permissions: [wamp.register], roles: [anonymous], uri: com., match: prefix}
+            - {permissions: [wamp.call], roles: [gate], uri: com.granted}
+            - {permissions: [wamp.call, wamp.subscribe], roles: all, uri: com.denied, effect: deny}
+      """;
+
+  private static final String PROCEDURES = "'procedures': [{'uri': 'com.', 'match': 'prefix'}]";
+
+  private static TwoSites sitesWithProcedures() {
+    TwoSites sites = new TwoSites(GUARDED, OPEN);
+    WampClient callee = join(sites.plant);
+    for (String procedure : List.of("com.granted", "com.denied", "com.other")) {
+      callee.register(procedure, _ -> "ok").join();
+    }
+    return sites;
+  }
+
+  @Test
+  void aDenialToAllAppliesToTheBridge() {
+    try (TwoSites sites = sitesWithProcedures()) {
+      sites.open(PROCEDURES + ", 'topics': [{'uri': 'com.denied'}]");
+      WampClient caller = join(sites.centre);
+
+      assertThat(SmallNode.outcome(caller, "com.other")).isEqualTo("done[ok]");
+      assertThat(SmallNode.outcome(caller, "com.denied")).contains("wamp.error.not_authorized");
+      assertThat(sites.status().get("refused").toString()).contains("com.denied", "not_authorized");
+    }
+  }
+
+  @Test
+  void runAsGivesTheBridgeExactlyTheCurrentPermissionsOfAUser() {
+    try (TwoSites sites = sitesWithProcedures()) {
+      sites.open(PROCEDURES + ", 'run_as': 'gate'");
+      WampClient caller = join(sites.centre);
+      assertThat(SmallNode.outcome(caller, "com.granted")).isEqualTo("done[ok]");
+      assertThat(SmallNode.outcome(caller, "com.other")).contains("wamp.error.not_authorized");
+
+      sites.root.call("starling.user.delete", "shop", "gate").join();
+
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .until(() -> SmallNode.outcome(caller, "com.granted").contains("not_authorized"));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          wss://hub.example/ws | wss://hub.example/ws
+          wss://ann:s3cret@hub.example/ws | wss://(hidden)@hub.example/ws
+          wss://hub.example/ws?api_key=s3cret&s3cret | wss://hub.example/ws?api_key=(hidden)&(hidden)
+          wss://ann:s3/cret@hub.example/ws | (hidden)
+          wss://ann:s3 cret@hub.example/ws | (hidden)
+          """)
+  void secretsInAUrlAreRedacted(String url, String shown) {
+    assertThat(Urls.redact(url)).isEqualTo(shown);
+  }
+
+  @Test
+  void secretsInUrlsAppearInNoAnswerOrAlarm() {
+    try (TwoSites sites = new TwoSites(OPEN, OPEN)) {
+      String url = BridgeTest.url(sites.centre).replace("//", "//ann:s3cret@") + "x?key=s3cret";
+      String document = TwoSites.document(PROCEDURES).replace("wss://x", url);
+
+      Object loaded = sites.root.call("starling.bridge.load", document).join().value();
+      Map<String, String> alarm =
+          await()
+              .atMost(Duration.ofMinutes(1))
+              .until(() -> TwoSites.alarm(sites.plant, "bridge_down"), all -> !all.isEmpty());
+
+      Object shown = sites.root.call("starling.bridge.get", "b").join().value();
+      Object listed = sites.root.call("starling.bridge.list").join().value();
+      assertThat(List.of(loaded, alarm, shown, listed, sites.status()).toString())
+          .contains("/wsx")
+          .doesNotContain("s3cret");
+      assertThatThrownBy(() -> BridgeFeature.check(document.replace("ws://", "http://")))
+          .hasMessageContaining("is not ws://")
+          .hasMessageNotContaining("s3cret");
+    }
+  }
+}
