@@ -4,6 +4,7 @@ import io.starling.security.directory.Changes;
 import io.starling.security.directory.Realm;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.settings.Key;
+import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +50,11 @@ public record HistoryLimits(
               check(current, draft);
               return result;
             });
+      }
+
+      @Override
+      public void deleteEvents(Uri realm, MatchPolicy match, Uri history) {
+        changes.deleteEvents(realm, match, history);
       }
 
       @Override
