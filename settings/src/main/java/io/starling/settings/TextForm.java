@@ -86,13 +86,12 @@ public record TextForm(String noun, Function<String, Object> parse) {
     Map<String, Object> constants =
         Arrays.stream(type.getEnumConstants())
             .collect(
-                Collectors.toMap(
-                    constant -> enumText(constant).toLowerCase(Locale.ROOT), constant -> constant));
+                Collectors.toMap(constant -> normalized(enumText(constant)), constant -> constant));
     List<String> words = Arrays.stream(type.getEnumConstants()).map(TextForm::enumText).toList();
     return new TextForm(
         String.join(" or ", words),
         text -> {
-          Object constant = constants.get(text.toLowerCase(Locale.ROOT));
+          Object constant = constants.get(normalized(text));
           if (constant == null) {
             throw new IllegalArgumentException(
                 "is not allowed; "
@@ -100,6 +99,11 @@ public record TextForm(String noun, Function<String, Object> parse) {
           }
           return constant;
         });
+  }
+
+  /** Node settings use dashes and realms use underscores, so a choice accepts both spellings. */
+  private static String normalized(String choice) {
+    return choice.toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
   private static String enumText(Object constant) {

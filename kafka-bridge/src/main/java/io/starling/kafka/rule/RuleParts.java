@@ -179,7 +179,7 @@ final class RuleParts {
         usual,
         text ->
             Arrays.stream(all)
-                .filter(one -> one.name().toLowerCase(Locale.ROOT).equals(text))
+                .filter(one -> one.name().toLowerCase(Locale.ROOT).equals(text.replace('-', '_')))
                 .findFirst()
                 .orElse(null),
         all[0]);

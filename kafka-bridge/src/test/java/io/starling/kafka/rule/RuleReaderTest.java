@@ -35,6 +35,23 @@ class RuleReaderTest {
     assertThat(findings.faults("")).anySatisfy(told -> assertThat(told).endsWith(fault));
   }
 
+  @ParameterizedTest
+  @CsvSource({"drop_oldest", "drop-oldest"})
+  void aChoiceIsAcceptedWithDashesOrUnderscores(String choice) {
+    RuleDocument read =
+        read(
+            """
+            {"id": "shop", "subscriptions": [{
+              "match": {"realm": "com.shop", "topic": "com.shop.sold"},
+              "action": {"topic": "sold", "options": {"spool_full": "%s"}}}]}
+            """
+                .formatted(choice));
+
+    assertThat(findings.faults("")).isEmpty();
+    assertThat(read).isNotNull();
+    assertThat(read.outgoing().getFirst().whenFull()).isEqualTo(OutgoingRule.WhenFull.DROP_OLDEST);
+  }
+
   /** With all that its schema has, and what it has no use for. */
   @Test
   void aDocumentForBondyIsTakenAsItIs() {
