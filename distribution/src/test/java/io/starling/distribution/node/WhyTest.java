@@ -127,7 +127,7 @@ class WhyTest {
                 CallRequest.to("starling.why.event")
                     .withArgs("com.shop", "com.shop.sold", "ann", "bob")
                     .withKwargs(Map.of("options", Map.of("eligible_authid", List.of("cat"))))))
-        .endsWith(": the publisher's lists leave this session out");
+        .endsWith(": the publisher's receiver lists exclude this session");
   }
 
   @Test
@@ -172,7 +172,7 @@ class WhyTest {
                 CallRequest.to("starling.why.event")
                     .withArgs("com.shop", "com.shop.sold", "ann", "bob")
                     .withKwargs(Map.of("options", Map.of("exclude_authid", List.of("bob"))))))
-        .endsWith(": the publisher's lists leave this session out");
+        .endsWith(": the publisher's receiver lists exclude this session");
   }
 
   @Test

@@ -18,88 +18,95 @@ public enum Fate {
 
   /** Nobody gets events of its topic. */
   NO_SUBSCRIPTION(
-      "nobody has subscribed to the topic",
-      "compare the topic with those of `starling subscription list`, and how they match"),
+      "the topic has no subscribers",
+      "check the topic and match policy against `starling subscription list`"),
   /** It has the name of an earlier publication. */
   REPEATED(
-      "its publisher has published it before, under the same name",
-      "give each new publication a name of its own"),
+      "it is a duplicate: the publisher has already used this deduplication id",
+      "give each new publication a unique `x_id`"),
   /** Its publisher has subscribed to the topic as well. */
   PUBLISHER_EXCLUDED(
-      "a publisher does not get its own events", "publish with the option `exclude_me: false`"),
+      "a publisher does not receive its own events", "publish with the option `exclude_me: false`"),
   /** The publisher has chosen who gets it. */
   NOT_LISTED(
-      "the publisher's lists leave this session out",
-      "look at the options `eligible...` and `exclude...` of the publisher"),
+      "the publisher's receiver lists exclude this session",
+      "check the publisher's `eligible...` and `exclude...` options"),
   /** It tells of something that the receiver may not use. */
-  HIDDEN("it tells of a URI that this session may not use", "grant the URI, or `wamp.` by name"),
+  HIDDEN(
+      "the meta event is about a URI that this session has no permission for",
+      "grant the URI, or add a grant that names `wamp.`"),
   /** Too much waits for the receiver. */
   SLOW_READER(
-      "the client reads more slowly than events come",
-      "make its handlers faster, subscribe to less, or raise `limits.outbound-soft`"),
+      "the client reads events more slowly than they arrive",
+      "speed up its handlers, subscribe to fewer topics, or raise `limits.outbound-soft`"),
   /** It is longer than the receiver takes. */
   TOO_LONG(
-      "it is longer than its receiver takes",
-      "send less at a time, or raise the message size that the receiver announces"),
+      "the message exceeds the receiver's maximum size",
+      "send smaller messages, or raise the maximum size that the receiver announces"),
   /** The receiver's serializer has no form for a value in it. */
   NOT_SERIALIZABLE(
-      "it has a value that its receiver's serializer cannot express",
-      "avoid such values, or have the receiver use MessagePack or CBOR"),
+      "the receiver's serializer cannot represent a value in the message",
+      "avoid such values, or switch the receiver to MessagePack or CBOR"),
   /** Too much waits for the thread that has the receiver's session. */
   NODE_BUSY(
-      "the node has more to do than it can",
-      "see what takes its time: `starling top`, or add nodes"),
+      "the node is overloaded", "find the source of the load with `starling top`, or add nodes"),
   /** Too much waits for the network to another node. */
   LINK_BUSY(
-      "the link to another node is slower than events come",
-      "look at `queued_bytes` of `starling cluster status`, and at the network"),
+      "the link to another node cannot keep up with the events",
+      "check `queued_bytes` in `starling cluster status`, and check the network"),
 
   /** The sender lacks the right. */
   NOT_AUTHORIZED(
-      "the user may not do that", "`starling grant explain` names the rule; then grant the URI"),
+      "the user lacks permission",
+      "find the rule with `starling grant explain`, then grant the URI"),
   /** Nobody can tell whether the sender has the right. */
   AUTHORIZATION_FAILED(
-      "whoever decides on rights does not answer", "look at the procedure that authorizes"),
+      "the dynamic authorizer failed or did not respond",
+      "check the `dynamic_authorizer` procedure"),
   /** The URI is malformed, or the router's own. */
   INVALID_URI("the URI is malformed, or reserved for the router", "correct the URI"),
   /** The realm forbids an option. */
-  OPTION_DISALLOWED("the realm forbids an option", "leave out `disclose_me`"),
+  OPTION_DISALLOWED("the realm forbids an option", "omit `disclose_me`"),
   /** A rate was exceeded. */
-  RATE_LIMITED("more is sent than a rate allows", "send less, or raise the limit that it names"),
+  RATE_LIMITED("a rate limit was exceeded", "send less, or raise the limit named in the error"),
   /** A number was exceeded. */
   LIMIT_EXCEEDED(
-      "there are as many as a limit allows", "end some, or raise the limit that it names"),
+      "a limit was reached",
+      "release some of the limited resource, or raise the limit named in the error"),
   /** Too large for a limit or a receiver. */
   PAYLOAD_SIZE_EXCEEDED(
-      "the payload is larger than a limit or its receiver allows",
-      "send less at a time, or raise the limit"),
+      "the payload exceeds a limit or the receiver's maximum size",
+      "send smaller payloads, or raise the limit"),
   /** It cannot be read, or asks for what does not go. */
-  INVALID_ARGUMENT("the message is not what WAMP says", "correct the client"),
+  INVALID_ARGUMENT("the message is not valid WAMP", "fix the client"),
 
   /** No callee has registered the procedure. */
   NO_SUCH_PROCEDURE(
       "no callee has registered the procedure",
-      "start the service, and compare the URI with those of `starling registration list`"),
+      "start the service, and check the URI against `starling registration list`"),
   /** Another callee has the procedure. */
   PROCEDURE_ALREADY_EXISTS(
       "another callee has registered the procedure",
-      "end that one, or have all of them register with the same `invoke` other than `single`"),
+      "stop the other callee, or register all callees with the same shared `invoke` policy"),
   /** No callee can take the call now, or there is no room for the event. */
   UNAVAILABLE(
-      "nobody can take it now",
-      "for a call, add callees, or have them work on more calls at a time; for an event,"
-          + " `starling alarm list` names what has no room"),
+      "there is no capacity for the message right now",
+      "for a call, add callees or raise their concurrency; for an event, `starling alarm list`"
+          + " shows what is full"),
   /** The callee did not announce what the call needs. */
-  FEATURE_NOT_SUPPORTED("a client lacks a feature that this needs", "use a newer client library"),
+  FEATURE_NOT_SUPPORTED(
+      "a client does not support a required feature", "use a newer client library"),
   /** The callee's node cannot be reached, or the bridge to it has broken. */
   NETWORK_FAILURE(
-      "a node or a bridge cannot be reached",
-      "`starling cluster status` or `starling bridge status` names it; look at it and its network"),
+      "a node or bridge is unreachable",
+      "find it with `starling cluster status` or `starling bridge status`, then check it and its"
+          + " network"),
   /** The callee did not answer in time. */
   TIMEOUT(
-      "the callee has not answered in time", "see what the callee does, or raise the time limit"),
+      "the callee did not respond in time",
+      "find out why the callee is slow, or raise the timeout"),
   /** The call was ended before its answer. */
-  CANCELED("the call was ended before its answer", "see why its caller or callee has left"),
+  CANCELED("the call was canceled before it completed", "find out why the caller or callee left"),
   /** A bug. */
   FAILED("the router failed", "report the error in the log");
 
