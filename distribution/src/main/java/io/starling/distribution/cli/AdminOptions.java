@@ -44,8 +44,8 @@ final class AdminOptions {
       paramLabel = "URI",
       defaultValue = "${env:STARLING_ADMIN_REALM:-starling.master}",
       description =
-          "The realm that you log in to: the master realm, or the realm itself for its own"
-              + " administrators; default ${DEFAULT-VALUE}, or STARLING_ADMIN_REALM.")
+          "The realm to log in to: the master realm, or your own realm if you administer"
+              + " only that one. Default: STARLING_ADMIN_REALM, or ${DEFAULT-VALUE}.")
   private String realm = "";
 
   @Option(
@@ -53,16 +53,16 @@ final class AdminOptions {
       paramLabel = "DIR",
       defaultValue = "data",
       description =
-          "The data directory of a node on this machine, whose bootstrap token is used when you"
-              + " give no name; default ${DEFAULT-VALUE}.")
+          "The data directory of a local node. Without --authid, the command logs in with"
+              + " that node's bootstrap token. Default: ${DEFAULT-VALUE}.")
   private Path data = Path.of("");
 
   @Option(
       names = "--node",
       paramLabel = "NAME",
       description =
-          "A node on this machine that was started with the same --node; finds its address and its"
-              + " data directory.")
+          "Uses the address and data directory of the local node that was started with"
+              + " this --node name.")
   private @Nullable String node;
 
   @Option(names = "--json", description = "Prints results as JSON, for scripts.")

@@ -5,12 +5,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code starling alarm}. */
-@Command(name = "alarm", description = "Lists what is wrong with a node now.")
+@Command(name = "alarm", description = "Lists a node's active alarms.")
 final class AlarmCommand {
 
   @Command(
       name = "list",
-      description = "Lists what is wrong with a node now, since when, and what to do about it.")
+      description = "Lists a node's active alarms, with when each was raised and what to do.")
   int list(@Mixin AdminOptions admin) {
     return admin.run("alarm.list", List.of(), "name", "subject", "severity", "raised_at", "text");
   }

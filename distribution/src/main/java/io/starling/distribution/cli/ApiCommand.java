@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code starling api}. */
-@Command(name = "api", description = "Loads and checks APIs of the HTTP gateway.")
+@Command(name = "api", description = "Loads and checks HTTP gateway APIs.")
 final class ApiCommand {
   private final Terminal terminal;
 
@@ -24,15 +24,15 @@ final class ApiCommand {
     this.terminal = terminal;
   }
 
-  @Command(name = "load", description = "Makes a running node serve the APIs of a file.")
+  @Command(name = "load", description = "Loads the APIs in a file into a running node.")
   int load(
       @Mixin AdminOptions admin,
-      @Option(names = "--strict", description = "Takes unknown keys for errors.") boolean strict,
+      @Option(names = "--strict", description = "Treats unknown keys as errors.") boolean strict,
       @Parameters(paramLabel = "FILE") Path file) {
     return admin.run("api.load", List.of(Documents.read(file)), Map.of("strict", strict));
   }
 
-  @Command(name = "list", description = "Lists the APIs that a node serves; with --json in full.")
+  @Command(name = "list", description = "Lists the loaded APIs. Use --json for full details.")
   int list(@Mixin AdminOptions admin) {
     return admin.run("api.list", List.of(), "id", "name", "host", "realm_uri", "refused");
   }
@@ -42,19 +42,21 @@ final class ApiCommand {
     return admin.run("api.get", List.of(id));
   }
 
-  @Command(name = "openapi", description = "Describes an API as OpenAPI 3.1; with --json as JSON.")
+  @Command(
+      name = "openapi",
+      description = "Prints an API's OpenAPI 3.1 document. Use --json for JSON.")
   int openapi(@Mixin AdminOptions admin, @Parameters(paramLabel = "ID") String id) {
     return admin.run("api.openapi", List.of(id));
   }
 
-  @Command(name = "delete", description = "Makes a node serve an API no longer.")
+  @Command(name = "delete", description = "Deletes an API.")
   int delete(@Mixin AdminOptions admin, @Parameters(paramLabel = "ID") String id) {
     return admin.run("api.delete", List.of(id));
   }
 
   @Command(
       name = "check",
-      description = "Says without a node whether the APIs of a file are right, or all faults.")
+      description = "Validates the APIs in a file, and lists all errors. Needs no node.")
   int check(@Mixin DocumentCheck check) {
     return check.run(
         terminal,
@@ -67,25 +69,30 @@ final class ApiCommand {
 
   @Command(
       name = "test",
-      description = "Tells without a node what a request would call, and with --result the answer.")
+      description =
+          "Shows what a request would call and, with --result, the response. Needs no" + " node.")
   int test(
       @Parameters(paramLabel = "FILE") Path file,
       @Parameters(paramLabel = "METHOD") String method,
-      @Parameters(paramLabel = "PATH", description = "With its query.") String path,
+      @Parameters(
+              paramLabel = "PATH",
+              description = "The request path, including its query string.")
+          String path,
       @Option(
               names = {"-H", "--header"},
               paramLabel = "NAME: VALUE",
-              description = "A header of the request; may be given several times.")
+              description = "A request header. Repeatable.")
           @Nullable List<String> headers,
       @Option(
               names = {"-d", "--data"},
               defaultValue = "",
-              description = "The body of the request; JSON unless a header says otherwise.")
+              description =
+                  "The request body. It is JSON unless a header sets another content type.")
           String data,
       @Option(
               names = "--result",
               paramLabel = "JSON",
-              description = "What the procedure returns: {\"args\": [...], \"kwargs\": {...}}.")
+              description = "The procedure's result: {\"args\": [...], \"kwargs\": {...}}.")
           @Nullable String result) {
     HttpHeaders sent = new DefaultHttpHeaders();
     for (String header : headers == null ? List.<String>of() : headers) {

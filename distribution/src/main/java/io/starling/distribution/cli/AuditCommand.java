@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code starling audit}. */
-@Command(name = "audit", description = "Looks after the audit log.")
+@Command(name = "audit", description = "Verifies the audit log.")
 final class AuditCommand {
   private final Terminal terminal;
 
@@ -19,15 +19,15 @@ final class AuditCommand {
   @Command(
       name = "verify",
       description =
-          "Verifies the audit log of a node on this machine, running or not: tells whether a line"
-              + " was removed or changed. Keep the number and hash of the last line that it prints:"
-              + " they show later whether lines were cut off the end.")
+          "Checks a local node's audit log for modified or deleted lines. The node can be"
+              + " running or stopped. Save the printed line number and hash, so that you"
+              + " can later detect lines removed from the end.")
   int verify(
       @Option(
               names = "--data-dir",
               paramLabel = "DIR",
               defaultValue = "data",
-              description = "The data directory of the node; default ${DEFAULT-VALUE}.")
+              description = "The node's data directory. Default: ${DEFAULT-VALUE}.")
           Path data) {
     Path directory = data.resolve("audit");
     AuditVerification found;

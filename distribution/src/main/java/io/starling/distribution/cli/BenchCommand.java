@@ -19,7 +19,7 @@ import picocli.CommandLine.Spec;
 /** {@code starling bench}: only has subcommands. */
 @Command(
     name = "bench",
-    description = "Measures how fast a router is, of whatever make.",
+    description = "Measures the performance of any WAMP router.",
     synopsisSubcommandLabel = "COMMAND",
     subcommands = {
       BenchCommand.Rpc.class,
@@ -61,22 +61,22 @@ final class BenchCommand implements Runnable {
         names = "--callers",
         paramLabel = "N",
         defaultValue = "1",
-        description = "How many sessions call, 1 to 100000; default ${DEFAULT-VALUE}.")
+        description = "Number of caller sessions, 1 to 100000. Default: ${DEFAULT-VALUE}.")
     private int callers = 1;
 
     @Option(
         names = "--callees",
         paramLabel = "N",
         defaultValue = "1",
-        description = "How many sessions answer, 1 to 100000; default ${DEFAULT-VALUE}.")
+        description = "Number of callee sessions, 1 to 100000. Default: ${DEFAULT-VALUE}.")
     private int callees = 1;
 
     @Option(
         names = "--procedures",
         paramLabel = "N",
         description =
-            "How many procedures, 1 to 1000000; default: as many as callees. With fewer, callees"
-                + " share them in turn.")
+            "Number of procedures, 1 to 1000000. If there are fewer procedures than"
+                + " callees, the callees share them round-robin. Default: one per callee.")
     private @Nullable Integer procedures;
 
     @Option(
@@ -85,8 +85,8 @@ final class BenchCommand implements Runnable {
         split = ",",
         completionCandidates = Names.Serializers.class,
         description =
-            "That of callees; several, separated by commas, are taken in turn. Default: that of"
-                + " --serializer.")
+            "The callees' serializer. With a comma-separated list, callees use the entries"
+                + " in turn. Default: the value of --serializer.")
     private List<SerializerFormat> calleeSerializers = List.of();
 
     Calling() {}
@@ -119,7 +119,7 @@ final class BenchCommand implements Runnable {
   @Command(
       name = "rpc",
       description =
-          "Calls as fast as the router answers: each caller keeps a number of calls under way.")
+          "Measures call throughput. Each caller keeps a fixed number of calls in flight.")
   static final class Rpc implements Callable<Integer> {
     private final Terminal terminal;
 
@@ -127,8 +127,7 @@ final class BenchCommand implements Runnable {
         names = "--window",
         paramLabel = "N",
         defaultValue = "64",
-        description =
-            "How many calls each caller has under way, 1 to 65536; default ${DEFAULT-VALUE}.")
+        description = "Calls in flight per caller, 1 to 65536. Default: ${DEFAULT-VALUE}.")
     private int window = 64;
 
     @Mixin private Calling calling = new Calling();
@@ -147,10 +146,10 @@ final class BenchCommand implements Runnable {
   @Command(
       name = "latency",
       description = {
-        "Measures how long a call takes: one at a time, or at a steady rate.",
+        "Measures call latency, either one call at a time or at a fixed rate.",
         "",
-        "With --rate, a call's time counts from the moment it was due, so that calls that had to"
-            + " wait for a slow router, or for a slow generator, are not forgiven.",
+        "With --rate, each call is timed from when it was due, so delays caused by a slow router"
+            + " or load generator are included.",
       })
   static final class Latency implements Callable<Integer> {
     private final Terminal terminal;
@@ -159,8 +158,8 @@ final class BenchCommand implements Runnable {
         names = "--rate",
         paramLabel = "N",
         description =
-            "Calls a second, of all callers together, 0.01 to 10000000. Default: each caller calls"
-                + " when its last call was answered.")
+            "Total calls per second, 0.01 to 10000000. By default, each caller makes its"
+                + " next call as soon as the previous one returns.")
     private @Nullable Double rate;
 
     @Mixin private Calling calling = new Calling();
@@ -179,8 +178,9 @@ final class BenchCommand implements Runnable {
   @Command(
       name = "pubsub",
       description =
-          "Publishes as fast as subscribers receive: each publisher keeps a number of publications"
-              + " under way, each until all subscribers of its topic have it.")
+          "Measures event throughput. Each publisher keeps a fixed number of publications"
+              + " in flight. A publication is in flight until all of its subscribers have"
+              + " received it.")
   static final class Pubsub implements Callable<Integer> {
     private final Terminal terminal;
 
@@ -190,14 +190,14 @@ final class BenchCommand implements Runnable {
         names = "--publishers",
         paramLabel = "N",
         defaultValue = "1",
-        description = "How many sessions publish, 1 to 100000; default ${DEFAULT-VALUE}.")
+        description = "Number of publisher sessions, 1 to 100000. Default: ${DEFAULT-VALUE}.")
     private int publishers = 1;
 
     @Option(
         names = "--topics",
         paramLabel = "N",
         defaultValue = "1",
-        description = "How many topics, 1 to 100000; default ${DEFAULT-VALUE}.")
+        description = "Number of topics, 1 to 100000. Default: ${DEFAULT-VALUE}.")
     private int topics = 1;
 
     @Option(
@@ -205,7 +205,7 @@ final class BenchCommand implements Runnable {
         paramLabel = "N",
         defaultValue = "1",
         description =
-            "How many sessions subscribe to each topic, 1 to 100000; default ${DEFAULT-VALUE}.")
+            "Number of subscriber sessions per topic, 1 to 100000. Default:" + " ${DEFAULT-VALUE}.")
     private int subscribers = 1;
 
     @Option(
@@ -214,8 +214,8 @@ final class BenchCommand implements Runnable {
         split = ",",
         completionCandidates = Names.Serializers.class,
         description =
-            "That of subscribers; several, separated by commas, are taken in turn. Default: that of"
-                + " --serializer.")
+            "The subscribers' serializer. With a comma-separated list, subscribers use the"
+                + " entries in turn. Default: the value of --serializer.")
     private List<SerializerFormat> subscriberSerializers = List.of();
 
     @Option(
@@ -223,11 +223,12 @@ final class BenchCommand implements Runnable {
         paramLabel = "N",
         defaultValue = "64",
         description =
-            "How many publications each publisher has under way, 1 to 65536; default"
-                + " ${DEFAULT-VALUE}.")
+            "Publications in flight per publisher, 1 to 65536. Default: ${DEFAULT-VALUE}.")
     private int window = 64;
 
-    @Option(names = "--acknowledge", description = "The router confirms each publication.")
+    @Option(
+        names = "--acknowledge",
+        description = "Requests an acknowledgement for each publication.")
     private boolean acknowledge;
 
     Pubsub(Terminal terminal) {
@@ -260,7 +261,7 @@ final class BenchCommand implements Runnable {
   /** {@code starling bench connect}. */
   @Command(
       name = "connect",
-      description = "Opens sessions, holds them, and tells how long each took to join.")
+      description = "Opens many sessions, and measures how long each takes to join.")
   static final class Connect implements Callable<Integer> {
     private static final Duration NO_LIMIT = Duration.ofDays(7);
 
@@ -272,21 +273,22 @@ final class BenchCommand implements Runnable {
         names = "--sessions",
         paramLabel = "N",
         defaultValue = "1000",
-        description = "How many sessions, 1 to 1000000; default ${DEFAULT-VALUE}.")
+        description = "Number of sessions, 1 to 1000000. Default: ${DEFAULT-VALUE}.")
     private int sessions = 1000;
 
     @Option(
         names = "--pending",
         paramLabel = "N",
         defaultValue = "64",
-        description = "How many are being opened at a time, 1 to 65536; default ${DEFAULT-VALUE}.")
+        description =
+            "Number of sessions to open concurrently, 1 to 65536. Default:" + " ${DEFAULT-VALUE}.")
     private int pending = 64;
 
     @Option(
         names = "--rate",
         paramLabel = "N",
         description =
-            "How many are begun in a second, 0.01 to 10000000. Default: as many as --pending"
+            "Sessions to open per second, 0.01 to 10000000. Default: as many as --pending"
                 + " allows.")
     private @Nullable Double rate;
 
@@ -294,7 +296,8 @@ final class BenchCommand implements Runnable {
         names = "--hold",
         paramLabel = "DURATION",
         defaultValue = "off",
-        description = "How long they stay open after the last one has joined; default off.")
+        description =
+            "How long to keep the sessions open after the last one has joined. Default:" + " off.")
     private Duration hold = Duration.ZERO;
 
     @Option(
@@ -302,8 +305,7 @@ final class BenchCommand implements Runnable {
         paramLabel = "DURATION",
         defaultValue = "2s",
         description =
-            "How long sessions are opened and closed again before it is measured; default 2s. 'off'"
-                + " for none.")
+            "How long to open and close sessions before measuring, or 'off'. Default: 2s.")
     private Duration warmup = Duration.ofSeconds(2);
 
     Connect(Terminal terminal) {

@@ -34,21 +34,22 @@ final class BenchOptions {
 
   @Option(
       names = "--json",
-      description = "Prints the result as one JSON object, and nothing else, on standard output.")
+      description = "Prints only the result on standard output, as one JSON object.")
   private boolean json;
 
   @Option(
       names = "--progress",
       negatable = true,
       description =
-          "Prints a line each second on standard error; by default when that is a terminal.")
+          "Prints a progress line on standard error every second. This is the default in"
+              + " a terminal.")
   private @Nullable Boolean progress;
 
   @Option(
       names = "--pid",
       description =
-          "The process id of the router, when it runs on this machine: tells how much processor"
-              + " time it takes for a message.")
+          "The process id of a local router. With it, the result includes the router's"
+              + " CPU time per message.")
   private @Nullable Long pid;
 
   @Option(
@@ -56,8 +57,8 @@ final class BenchOptions {
       paramLabel = "N",
       defaultValue = "1",
       description =
-          "The number of event loops of the generator, 1 to 64; default ${DEFAULT-VALUE}. One more"
-              + " takes one more processor, which the router may need itself.")
+          "Number of event loops in the load generator, 1 to 64. Each loop uses a core"
+              + " that the router may need. Default: ${DEFAULT-VALUE}.")
   private int loops = 1;
 
   @Mixin private ClientOptions client = new ClientOptions();

@@ -21,42 +21,45 @@ final class BenchTimes {
   @Option(
       names = "--duration",
       paramLabel = "DURATION",
-      description = "How long is measured; default 10s. Written like 500ms, 10s or 2m.")
+      description = "How long to measure, such as 500ms, 10s or 2m. Default: 10s.")
   private @Nullable Duration duration;
 
   @Option(
       names = "--warmup",
       paramLabel = "DURATION",
-      description = "How long the load runs before it is measured; default 2s. 'off' for none.")
+      description = "How long to run the load before measuring, or 'off'. Default: 2s.")
   private @Nullable Duration warmup;
 
   @Option(
       names = "--count",
       paramLabel = "N",
       description =
-          "Ends after this many calls or publications, instead of after a time; without a warm-up.")
+          "Stops after this many calls or publications instead of after a duration, and"
+              + " skips the warm-up.")
   private @Nullable Long count;
 
   @Option(
       names = "--payload",
       paramLabel = "BYTES",
       defaultValue = "256",
-      description = "The length of the text in each message, 0 to 16776192; default 256.")
+      description = "Length of the string in each message, 0 to 16776192. Default: 256.")
   private int payload = 256;
 
   @Option(
       names = "--lost-after",
       paramLabel = "DURATION",
       defaultValue = "5s",
-      description = "What did not come after this time is lost; default 5s, at least 100ms.")
+      description =
+          "Counts a result or event as lost if it takes longer than this. At least 100ms."
+              + " Default: 5s.")
   private Duration lostAfter = Duration.ofSeconds(5);
 
   @Option(
       names = "--prefix",
       paramLabel = "URI",
       description =
-          "What the names of procedures and topics begin with; default: bench. and a random"
-              + " number, so that nobody else has them.")
+          "The prefix for procedure and topic names. Default: 'bench.' and a random"
+              + " number, to avoid collisions.")
   private @Nullable String prefix;
 
   BenchTimes() {}

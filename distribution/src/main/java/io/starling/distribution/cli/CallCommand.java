@@ -17,8 +17,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "call",
     description =
-        "Calls a procedure and prints its result as a line of JSON. An error is printed on standard"
-            + " error, and the exit code is 1.")
+        "Calls a procedure, and prints its result as a line of JSON. If the call fails,"
+            + " prints the error on standard error and exits with code 1.")
 final class CallCommand implements Callable<Integer> {
   private final Terminal terminal;
 
@@ -26,10 +26,10 @@ final class CallCommand implements Callable<Integer> {
 
   @Option(
       names = "--progress",
-      description = "Asks for progressive results, and prints them with \"progress\":true.")
+      description = "Requests progressive results, and prints them with \"progress\":true.")
   private boolean progress;
 
-  @Option(names = "--disclose-me", description = "Asks that the callee is told who calls.")
+  @Option(names = "--disclose-me", description = "Discloses your identity to the callee.")
   private boolean discloseMe;
 
   @Mixin private ClientOptions client = new ClientOptions();

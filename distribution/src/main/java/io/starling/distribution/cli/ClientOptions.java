@@ -15,7 +15,7 @@ final class ClientOptions {
   @Option(
       names = "--realm",
       defaultValue = "${env:STARLING_REALM:-realm1}",
-      description = "The realm to join; default ${DEFAULT-VALUE}, or STARLING_REALM.")
+      description = "The realm to join. Default: STARLING_REALM, or ${DEFAULT-VALUE}.")
   private String realm = "";
 
   ClientOptions() {}

@@ -18,20 +18,21 @@ final class ConfigurationOptions {
       names = {"-c", "--config"},
       paramLabel = "FILE",
       defaultValue = "${env:STARLING_CONFIG}",
-      description = "The configuration file, or STARLING_CONFIG. Without one: development mode.")
+      description =
+          "The configuration file. Default: STARLING_CONFIG. Without a file, the node"
+              + " runs in development mode.")
   private @Nullable Path file;
 
   @Option(
       names = "--set",
       paramLabel = "KEY=VALUE",
-      description =
-          "Overrides a key of the configuration, such as listeners.http.bind=127.0.0.1:0.")
+      description = "Overrides a configuration key, as in listeners.http.bind=127.0.0.1:0.")
   private List<String> settings = List.of();
 
   @Option(
       names = "--data-dir",
       paramLabel = "DIR",
-      description = "Overrides node.data-dir, the folder for the node's data.")
+      description = "Overrides node.data-dir, the node's data directory.")
   private @Nullable String dataDir;
 
   private final List<String> overrides = new ArrayList<>();

@@ -43,17 +43,17 @@ final class ConnectionOptions {
       split = BETWEEN_URLS,
       splitSynopsisLabel = ",",
       description =
-          "The router: ws://host:port/path, wss://..., rs://host:port (raw socket), rss://...,"
-              + " rs+unix:///path or ws+unix:///path; default ${DEFAULT-VALUE}, or STARLING_URL."
-              + " Of several, given one by one or with commas, the first that can be joined; the"
-              + " next when it is lost.")
+          "The router's URL: ws://host:port/path, wss://..., rs://host:port (raw socket),"
+              + " rss://..., rs+unix:///path or ws+unix:///path. For failover, repeat the"
+              + " option or separate URLs with commas; they are tried in order. Default:"
+              + " STARLING_URL, or ${DEFAULT-VALUE}.")
   private List<String> urls = List.of();
 
   @Option(
       names = "--serializer",
       paramLabel = "FORMAT",
       completionCandidates = Names.Serializers.class,
-      description = "${COMPLETION-CANDIDATES}; default: the router chooses.")
+      description = "One of ${COMPLETION-CANDIDATES}. By default, the router chooses.")
   private @Nullable SerializerFormat serializer;
 
   @Option(
@@ -62,21 +62,22 @@ final class ConnectionOptions {
       defaultValue = "${env:STARLING_AUTHMETHOD}",
       completionCandidates = Names.AuthMethods.class,
       description =
-          "${COMPLETION-CANDIDATES}; default: wampcra with --authid, else anonymous; or"
-              + " STARLING_AUTHMETHOD.")
+          "One of ${COMPLETION-CANDIDATES}. Default: STARLING_AUTHMETHOD, or wampcra if"
+              + " --authid is set, or else anonymous.")
   private @Nullable AuthMethod method;
 
   @Option(
       names = "--authid",
       defaultValue = "${env:STARLING_AUTHID}",
-      description = "Who you are, or STARLING_AUTHID; not needed with cryptosign.")
+      description = "Your user name. Optional with cryptosign. Default: STARLING_AUTHID.")
   private @Nullable String authid;
 
   @Option(
       names = "--secret",
       description =
-          "The ticket, the password (wampcra, wamp-scram) or the private key in hexadecimal"
-              + " (cryptosign). Other users of this machine can see it: prefer --secret-file.")
+          "The ticket, the password (wampcra, wamp-scram), or the hexadecimal private key"
+              + " (cryptosign). Other users of this machine can see command lines, so"
+              + " prefer --secret-file.")
   private @Nullable String secret;
 
   @Option(
@@ -84,8 +85,8 @@ final class ConnectionOptions {
       paramLabel = "FILE",
       defaultValue = "${env:STARLING_SECRET_FILE}",
       description =
-          "A file whose first line is the secret, or STARLING_SECRET_FILE. Without one a terminal"
-              + " is asked.")
+          "A file whose first line is the secret. Default: STARLING_SECRET_FILE. Without"
+              + " a secret, the command prompts for one.")
   private @Nullable Path secretFile;
 
   @Option(
@@ -93,28 +94,29 @@ final class ConnectionOptions {
       paramLabel = "TYPE",
       completionCandidates = Names.ChannelBindings.class,
       description =
-          "Binds the login to the TLS connection, so that nobody in between can pass it on:"
-              + " ${COMPLETION-CANDIDATES}; for cryptosign (tls-exporter only) and wamp-scram.")
+          "Binds a wamp-scram or cryptosign login to the TLS connection, so that a man in"
+              + " the middle cannot reuse it. One of ${COMPLETION-CANDIDATES}. cryptosign"
+              + " supports only tls-exporter.")
   private @Nullable String channelBinding;
 
   @Option(
       names = "--ca",
       paramLabel = "FILE",
-      description = "Trusts routers with a certificate of these authorities (PEM).")
+      description = "A PEM file with the certificate authorities to trust.")
   private @Nullable Path authorities;
 
   @Option(
       names = "--insecure",
       fallbackValue = "true", // Otherwise a flag is the opposite of what a context says.
-      description = "Trusts any router: for tests on one machine.")
+      description = "Skips verification of the router's certificate. Use it only for local tests.")
   private boolean insecure;
 
   @Option(
       names = "--timeout",
       paramLabel = "DURATION",
       description =
-          "Longest time to connect, default 10s; for 'call' also the longest time for the result,"
-              + " by default unlimited. Written like 500ms, 10s or 2m.")
+          "The connect timeout, such as 500ms, 10s or 2m. Default: 10s. For 'call', it"
+              + " also limits the wait for the result, which is unlimited by default.")
   private @Nullable Duration timeout;
 
   @Option(
@@ -122,9 +124,9 @@ final class ConnectionOptions {
       paramLabel = "NAME",
       defaultValue = "${env:STARLING_CONTEXT}",
       description =
-          "Takes what this command line leaves open from a context that 'starling context save' has"
-              + " saved; default: STARLING_CONTEXT, or the one that 'starling context use' has"
-              + " chosen, unless --url, --node or STARLING_URL say where to connect.")
+          "Takes any options that you omit from this saved context. Default:"
+              + " STARLING_CONTEXT, or the context selected with 'starling context use'."
+              + " The default is ignored if --url, --node or STARLING_URL is set.")
   @SuppressWarnings("UnusedVariable") // Defaults reads it.
   private @Nullable String context;
 

@@ -13,7 +13,7 @@ import picocli.CommandLine.Parameters;
 /** {@code starling context}. */
 @Command(
     name = "context",
-    description = "Saves where a router is and how to log in there, for --context.")
+    description = "Saves router addresses and logins for use with --context.")
 final class ContextCommand {
   private static final String NAME = "NAME";
   private static final String SECRET = "--secret";
@@ -29,16 +29,16 @@ final class ContextCommand {
   @Command(
       name = "save",
       description =
-          "Saves these options as a context, in the place of one that has the name, in a file that"
-              + " only you can read.")
+          "Saves these options as a context, replacing any context with the same name."
+              + " Only you can read the file that stores it.")
   int save(
       @Mixin ConnectionOptions connection,
-      @Option(names = "--realm", description = "The realm that clients join.")
+      @Option(names = "--realm", description = "The realm that client commands join.")
           @Nullable String realm,
       @Option(
               names = "--as-realm",
               paramLabel = "URI",
-              description = "The realm that administrators log in to.")
+              description = "The realm that administration commands log in to.")
           @Nullable String adminRealm,
       @Parameters(paramLabel = NAME) String name) {
     Contexts.Saved saved = contexts.read();
@@ -47,7 +47,9 @@ final class ContextCommand {
     return ExitCode.DONE;
   }
 
-  @Command(name = "list", description = "Lists the contexts; the chosen one has a star.")
+  @Command(
+      name = "list",
+      description = "Lists the contexts, and marks the default one with a star.")
   int list() {
     Contexts.Saved saved = contexts.read();
     List<Map<String, Object>> rows = new ArrayList<>();
@@ -68,7 +70,7 @@ final class ContextCommand {
 
   @Command(
       name = "use",
-      description = "Chooses the context of commands that name none; without a NAME, none.")
+      description = "Selects the default context. Without NAME, clears the selection.")
   int use(@Parameters(paramLabel = NAME, arity = "0..1") @Nullable String name) {
     Contexts.Saved saved = contexts.read();
     if (name != null) {
@@ -80,7 +82,9 @@ final class ContextCommand {
 
   @Command(
       name = "show",
-      description = "Shows the options of a context, by default the chosen one, but no secret.")
+      description =
+          "Shows a context's options, except its secret. Without NAME, shows the default"
+              + " context.")
   int show(@Parameters(paramLabel = NAME, arity = "0..1") @Nullable String name) {
     Contexts.Saved saved = contexts.read();
     String shown = name == null ? saved.chosen() : name;

@@ -10,9 +10,9 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "doctor",
     description =
-        "Lists what does not go together in realms, such as a user of a group that is gone."
-            + " Changes that were made on two nodes at once can leave this behind. It gives nobody"
-            + " more rights; edit the objects to put it right. Fails if there is something.")
+        "Lists inconsistencies in realms, such as a user in a deleted group, and fails"
+            + " if there are any. Concurrent changes on two nodes can cause them. They"
+            + " never grant extra permissions. To fix them, edit the objects.")
 final class DoctorCommand implements Callable<Integer> {
 
   private final Terminal terminal;

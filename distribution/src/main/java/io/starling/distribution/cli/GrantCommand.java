@@ -9,7 +9,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code starling grant}. */
-@Command(name = "grant", description = "Lists, creates and revokes grants of a realm.")
+@Command(name = "grant", description = "Lists, creates and revokes a realm's grants.")
 final class GrantCommand {
   static final String[] COLUMNS = {"roles", "effect", "permissions", "resources"};
   private static final String REALM = "REALM";
@@ -21,8 +21,8 @@ final class GrantCommand {
         required = true,
         paramLabel = "ROLE",
         description =
-            "A user, a group, all or anonymous; user/NAME or group/NAME when a user and a group"
-                + " share a name. May be given several times.")
+            "A user, a group, 'all' or 'anonymous'. If a user and a group share a name,"
+                + " write user/NAME or group/NAME. Repeatable.")
     private List<String> roles = List.of();
 
     @Option(
@@ -30,26 +30,26 @@ final class GrantCommand {
         required = true,
         paramLabel = "PERMISSION",
         description =
-            "wamp.call, wamp.register, wamp.publish, wamp.subscribe, ...; may be given several"
-                + " times.")
+            "A permission, such as wamp.call, wamp.register, wamp.publish or"
+                + " wamp.subscribe. Repeatable.")
     private List<String> permissions = List.of();
 
     @Option(
         names = "--uri",
         required = true,
         paramLabel = "URI",
-        description = "The URI that the grant is for; * for everything.")
+        description = "The URI that the grant applies to, or * for all URIs.")
     private String uri = "";
 
     @Option(
         names = "--match",
         paramLabel = "exact|prefix|wildcard",
-        description = "How the URI matches; default exact.")
+        description = "The match policy for the URI. Default: exact.")
     private @Nullable String match;
 
     @Option(
         names = "--deny",
-        description = "Denies the permission; a denial wins over every grant.")
+        description = "Denies the permission. A denial overrides every grant.")
     private boolean deny;
 
     Map<String, Object> document() {
@@ -81,13 +81,13 @@ final class GrantCommand {
 
   @Command(
       name = "explain",
-      description = "Tells whether a user may do something, and which rule decides.")
+      description = "Checks whether a user has a permission, and shows the deciding rule.")
   int explain(
       @Mixin AdminOptions admin,
       @Option(
               names = "--match",
               paramLabel = "exact|prefix|wildcard",
-              description = "Whether the URI is a pattern; default exact.")
+              description = "The match policy for the URI. Default: exact.")
           @Nullable String match,
       @Parameters(paramLabel = REALM) String realm,
       @Parameters(paramLabel = "USER", description = "A user, or anonymous.") String user,

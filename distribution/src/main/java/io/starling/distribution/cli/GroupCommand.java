@@ -20,10 +20,13 @@ final class GroupCommand {
     @Option(
         names = "--group",
         paramLabel = "GROUP",
-        description = "A group whose rights the members get as well; may be given several times.")
+        description = "A parent group, whose permissions this group's members inherit. Repeatable.")
     private List<String> groups = List.of();
 
-    @Option(names = "--meta", paramLabel = "JSON", description = "An object with data of your own.")
+    @Option(
+        names = "--meta",
+        paramLabel = "JSON",
+        description = "A JSON object with application-defined data.")
     private @Nullable String meta;
 
     Map<String, Object> document() {
@@ -52,7 +55,7 @@ final class GroupCommand {
     return admin.run("group.add", List.of(group.realm(), document));
   }
 
-  @Command(name = "update", description = "Changes a group: each option replaces the old value.")
+  @Command(name = "update", description = "Changes a group. Each option replaces the old value.")
   int update(@Mixin AdminOptions admin, @Mixin Said said, @Mixin Named group) {
     return admin.run("group.update", group.and(said.document()));
   }
@@ -62,7 +65,7 @@ final class GroupCommand {
     return admin.run("group.delete", group.args());
   }
 
-  @Command(name = "grants", description = "Lists the grants that members of a group get from it.")
+  @Command(name = "grants", description = "Lists the grants that a group gives its members.")
   int grants(@Mixin AdminOptions admin, @Mixin Named group) {
     return admin.run("group.grants", group.args(), GrantCommand.COLUMNS);
   }

@@ -19,8 +19,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "health",
     description =
-        "Says whether a node on this machine is ready for clients; if not, it ends with code 1. It"
-            + " needs no login.")
+        "Checks whether a local node is ready for clients, and exits with code 1 if it"
+            + " is not. Needs no login.")
 final class HealthCommand implements Callable<Integer> {
   private static final String LISTENER = "admin-http";
   private static final String ADDRESS = "127.0.0.1:18081";
@@ -43,7 +43,7 @@ final class HealthCommand implements Callable<Integer> {
       names = "--timeout",
       paramLabel = "DURATION",
       defaultValue = "5s",
-      description = "Longest time to wait for an answer, default ${DEFAULT-VALUE}.")
+      description = "How long to wait for a response. Default: ${DEFAULT-VALUE}.")
   private Duration timeout = Duration.ZERO;
 
   HealthCommand(Terminal terminal) {

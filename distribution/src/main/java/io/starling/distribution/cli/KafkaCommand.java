@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code starling kafka}. */
-@Command(name = "kafka", description = "Loads and checks the rules of the bridge to Kafka.")
+@Command(name = "kafka", description = "Loads and checks Kafka rules.")
 final class KafkaCommand {
 
   private final Terminal terminal;
@@ -21,37 +21,39 @@ final class KafkaCommand {
     this.terminal = terminal;
   }
 
-  @Command(name = "load", description = "Makes the nodes follow the rules of a file.")
+  @Command(name = "load", description = "Loads the rules in a file on all nodes.")
   int load(
       @Mixin AdminOptions admin,
-      @Option(names = "--strict", description = "Takes unknown keys for errors.") boolean strict,
+      @Option(names = "--strict", description = "Treats unknown keys as errors.") boolean strict,
       @Parameters(paramLabel = "FILE") Path file) {
     return admin.run("kafka.load", List.of(Documents.read(file)), Map.of("strict", strict));
   }
 
   @Command(
       name = "check",
-      description = "Says without a node whether the rules of a file are right, or all faults.")
+      description = "Validates the rules in a file, and lists all errors. Needs no node.")
   int check(@Mixin DocumentCheck check) {
     return check.run(terminal, KafkaLibrary.provider()::check);
   }
 
-  @Command(name = "list", description = "Lists the documents with rules; with --json in full.")
+  @Command(
+      name = "list",
+      description = "Lists the loaded rule documents. Use --json for full details.")
   int list(@Mixin AdminOptions admin) {
     return admin.run("kafka.list", List.of(), "id", "kind");
   }
 
-  @Command(name = "get", description = "Prints a document as it was loaded.")
+  @Command(name = "get", description = "Prints a rule document as it was loaded.")
   int get(@Mixin AdminOptions admin, @Parameters(paramLabel = "ID") String id) {
     return admin.run("kafka.get", List.of(id));
   }
 
-  @Command(name = "delete", description = "Makes the nodes follow a document no longer.")
+  @Command(name = "delete", description = "Deletes a rule document on all nodes.")
   int delete(@Mixin AdminOptions admin, @Parameters(paramLabel = "ID") String id) {
     return admin.run("kafka.delete", List.of(id));
   }
 
-  @Command(name = "status", description = "Shows what the rules have done on a node.")
+  @Command(name = "status", description = "Shows a node's statistics for the rules.")
   int status(@Mixin AdminOptions admin) {
     return admin.run(
         "kafka.status",
@@ -65,19 +67,21 @@ final class KafkaCommand {
         "last_error");
   }
 
-  @Command(name = "pause", description = "Stops reading from Kafka for a document, on all nodes.")
+  @Command(
+      name = "pause",
+      description = "Pauses reading from Kafka for a rule document, on all nodes.")
   int pause(@Mixin AdminOptions admin, @Parameters(paramLabel = "ID") String id) {
     return admin.run("kafka.pause", List.of(id));
   }
 
-  @Command(name = "resume", description = "Goes on where reading was paused.")
+  @Command(name = "resume", description = "Resumes reading from Kafka where it was paused.")
   int resume(@Mixin AdminOptions admin, @Parameters(paramLabel = "ID") String id) {
     return admin.run("kafka.resume", List.of(id));
   }
 
   @Command(
       name = "test",
-      description = "Shows the records that the rules would make of an event; sends nothing.")
+      description = "Shows the records that the rules would produce for an event. Sends nothing.")
   int test(
       @Mixin AdminOptions admin,
       @Mixin PayloadOptions payload,
@@ -85,7 +89,7 @@ final class KafkaCommand {
               names = "--from",
               paramLabel = "REALM",
               defaultValue = "realm1",
-              description = "Realm of the event.")
+              description = "The event's realm.")
           String realm) {
     Map<String, @Nullable Object> event = new LinkedHashMap<>();
     event.put("realm", realm);

@@ -13,19 +13,21 @@ final class KeyCommand {
   private static final String REALM = "REALM";
   private static final String[] COLUMNS = {"id", "algorithm", "created_at", "retired_at"};
 
-  @Command(name = "list", description = "Lists the signing keys of a realm; with --json in full.")
+  @Command(
+      name = "list",
+      description = "Lists a realm's signing keys. Use --json for full details.")
   int list(@Mixin AdminOptions admin, @Parameters(paramLabel = REALM) String realm) {
     return admin.run("key.list", List.of(realm), COLUMNS);
   }
 
   @Command(
       name = "rotate",
-      description = "Signs with a new key from now on; older tickets stay valid until they expire.")
+      description = "Starts signing with a new key. Existing tickets stay valid until they expire.")
   int rotate(@Mixin AdminOptions admin, @Parameters(paramLabel = REALM) String realm) {
     return admin.run("key.rotate", List.of(realm));
   }
 
-  @Command(name = "revoke", description = "Revokes a key, and with it all tickets that it signed.")
+  @Command(name = "revoke", description = "Revokes a key and all tickets that it signed.")
   int revoke(
       @Mixin AdminOptions admin,
       @Parameters(paramLabel = REALM) String realm,
@@ -35,7 +37,7 @@ final class KeyCommand {
 
   @Command(
       name = "jwks",
-      description = "Prints the public keys as a JSON web key set, to verify tickets with.")
+      description = "Prints the public keys for verifying tickets, as a JSON Web Key Set.")
   int jwks(@Mixin AdminOptions admin, @Parameters(paramLabel = REALM) String realm) {
     return admin.run("key.jwks", List.of(realm));
   }

@@ -25,8 +25,9 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "keygen",
     description =
-        "Makes a key for logins by cryptosign: writes the private one into a new file that only you"
-            + " can read, and prints the public one, which the router has to know.")
+        "Generates a key pair for cryptosign logins. Writes the private key to a new"
+            + " file that only you can read, and prints the public key, which you add"
+            + " to the user.")
 final class KeygenCommand implements Callable<Integer> {
   /** What Java encodes ends with the key itself (RFC 8410). */
   private static final int KEY_BYTES = 32;

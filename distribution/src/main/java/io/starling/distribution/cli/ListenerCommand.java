@@ -9,11 +9,12 @@ import picocli.CommandLine.Parameters;
 /** {@code starling listener}. */
 @Command(
     name = "listener",
-    description = "Takes a running node out of rotation and back, without cutting clients off.")
+    description =
+        "Takes a running node out of rotation and back in, without disconnecting" + " clients.")
 final class ListenerCommand {
   private static final String[] COLUMNS = {"name", "state", "suspended_at"};
 
-  @Command(name = "list", description = "Lists the listeners that clients use.")
+  @Command(name = "list", description = "Lists the client listeners.")
   int list(@Mixin AdminOptions admin) {
     return admin.run("listener.list", List.of(), COLUMNS);
   }
@@ -21,15 +22,17 @@ final class ListenerCommand {
   @Command(
       name = "suspend",
       description =
-          "Refuses new clients until 'resume' or the next start of the node, at all listeners or"
-              + " one. Clients that are connected stay.")
+          "Refuses new clients on one listener or all of them, until you run 'resume' or"
+              + " restart the node. Connected clients stay connected.")
   int suspend(
       @Mixin AdminOptions admin,
       @Parameters(paramLabel = "NAME", arity = "0..1") @Nullable String name) {
     return admin.run("listener.suspend", named(name), COLUMNS);
   }
 
-  @Command(name = "resume", description = "Takes new clients again, at all listeners or one.")
+  @Command(
+      name = "resume",
+      description = "Accepts new clients again on one listener or all of them.")
   int resume(
       @Mixin AdminOptions admin,
       @Parameters(paramLabel = "NAME", arity = "0..1") @Nullable String name) {

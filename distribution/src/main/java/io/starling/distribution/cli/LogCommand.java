@@ -9,10 +9,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code starling log}. */
-@Command(name = "log", description = "Shows and changes what a running node logs.")
+@Command(name = "log", description = "Shows and changes a running node's log levels.")
 final class LogCommand {
 
-  @Command(name = "levels", description = "Shows the loggers that have a level of their own.")
+  @Command(name = "levels", description = "Lists the loggers that have their own level.")
   int levels(@Mixin AdminOptions admin) {
     return admin.run("log.levels", List.of());
   }
@@ -20,8 +20,8 @@ final class LogCommand {
   @Command(
       name = "set",
       description =
-          "Changes the levels of loggers until the next start or reload, such as"
-              + " io.starling=debug; a name alone takes its level away.")
+          "Changes log levels until the next restart or reload, as in io.starling=debug."
+              + " A logger name without a level resets that logger.")
   int set(
       @Mixin AdminOptions admin,
       @Parameters(paramLabel = "LOGGER=LEVEL", arity = "1..*") List<String> changes) {

@@ -33,24 +33,24 @@ final class NodeOptions implements AutoCloseable {
       names = "--node",
       paramLabel = "NAME",
       description =
-          "Overrides node.name. In development mode it also puts the node into a cluster on this"
-              + " machine, with the next free ports and its data in data/NAME.")
+          "Overrides node.name. In development mode, the node also joins a local cluster,"
+              + " takes the next free ports, and stores its data in data/NAME.")
   private @Nullable String node;
 
   @Option(
       names = "--join",
       paramLabel = "HOST[:PORT]",
       description =
-          "Overrides cluster.join, the address of another node of the cluster; may be given several"
-              + " times.")
+          "Overrides cluster.join with the address of another node in the cluster."
+              + " Repeatable.")
   private List<String> join = List.of();
 
   @Option(
       names = "--port",
       paramLabel = "N",
       description =
-          "In development mode: the port for clients in place of 18080, with the other listeners on"
-              + " the ports behind it.")
+          "In development mode, the client port to use instead of 18080. The other"
+              + " listeners use the following ports.")
   private @Nullable Integer port;
 
   private @Nullable PortBlock ports;

@@ -6,13 +6,13 @@ import picocli.CommandLine.Option;
 
 /** Which part of a list is asked for. */
 final class PageOptions {
-  @Option(names = "--limit", paramLabel = "N", description = "Lists at most N.")
+  @Option(names = "--limit", paramLabel = "N", description = "Lists at most N entries.")
   private @Nullable Integer limit;
 
   @Option(
       names = "--after",
       paramLabel = "NAME",
-      description = "Lists only names after this one, in alphabetical order.")
+      description = "Lists only names that follow this one alphabetically.")
   private @Nullable String after;
 
   PageOptions() {}

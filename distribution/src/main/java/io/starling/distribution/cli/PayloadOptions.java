@@ -31,25 +31,30 @@ final class PayloadOptions {
       index = "1..*",
       paramLabel = "ARG",
       description =
-          "The positional arguments as JSON. What is no JSON and does not begin with [, { or a"
-              + " quote is taken as text. Write -- before arguments that begin with a dash.")
+          "The positional arguments, as JSON. An argument that is not valid JSON is sent"
+              + " as a string, unless it starts with [, { or a quote. Write -- before"
+              + " arguments that start with a dash.")
   private List<String> args = List.of();
 
   @Option(
       names = "--kwarg",
       paramLabel = "NAME=JSON",
-      description = "A keyword argument; may be given several times.")
+      description = "A keyword argument. Repeatable.")
   private List<String> single = List.of();
 
-  @Option(names = "--kwargs", paramLabel = "JSON", description = "Keyword arguments as an object.")
+  @Option(
+      names = "--kwargs",
+      paramLabel = "JSON",
+      description = "Keyword arguments, as a JSON object.")
   private @Nullable String all;
 
   @Option(
       names = "--payload-file",
       paramLabel = "FILE",
       description =
-          "Reads the arguments from a file, or from standard input for -: a JSON list, or an object"
-              + " with args and kwargs. Those of the command line follow.")
+          "Reads arguments from a file, or from standard input if FILE is -. The content"
+              + " is a JSON list, or an object with args and kwargs. Arguments on the"
+              + " command line are appended.")
   private @Nullable Path file;
 
   PayloadOptions() {}

@@ -15,7 +15,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "publish",
     description =
-        "Publishes an event. Without --acknowledge nobody tells whether the router accepted it.")
+        "Publishes an event. Without --acknowledge, you do not learn whether the router"
+            + " accepted it.")
 final class PublishCommand implements Callable<Integer> {
   private final Terminal terminal;
 
@@ -23,10 +24,10 @@ final class PublishCommand implements Callable<Integer> {
 
   @Option(
       names = "--acknowledge",
-      description = "Waits until the router has accepted it, and prints the publication id.")
+      description = "Waits until the router has accepted the event, and prints the publication id.")
   private boolean acknowledge;
 
-  @Option(names = "--disclose-me", description = "Asks that subscribers are told who publishes.")
+  @Option(names = "--disclose-me", description = "Discloses your identity to subscribers.")
   private boolean discloseMe;
 
   @Mixin private ClientOptions client = new ClientOptions();

@@ -21,17 +21,16 @@ final class RealmCommand {
   static final class Said {
     @Option(
         names = "--file",
-        description = "A document of the realm in YAML or JSON; - for standard input.")
+        description = "A YAML or JSON file that defines the realm, or - for standard input.")
     private @Nullable Path file;
 
-    @Option(names = "--description", description = "A description for people.")
+    @Option(names = "--description", description = "A human-readable description.")
     private @Nullable String description;
 
     @Option(
         names = "--auth",
         paramLabel = "METHOD",
-        description =
-            "A method of authentication that clients may use; may be given several times.")
+        description = "A login method that clients can use. Repeatable.")
     private List<String> methods = List.of();
 
     @Option(names = "--prototype", paramLabel = "URI", description = "The realm to inherit from.")
@@ -44,7 +43,7 @@ final class RealmCommand {
         names = "--allow-connections",
         paramLabel = "true|false",
         arity = "1",
-        description = "Whether clients may join.")
+        description = "Whether clients can join.")
     private @Nullable Boolean allowConnections;
 
     Map<String, @Nullable Object> document(@Nullable String uri) {
@@ -76,7 +75,7 @@ final class RealmCommand {
 
   @Command(
       name = "create",
-      description = "Creates a realm, with everything that the file contains.")
+      description = "Creates a realm, including everything defined in the file.")
   int create(
       @Mixin AdminOptions admin, @Mixin Said said, @Parameters(paramLabel = "URI") String uri) {
     return admin.run("realm.create", List.of(said.document(uri)));
@@ -85,8 +84,8 @@ final class RealmCommand {
   @Command(
       name = "update",
       description =
-          "Changes the settings of a realm, and adds or replaces the users, groups, sources and"
-              + " grants of the file.")
+          "Changes a realm's settings, and adds or replaces the users, groups, sources"
+              + " and grants in the file.")
   int update(
       @Mixin AdminOptions admin, @Mixin Said said, @Parameters(paramLabel = "URI") String uri) {
     return admin.run("realm.update", List.of(uri, said.document(null)));
@@ -94,7 +93,7 @@ final class RealmCommand {
 
   @Command(
       name = "delete",
-      description = "Deletes a realm with everything that belongs to it, and ends its sessions.")
+      description = "Deletes a realm and everything in it, and closes its sessions.")
   int delete(
       @Mixin AdminOptions admin,
       @Option(names = "--force", description = "Deletes the realm even if it has users.")
@@ -112,14 +111,12 @@ final class RealmCommand {
 
   @Command(
       name = "secure",
-      description = "Switches security on: clients log in, and may do what they are granted.")
+      description = "Enables security. Clients must log in, and can do only what they are granted.")
   int secure(@Mixin AdminOptions admin, @Parameters(paramLabel = "URI") String uri) {
     return admin.run("realm.security.enable", List.of(uri));
   }
 
-  @Command(
-      name = "open",
-      description = "Switches security off: everyone may join and do everything.")
+  @Command(name = "open", description = "Disables security. Any client can join and do anything.")
   int open(@Mixin AdminOptions admin, @Parameters(paramLabel = "URI") String uri) {
     return admin.run("realm.security.disable", List.of(uri));
   }

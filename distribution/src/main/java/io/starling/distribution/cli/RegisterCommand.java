@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
 /** {@code starling register}. */
 @Command(
     name = "register",
-    description = "Registers a procedure and answers its calls, until it is stopped.")
+    description = "Registers a procedure, and serves its calls until you stop the command.")
 final class RegisterCommand implements Callable<Integer> {
   private final Terminal terminal;
 
@@ -34,7 +34,7 @@ final class RegisterCommand implements Callable<Integer> {
       names = "--match",
       defaultValue = "exact",
       completionCandidates = Names.Matches.class,
-      description = "${COMPLETION-CANDIDATES}; default ${DEFAULT-VALUE}.")
+      description = "One of ${COMPLETION-CANDIDATES}. Default: ${DEFAULT-VALUE}.")
   private MatchPolicy match = MatchPolicy.EXACT;
 
   @Option(
@@ -43,18 +43,18 @@ final class RegisterCommand implements Callable<Integer> {
       defaultValue = "single",
       completionCandidates = Names.Policies.class,
       description =
-          "How calls are shared among those who register the same procedure: one of"
-              + " ${COMPLETION-CANDIDATES}; default ${DEFAULT-VALUE}.")
+          "How calls are distributed among callees of the same procedure. One of"
+              + " ${COMPLETION-CANDIDATES}. Default: ${DEFAULT-VALUE}.")
   private InvocationPolicy invoke = InvocationPolicy.SINGLE;
 
   @Option(
       names = "--concurrency",
       paramLabel = "N",
       defaultValue = "8",
-      description = "How many calls are worked on at a time; others wait. Default 8.")
+      description = "Number of calls to process concurrently. Further calls wait. Default: 8.")
   private int concurrency = 8;
 
-  @Option(names = "--count", paramLabel = "N", description = "Ends after this many calls.")
+  @Option(names = "--count", paramLabel = "N", description = "Exits after this many calls.")
   private long count;
 
   @Mixin private ClientOptions client = new ClientOptions();
@@ -65,13 +65,14 @@ final class RegisterCommand implements Callable<Integer> {
         names = "--exec",
         paramLabel = "COMMAND",
         description =
-            "Runs this shell command for each call, with the call as JSON on its standard input:"
-                + " {\"procedure\":...,\"args\":[...],\"kwargs\":{...}}. What it prints, JSON or"
-                + " text, is the result; when it fails, the caller gets the error"
-                + " starling.error.command_failed with what it printed on standard error.")
+            "Runs this shell command for each call, and passes the call on standard input"
+                + " as {\"procedure\":...,\"args\":[...],\"kwargs\":{...}}. The command's"
+                + " output, JSON or plain text, is the result. If the command fails, the"
+                + " caller gets starling.error.command_failed with the command's standard"
+                + " error.")
     private @Nullable String command;
 
-    @Option(names = "--echo", description = "Answers with the arguments of the call.")
+    @Option(names = "--echo", description = "Returns each call's arguments as its result.")
     private boolean echo;
 
     Answer() {}

@@ -27,7 +27,7 @@ final class RegistrationCommand {
         "created");
   }
 
-  @Command(name = "callees", description = "Lists the sessions that answer a registration.")
+  @Command(name = "callees", description = "Lists a registration's callees.")
   int callees(
       @Mixin AdminOptions admin,
       @Parameters(paramLabel = "REALM") String realm,

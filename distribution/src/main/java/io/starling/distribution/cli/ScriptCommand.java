@@ -17,9 +17,9 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "-",
     description =
-        "Runs the commands of standard input in one process, which is much faster than one for"
-            + " each: a command on each line, with quotes as in a shell, and # before remarks. Ends"
-            + " with the first that fails.")
+        "Runs commands from standard input in one process, which is much faster than"
+            + " starting one process each. Write one command per line, with shell-style"
+            + " quotes and # for comments. Stops at the first command that fails.")
 final class ScriptCommand implements Callable<Integer> {
   private static final String MARK = "\uFEFF";
 

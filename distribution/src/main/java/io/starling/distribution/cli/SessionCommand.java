@@ -11,7 +11,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code starling session}. */
-@Command(name = "session", description = "Lists and ends sessions of a realm.")
+@Command(name = "session", description = "Lists and closes a realm's sessions.")
 final class SessionCommand {
   private static final String REALM = "REALM";
 
@@ -83,20 +83,23 @@ final class SessionCommand {
     return admin.run("session.get", List.of(realm, session));
   }
 
-  @Command(name = "kill", description = "Ends a session, or all sessions of a user.")
+  @Command(name = "kill", description = "Closes a session, or all of a user's sessions.")
   int kill(
       @Mixin AdminOptions admin,
       @Option(
               names = "--user",
               paramLabel = "NAME",
-              description = "Ends all sessions of this user.")
+              description = "Closes all of this user's sessions.")
           @Nullable String user,
       @Option(
               names = "--reason",
               paramLabel = "URI",
-              description = "The reason in GOODBYE; default wamp.close.killed.")
+              description = "The reason to send in GOODBYE. Default: wamp.close.killed.")
           @Nullable String reason,
-      @Option(names = "--message", paramLabel = "TEXT", description = "A text for people.")
+      @Option(
+              names = "--message",
+              paramLabel = "TEXT",
+              description = "A human-readable message to send in GOODBYE.")
           @Nullable String message,
       @Parameters(paramLabel = REALM) String realm,
       @Parameters(paramLabel = "SESSION", arity = "0..1") @Nullable Long session) {

@@ -11,7 +11,9 @@ import picocli.CommandLine.Parameters;
 /** {@code starling source}. */
 @Command(
     name = "source",
-    description = "Lists, creates and deletes sources: who may log in by which method from where.")
+    description =
+        "Lists, creates and deletes sources, which define who can log in, with which"
+            + " method and from which network.")
 final class SourceCommand {
   private static final String REALM = "REALM";
   private static final String[] COLUMNS = {"usernames", "authmethod", "cidr", "meta"};
@@ -21,25 +23,25 @@ final class SourceCommand {
     return admin.list("source.list", List.of(realm), Map.of(), null, COLUMNS);
   }
 
-  @Command(name = "add", description = "Lets users log in by a method.")
+  @Command(name = "add", description = "Allows users to log in with a method.")
   int add(
       @Mixin AdminOptions admin,
       @Option(
               names = "--user",
               required = true,
               paramLabel = "NAME",
-              description = "A user, all or anonymous; may be given several times.")
+              description = "A user, 'all' or 'anonymous'. Repeatable.")
           List<String> users,
       @Option(
               names = "--auth",
               required = true,
               paramLabel = "METHOD",
-              description = "The method of authentication.")
+              description = "The login method.")
           String method,
       @Option(
               names = "--cidr",
               paramLabel = "NETWORK",
-              description = "The network that clients come from, such as 10.0.0.0/8; default any.")
+              description = "The clients' network, such as 10.0.0.0/8. Default: any address.")
           @Nullable String network,
       @Parameters(paramLabel = REALM) String realm) {
     return admin.run(
@@ -48,11 +50,11 @@ final class SourceCommand {
             realm, AdminOptions.given("usernames", users, "authmethod", method, "cidr", network)));
   }
 
-  @Command(name = "delete", description = "Deletes a source, for all methods or one.")
+  @Command(name = "delete", description = "Deletes a source, for one login method or all of them.")
   int delete(
       @Mixin AdminOptions admin,
       @Parameters(paramLabel = REALM) String realm,
-      @Parameters(paramLabel = "NAME", description = "A user, all or anonymous.") String user,
+      @Parameters(paramLabel = "NAME", description = "A user, 'all' or 'anonymous'.") String user,
       @Parameters(paramLabel = "NETWORK", description = "The network as 'source list' shows it.")
           String network,
       @Parameters(paramLabel = "METHOD", arity = "0..1") @Nullable String method) {
@@ -63,7 +65,7 @@ final class SourceCommand {
 
   @Command(
       name = "match",
-      description = "Lists the methods by which a user may log in from an address.")
+      description = "Lists the methods with which a user can log in from an address.")
   int match(
       @Mixin AdminOptions admin,
       @Parameters(paramLabel = REALM) String realm,

@@ -16,9 +16,9 @@ import picocli.CommandLine.Spec;
     versionProvider = Version.class,
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:done",
-      "1:failed",
-      "2:the command line or the configuration is wrong",
+      "0:success",
+      "1:failure",
+      "2:the command line or the configuration is invalid",
     },
     commandListHeading = "%nCommands:%n",
     optionListHeading = "%nOptions:%n")
@@ -77,21 +77,21 @@ final class StarlingCommand implements Runnable {
       names = {"-h", "--help"},
       usageHelp = true,
       scope = ScopeType.INHERIT,
-      description = "Shows help and ends.")
+      description = "Shows help and exits.")
   @SuppressWarnings("UnusedVariable") // Picocli does what it asks for.
   private boolean help;
 
   @Option(
       names = {"-V", "--version"},
       versionHelp = true,
-      description = "Shows the version and ends.")
+      description = "Shows the version and exits.")
   @SuppressWarnings("UnusedVariable") // Picocli does what it asks for.
   private boolean version;
 
   @Option(
       names = "--context",
       paramLabel = "NAME",
-      description = "Connects where a saved context says: see 'starling context'.")
+      description = "Connects with a saved context. See 'starling context'.")
   @SuppressWarnings("UnusedVariable") // Defaults reads it.
   private @Nullable String context;
 

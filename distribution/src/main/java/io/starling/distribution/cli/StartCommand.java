@@ -25,10 +25,10 @@ import picocli.CommandLine.Option;
 @Command(
     name = "start",
     description = {
-      "Runs a node in the foreground until it is told to stop by SIGTERM or Ctrl-C.",
+      "Runs a node in the foreground until it receives SIGTERM or Ctrl-C.",
       "",
-      "Without --config it runs in development mode: all listeners on loopback, and the realm"
-          + " realm1 open to anybody on this machine.",
+      "Without --config, the node runs in development mode: all listeners bind to loopback, and"
+          + " every local program can use the realm realm1.",
     })
 final class StartCommand implements Callable<Integer> {
   private final Terminal terminal;
@@ -40,16 +40,17 @@ final class StartCommand implements Callable<Integer> {
       paramLabel = "FILE",
       defaultValue = "${env:STARLING_READY_FILE}",
       description =
-          "Writes this file, or STARLING_READY_FILE, when all listeners are open: JSON with the"
-              + " process id and the address of each listener. It is removed when the node stops.")
+          "Creates this JSON file once all listeners are open, and removes it when the"
+              + " node stops. It contains the process id and each listener's address."
+              + " Default: STARLING_READY_FILE.")
   private @Nullable Path readyFile;
 
   @Option(
       names = "--reload-socket",
       paramLabel = "FILE",
       description =
-          "Listens on this Unix socket for 'starling config reload --socket FILE', which needs no"
-              + " login. Only the node's own user can connect.")
+          "Listens on this Unix socket for 'starling config reload --socket FILE', which"
+              + " needs no login. Only the user that runs the node can connect.")
   private @Nullable Path reloadSocket;
 
   StartCommand(Terminal terminal) {

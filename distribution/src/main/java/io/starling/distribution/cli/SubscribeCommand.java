@@ -19,8 +19,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "subscribe",
     description =
-        "Subscribes to a topic and prints each event as a line of JSON, until it is stopped"
-            + " or nobody reads them.")
+        "Subscribes to a topic, and prints each event as a line of JSON. Runs until you"
+            + " stop it or its output is closed.")
 final class SubscribeCommand implements Callable<Integer> {
   private final Terminal terminal;
 
@@ -34,7 +34,7 @@ final class SubscribeCommand implements Callable<Integer> {
       description = "${COMPLETION-CANDIDATES}; default ${DEFAULT-VALUE}.")
   private MatchPolicy match = MatchPolicy.EXACT;
 
-  @Option(names = "--count", paramLabel = "N", description = "Ends after this many events.")
+  @Option(names = "--count", paramLabel = "N", description = "Exits after this many events.")
   private long count;
 
   @Mixin private ClientOptions client = new ClientOptions();

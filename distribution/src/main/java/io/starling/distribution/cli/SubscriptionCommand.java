@@ -26,7 +26,7 @@ final class SubscriptionCommand {
         "created");
   }
 
-  @Command(name = "subscribers", description = "Lists the sessions that have a subscription.")
+  @Command(name = "subscribers", description = "Lists a subscription's subscribers.")
   int subscribers(
       @Mixin AdminOptions admin,
       @Parameters(paramLabel = "REALM") String realm,

@@ -11,7 +11,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code starling ticket}. */
-@Command(name = "ticket", description = "Issues, lists and revokes the tickets of users.")
+@Command(name = "ticket", description = "Issues, lists and revokes tickets.")
 final class TicketCommand {
   private static final String REALM = "REALM";
 
@@ -21,38 +21,42 @@ final class TicketCommand {
         names = "--expires",
         paramLabel = "DURATION",
         description =
-            "How long the ticket is valid, such as 12h; the router sets the default and the"
+            "How long the ticket is valid, such as 12h. The router sets the default and the"
                 + " maximum.")
     private @Nullable Duration expires;
 
     @Option(
         names = "--client",
         paramLabel = "NAME",
-        description = "A user who uses the ticket on your behalf.")
+        description =
+            "The client application, itself a user, that will use the ticket on your" + " behalf.")
     private @Nullable String client;
 
     @Option(
         names = "--client-ticket-file",
         paramLabel = "FILE",
-        description = "A file whose first line is that client's own ticket; - for standard input.")
+        description =
+            "A file whose first line is the client application's own ticket, or - for"
+                + " standard input.")
     private @Nullable Path clientTicket;
 
     @Option(
         names = "--device",
         paramLabel = "ID",
         description =
-            "The device that the ticket is for; a new ticket for the same device replaces it.")
+            "The device that the ticket is for. A new ticket for the same device replaces"
+                + " the old one.")
     private @Nullable String device;
 
     @Option(
         names = "--this-realm-only",
-        description = "Limits the ticket to this realm, even for a user of single sign-on.")
+        description = "Limits the ticket to this realm, even for a single sign-on user.")
     private boolean local;
   }
 
   @Command(
       name = "issue",
-      description = "Issues a ticket for yourself, in the realm that --as-realm names.")
+      description = "Issues a ticket for yourself, in the realm given by --as-realm.")
   int issue(@Mixin AdminOptions admin, @Mixin Said said) {
     return admin.run(
         "ticket.issue",
@@ -65,25 +69,28 @@ final class TicketCommand {
             "allow_sso", said.local ? false : null));
   }
 
-  @Command(name = "verify", description = "Tells whose ticket it is, or why it is not valid.")
+  @Command(name = "verify", description = "Shows a ticket's owner, or why the ticket is invalid.")
   int verify(
       @Mixin AdminOptions admin,
       @Parameters(paramLabel = REALM) String realm,
       @Parameters(
               paramLabel = "FILE",
-              description = "A file whose first line is the ticket; - for standard input.")
+              description = "A file whose first line is the ticket, or - for standard input.")
           Path file) {
     return admin.run("ticket.verify", List.of(realm, admin.secretIn(file)));
   }
 
-  @Command(name = "revoke", description = "Revokes a ticket, and ends the sessions it opened.")
+  @Command(
+      name = "revoke",
+      description = "Revokes a ticket, and closes the sessions that logged in with it.")
   int revoke(
       @Mixin AdminOptions admin,
       @Option(
               names = "--ticket-file",
               paramLabel = "FILE",
               description =
-                  "A file whose first line is the ticket, instead of its id; - for standard input.")
+                  "Identifies the ticket by this file's first line instead of by id. Use - for"
+                      + " standard input.")
           @Nullable Path file,
       @Parameters(paramLabel = REALM) String realm,
       @Parameters(paramLabel = "ID", arity = "0..1") @Nullable String id) {
@@ -95,7 +102,7 @@ final class TicketCommand {
 
   @Command(
       name = "revoke-all",
-      description = "Revokes the tickets of a user, or your own, and prints how many.")
+      description = "Revokes all of a user's tickets, or your own, and prints their number.")
   int revokeAll(
       @Mixin AdminOptions admin,
       @Parameters(paramLabel = REALM) String realm,
@@ -103,7 +110,7 @@ final class TicketCommand {
     return admin.run("ticket.revoke_all", realmAnd(realm, user));
   }
 
-  @Command(name = "list", description = "Lists the tickets of a user, or your own.")
+  @Command(name = "list", description = "Lists a user's tickets, or your own.")
   int list(
       @Mixin AdminOptions admin,
       @Mixin PageOptions page,

@@ -7,7 +7,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code starling tool}. */
-@Command(name = "tool", description = "Says what AI agents are told of procedures and topics.")
+@Command(
+    name = "tool",
+    description = "Manages the descriptions of procedures and topics that AI agents see.")
 final class ToolCommand {
 
   @Command(name = "load", description = "Loads descriptions of procedures and topics.")
@@ -18,12 +20,14 @@ final class ToolCommand {
     return admin.run("tool.load", List.of(realm, Documents.read(file)));
   }
 
-  @Command(name = "list", description = "Lists what was loaded; with --json in full.")
+  @Command(
+      name = "list",
+      description = "Lists the loaded descriptions. Use --json for full details.")
   int list(@Mixin AdminOptions admin, @Parameters(paramLabel = "REALM") String realm) {
     return admin.run("tool.list", List.of(realm), "procedure", "topic", "kind", "title");
   }
 
-  @Command(name = "delete", description = "Forgets what was loaded of a procedure or topic.")
+  @Command(name = "delete", description = "Deletes the loaded description of a procedure or topic.")
   int delete(
       @Mixin AdminOptions admin,
       @Parameters(paramLabel = "REALM") String realm,

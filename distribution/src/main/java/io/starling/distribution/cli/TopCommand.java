@@ -15,9 +15,9 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "top",
     description =
-        "Shows who floods and who is slow: the procedures, topics, sessions, users and addresses"
-            + " with the most traffic in the last minute, on all nodes. Ctrl-C ends it. Where no"
-            + " terminal shows it, it prints JSON once.")
+        "Shows the busiest and slowest procedures, topics, sessions, users and"
+            + " addresses over the last minute, on all nodes. Press Ctrl-C to exit. If"
+            + " the output is not a terminal, prints JSON once.")
 final class TopCommand implements Callable<Integer> {
   private static final Duration PAUSE = Duration.ofSeconds(2);
 
@@ -30,8 +30,8 @@ final class TopCommand implements Callable<Integer> {
       paramLabel = "MEASURE",
       completionCandidates = Names.Measures.class,
       description =
-          "Sorts by one of ${COMPLETION-CANDIDATES}. By default, procedures are sorted by the time"
-              + " of their calls, all others by calls and events.")
+          "Sorts by one of ${COMPLETION-CANDIDATES}. By default, procedures are sorted by"
+              + " total call time, and everything else by calls and events.")
   private @Nullable TopMeasure by;
 
   @Option(
@@ -39,13 +39,15 @@ final class TopCommand implements Callable<Integer> {
       paramLabel = "N",
       defaultValue = "10",
       description =
-          "Lists at most N of each by each measure, at most 50; default ${DEFAULT-VALUE}.")
+          "Maximum number of rows per table and measure, up to 50. Default:" + " ${DEFAULT-VALUE}.")
   private int limit;
 
   @Parameters(
       paramLabel = "REALM",
       arity = "0..1",
-      description = "Only this realm; administrators of the master realm see all.")
+      description =
+          "Shows only this realm. By default, administrators of the master realm see all"
+              + " realms.")
   private @Nullable String realm;
 
   TopCommand(Terminal terminal) {

@@ -14,44 +14,53 @@ import picocli.CommandLine.Option;
 @Command(
     name = "trace",
     description =
-        "Shows messages as they pass, on all nodes: who has got each, who has not, and why.")
+        "Shows live messages on all nodes, with who received each one, who did not, and" + " why.")
 final class TraceCommand implements Callable<Integer> {
 
   private final Terminal terminal;
 
   @Mixin private AdminOptions admin;
 
-  @Option(names = "--realm", paramLabel = "REALM", description = "Only of this realm.")
+  @Option(
+      names = "--realm",
+      paramLabel = "REALM",
+      description = "Shows only messages in this realm.")
   private @Nullable String realm;
 
   @Option(
       names = "--uri",
       paramLabel = "PATTERN",
-      description = "Only of these topics and procedures; * stands for any characters.")
+      description = "Shows only matching topics and procedures. * matches any characters.")
   private @Nullable String uri;
 
-  @Option(names = "--user", paramLabel = "NAME", description = "Only from or to this user.")
+  @Option(
+      names = "--user",
+      paramLabel = "NAME",
+      description = "Shows only messages from or to this user.")
   private @Nullable String user;
 
-  @Option(names = "--session", paramLabel = "ID", description = "Only from or to this session.")
+  @Option(
+      names = "--session",
+      paramLabel = "ID",
+      description = "Shows only messages from or to this session.")
   private @Nullable Long session;
 
   @Option(
       names = "--address",
       paramLabel = "ADDRESS",
-      description = "Only from or to clients with this address.")
+      description = "Shows only messages from or to clients at this address.")
   private @Nullable String address;
 
   @Option(
       names = "--payload",
-      description = "Also shows the arguments of messages that have less than 2 KiB.")
+      description = "Also shows the arguments of messages smaller than 2 KiB.")
   private boolean payload;
 
   @Option(
       names = "--for",
       paramLabel = "TIME",
       defaultValue = "30s",
-      description = "How long; default ${DEFAULT-VALUE}.")
+      description = "How long to trace. Default: ${DEFAULT-VALUE}.")
   private Duration time = Duration.ZERO;
 
   TraceCommand(Terminal terminal) {

@@ -23,28 +23,28 @@ final class UserCommand {
   static final class Said {
     @Option(
         names = "--file",
-        description = "A document of the user in YAML or JSON; - for standard input.")
+        description = "A YAML or JSON file that defines the user, or - for standard input.")
     private @Nullable Path file;
 
     @Option(
         names = "--password-file",
         paramLabel = "FILE",
-        description = "A file whose first line is the password; - for standard input.")
+        description = "A file whose first line is the password, or - for standard input.")
     private @Nullable Path passwordFile;
 
-    @Option(names = "--ask-password", description = "Asks for the password on the terminal.")
+    @Option(names = "--ask-password", description = "Prompts for the password.")
     private boolean asksPassword;
 
     @Option(
         names = "--key",
         paramLabel = "HEX",
-        description = "A public key for cryptosign; may be given several times.")
+        description = "A public key for cryptosign. Repeatable.")
     private List<String> keys = List.of();
 
     @Option(
         names = "--group",
         paramLabel = "GROUP",
-        description = "A group of the user; may be given several times.")
+        description = "A group that the user belongs to. Repeatable.")
     private List<String> groups = List.of();
 
     @Option(names = "--meta", paramLabel = "JSON", description = "An object with data of your own.")
@@ -94,37 +94,37 @@ final class UserCommand {
     return admin.run("user.add", List.of(user.realm(), said.document(admin, user.name())));
   }
 
-  @Command(name = "update", description = "Changes a user: each option replaces the old value.")
+  @Command(name = "update", description = "Changes a user. Each option replaces the old value.")
   int update(@Mixin AdminOptions admin, @Mixin Said said, @Mixin Named user) {
     return admin.run("user.update", user.and(said.document(admin, null)));
   }
 
   @Command(
       name = "delete",
-      description = "Deletes a user with their grants and sources, and ends their sessions.")
+      description = "Deletes a user with their grants and sources, and closes their sessions.")
   int delete(@Mixin AdminOptions admin, @Mixin Named user) {
     return admin.run("user.delete", user.args());
   }
 
-  @Command(name = "enable", description = "Lets a user log in again.")
+  @Command(name = "enable", description = "Enables a disabled user.")
   int enable(@Mixin AdminOptions admin, @Mixin Named user) {
     return admin.run("user.enable", user.args());
   }
 
-  @Command(name = "disable", description = "Disables a user, and ends their sessions.")
+  @Command(name = "disable", description = "Disables a user, and closes their sessions.")
   int disable(@Mixin AdminOptions admin, @Mixin Named user) {
     return admin.run("user.disable", user.args());
   }
 
   @Command(
       name = "password",
-      description = "Changes a password; asks for it unless you name a file.")
+      description = "Changes a password. Prompts for it unless you pass a file.")
   int password(
       @Mixin AdminOptions admin,
       @Option(
               names = "--password-file",
               paramLabel = "FILE",
-              description = "A file whose first line is the new password; - for standard input.")
+              description = "A file whose first line is the new password, or - for standard input.")
           @Nullable Path file,
       @Mixin Named user) {
     String password = file == null ? Prompt.newPassword() : admin.secretIn(file);
@@ -149,7 +149,7 @@ final class UserCommand {
 
   @Command(
       name = "add-alias",
-      description = "Adds an alias: another name that the user can log in with.")
+      description = "Adds an alias, which is another name that the user can log in with.")
   int addAlias(
       @Mixin AdminOptions admin,
       @Mixin Named user,
@@ -165,7 +165,7 @@ final class UserCommand {
     return admin.run("user.remove_alias", user.and(alias));
   }
 
-  @Command(name = "grants", description = "Lists the grants of a user, with those of their groups.")
+  @Command(name = "grants", description = "Lists the grants of a user and their groups.")
   int grants(@Mixin AdminOptions admin, @Mixin Named user) {
     return admin.run("user.grants", user.args(), GrantCommand.COLUMNS);
   }

@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code starling why}. */
-@Command(name = "why", description = "Tells why messages do not arrive, and why logins fail.")
+@Command(name = "why", description = "Explains why messages do not arrive, and why logins fail.")
 final class WhyCommand {
 
   private final Terminal terminal;
@@ -27,8 +27,8 @@ final class WhyCommand {
   @Command(
       name = "dropped",
       description =
-          "Lists the last messages that were lost or refused on all nodes, the latest first, with"
-              + " the cause and what to do about it.")
+          "Lists recently lost or refused messages on all nodes, newest first, with each"
+              + " one's cause and remedy.")
   int dropped(
       @Mixin AdminOptions admin,
       @Parameters(paramLabel = "REALM", arity = "0..1") @Nullable String realm) {
@@ -43,8 +43,8 @@ final class WhyCommand {
   @Command(
       name = "login",
       description =
-          "Lists the last logins that were refused on all nodes, the latest first, with the reason,"
-              + " which clients are not told.")
+          "Lists recently refused logins on all nodes, newest first, with the exact"
+              + " reason, which clients never see.")
   int login(
       @Mixin AdminOptions admin,
       @Parameters(paramLabel = "REALM", arity = "0..1") @Nullable String realm) {
@@ -83,8 +83,8 @@ final class WhyCommand {
   @Command(
       name = "event",
       description =
-          "Tells whether an event would reach somebody now, rule by rule, and what to do if not."
-              + " Nothing is sent.")
+          "Checks rule by rule whether an event would reach a subscriber, and suggests a"
+              + " fix if it would not. Sends nothing.")
   int event(
       @Mixin AdminOptions admin,
       @Mixin RealmOption in,
@@ -92,20 +92,20 @@ final class WhyCommand {
               names = "--from",
               required = true,
               paramLabel = "USER",
-              description = "Who would publish: a user, or anonymous.")
+              description = "The publisher: a user, or 'anonymous'.")
           String publisher,
       @Option(
               names = "--to",
               required = true,
               paramLabel = "USER|SESSION",
-              description = "Who should get it: a user, or the id of a session.")
+              description = "The subscriber: a user, or a session id.")
           String subscriber,
       @Option(
               names = "--options",
               paramLabel = "JSON",
               description =
-                  "The options of PUBLISH, such as {\"eligible_authid\": [\"bob\"]}: their lists"
-                      + " are rules, too.")
+                  "PUBLISH options whose receiver lists should be checked too, such as"
+                      + " {\"eligible_authid\": [\"bob\"]}.")
           @Nullable String options,
       @Parameters(paramLabel = "TOPIC") String topic) {
     return explain(
@@ -118,8 +118,8 @@ final class WhyCommand {
   @Command(
       name = "call",
       description =
-          "Tells who would get a call now, rule by rule, or why it would fail and what to do."
-              + " Nothing is sent.")
+          "Checks rule by rule which callee would receive a call, or why the call would"
+              + " fail and how to fix it. Sends nothing.")
   int call(
       @Mixin AdminOptions admin,
       @Mixin RealmOption in,
@@ -127,7 +127,7 @@ final class WhyCommand {
               names = "--as",
               required = true,
               paramLabel = "USER",
-              description = "Who would call: a user, or anonymous.")
+              description = "The caller: a user, or 'anonymous'.")
           String caller,
       @Parameters(paramLabel = "PROCEDURE") String procedure) {
     return explain(admin, "why.call", in.before(procedure, caller), Map.of());
@@ -138,7 +138,7 @@ final class WhyCommand {
     @Option(
         names = "--realm",
         paramLabel = "URI",
-        description = "The realm of the message; default: the one that you log in to.")
+        description = "The message's realm. Default: the realm that you log in to.")
     private @Nullable String realm;
 
     List<String> before(String... arguments) {

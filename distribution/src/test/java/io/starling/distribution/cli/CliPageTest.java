@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.lang.reflect.AnnotatedElement;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -30,7 +29,7 @@ import picocli.CommandLine.Model.OptionSpec;
  */
 class CliPageTest {
   private static final Path PAGE = Path.of("../docs/cli.md");
-  private static final String HEAD = "| command | does |\n|---|---|\n";
+  private static final String HEAD = "| command | purpose |\n|---|---|\n";
 
   /** Commands that call procedures of administration, but for {@code config reload}. */
   private static final Set<String> ADMINISTRATION =
@@ -79,18 +78,15 @@ class CliPageTest {
 
   private final Map<String, CommandSpec> commands = commands();
 
-  /** Options that stand in a row already, with the command of that row. */
-  private final Map<String, String> told = new LinkedHashMap<>();
-
   @Test
   void theTablesAreTheHelpOfTheCommands() throws IOException {
     String page = Files.readString(PAGE);
     Set<String> connection = names(spec("subscribe"));
     connection.retainAll(names(spec("bench connect")));
     String wanted = with(page, "connection", options(spec("subscribe"), connection));
-    wanted = with(wanted, "commands", rows(false, connection));
+    wanted = with(wanted, "commands", rows(false));
+    wanted = with(wanted, "administration", rows(true));
     Set<String> administrators = names(spec("grant list"));
-    wanted = with(wanted, "administration", rows(true, administrators));
     administrators.removeAll(connection);
     administrators.remove("--help");
     wanted = with(wanted, "administrators", options(spec("grant list"), administrators));
@@ -135,12 +131,12 @@ class CliPageTest {
     return table.toString();
   }
 
-  private String rows(boolean administration, Set<String> shared) {
+  private String rows(boolean administration) {
     StringBuilder table = new StringBuilder(HEAD);
     commands.forEach(
         (name, command) -> {
           if (administration == isAdministration(name)) {
-            table.append(row(name, command, shared));
+            table.append(row(name, command));
           }
         });
     return table.toString();
@@ -150,7 +146,7 @@ class CliPageTest {
     return command.equals(RELOAD) || ADMINISTRATION.contains(command.split(" ")[0]);
   }
 
-  private String row(String name, CommandSpec command, Set<String> shared) {
+  private static String row(String name, CommandSpec command) {
     StringBuilder row = new StringBuilder("| `starling ").append(name);
     command
         .positionalParameters()
@@ -161,25 +157,6 @@ class CliPageTest {
                         ? " [" + parameter.paramLabel() + "]"
                         : " " + parameter.paramLabel()));
     row.append("` | ").append(cell(String.join(" ", command.usageMessage().description())));
-    boolean isClient = names(command).contains("--url");
-    Map<String, List<String>> asBefore = new LinkedHashMap<>();
-    for (OptionSpec option : command.options()) {
-      if (option.usageHelp() || (isClient && shared.contains(option.longestName()))) {
-        continue;
-      }
-      String text = "<br>`" + named(option) + "`: " + meaning(option);
-      String before = told.putIfAbsent(text, name);
-      if (before == null) {
-        row.append(text);
-      } else {
-        asBefore
-            .computeIfAbsent(before, _ -> new ArrayList<>())
-            .add("`" + option.longestName() + "`");
-      }
-    }
-    asBefore.forEach(
-        (before, names) ->
-            row.append("<br>%s: as for `%s`.".formatted(String.join(", ", names), before)));
     return row.append(" |\n").toString();
   }
 

@@ -60,6 +60,16 @@ class CommandLinesTest {
   }
 
   @Test
+  void helpListsOwnOptionsBeforeConnectionOptions() {
+    String[] sections = CommandRun.of("user", "add", "--help").out().split("Connection options:");
+
+    assertThat(sections).hasSize(2);
+    assertThat(sections[0]).contains("  --password-file", "  --json").doesNotContain("Your user");
+    assertThat(sections[1]).contains("--authid", "--as-realm").doesNotContain("--password-file");
+    assertThat(CommandRun.of("start", "--help").out()).doesNotContain("Connection options:");
+  }
+
+  @Test
   void helpIsACommandToo() {
     assertThat(CommandRun.of("help").out()).isEqualTo(CommandRun.of("--help").out());
     assertThat(CommandRun.of("help", "user", "add").out())
