@@ -17,47 +17,52 @@ public record AgentSettings(
     @Key(
             fallback = "/mcp",
             doc =
-                "Path at which HTTP listeners serve agents, followed by a realm. An empty path"
-                    + " serves none.")
+                "Path under which HTTP listeners serve agents; the realm is appended. An empty"
+                    + " path disables agents.")
         String path,
     @Key(
             fallback = "[]",
-            doc = "How the procedures begin that are tools though nobody has described them.")
+            doc = "URI prefixes of procedures to expose as tools even without a description.")
         List<String> undescribed,
-    @Key(fallback = "5m", min = "1s", max = "24h", doc = "Longest time for one call of an agent.")
+    @Key(fallback = "5m", min = "1s", max = "24h", doc = "Timeout for a call made by an agent.")
         Duration callTimeout,
     @Key(
             fallback = "1000",
             min = "1",
             max = "100000",
-            doc = "Tools, prompts or resources in one part of a list.")
+            doc = "Number of tools, prompts or resources per page of a list.")
         int pageSize,
     @Key(
             fallback = "100000",
             min = "1",
             max = "10000000",
             doc =
-                "Sessions of agents that speak a version of the protocol before 2026-07-28. When"
-                    + " there are more, the client with the most of them loses the one that it has"
-                    + " used least lately. They take at most an eighth of the heap.")
+                "Maximum number of sessions for agents that use an MCP version older than"
+                    + " 2026-07-28. At the limit, the client with the most sessions loses its"
+                    + " least recently used one. These sessions use at most an eighth of the"
+                    + " heap.")
         int sessions,
     @Key(
             fallback = "1d",
             min = "1m",
             max = "365d",
-            doc = "Time after which such a session ends if its client neither asks nor listens.")
+            doc =
+                "Time after which such a session expires if its client neither sends requests"
+                    + " nor listens.")
         Duration sessionIdle,
     @Key(
             fallback = "4KiB",
             min = "256",
             max = "1MiB",
-            doc = "What a client may say, at the beginning of such a session, that it can do.")
+            doc =
+                "Maximum size of the capabilities that a client declares when it opens such a"
+                    + " session.")
         ByteSize capabilitiesSize,
     @Key(
             fallback = "10000",
             min = "1",
             max = "1000000",
-            doc = "Resources that a client may watch at once.")
+            doc = "Maximum number of resources that one client can watch.")
         int watched,
     @Key(
             fallback = "0",
@@ -65,32 +70,31 @@ public record AgentSettings(
             max = "64GiB",
             zero = "an eighth of the heap",
             doc =
-                "Memory for the URIs of resources that clients watch. A client gets at most half of"
-                    + " what the others leave.")
+                "Memory for the URIs of watched resources. One client can use at most half of"
+                    + " what the others leave free.")
         ByteSize watchedSize,
     @Key(
             fallback = "64MiB",
             min = "1MiB",
             max = "64GiB",
             doc =
-                "Events of all these sessions that are kept for clients that lose a stream and"
-                    + " come back. When they take more, or more than an eighth of the heap, the"
-                    + " oldest streams are forgotten.")
+                "Memory for events buffered for clients that reconnect to a stream. Above this"
+                    + " size, or an eighth of the heap, the oldest streams are evicted.")
         ByteSize keptSize,
     @Key(
             fallback = "128MiB",
             min = "1MiB",
             max = "1GiB",
             doc =
-                "Memory that it may take to check a schema, or arguments or a result against it."
-                    + " What takes more, or more than an eighth of the heap, is refused.")
+                "Memory for validating a schema, or arguments or a result against it. A"
+                    + " validation that needs more, or more than an eighth of the heap, fails.")
         ByteSize checkSize,
     @Key(
             fallback = "{}",
             doc =
-                "MCP servers elsewhere whose [tools are"
-                    + " procedures](agents.md#call-the-tools-of-other-servers), by names of your"
-                    + " own.")
+                "External MCP servers whose [tools become"
+                    + " procedures](agents.md#use-external-mcp-servers), under names"
+                    + " that you choose.")
         Map<String, ToolServerSettings> servers) {
 
   /** Copies its lists. */

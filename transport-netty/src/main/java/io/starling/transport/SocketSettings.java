@@ -14,13 +14,13 @@ public record SocketSettings(
             min = "1",
             max = "64",
             zero = "all processors but one",
-            doc = "Event loops, each with a thread of its own.")
+            doc = "Number of event loops, each with its own thread.")
         int loops,
     @Key(
             fallback = "auto",
-            doc = "Interface to the sockets of the operating system:" + " [tuning](tuning.md).")
+            doc = "The operating system's socket interface. See [Tuning](tuning.md).")
         IoBackend io,
-    @Key(fallback = "pooled", doc = "Netty's allocator for buffers.") Allocator allocator) {
+    @Key(fallback = "pooled", doc = "Netty's buffer allocator.") Allocator allocator) {
 
   /** The defaults. */
   public static final SocketSettings DEFAULT = Schema.defaults(SocketSettings.class);

@@ -14,8 +14,7 @@ public record AuditSettings(
             name = "audit",
             fallback = "true",
             doc =
-                "Writes administrative calls to the [audit"
-                    + " log](administration.md#find-out-who-changed-what).")
+                "Writes administrative calls to the [audit" + " log](administration.md#audit-log).")
         boolean enabled,
     @Key(
             name = "audit-file-size",
@@ -23,24 +22,22 @@ public record AuditSettings(
             fallback = "64MiB",
             min = "64KiB",
             max = "4GiB",
-            doc = "Size at which the audit log begins a new file.")
+            doc = "Size at which the audit log starts a new file.")
         long fileSize,
     @Key(
             name = "audit-keep",
             fallback = "off",
             min = "1d",
             max = "36500d",
-            zero = "for ever",
+            zero = "forever",
             doc =
-                "Shortest time that lines of the audit log are kept. Files whose"
-                    + " lines are all older are removed.")
+                "Minimum time to keep audit log lines. A file is deleted once all of its lines"
+                    + " are older.")
         Duration keep,
     @Key(
             name = "audit-failure",
             fallback = "continue",
-            doc =
-                "Makes changes that cannot be written to the audit log all the"
-                    + " same, or refuses them.")
+            doc = "Whether to accept or refuse changes that cannot be written to the audit log.")
         OnFailure onFailure) {
 
   /** What is done when the audit log cannot be written. */

@@ -14,13 +14,13 @@ public record SpoolSettings(
             fallback = "1GiB",
             min = "1MiB",
             max = "512GiB",
-            doc = "Disk space for events that wait while Kafka is away.")
+            doc = "Disk space for events that wait while Kafka is unreachable.")
         long spoolSize,
     @Key(
             fallback = "refuse",
             doc =
-                "What happens when it is used up: publications are refused, or the oldest events"
-                    + " are lost.")
+                "What to do when the spool is full: refuse publications, or drop the oldest"
+                    + " events.")
         Full spoolFull) {
 
   /** The defaults. */

@@ -10,38 +10,47 @@ import org.jspecify.annotations.Nullable;
 
 /** An MCP server whose tools are procedures: {@code agents.servers.NAME}. */
 public record ToolServerSettings(
-    @Key(doc = "Address of the server, such as `https://tools.example.com/mcp`.") String url,
-    @Key(doc = "Realm whose clients can call its tools.") String realm,
-    @Key(unset = "`mcp.NAME.`", doc = "Beginning of the procedures; the names of the tools follow.")
+    @Key(doc = "The server's URL, such as `https://tools.example.com/mcp`.") String url,
+    @Key(doc = "Realm in which the server's tools are registered.") String realm,
+    @Key(
+            unset = "`mcp.NAME.`",
+            doc = "URI prefix for the procedures. Each tool's name is appended.")
         @Nullable String prefix,
-    @Key(unset = "none", doc = "Token that the node sends as `Bearer`.") @Nullable Secret token,
-    @Key(fallback = "{}", doc = "Further headers of requests, such as `X-Api-Key`.")
+    @Key(unset = "none", doc = "Bearer token that the node sends to the server.")
+        @Nullable Secret token,
+    @Key(fallback = "{}", doc = "Additional request headers, such as `X-Api-Key`.")
         Map<String, Secret> headers,
     @Key(
-            unset = "those that Java trusts",
-            doc = "PEM file with the authorities that issue the server's certificate.")
+            unset = "Java's default authorities",
+            doc = "PEM file with the certificate authorities to trust for the server.")
         @Nullable Path ca,
-    @Key(fallback = "10s", min = "100ms", max = "10m", doc = "Longest time to connect.")
+    @Key(fallback = "10s", min = "100ms", max = "10m", doc = "Connect timeout.")
         Duration connectTimeout,
-    @Key(fallback = "5m", min = "100ms", max = "24h", doc = "Longest time for one call of a tool.")
+    @Key(fallback = "5m", min = "100ms", max = "24h", doc = "Timeout for one tool call.")
         Duration callTimeout,
     @Key(
             fallback = "1m",
             min = "1s",
             max = "1d",
-            doc = "Time after which the node asks for the tools again, told of changes or not.")
+            doc =
+                "Interval at which the node reloads the tool list, even without a change"
+                    + " notification.")
         Duration refresh,
     @Key(
             fallback = "1000",
             min = "1",
             max = "1000000",
-            doc = "Open calls. The router offers more to other nodes, or refuses them.")
+            doc =
+                "Maximum number of open calls. Further calls are routed to other nodes, or"
+                    + " refused.")
         int calls,
     @Key(
             fallback = "10000",
             min = "1",
             max = "1000000",
-            doc = "Tools of the server. One that has more is not used, and the log says so.")
+            doc =
+                "Maximum number of tools. A server with more is not used, and the node logs"
+                    + " this.")
         int tools) {
 
   /** Refuses what is no address. */

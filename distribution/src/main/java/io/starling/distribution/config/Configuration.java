@@ -28,18 +28,18 @@ import org.jspecify.annotations.Nullable;
  * @param realms no URI twice
  */
 public record Configuration(
-    @Key(doc = "Which node this is.") NodeSettings node,
-    @Key(fallback = "{}", doc = "Where clients connect, by the listener's name.")
+    @Key(doc = "This node's name and data directory.") NodeSettings node,
+    @Key(fallback = "{}", doc = "The listeners that accept connections, by name.")
         Map<String, ListenerSettings> listeners,
     @Key(fallback = "[]", doc = "The realms that clients can join.") List<RealmEntry> realms,
-    @Key(doc = "How clients prove who they are.") SecuritySettings security,
-    @Key(doc = "How the node keeps realms and all that belongs to them.") StorageSettings store,
-    @Key(doc = "Which other nodes this one works with.") ClusterSettings cluster,
-    @Key(doc = "What one client, and all together, may take.") LimitSettings limits,
-    @Key(doc = "How the sockets are driven.") SocketSettings transport,
-    @Key(doc = "What is logged, and how it looks.") LogSettings log,
-    @Key(doc = "What is measured.") MetricsSettings metrics,
-    @Key(inline = true, doc = "What the node offers around the router.") FeatureSettings features) {
+    @Key(doc = "Authentication, tickets and the audit log.") SecuritySettings security,
+    @Key(doc = "Storage of realms, users and keys.") StorageSettings store,
+    @Key(doc = "Clustering with other nodes.") ClusterSettings cluster,
+    @Key(doc = "Resource limits for clients.") LimitSettings limits,
+    @Key(doc = "Event loops and network I/O.") SocketSettings transport,
+    @Key(doc = "Log levels and format.") LogSettings log,
+    @Key(doc = "Prometheus metrics.") MetricsSettings metrics,
+    @Key(inline = true, doc = "Features around the router.") FeatureSettings features) {
   private static final String CLUSTER = "cluster";
   private static final int NODE_NAME_MAX = 64;
   private static final Pattern LISTENER_NAME = Pattern.compile("[a-z][a-z0-9]*(?:-[a-z0-9]+)*");

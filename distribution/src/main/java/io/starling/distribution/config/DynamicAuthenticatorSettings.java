@@ -19,20 +19,20 @@ public record DynamicAuthenticatorSettings(
     @Key(
             unset = "none",
             doc =
-                "Procedure that decides about logins:"
-                    + " [logins](logins.md#logins-that-a-procedure-decides).")
+                "Procedure that acts as the [dynamic"
+                    + " authenticator](logins.md#dynamic-authentication).")
         @Nullable String procedure,
-    @Key(unset = "the realm itself", doc = "Realm in which a client registers it.")
+    @Key(unset = "the realm itself", doc = "Realm in which the procedure is registered.")
         @Nullable String realm,
     @Key(
             fallback = "[ticket, password]",
-            doc = "Methods for which the router asks it instead of the realm's users.")
+            doc = "Login methods that the procedure handles in place of the realm's users.")
         List<String> authmethods,
     @Key(
             fallback = "5s",
             min = "1ms",
             max = "1m",
-            doc = "Longest time for an answer; then the login is refused.")
+            doc = "Timeout for the procedure, after which the login fails.")
         Duration timeout) {
 
   /** Refuses values out of bounds with a {@link ConfigException}. */

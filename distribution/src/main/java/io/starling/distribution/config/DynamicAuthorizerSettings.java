@@ -17,16 +17,17 @@ public record DynamicAuthorizerSettings(
     @Key(
             unset = "none",
             doc =
-                "Procedure that decides about everything that is neither granted"
-                    + " nor denied: [rights](rights.md#rights-that-a-procedure-decides).")
+                "Procedure that acts as the [dynamic"
+                    + " authorizer](rights.md#dynamic-authorization) for requests"
+                    + " that are neither granted nor denied.")
         @Nullable String procedure,
-    @Key(unset = "the realm itself", doc = "Realm in which a client registers it.")
+    @Key(unset = "the realm itself", doc = "Realm in which the procedure is registered.")
         @Nullable String realm,
     @Key(
             fallback = "5s",
             min = "1ms",
             max = "1m",
-            doc = "Longest time for an answer; then the request is refused.")
+            doc = "Timeout for the procedure, after which the request is refused.")
         Duration timeout) {
 
   /** Returns the document, or null when there is no procedure. */

@@ -37,57 +37,57 @@ import org.jspecify.annotations.Nullable;
 public record ListenerSettings(
     @Key(
             doc =
-                "Protocol: HTTP with WebSocket, administration over HTTP, raw"
-                    + " sockets, or the one between nodes of a cluster.")
+                "Protocol: HTTP with WebSocket, HTTP administration, raw sockets, or cluster"
+                    + " links.")
         Type type,
-    @Key(unset = "true when bind is set", doc = "Opens the listener.") Boolean enabled,
+    @Key(unset = "true when bind is set", doc = "Whether the listener is opened.") Boolean enabled,
     @Key(
             fallback = "[]",
             doc =
-                "Addresses `host:port`; port 0 lets the system choose. For"
-                    + " `raw-unix` one path with a slash.")
+                "Addresses as `host:port`. With port 0, the system picks a free port. For"
+                    + " `raw-unix`, one path that contains a slash.")
         List<BindAddress> bind,
-    @Key(fallback = "/ws", onlyFor = "http", doc = "Path of WebSocket connections.") String path,
+    @Key(fallback = "/ws", onlyFor = "http", doc = "URL path for WebSocket connections.")
+        String path,
     @Key(
             fallback = "[]",
             onlyFor = {"http", "raw-tcp", "raw-unix"},
-            doc = "URIs of the realms that clients may join here; empty for all.")
+            doc =
+                "URIs of the realms that clients can join through this listener. Empty means"
+                    + " all realms.")
         List<String> realms,
     @Key(
             fallback = "[]",
             onlyFor = {"http", "admin-http", "raw-tcp"},
             doc =
-                "Address blocks of"
-                    + " [proxies](security.md#tell-clients-behind-a-proxy-apart) that may"
-                    + " tell the client's address in `Forwarded`, `X-Forwarded-For` or"
-                    + " the PROXY protocol.")
+                "Networks of [proxies](security.md#trusted-proxies) that are"
+                    + " trusted to report the client's address in `Forwarded`,"
+                    + " `X-Forwarded-For` or the PROXY protocol.")
         List<Cidr> trustedProxies,
     @Key(
-            unset = "the one that is there; where both are, they have to name the same client",
+            unset = "whichever is present; if both are, they must name the same client",
             onlyFor = {"http", "admin-http"},
             doc =
-                "Header in which trusted proxies tell the client's address. The"
-                    + " other one is ignored, because proxies pass on what the client"
-                    + " writes there.")
+                "Header in which trusted proxies report the client's address. The other header"
+                    + " is ignored, because a client could forge it.")
         @Nullable Way forwardedHeader,
     @Key(
             fallback = "off",
             onlyFor = {"http", "admin-http", "raw-tcp"},
             doc =
-                "Whether connections from trusted proxies begin with a PROXY"
-                    + " protocol header. With `optional`, a client can write one itself"
-                    + " if its proxy writes none.")
+                "Whether connections from trusted proxies start with a PROXY protocol header."
+                    + " With `optional`, a client can forge the header if its proxy sends none.")
         Header proxyProtocol,
     @Key(
             fallback = "[\"*\"]",
             countsWhenWritten = true,
             onlyFor = {"http", "admin-http"},
             doc =
-                "Web pages that may connect, as `scheme://host[:port]`;"
-                    + " `\"null\"` for pages that hide their origin, `\"*\"` for any."
-                    + " [Security](security.md#let-web-pages-connect) tells what applies"
-                    + " without this key. For `admin-http`, the pages that may administer;"
-                    + " `\"*\"` names none.")
+                "Origins of the web pages that can connect, as `scheme://host[:port]`."
+                    + " `\"null\"` matches pages that hide their origin, and `\"*\"` matches"
+                    + " all. See [the defaults](security.md#let-web-pages-connect). For"
+                    + " `admin-http`, these pages can administer the node, and `\"*\"` matches"
+                    + " none.")
         List<String> origins,
     @Key(onlyFor = "http", doc = "WAMP over plain HTTP requests.") LongPoll longPoll,
     @Key(onlyFor = "http", doc = "WAMP over HTTP requests and server-sent events.") EventStream sse,
@@ -95,7 +95,7 @@ public record ListenerSettings(
     @Key(
             unset = "not encrypted",
             onlyFor = {"http", "admin-http", "raw-tcp"},
-            doc = "Encrypts the listener: HTTPS and WSS on `http`.")
+            doc = "Enables TLS. An `http` listener then serves HTTPS and WSS.")
         @Nullable ListenerTls tls,
     @Key(
             fallback = "true",

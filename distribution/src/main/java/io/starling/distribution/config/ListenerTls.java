@@ -27,33 +27,39 @@ import org.jspecify.annotations.Nullable;
 public record ListenerTls(
     @Key(
             unset = "development-certificate must be true",
-            doc = "PEM file with the certificate and its intermediate certificates.")
+            doc = "PEM file with the certificate chain.")
         @Nullable Path certificate,
     @Key(
             unset = "development-certificate must be true",
             doc = "PEM file with the private key (PKCS#8).")
         @Nullable Path key,
-    @Key(unset = "the key is not encrypted", doc = "Password of the private key.")
+    @Key(unset = "the key is not encrypted", doc = "Password for the private key.")
         @Nullable Secret keyPassword,
-    @Key(fallback = "none", doc = "Whether clients are asked for a certificate, or need one.")
+    @Key(fallback = "none", doc = "Whether a client certificate is requested or required.")
         ClientCertificates clientAuth,
     @Key(
             unset = "no client certificate is accepted",
             doc = "PEM file with the authorities that issue client certificates.")
         @Nullable Path trust,
-    @Key(fallback = "[TLSv1.3, TLSv1.2]", doc = "Accepted versions of TLS.") List<Version> versions,
+    @Key(fallback = "[TLSv1.3, TLSv1.2]", doc = "Accepted TLS versions.") List<Version> versions,
     @Key(
             fallback = "false",
-            doc = "Makes a self-signed certificate at each start; for development only.")
+            doc =
+                "Generates a self-signed certificate at each start. Use it only for"
+                    + " development.")
         boolean developmentCertificate,
     @Key(
             fallback = "1m",
             min = "1s",
             max = "1d",
             zero = "only once",
-            doc = "How often the router looks for changed files. New connections use" + " them.")
+            doc =
+                "How often to check the certificate files for changes. New connections use the"
+                    + " new files.")
         Duration reloadInterval,
-    @Key(fallback = "jdk", doc = "TLS by Java, or by BoringSSL (netty-tcnative on Linux).")
+    @Key(
+            fallback = "jdk",
+            doc = "TLS implementation: Java's, or BoringSSL (netty-tcnative on Linux).")
         Engine engine) {
 
   /** Refuses what cannot work together with a {@link ConfigException}. */

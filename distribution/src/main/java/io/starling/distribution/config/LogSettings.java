@@ -13,20 +13,21 @@ import java.util.Map;
  */
 public record LogSettings(
     @Key(fallback = "info", doc = "Lowest level that is logged.") Level level,
-    @Key(fallback = "text", doc = "Lines for people, or a JSON object on each line.") Format format,
-    @Key(fallback = "stderr", doc = "Where the log goes.") Output output,
+    @Key(fallback = "text", doc = "Human-readable lines, or one JSON object per line.")
+        Format format,
+    @Key(fallback = "stderr", doc = "Where the log is written.") Output output,
     @Key(
             fallback = "{}",
             doc =
-                "Levels of single loggers by name. Quote the name in a key path:"
-                    + " `--set 'log.levels.\"io.starling\"=debug'`.")
+                "Levels for individual loggers, by name. In a key path, quote the name: `--set"
+                    + " 'log.levels.\"io.starling\"=debug'`.")
         Map<String, Level> levels,
     @Key(
             fallback = "off",
             min = "1ms",
             max = "1h",
             zero = "none",
-            doc = "Calls that take longer get [a line](operations.md#find-out-what-is-slow) each.")
+            doc = "[Logs calls](monitoring.md#call-latency) that take longer than this.")
         Duration slowCalls) {
 
   /** A log level. */

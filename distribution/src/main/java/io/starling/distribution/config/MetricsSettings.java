@@ -9,7 +9,7 @@ import io.starling.settings.Key;
  * @param requireLogin whether {@code /metrics} needs a login that may read the node's status
  */
 public record MetricsSettings(
-    @Key(fallback = "true", doc = "Serves metrics for Prometheus on the admin listener.")
+    @Key(fallback = "true", doc = "Serves Prometheus metrics on the admin listener.")
         boolean enabled,
     @Key(
             fallback = "false",

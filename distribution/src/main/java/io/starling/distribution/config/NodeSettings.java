@@ -15,15 +15,12 @@ public record NodeSettings(
     @Key(
             fallback = "starling",
             doc =
-                "Name of the node in logs, metrics and administration. In a"
-                    + " cluster each node needs its own; the default there is the name of"
-                    + " the host.")
+                "The node's name in logs, metrics and administration. It must be unique in a"
+                    + " cluster, where it defaults to the host name.")
         String name,
     @Key(
             fallback = "data",
-            doc =
-                "Folder for [everything that the node keeps on"
-                    + " disk](operations.md#keep-or-move-the-data).")
+            doc = "Directory for [all of the node's data](operations.md#keep-or-move-the-data).")
         Path dataDir) {
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._@-]{1,255}");
 

@@ -22,15 +22,14 @@ import org.jspecify.annotations.Nullable;
  */
 @BondyDocument
 public record RealmEntry(
-    @Key(doc = "URI of the realm, which clients name in HELLO.") String uri,
-    @Key(inline = true, doc = "How the realm routes.") RoutingSettings routing,
-    @Key(fallback = "\"\"", doc = "Text for people.") String description,
+    @Key(doc = "The realm's URI, which clients send in HELLO.") String uri,
+    @Key(inline = true, doc = "Routing settings.") RoutingSettings routing,
+    @Key(fallback = "\"\"", doc = "A human-readable description.") String description,
     @Key(
             fallback = "false",
             doc =
-                "Makes the realm a"
-                    + " [prototype](security.md#share-settings-between-realms): other"
-                    + " realms inherit from it, and no client joins it.")
+                "Makes the realm a [prototype](security.md#share-settings-between-realms), from"
+                    + " which other realms inherit. By default, clients cannot join it.")
         boolean isPrototype,
     @Key(unset = "none", doc = "URI of the prototype to inherit from.")
         @Nullable String prototypeUri,
@@ -38,51 +37,51 @@ public record RealmEntry(
             fallback = "false",
             doc =
                 "Makes the realm a [single sign-on"
-                    + " realm](security.md#let-users-log-in-to-several-realms): it keeps"
-                    + " passwords and keys of other realms' users.")
+                    + " realm](security.md#let-users-log-in-to-several-realms), which stores"
+                    + " passwords and keys for other realms' users.")
         boolean isSsoRealm,
     @Key(unset = "none", doc = "URI of the single sign-on realm.") @Nullable String ssoRealmUri,
     @Key(
-            unset = "that of the prototype, else true",
+            unset = "inherited from the prototype, else true",
             doc =
-                "Lets clients join. Clients can join a prototype only if it has"
-                    + " `true` itself.")
+                "Whether clients can join. For a prototype, this must be set to `true`"
+                    + " explicitly.")
         @Nullable Boolean allowConnections,
     @Key(
-            unset = "that of the prototype, else true",
+            unset = "inherited from the prototype, else true",
             doc =
-                "Clients log in, and may do what they are granted. Without"
-                    + " security, everybody is anonymous and may do everything.")
+                "Requires clients to log in, and enforces grants. Without security, every"
+                    + " client is anonymous and can do anything.")
         @Nullable Boolean securityEnabled,
     @Key(
-            unset = "those of the prototype, else anonymous, password, wampcra, ticket",
+            unset = "inherited from the prototype, else anonymous, password, wampcra, ticket",
             doc =
-                "[Methods](logins.md#choose-a-method) that clients may log in"
-                    + " with, if a source admits them.")
+                "[Login methods](logins.md#choose-a-method) that clients can use, if a source"
+                    + " admits them.")
         @Nullable List<String> authmethods,
     @Key(
-            unset = "those of the prototype, else none",
+            unset = "inherited from the prototype, else none",
             doc =
-                "[Issuers](tickets.md#accept-tokens-of-other-issuers) whose tokens"
+                "[Issuers](tickets.md#external-token-issuers) whose tokens"
                     + " the method `oauth2` accepts.")
         @Nullable List<Map<String, Object>> oauth2Issuers,
     @Key(
-            unset = "that of the prototype, else true",
-            doc = "Ends a session by `oauth2` when its token expires.")
+            unset = "inherited from the prototype, else true",
+            doc = "Closes an `oauth2` session when its token expires.")
         @Nullable Boolean oauth2CloseOnExpiry,
     @Key(
-            unset = "that of the prototype, else false",
-            doc = "Ends a session by `ticket` when its ticket expires.")
+            unset = "inherited from the prototype, else false",
+            doc = "Closes a `ticket` session when its ticket expires.")
         @Nullable Boolean ticketCloseOnExpiry,
-    @Key(doc = "Who decides on logins instead of users.")
+    @Key(doc = "A procedure that checks logins in place of the realm's users.")
         DynamicAuthenticatorSettings dynamicAuthenticator,
-    @Key(doc = "Who decides on what grants leave open.")
+    @Key(doc = "A procedure that authorizes requests which no grant covers.")
         DynamicAuthorizerSettings dynamicAuthorizer,
     @Key(
             fallback = "{}",
             doc =
-                "[Limits](limits.md) of the realm, its users and their sessions,"
-                    + " instead of the node's.")
+                "[Limits](limits.md) for the realm, its users and their sessions. They override"
+                    + " the node's limits.")
         Map<String, Object> limits,
     @Key(fallback = "[]", doc = "[Users](security.md#secure-a-realm).")
         List<Map<String, Object>> users,
@@ -90,16 +89,17 @@ public record RealmEntry(
     @Key(
             fallback = "[]",
             doc =
-                "Which users may use which method from where. Without a source, no"
-                    + " client can join.")
+                "Rules for which users can log in, with which method and from which network."
+                    + " Without a source, no client can join.")
         List<Map<String, Object>> sources,
-    @Key(fallback = "[]", doc = "[What users and groups may do](rights.md).")
+    @Key(fallback = "[]", doc = "[Permissions](rights.md) for users and groups.")
         List<Map<String, Object>> grants,
     @Key(
             unset = "none",
             doc =
-                "Names that the realm uses though nobody has them, as `starling export` writes"
-                    + " [after a split](cluster.md#administer-a-cluster).")
+                "Names of missing users or groups that the realm still refers to. `starling"
+                    + " export` writes them [after a network"
+                    + " partition](cluster.md#administer-a-cluster).")
         @Nullable List<String> unresolved) {
   private static final Pattern URI = Pattern.compile("[^\\s.#]+(?:\\.[^\\s.#]+)*");
 

@@ -19,23 +19,23 @@ public record SecuritySettings(
     @Key(
             unset = "none",
             doc =
-                "JSON or YAML file with more realms, such as Bondy's"
-                    + " `security_config.json`; merged with `realms` at each start.")
+                "JSON or YAML file with additional realms. It is merged with `realms` at each"
+                    + " start.")
         @Nullable Path realmsFile,
     @Key(
             fallback = "starling.master",
-            doc = "URI of the realm whose administrators administer all realms.")
+            doc = "URI of the realm whose administrators can administer all realms.")
         String masterRealm,
-    @Key(inline = true, doc = "What is kept of administration.") AuditSettings audit,
+    @Key(inline = true, doc = "The audit log.") AuditSettings audit,
     @Key(inline = true, doc = "How logins are checked.") AuthenticationSettings authentication,
     @Key(
             fallback = "30s",
             min = "1s",
             max = "10m",
-            doc = "Largest difference between the clock of an issuer of tokens and" + " this one.")
+            doc = "Maximum clock difference allowed between a token issuer and this node.")
         Duration clockLeeway,
     @Key(doc = "Tickets, which users issue for themselves.") TicketSettings ticket,
-    @Key(doc = "Tokens of other issuers.") OAuthSettings oauth2) {
+    @Key(doc = "Tokens from external issuers.") OAuthSettings oauth2) {
 
   /** Refuses values out of bounds. */
   public SecuritySettings {

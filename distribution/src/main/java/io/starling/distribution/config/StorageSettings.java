@@ -18,13 +18,13 @@ import org.jspecify.annotations.Nullable;
  * @param backups null for the folder {@code backups} of the data directory
  */
 public record StorageSettings(
-    @Key(inline = true, doc = "The files of the store.") DiskSettings disk,
+    @Key(inline = true, doc = "The store's files.") DiskSettings disk,
     @Key(
             unset = "none, nothing is encrypted",
             doc =
-                "Keys that [encrypt the store](store.md#encryption), each on a"
-                    + " line as the Base64 of 32 random bytes. The first one encrypts,"
-                    + " all decrypt.")
+                "Keys that [encrypt the store](store.md#encryption), one per line, each 32"
+                    + " random bytes in Base64. The first key encrypts, and all of them"
+                    + " decrypt.")
         @Nullable Secret keys,
     @Key(unset = "the folder backups of the data directory", doc = "Folder for backups.")
         @Nullable Path backups) {

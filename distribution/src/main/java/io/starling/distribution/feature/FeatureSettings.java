@@ -19,14 +19,13 @@ import java.util.List;
 
 /** The features of a node: the section of each, and how the feature is made of it. */
 public record FeatureSettings(
-    @Key(doc = "Events that are on disk.") EventSettings events,
-    @Key(doc = "Procedures that are called with events until they are done.")
-        ConsumerSettings consumers,
-    @Key(doc = "How HTTP requests become calls and events.") GatewaySettings gateway,
-    @Key(doc = "What AI agents are served.") AgentSettings agents,
-    @Key(doc = "Which topics of Kafka belong to those of realms.") KafkaSettings kafka,
-    @Key(doc = "What is shared with other clusters.") BridgeSettings bridges,
-    @Key(doc = "Where traces go.") TelemetrySettings telemetry) {
+    @Key(doc = "Durable events.") EventSettings events,
+    @Key(doc = "Durable consumers.") ConsumerSettings consumers,
+    @Key(doc = "The HTTP API gateway.") GatewaySettings gateway,
+    @Key(doc = "AI agents (MCP).") AgentSettings agents,
+    @Key(doc = "The Kafka bridge.") KafkaSettings kafka,
+    @Key(doc = "Bridges to other clusters.") BridgeSettings bridges,
+    @Key(doc = "Trace export.") TelemetrySettings telemetry) {
 
   /**
    * Makes the features, in the order in which they start.

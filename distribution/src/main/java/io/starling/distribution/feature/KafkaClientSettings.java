@@ -11,18 +11,21 @@ import org.jspecify.annotations.Nullable;
 
 /** A connection to Kafka: {@code kafka.clients.NAME}. */
 public record KafkaClientSettings(
-    @Key(doc = "Brokers to begin with, such as `kafka1:9092`.") List<String> brokers,
-    @Key(unset = "not encrypted", doc = "TLS to the brokers; `{}` trusts the usual authorities.")
+    @Key(doc = "Bootstrap brokers, such as `kafka1:9092`.") List<String> brokers,
+    @Key(
+            unset = "not encrypted",
+            doc = "TLS for broker connections. `{}` trusts the default certificate authorities.")
         @Nullable KafkaTlsSettings tls,
-    @Key(unset = "no login", doc = "With what the node logs in.")
+    @Key(unset = "no login", doc = "The node's Kafka credentials.")
         @Nullable KafkaLoginSettings login,
     @Key(
             fallback = "{}",
             doc =
-                "Further settings of Kafka's client library, such as `compression.type: lz4`,"
+                "Additional Kafka client properties, such as `compression.type: lz4`,"
                     + " `linger.ms` and `batch.size`.")
         Map<String, String> properties,
-    @Key(inline = true, doc = "What may wait while Kafka is away.") SpoolSettings spool) {
+    @Key(inline = true, doc = "The spool for events that wait while Kafka is unreachable.")
+        SpoolSettings spool) {
 
   /** Refuses passwords that would be shown. */
   public KafkaClientSettings {

@@ -9,15 +9,14 @@ import org.jspecify.annotations.Nullable;
 
 /** The section {@code login} of a connection to Kafka. */
 public record KafkaLoginSettings(
-    @Key(fallback = "scram-sha-512", doc = "How the node proves who it is (SASL).")
-        Mechanism mechanism,
-    @Key(doc = "Name of Kafka's user; with `oauthbearer` the client's id.") String username,
-    @Key(doc = "Password of the user, or secret of the client.") Secret password,
+    @Key(fallback = "scram-sha-512", doc = "The SASL mechanism.") Mechanism mechanism,
+    @Key(doc = "The Kafka user name, or the client id for `oauthbearer`.") String username,
+    @Key(doc = "The user's password, or the client secret for `oauthbearer`.") Secret password,
     @Key(
             unset = "none",
-            doc = "Where `oauthbearer` gets its tokens, such as `https://login.example.com/token`.")
+            doc = "Token endpoint for `oauthbearer`, such as `https://login.example.com/token`.")
         @Nullable String tokenUrl,
-    @Key(unset = "none", doc = "Scope to ask for with `oauthbearer`.") @Nullable String scope) {
+    @Key(unset = "none", doc = "Scope to request with `oauthbearer`.") @Nullable String scope) {
 
   private static final String TOKEN_LOGIN = "io.starling.kafka.link.TokenLogin";
 

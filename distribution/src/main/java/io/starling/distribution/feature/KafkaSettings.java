@@ -12,13 +12,13 @@ public record KafkaSettings(
     @Key(
             fallback = "{}",
             doc =
-                "Connections to Kafka, by the names that [rules](kafka.md) have for them;"
-                    + " `default` is for rules that name none. Without a connection the node does"
-                    + " not load the bridge.")
+                "Kafka connections, by the names that [rules](kafka.md) use. Rules without a"
+                    + " name use `default`. Without a connection, the node does not load the"
+                    + " Kafka bridge.")
         Map<String, KafkaClientSettings> clients,
-    @Key(fallback = "{}", doc = "Topics of Kafka that rules call `kafka.topics.NAME`.")
+    @Key(fallback = "{}", doc = "Kafka topic names that rules can refer to as `kafka.topics.NAME`.")
         Map<String, String> topics,
-    @Key(fallback = "[]", doc = "Files with [rules](kafka.md), which each start loads.")
+    @Key(fallback = "[]", doc = "Files with [rules](kafka.md) to load at each start.")
         List<Path> rules) {
 
   public KafkaSettings {

@@ -12,12 +12,13 @@ import org.jspecify.annotations.Nullable;
 /** The section {@code tls} of a connection to Kafka. */
 public record KafkaTlsSettings(
     @Key(
-            unset = "those that Java trusts",
-            doc = "PEM file with the authorities that issue the certificates of brokers.")
+            unset = "Java's default authorities",
+            doc = "PEM file with the certificate authorities to trust for brokers.")
         @Nullable Path ca,
-    @Key(unset = "none", doc = "PEM file with the certificate that the node shows.")
+    @Key(unset = "none", doc = "PEM file with the node's client certificate.")
         @Nullable Path certificate,
-    @Key(unset = "none", doc = "PEM file with its private key (PKCS#8).") @Nullable Path key) {
+    @Key(unset = "none", doc = "PEM file with the client certificate's private key (PKCS#8).")
+        @Nullable Path key) {
 
   /** Refuses half a pair. */
   public KafkaTlsSettings {

@@ -14,18 +14,18 @@ public record TelemetrySettings(
     @Key(
             unset = "traces are not recorded",
             doc =
-                "Address of a collector that takes [traces](tracing.md) by OTLP over HTTP, such as"
-                    + " `http://127.0.0.1:4318`.")
+                "URL of a collector that accepts [traces](tracing.md) as OTLP over HTTP, such"
+                    + " as `http://127.0.0.1:4318`.")
         @Nullable String otlp,
-    @Key(fallback = "{}", doc = "Headers of requests to the collector, such as `X-Api-Key`.")
+    @Key(fallback = "{}", doc = "Headers for requests to the collector, such as `X-Api-Key`.")
         Map<String, Secret> headers,
     @Key(
             fallback = "0.01",
             min = "0",
             max = "1",
             doc =
-                "Share of the requests, calls and events without a trace that begin one. Whoever"
-                    + " has begun a trace decides for all that belongs to it.")
+                "Fraction of requests, calls and events without a trace context that start a"
+                    + " new trace. An existing trace keeps its own sampling decision.")
         double sample) {
 
   private static final String PATH = "/v1/traces";

@@ -37,7 +37,7 @@ class ConfigurationErrorsTest {
           {limits: {message-size: 32MiB}}            | c:1:10: limits.outbound-hard: 16MiB is not allowed; allowed: at least message-size, 32MiB
           {limits: {slow-receiver: dorp}}            | c:1:26: limits.slow-receiver: 'dorp' is not allowed; did you mean 'drop'?
           {transport: {loops: 2000}}                 | c:1:21: transport.loops: 2000 is not allowed; allowed: 0 (all processors but one) or 1 to 64
-          {transport: {io: io-uring}}                | c:1:18: transport.io: 'io-uring' is not allowed; did you mean 'io_uring'?
+          {transport: {io: io_urinq}}                | c:1:18: transport.io: 'io_urinq' is not allowed; did you mean 'io_uring'?
           {log: {levels: {io.netty: loud}}}          | c:1:27: log.levels."io.netty": 'loud' is not allowed; allowed: off, error, warn, info, debug, trace
           {listeners: {http: {bind: 18080}}}         | c:1:27: listeners.http.bind[0]: '18080' is not an address; write host:port like 127.0.0.1:18080 or [::1]:18080, or a path with a slash for a Unix socket
           {listeners: {http: {bind: "1.2.3.4:99999"}}} | c:1:27: listeners.http.bind[0]: '1.2.3.4:99999' has a port that is not in 0 to 65535
@@ -64,7 +64,7 @@ class ConfigurationErrorsTest {
           {listeners: {http: {tls: {certificate: c, development-certificate: true}}}} | c:1:68: listeners.http.tls.development-certificate: true is not allowed together with certificate
           {listeners: {http: {tls: {development-certificate: true, client-auth: required}}}} | c:1:26: listeners.http.tls.trust: missing; client-auth needs the authorities to trust
           {listeners: {http: {tls: {development-certificate: true, versions: [TLSv1.1]}}}} | c:1:69: listeners.http.tls.versions[0]: 'TLSv1.1' is not allowed; did you mean 'TLSv1.2'?
-          {listeners: {my: {bind: "h:1"}}}           | c:1:18: listeners.my.type: missing; Protocol: HTTP with WebSocket, administration over HTTP, raw sockets, or the one between nodes of a cluster.
+          {listeners: {my: {bind: "h:1"}}}           | c:1:18: listeners.my.type: missing; Protocol: HTTP with WebSocket, HTTP administration, raw sockets, or cluster links.
           {listeners: {my: {type: http}}}            | c:1:18: listeners.my.bind: missing; write host:port
           {listeners: {My: {type: http, bind: "h:1"}}} | c:1:18: listeners.My: is not a name; allowed: lower-case letters, digits and dashes
           {listeners: {raw-tcp: {bind: "127.0.0.1:18080"}}} | c:1:30: listeners.raw-tcp.bind[0]: 127.0.0.1:18080 is taken by the listener http
@@ -80,7 +80,7 @@ class ConfigurationErrorsTest {
           {cluster: {name: c, tls: {certificate: c, key: k}}} | c:1:26: cluster.tls.ca: missing; PEM file with the authority that issues the certificates of all nodes. Any holder of such a certificate may join, unless `secret` is set as well.
           {cluster: {name: c, secret: 0123456789abcdef}, listeners: {cluster: {enabled: false}}} | c:1:18: cluster.name: needs the listener cluster, which is switched off or has another type
           {cluster: {name: c, secret: 0123456789abcdef}, listeners: {cluster: {path: /x}}} | c:1:76: listeners.cluster.path: has no meaning for type cluster; only for http
-          {realms: [{description: x}]}               | c:1:11: realms[0].uri: missing; URI of the realm, which clients name in HELLO.
+          {realms: [{description: x}]}               | c:1:11: realms[0].uri: missing; The realm's URI, which clients send in HELLO.
           {realms: [{uri: a b}]}                     | c:1:17: realms[0].uri: 'a b' is not a realm URI; write it like com.example.realm
           {realms: [{uri: a}, {uri: a}]}             | c:1:27: realms[1].uri: a is defined twice
           {realms: [{uri: a, relay_custom_attributes: [_id, foo]}]} | c:1:46: realms[0].relay_custom_attributes[0]: '_id' is not a custom option; write it like _name or x_name

@@ -23,29 +23,29 @@ import java.util.List;
 public record GatewaySettings(
     @Key(
             fallback = "[]",
-            doc = "Files with [API specifications](gateway.md), which each start loads.")
+            doc = "Files with [API specifications](gateway.md) to load at each start.")
         List<Path> specifications,
     @Key(
             fallback = "100000",
             min = "1",
             max = "10000000",
-            doc = "Users whose requests are served at once, counted once for each address.")
+            doc = "Maximum number of users served concurrently. A user counts once per address.")
         int users,
     @Key(
             fallback = "5m",
             min = "1s",
             max = "24h",
-            doc = "Time after which the credentials of a user are checked again.")
+            doc = "Time after which a user's credentials are checked again.")
         Duration loginLife,
     @Key(
             fallback = "32MiB",
             min = "1KiB",
             max = "1GiB",
-            doc = "Longest body of a request, whatever a specification allows.")
+            doc = "Maximum size of a request body, regardless of what a specification allows.")
         ByteSize bodySize,
-    @Key(doc = "Tokens that realms issue by OAuth 2.") OAuthTokenSettings oauth2,
-    @Key(doc = "Services that requests may be forwarded to.") ForwardSettings forward,
-    @Key(fallback = "[]", doc = "Directories whose files HTTP listeners serve.")
+    @Key(doc = "OAuth 2 tokens that realms issue.") OAuthTokenSettings oauth2,
+    @Key(doc = "Upstream services for the `forward` action.") ForwardSettings forward,
+    @Key(fallback = "[]", doc = "Directories that HTTP listeners serve as static files.")
         List<FilesSettings> files) {
 
   private static final Duration SESSION_IDLE = Duration.ofMinutes(1);

@@ -6,8 +6,8 @@ import java.nio.file.Path;
 
 /** A directory whose files are served. */
 public record FilesSettings(
-    @Key(doc = "Path of the files, such as `/web`.") String path,
-    @Key(doc = "Directory that has them.") Path directory) {
+    @Key(doc = "URL path for the files, such as `/web`.") String path,
+    @Key(doc = "Directory that contains the files.") Path directory) {
 
   /** Refuses paths that no request has. */
   public FilesSettings {

@@ -5,17 +5,17 @@ import java.time.Duration;
 
 /** How long the tokens are good that realms issue. */
 public record OAuthTokenSettings(
-    @Key(fallback = "15m", min = "1s", max = "24h", doc = "Life of an access token.")
+    @Key(fallback = "15m", min = "1s", max = "24h", doc = "Lifetime of an access token.")
         Duration accessToken,
     @Key(
             fallback = "30d",
             min = "1m",
             max = "3650d",
-            doc = "Life of a refresh token; each use brings a new one.")
+            doc = "Lifetime of a refresh token. Each use issues a new one.")
         Duration refreshToken,
     @Key(
             fallback = "1000",
             min = "1",
             max = "1000000",
-            doc = "Logins of a user that can be renewed; a further one ends the oldest.")
+            doc = "Maximum number of renewable logins per user. A further login ends the oldest.")
         int loginsPerUser) {}

@@ -17,28 +17,28 @@ public enum Quota {
       min = "1",
       max = "1000000",
       zero = "no limit",
-      doc = "Messages a second from one session.")
+      doc = "Messages per second from one session.")
   MESSAGE_RATE_PER_SESSION(Unit.MESSAGES, Scope.SESSION),
   @Key(
       fallback = "0",
       min = "1",
       max = "1000000",
       zero = "no limit",
-      doc = "Messages a second from all sessions of one user in a realm.")
+      doc = "Messages per second from all sessions of one user in a realm.")
   MESSAGE_RATE_PER_USER(Unit.MESSAGES, Scope.USER),
   @Key(
       fallback = "0",
       min = "1",
       max = "1000000",
       zero = "no limit",
-      doc = "Messages a second from all sessions of one realm.")
+      doc = "Messages per second from all sessions of one realm.")
   MESSAGE_RATE_PER_REALM(Unit.MESSAGES, Scope.REALM),
   @Key(
       fallback = "0",
       min = "1",
       max = "1000000",
       zero = "no limit",
-      doc = "Messages a second from all sessions of one client address.")
+      doc = "Messages per second from all sessions of one client address.")
   MESSAGE_RATE_PER_ADDRESS(Unit.MESSAGES, Scope.ADDRESS),
   @Key(
       bytes = true,
@@ -46,7 +46,7 @@ public enum Quota {
       min = "1KiB",
       max = "16GiB",
       zero = "no limit",
-      doc = "Bytes of payload a second from one session.")
+      doc = "Payload bytes per second from one session.")
   BYTE_RATE_PER_SESSION(Unit.BYTES, Scope.SESSION),
   @Key(
       bytes = true,
@@ -54,7 +54,7 @@ public enum Quota {
       min = "1KiB",
       max = "16GiB",
       zero = "no limit",
-      doc = "Bytes of payload a second from all sessions of one user in a" + " realm.")
+      doc = "Payload bytes per second from all sessions of one user in a realm.")
   BYTE_RATE_PER_USER(Unit.BYTES, Scope.USER),
   @Key(
       bytes = true,
@@ -62,7 +62,7 @@ public enum Quota {
       min = "1KiB",
       max = "16GiB",
       zero = "no limit",
-      doc = "Bytes of payload a second from all sessions of one realm.")
+      doc = "Payload bytes per second from all sessions of one realm.")
   BYTE_RATE_PER_REALM(Unit.BYTES, Scope.REALM),
   @Key(
       bytes = true,
@@ -70,97 +70,97 @@ public enum Quota {
       min = "1KiB",
       max = "16GiB",
       zero = "no limit",
-      doc = "Bytes of payload a second from all sessions of one client address.")
+      doc = "Payload bytes per second from all sessions of one client address.")
   BYTE_RATE_PER_ADDRESS(Unit.BYTES, Scope.ADDRESS),
   @Key(
       fallback = "0",
       min = "1",
       max = "100000000",
       zero = "no limit",
-      doc = "Open sessions of one client address, in all realms.")
+      doc = "Open sessions per client address, across all realms.")
   SESSIONS_PER_ADDRESS(Unit.NUMBER, Scope.ADDRESS),
   @Key(
       fallback = "0",
       min = "1",
       max = "100000000",
       zero = "no limit",
-      doc = "Open sessions of one user in a realm.")
+      doc = "Open sessions per user in a realm.")
   SESSIONS_PER_USER(Unit.NUMBER, Scope.USER),
   @Key(
       fallback = "0",
       min = "1",
       max = "100000000",
       zero = "no limit",
-      doc = "Open sessions of one realm.")
+      doc = "Open sessions per realm.")
   SESSIONS_PER_REALM(Unit.NUMBER, Scope.REALM),
-  @Key(fallback = "10000", min = "1", max = "100000000", doc = "Registrations of one session.")
+  @Key(fallback = "10000", min = "1", max = "100000000", doc = "Registrations per session.")
   REGISTRATIONS_PER_SESSION(Unit.NUMBER, Scope.SESSION),
   @Key(
       fallback = "0",
       min = "1",
       max = "100000000",
       zero = "no limit",
-      doc = "Registrations of all sessions of one client address, in all realms.")
+      doc = "Registrations per client address, across all realms.")
   REGISTRATIONS_PER_ADDRESS(Unit.NUMBER, Scope.ADDRESS),
   @Key(
       fallback = "0",
       min = "1",
       max = "100000000",
       zero = "no limit",
-      doc = "Registrations of all sessions of one user in a realm.")
+      doc = "Registrations per user in a realm.")
   REGISTRATIONS_PER_USER(Unit.NUMBER, Scope.USER),
   @Key(
       fallback = "0",
       min = "1",
       max = "100000000",
       zero = "no limit",
-      doc = "Registrations of all sessions of one realm.")
+      doc = "Registrations per realm.")
   REGISTRATIONS_PER_REALM(Unit.NUMBER, Scope.REALM),
-  @Key(fallback = "100000", min = "1", max = "100000000", doc = "Subscriptions of one session.")
+  @Key(fallback = "100000", min = "1", max = "100000000", doc = "Subscriptions per session.")
   SUBSCRIPTIONS_PER_SESSION(Unit.NUMBER, Scope.SESSION),
   @Key(
       fallback = "0",
       min = "1",
       max = "100000000",
       zero = "no limit",
-      doc = "Subscriptions of all sessions of one client address, in all realms.")
+      doc = "Subscriptions per client address, across all realms.")
   SUBSCRIPTIONS_PER_ADDRESS(Unit.NUMBER, Scope.ADDRESS),
   @Key(
       fallback = "0",
       min = "1",
       max = "100000000",
       zero = "no limit",
-      doc = "Subscriptions of all sessions of one user in a realm.")
+      doc = "Subscriptions per user in a realm.")
   SUBSCRIPTIONS_PER_USER(Unit.NUMBER, Scope.USER),
   @Key(
       fallback = "0",
       min = "1",
       max = "100000000",
       zero = "no limit",
-      doc = "Subscriptions of all sessions of one realm.")
+      doc = "Subscriptions per realm.")
   SUBSCRIPTIONS_PER_REALM(Unit.NUMBER, Scope.REALM),
-  @Key(fallback = "100000", min = "1", max = "100000000", doc = "Open calls of one session.")
+  @Key(fallback = "100000", min = "1", max = "100000000", doc = "Open calls per session.")
   PENDING_CALLS(Unit.NUMBER, Scope.SESSION),
   @Key(
       fallback = "0",
       min = "1",
       max = "100000000",
       zero = "no limit",
-      doc = "Open calls of one client address, in all realms.")
+      doc = "Open calls per client address, across all realms.")
   PENDING_CALLS_PER_ADDRESS(Unit.NUMBER, Scope.ADDRESS),
   @Key(
       fallback = "0",
       min = "1",
       max = "100000000",
       zero = "no limit",
-      doc = "Open calls of one user in a realm.")
+      doc = "Open calls per user in a realm.")
   PENDING_CALLS_PER_USER(Unit.NUMBER, Scope.USER),
   @Key(
       fallback = "0",
       min = "1",
       max = "100000000",
       zero = "no limit",
-      doc = "Open calls of one realm.")
+      doc = "Open calls per realm.")
   PENDING_CALLS_PER_REALM(Unit.NUMBER, Scope.REALM),
   @Key(
       fallback = "0",
@@ -168,8 +168,8 @@ public enum Quota {
       max = "100000000",
       zero = "no limit",
       doc =
-          "Open invocations of one session, over all its registrations. Further"
-              + " calls go to another callee, or fail.")
+          "Open invocations per session, across all of its registrations. Further calls"
+              + " are routed to another callee, or fail.")
   PENDING_INVOCATIONS(Unit.NUMBER, Scope.SESSION),
   @Key(
       bytes = true,
@@ -184,7 +184,7 @@ public enum Quota {
       fallback = "64KiB",
       min = "1KiB",
       max = "16MiB",
-      doc = "Memory for the description of one procedure by its callee.")
+      doc = "Memory for one procedure description supplied by a callee.")
   DESCRIPTION_SIZE(Unit.SIZE, Scope.SESSION),
   @Key(
       bytes = true,
@@ -193,8 +193,8 @@ public enum Quota {
       max = "1024GiB",
       zero = "a quarter of the heap",
       doc =
-          "Memory for the subscriptions, registrations and open calls of all"
-              + " sessions. A session gets at most half of what the others leave.")
+          "Memory for the subscriptions, registrations and open calls of all sessions."
+              + " One session can use at most half of what the others leave free.")
   ROUTING_SIZE(Unit.MEMORY, Scope.NODE);
 
   /** What a limit is a number of. */

@@ -27,22 +27,24 @@ public record Quotas(
             min = "10ms",
             max = "1m",
             doc =
-                "For how long unused rate is saved: the messages of that time may"
-                    + " come at once.")
+                "The burst size for rate limits, as a duration. That much unused allowance can"
+                    + " be spent at once.")
         @Nullable Duration rateBurst,
     @Key(
             fallback = "10",
             min = "2",
             max = "1000",
             zero = "never",
-            doc = "Ends a session when this many times its narrowest rate is refused.")
+            doc =
+                "Closes a session once its refused traffic reaches this multiple of its lowest"
+                    + " rate limit.")
         @Nullable Integer floodFactor,
     @Key(
             name = "on-rate-limit",
             fallback = "error",
             doc =
-                "Refuses messages above a rate with an error, or stops reading"
-                    + " from their sender until the rate allows more.")
+                "Whether to refuse messages above a rate limit with an error, or to stop"
+                    + " reading from the sender until the rate allows more.")
         @Nullable OverRate overRate) {
 
   /** What happens to messages above a rate. */

@@ -22,9 +22,9 @@ public record ResumeLimits(
             max = "1h",
             zero = "sessions end with it",
             doc =
-                "Time that a session without a transport waits for its client to"
-                    + " [resume it](resumption.md), if the client asked for that; 30s in"
-                    + " development mode.")
+                "How long a resumable session waits for its client to [resume"
+                    + " it](resumption.md) after losing its connection. In development mode,"
+                    + " the default is 30s.")
         Duration timeout,
     @Key(
             name = "resume-buffer",
@@ -33,15 +33,15 @@ public record ResumeLimits(
             min = "1KiB",
             max = "1GiB",
             doc =
-                "Sent messages kept for one session that can be resumed, until its"
-                    + " client acknowledges them; at most outbound-soft.")
+                "Memory for one resumable session's unacknowledged messages. It cannot exceed"
+                    + " outbound-soft.")
         long buffer,
     @Key(
             fallback = "10000",
             min = "1",
             max = "10000000",
             zero = "none wait",
-            doc = "Sessions of one realm that wait for their clients.")
+            doc = "Maximum number of detached sessions per realm.")
         int detachedSessions,
     @Key(
             name = "detached-size",
@@ -49,7 +49,7 @@ public record ResumeLimits(
             fallback = "256MiB",
             min = "1MiB",
             max = "1024GiB",
-            doc = "Memory for the messages kept for the waiting sessions of one realm.")
+            doc = "Memory for the messages buffered for one realm's detached sessions.")
         long detachedBytes) {
 
   /** No session can be resumed. */

@@ -36,13 +36,13 @@ public record RoutingSettings(
     @Key(
             fallback = "lenient",
             doc =
-                "How exactly clients must follow WAMP. `strict` ends a session at"
-                    + " the first message that breaks the protocol, and is then the"
-                    + " default of `request_ids` and `role_check`.")
+                "How strictly clients must follow WAMP. `strict` closes a session at its first"
+                    + " protocol violation, and also becomes the default for `request_ids` and"
+                    + " `role_check`.")
         Conformance conformance,
     @Key(
             unset = "as conformance",
-            doc = "Whether request ids must count up by one, or may be any id.")
+            doc = "Whether request ids must be sequential, or can be any id.")
         Conformance requestIds,
     @Key(
             unset = "as conformance",
@@ -50,11 +50,13 @@ public record RoutingSettings(
         Conformance roleCheck,
     @Key(
             fallback = "loose",
-            doc = "Which URIs are accepted: any without spaces, or lower case and digits only.")
+            doc =
+                "Which URIs are accepted: any without whitespace, or only lowercase letters and"
+                    + " digits.")
         UriStrictness uriStrictness,
     @Key(
             fallback = "negotiated",
-            doc = "Whether callees and subscribers learn who calls and publishes.")
+            doc = "Whether callers and publishers are disclosed to callees and subscribers.")
         Disclosure disclosure,
     @Key(
             fallback = "[]",
@@ -68,15 +70,14 @@ public record RoutingSettings(
             max = "30d",
             zero = "none",
             doc =
-                "Longest time that a call may wait for its result; longer timeouts"
-                    + " are shortened to it.")
+                "Maximum time that a call can wait for its result. Longer timeouts are reduced"
+                    + " to this.")
         Duration callTimeoutMaximum,
-    @Key(inline = true, doc = "How far callers and publishers are trusted.")
-        TrustLevels trustLevels,
+    @Key(inline = true, doc = "Trust levels for callers and publishers.") TrustLevels trustLevels,
     @Key(
             fallback = "[]",
             doc =
-                "Topics and patterns whose events are remembered, for"
+                "Topics and patterns whose events are stored for"
                     + " `wamp.subscription.get_events`.")
         List<HistorySettings> eventHistory)
     implements Checked {

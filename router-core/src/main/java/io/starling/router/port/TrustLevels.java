@@ -24,13 +24,13 @@ public record TrustLevels(
             name = "trust-levels-by-authid",
             fallback = "{}",
             doc =
-                "Trust level (at least 0) by authid. Callees and subscribers get"
-                    + " the level of callers and publishers as `trustlevel`.")
+                "Trust level (0 or higher) by authid. Callees and subscribers receive the"
+                    + " sender's level as `trustlevel`.")
         Map<String, Integer> authids,
     @Key(
             name = "trust-levels-by-authrole",
             fallback = "{}",
-            doc = "The same by authrole, for sessions whose authid has no level.")
+            doc = "Trust level by authrole, for sessions whose authid has no level.")
         Map<String, Integer> authroles)
     implements Checked {
 

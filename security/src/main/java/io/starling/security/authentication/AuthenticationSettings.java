@@ -13,41 +13,40 @@ import io.starling.settings.Schema;
  * @param waitingSize bytes, zero for a 32nd of the heap
  */
 public record AuthenticationSettings(
-    @Key(fallback = "true", doc = "The method `ticket` accepts the user's password.")
+    @Key(fallback = "true", doc = "Lets the method `ticket` accept the user's password.")
         boolean passwordAsTicket,
     @Key(
             fallback = "false",
             doc =
-                "Adds the method `scram` of [Autobahn and"
-                    + " Crossbar.io](logins.md#autobahns-scram), which is not"
+                "Enables the method `scram` used by [Autobahn and"
+                    + " Crossbar.io](logins.md#autobahns-scram), which differs from"
                     + " `wamp-scram`.")
         boolean autobahnScram,
-    @Key(inline = true, doc = "How stored forms of passwords are made.") PasswordSettings passwords,
+    @Key(inline = true, doc = "How passwords are hashed.") PasswordSettings passwords,
     @Key(
             fallback = "0",
             min = "1",
             max = "64",
             zero = "half of the processors",
             doc =
-                "Threads that check passwords. There is one more for users at"
-                    + " addresses where they have logged in before.")
+                "Number of threads that check passwords. One additional thread serves users at"
+                    + " addresses from which they have logged in before.")
         int hashingThreads,
     @Key(
             fallback = "200",
             min = "1",
             max = "100000",
             doc =
-                "Logins that may [wait for a password"
-                    + " check](passwords.md#serve-many-logins-at-once) in any case; more"
-                    + " wait within `waiting-size`. There are two such queues: one for"
-                    + " users at addresses where they have logged in before, one for all"
-                    + " others.")
+                "Number of logins that can always [wait for a password"
+                    + " check](passwords.md#serve-many-logins-at-once). More can wait within"
+                    + " `waiting-size`. There are two such queues: one for users at addresses"
+                    + " from which they have logged in before, and one for all others.")
         int hashingQueue,
     @Key(
             fallback = "1000",
             min = "1",
             max = "100000",
-            doc = "The same for the signature check of tickets and tokens.")
+            doc = "Number of logins that can always wait for a ticket or token signature check.")
         int signatureQueue,
     @Key(
             bytes = true,
@@ -56,16 +55,15 @@ public record AuthenticationSettings(
             max = "64GiB",
             zero = "a 32nd of the heap",
             doc =
-                "Memory of the logins in one queue, from which on no more than"
-                    + " `hashing-queue` or `signature-queue` may wait. Others are to [come"
-                    + " again](logins.md#when-nobody-can-log-in). A login takes 2 KiB, or"
-                    + " more if it says much.")
+                "Memory up to which a login queue can grow beyond `hashing-queue` or"
+                    + " `signature-queue`. Further clients are [disconnected and"
+                    + " retry](logins.md#temporary-login-failures). A login takes 2 KiB, or more"
+                    + " if its HELLO is large.")
         long waitingSize,
     @Key(
             fallback = "true",
             doc =
-                "[Replaces weak stored"
-                    + " forms](passwords.md#how-stored-forms-get-better) of a password"
+                "[Upgrades weak password records](passwords.md#password-record-upgrades)"
                     + " when a client logs in with the password itself.")
         boolean upgradePasswords,
     @Key(
@@ -73,11 +71,10 @@ public record AuthenticationSettings(
             min = "1",
             max = "2000",
             doc =
-                "[Refused logins](errors.md#refused-logins) that a node remembers for `starling"
-                    + " why login` and the console. Those that fail in the same way count as"
-                    + " one.")
+                "Number of [refused logins](errors.md#refused-logins) that a node keeps for"
+                    + " `starling why login` and the console. Identical failures count as one.")
         int refusedLoginsKept,
-    @Key(doc = "When logins are refused because too many have failed.") LockoutSettings lockout) {
+    @Key(doc = "Lock-outs after failed logins.") LockoutSettings lockout) {
 
   /** The defaults. */
   public static final AuthenticationSettings DEFAULT =

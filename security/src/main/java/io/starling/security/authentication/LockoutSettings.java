@@ -26,8 +26,8 @@ public record LockoutSettings(
             max = "1000000",
             zero = "off",
             doc =
-                "Failed logins of a user from one address after which more are"
-                    + " [refused for a while](passwords.md#stop-guessing).")
+                "Failed logins for one user at one address before a"
+                    + " [lock-out](passwords.md#lock-outs).")
         int failuresPerUserAndAddress,
     @Key(
             fallback = "100",
@@ -35,8 +35,8 @@ public record LockoutSettings(
             max = "1000000",
             zero = "off",
             doc =
-                "The same from all addresses together, except those where the user"
-                    + " has logged in before.")
+                "Failed logins for one user, across all addresses, before a lock-out. Addresses"
+                    + " from which the user has logged in before are exempt.")
         int failuresPerUser,
     @Key(
             fallback = "50",
@@ -44,33 +44,34 @@ public record LockoutSettings(
             max = "1000000",
             zero = "off",
             doc =
-                "The same from one address, for all users together. A /64 of IPv6"
-                    + " counts as one address.")
+                "Failed logins from one address, across all users, before a lock-out. An IPv6"
+                    + " /64 network counts as one address.")
         int failuresPerAddress,
     @Key(
             fallback = "1s",
             min = "1ms",
             max = "1d",
-            doc = "Length of the first lock; each further failure doubles it.")
+            doc = "Duration of the first lock-out. Each further failure doubles it.")
         Duration first,
-    @Key(fallback = "15m", min = "1ms", max = "1d", doc = "Longest lock.") Duration longest,
+    @Key(fallback = "15m", min = "1ms", max = "1d", doc = "Maximum duration of a lock-out.")
+        Duration longest,
     @Key(
             fallback = "1h",
             min = "1s",
             max = "30d",
-            doc = "Time after which a failure no longer counts, from the end of its" + " lock.")
+            doc = "Time after the end of a lock-out at which its failures expire.")
         Duration forget,
     @Key(
             fallback = "50000",
             min = "100",
             max = "10000000",
-            doc = "Most failures of each kind that are remembered; the oldest are" + " forgotten.")
+            doc = "Maximum number of tracked entries of each kind. The oldest are evicted.")
         int entries,
     @Key(
             fallback = "[127.0.0.0/8, \"::1/128\"]",
             doc =
-                "Address blocks that many clients share. These addresses are never"
-                    + " locked; users are still locked there.")
+                "Networks that many clients share. Their addresses are never locked out as a"
+                    + " whole, but individual users there can be.")
         List<Cidr> trustedAddresses) {
 
   /** The defaults. */

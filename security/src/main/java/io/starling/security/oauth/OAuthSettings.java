@@ -15,47 +15,45 @@ public record OAuthSettings(
     @Key(
             fallback = "false",
             doc =
-                "Fetches keys of issuers over http, too; without this key only"
-                    + " from this machine.")
+                "Allows fetching issuers' keys over plain HTTP. By default, HTTP is allowed"
+                    + " only to this machine.")
         boolean allowHttp,
     @Key(
-            unset = "those whom Java trusts",
-            doc =
-                "PEM file with the authorities that the web servers of issuers may"
-                    + " have certificates of.")
+            unset = "Java's default authorities",
+            doc = "PEM file with the certificate authorities to trust for issuers' web servers.")
         @Nullable Path trust,
     @Key(
             fallback = "5s",
             min = "100ms",
             max = "8s",
-            doc = "Longest time to fetch keys. The client waits meanwhile.")
+            doc = "Timeout for fetching keys. The client waits during this time.")
         Duration timeout,
     @Key(
             fallback = "15m",
             min = "10s",
             max = "1d",
-            doc = "Age from which on keys are fetched again before they are used.")
+            doc = "Age at which keys are fetched again before they are used.")
         Duration refresh,
     @Key(
             fallback = "10s",
             min = "1ms",
             max = "1h",
             zero = "at once",
-            doc = "Shortest time between two attempts to fetch the keys of one" + " issuer.")
+            doc = "Minimum time between two attempts to fetch one issuer's keys.")
         Duration refreshPause,
     @Key(
             fallback = "1d",
             min = "1m",
             max = "30d",
-            doc = "Longest time that old keys are used while the issuer is down.")
+            doc = "How long cached keys are used while the issuer is down.")
         Duration keep,
     @Key(
             fallback = "64",
             min = "1",
             max = "10000",
             doc =
-                "Most logins that wait for keys of an issuer at a time; more wait for their"
-                    + " turn.")
+                "Maximum number of logins that wait for an issuer's keys at once. Further"
+                    + " logins queue.")
         int attempts) {
 
   /** The defaults. */

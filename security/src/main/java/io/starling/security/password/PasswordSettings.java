@@ -15,25 +15,27 @@ public record PasswordSettings(
             fallback = "100000",
             min = "4096",
             max = "10000000",
-            doc = "Iterations of PBKDF2 for new passwords that `wampcra` can use.")
+            doc = "PBKDF2 iterations for new `wampcra` password records.")
         int pbkdfIterations,
-    @Key(fallback = "argon2id", doc = "Function for new passwords that `wamp-scram` can use.")
+    @Key(
+            fallback = "argon2id",
+            doc = "Key derivation function for new `wamp-scram` password records.")
         ScramKdf scramKdf,
-    @Key(fallback = "2", min = "1", max = "100", doc = "Passes of Argon2id for new passwords.")
+    @Key(fallback = "2", min = "1", max = "100", doc = "Argon2id passes for new passwords.")
         int argonIterations,
     @Key(
             bytes = true,
             fallback = "19MiB",
             min = "8KiB",
             max = "1GiB",
-            doc = "Memory of Argon2id for new passwords.")
+            doc = "Argon2id memory for new passwords.")
         long argonMemory,
     @Key(
             name = "password-length-minimum",
             fallback = "6",
             min = "1",
             max = "254",
-            doc = "Shortest password in the configuration, in characters.")
+            doc = "Minimum length of a password in the configuration, in characters.")
         int lengthMin) {
 
   /** The most characters of a new password. */

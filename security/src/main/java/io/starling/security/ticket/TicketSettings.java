@@ -14,32 +14,27 @@ import org.jspecify.annotations.Nullable;
  * @param authmethods null for all but anonymous and oauth2
  */
 public record TicketSettings(
-    @Key(
-            fallback = "30d",
-            min = "1s",
-            max = "3650d",
-            doc = "How long a ticket is valid if the request for it does not say.")
+    @Key(fallback = "30d", min = "1s", max = "3650d", doc = "Default lifetime of a ticket.")
         Duration expiryTime,
     @Key(
             fallback = "30d",
             min = "1s",
             max = "3650d",
             doc =
-                "Longest time that a request can ask for. Replaced signing keys"
-                    + " verify for as long, so do not shorten it while older tickets are"
-                    + " valid for longer.")
+                "Maximum lifetime that a request can ask for. Rotated signing keys stay valid"
+                    + " for this long, so do not reduce it while longer-lived tickets exist.")
         Duration maxExpiryTime,
     @Key(
-            unset = "all but anonymous and oauth2",
-            doc =
-                "Users who logged in by one of these methods may issue tickets, if"
-                    + " they are granted that.")
+            unset = "all except anonymous and oauth2",
+            doc = "Login methods after which a user with the necessary grant can issue tickets.")
         @Nullable List<String> authmethods,
     @Key(
             fallback = "100",
             min = "1",
             max = "10000",
-            doc = "Most tickets of a user; one more replaces the one that expires" + " first.")
+            doc =
+                "Maximum number of tickets per user. A further ticket replaces the one that"
+                    + " expires first.")
         int perUser) {
 
   /** The defaults. */

@@ -150,28 +150,28 @@ public record HttpSettings(
           boolean enabled,
       @Key(
               fallback = "/wamp/longpoll",
-              doc = "Path of the transport; clients open it at `/open` below this path.")
+              doc = "URL path of the transport. Clients open it at `/open` under this path.")
           String path,
       @Key(
               fallback = "10s",
               min = "1s",
               max = "10m",
               doc =
-                  "Longest time that a request waits for messages. autobahn-js gives"
-                      + " up after 12 s by default.")
+                  "How long a request waits for messages. autobahn-js times out after 12 s by"
+                      + " default.")
           Duration receiveTimeout,
       @Key(
               fallback = "30s",
               min = "1s",
               max = "1d",
-              doc = "Time without a request for messages after which the session ends.")
+              doc = "Closes the session if the client does not poll for this long.")
           Duration idleTimeout,
       @Key(
               name = "transports",
               fallback = "10000",
               min = "1",
               max = "1000000",
-              doc = "Most open transports of the listener.")
+              doc = "Maximum number of open transports on the listener.")
           int transportsMax) {
 
     /** The defaults. */
@@ -202,19 +202,19 @@ public record HttpSettings(
           boolean enabled,
       @Key(
               fallback = "/wamp/sse",
-              doc = "Path of the transport; clients open it at `/open` below this path.")
+              doc = "URL path of the transport. Clients open it at `/open` under this path.")
           String path,
       @Key(
               fallback = "20s",
               min = "1s",
               max = "10m",
-              doc = "Silence after which the router sends a comment.")
+              doc = "Idle time after which the router sends a keep-alive comment.")
           Duration keepAlive,
       @Key(
               fallback = "30s",
               min = "1s",
               max = "1d",
-              doc = "Time without a stream after which the session ends.")
+              doc = "Closes the session if the client has no stream open for this long.")
           Duration idleTimeout,
       @Key(
               name = "replay",
@@ -223,14 +223,14 @@ public record HttpSettings(
               min = "1KiB",
               max = "64MiB",
               zero = "none are kept",
-              doc = "Sent events that are kept for a client that opens its stream again.")
+              doc = "Memory for sent events that are kept for a client that reopens its stream.")
           int replayBytes,
       @Key(
               name = "transports",
               fallback = "10000",
               min = "1",
               max = "1000000",
-              doc = "Most open transports of the listener.")
+              doc = "Maximum number of open transports on the listener.")
           int transportsMax) {
 
     /** The defaults. */
@@ -257,15 +257,15 @@ public record HttpSettings(
       @Key(
               fallback = "true",
               doc =
-                  "Speaks HTTP/2 as well as HTTP/1.1, with WebSockets on its streams"
-                      + " (RFC 8441).")
+                  "Enables HTTP/2 in addition to HTTP/1.1, including WebSockets over HTTP/2 (RFC"
+                      + " 8441).")
           boolean enabled,
       @Key(
               name = "streams",
               fallback = "100",
               min = "1",
               max = "10000",
-              doc = "Most open streams of one connection.")
+              doc = "Maximum number of open streams per connection.")
           int streamsMax) {
 
     /** The defaults. */

@@ -18,14 +18,14 @@ public record ConnectionLimits(
             min = "1",
             max = "10000000",
             zero = "no limit",
-            doc = "Open connections from one client address.")
+            doc = "Open connections per client address.")
         int perAddress,
     @Key(
             fallback = "1000",
             min = "1",
             max = "10000000",
             zero = "no limit",
-            doc = "Open long-poll and server-sent events transports from one client address.")
+            doc = "Open long-poll and server-sent events transports per client address.")
         int httpTransportsPerAddress,
     @Key(
             name = "connections",
@@ -33,14 +33,14 @@ public record ConnectionLimits(
             min = "1",
             max = "10000000",
             zero = "as many as the process may open",
-            doc = "All open connections.")
+            doc = "Open connections in total.")
         int total,
     @Key(
             fallback = "10000",
             min = "1",
             max = "10000000",
             zero = "no limit",
-            doc = "Connections accepted a second.")
+            doc = "Connections accepted per second.")
         int acceptRate) {
 
   /** The defaults. */

@@ -15,13 +15,13 @@ public record MessageLimits(
             fallback = "4MiB",
             min = "1KiB",
             max = "64MiB",
-            doc = "Largest message. Raw sockets announce a power of two, at most 16" + " MiB.")
+            doc = "Maximum message size. Raw sockets announce a power of two, up to 16 MiB.")
         ByteSize messageSize,
     @Key(
             fallback = "512",
             min = "8",
             max = "1024",
-            doc = "Deepest nesting of lists and dictionaries in a message.")
+            doc = "Maximum nesting depth of lists and dictionaries in a message.")
         int nesting) {
 
   /** The defaults. */

@@ -20,7 +20,7 @@ public record ReceiveLimits(
             fallback = "64KiB",
             min = "1KiB",
             max = "64MiB",
-            doc = "Largest message before the login.")
+            doc = "Maximum message size before login.")
         int helloSize,
     @Key(
             bytes = true,
@@ -28,13 +28,13 @@ public record ReceiveLimits(
             min = "1MiB",
             max = "1024GiB",
             zero = "a quarter of the heap",
-            doc = "Memory for unfinished messages of all clients.")
+            doc = "Memory for partly received messages from all clients.")
         long unfinishedSize,
     @Key(
             fallback = "1m",
             min = "1s",
             max = "1h",
-            doc = "Longest time that an unfinished message may stand still.")
+            doc = "How long a partly received message can stall.")
         Duration unfinishedTimeout) {
 
   /** The defaults. */

@@ -16,8 +16,8 @@ public record SendLimits(
             max = "1024GiB",
             zero = "a quarter of the heap",
             doc =
-                "Memory for messages queued for all slow clients. Above it, those"
-                    + " with the most are disconnected.")
+                "Memory for messages queued for all slow clients. Above it, the clients with"
+                    + " the largest queues are disconnected.")
         long outboundSize) {
 
   /** The defaults. */

@@ -17,20 +17,20 @@ public record SilenceLimits(
             fallback = "10s",
             min = "100ms",
             max = "10m",
-            doc = "Longest time for the TLS handshake.")
+            doc = "Timeout for the TLS handshake.")
         Duration handshakeTimeout,
     @Key(
             fallback = "30s",
             min = "1s",
             max = "1h",
             zero = "no pings",
-            doc = "Silence after which a WebSocket client gets a ping.")
+            doc = "Idle time after which a WebSocket client is pinged.")
         Duration pingInterval,
     @Key(
             fallback = "2",
             min = "1",
             max = "100",
-            doc = "Unanswered pings after which the connection is closed.")
+            doc = "Number of unanswered pings after which the connection is closed.")
         int pingMissed) {
 
   /** The defaults. */
