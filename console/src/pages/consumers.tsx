@@ -14,7 +14,17 @@ import { MATCHES, resource } from './grants'
 const STARTS = 'now, earliest, a publication id, or a time such as 2026-11-20T10:30:00Z.'
 
 /** What a consumer says of how it goes; all else is what was set, where 0 stands for no bound. */
-const TOLD = ['created_by', 'paused', 'node', 'behind_since', 'missed', 'missed_by_cause', 'waits', 'last_error']
+const TOLD = [
+  'created_by',
+  'protected',
+  'paused',
+  'node',
+  'behind_since',
+  'missed',
+  'missed_by_cause',
+  'waits',
+  'last_error',
+]
 
 const settingsOf = (consumer: Consumer): Record<string, unknown> =>
   Object.fromEntries(Object.entries(consumer).filter(([key, value]) => !TOLD.includes(key) && value !== 0))

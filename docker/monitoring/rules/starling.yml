@@ -150,6 +150,11 @@ groups:
         expr: starling_alarm{name="consumer_missed_events"} == 1
         labels: {severity: critical}
         annotations: {summary: "The consumer {{ $labels.subject }} has lost events"}
+      - alert: StarlingConsumerMisconfigured
+        expr: starling_alarm{name="consumer_misconfigured"} == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "The consumer {{ $labels.subject }} has a setting that cannot work as intended"}
       - alert: StarlingConsumerBehind
         expr: starling_alarm{name="consumer_behind"} == 1
         for: 5m

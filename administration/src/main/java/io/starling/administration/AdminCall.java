@@ -81,6 +81,11 @@ public final class AdminCall {
     findings.forEach(finding -> remark(new DocumentProblem("", finding)));
   }
 
+  /** Adds a warning to the answer of a call that succeeds. */
+  public void warn(String warning) {
+    remark(List.of(warning));
+  }
+
   /** Returns what people should be told, though the call was carried out. */
   List<String> remarks() {
     return List.copyOf(remarks);

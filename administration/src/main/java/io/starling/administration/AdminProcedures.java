@@ -5,6 +5,7 @@ import static io.starling.administration.AdminProcedure.ofRealm;
 
 import io.starling.administration.AdminProcedure.Scope;
 import io.starling.administration.backup.Backups;
+import io.starling.administration.feature.ProtectedProcedures;
 import io.starling.router.port.MemoryBudget;
 import io.starling.router.port.Quotas;
 import io.starling.router.port.ServiceCall;
@@ -74,6 +75,7 @@ public final class AdminProcedures implements Services {
 
   private final List<AdminProcedure> declared = new ArrayList<>();
   private final Map<Uri, Named> procedures = new HashMap<>();
+  private volatile ProtectedProcedures protection = ProtectedProcedures.NONE;
   private volatile BooleanSupplier awaitHolders = () -> true;
   private volatile Supplier<List<String>> absentNodes = List::of;
   private @Nullable TraceProcedures traces;
@@ -98,8 +100,18 @@ public final class AdminProcedures implements Services {
     with(users.all());
     with(new OAuthProcedures(context, users).all());
     with(new GroupProcedures(context).all());
-    with(new RightsProcedures(context, this::isForAdministrators).all());
+    with(rightsProcedures().all());
     with(new SourceProcedures(context).all());
+  }
+
+  private RightsProcedures rightsProcedures() {
+    return new RightsProcedures(
+        context, this::isForAdministrators, (realm, uri) -> protection.protector(realm, uri));
+  }
+
+  /** Makes {@code why.call} and {@code rbac.*} take these protected procedures into account. */
+  public void explain(ProtectedProcedures protectedProcedures) {
+    protection = protectedProcedures;
   }
 
   private List<String> findings() {
@@ -124,7 +136,7 @@ public final class AdminProcedures implements Services {
   public AdminProcedures with(
       MetaApi meta, String node, TraceSettings settings, Quotas quotas, MemoryBudget budget) {
     MetaApi all = ofAllNodes(meta);
-    RightsProcedures rights = new RightsProcedures(context, this::isForAdministrators);
+    RightsProcedures rights = rightsProcedures();
     TraceProcedures added = new TraceProcedures(context, all, masterRealm, node, settings, budget);
     traces = added;
     return with(new WhyProcedures(all, rights, quotas).all()).with(added.all());

@@ -4,8 +4,11 @@ import static io.starling.administration.AdminProcedure.ofRealm;
 import static io.starling.administration.Argument.object;
 import static io.starling.administration.Argument.text;
 
+import io.starling.administration.feature.ProtectedProcedures;
 import io.starling.router.port.Principal.Rights;
+import io.starling.security.authorization.ByName;
 import io.starling.security.authorization.Explanation;
+import io.starling.security.authorization.Policy;
 import io.starling.security.authorization.Question;
 import io.starling.security.authorization.Subjects;
 import io.starling.security.directory.Realm;
@@ -31,13 +34,16 @@ final class RightsProcedures {
 
   private final AdminContext context;
   private final Predicate<Uri> isForAdministrators;
+  private final ProtectedProcedures protection;
 
   /**
    * Makes them.
    *
    * @param isForAdministrators whether a procedure has to be granted by name
    */
-  RightsProcedures(AdminContext context, Predicate<Uri> isForAdministrators) {
+  RightsProcedures(
+      AdminContext context, Predicate<Uri> isForAdministrators, ProtectedProcedures protection) {
+    this.protection = protection;
     this.context = context;
     this.isForAdministrators = isForAdministrators;
   }
@@ -136,13 +142,23 @@ final class RightsProcedures {
 
   /** Tells why a user or {@code anonymous} may do something or not. */
   Explanation explain(Realm realm, String authid, Question question) {
-    boolean isByName =
-        question.permission().equals(Permission.CALL) && isForAdministrators.test(question.uri());
-    return Subjects.explain(
-        realm,
-        isByName ? AdminContext.policyByName(realm) : Subjects.policy(realm),
-        rights(realm, authid),
-        question);
+    return Subjects.explain(realm, policyFor(realm, question), rights(realm, authid), question);
+  }
+
+  private Policy policyFor(Realm realm, Question question) {
+    if (protector(realm, question) != null) {
+      return ByName.exactly(realm, question.uri());
+    }
+    return question.permission().equals(Permission.CALL) && isForAdministrators.test(question.uri())
+        ? AdminContext.policyByName(realm)
+        : Subjects.policy(realm);
+  }
+
+  /** Returns what demands an exact grant for a call; null if nothing does. */
+  @Nullable String protector(Realm realm, Question question) {
+    return question.permission().equals(Permission.CALL)
+        ? protection.protector(realm.uri(), question.uri())
+        : null;
   }
 
   private static Rights rights(Realm realm, String authid) {

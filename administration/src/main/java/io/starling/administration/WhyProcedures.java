@@ -344,18 +344,20 @@ final class WhyProcedures {
     if (!realm.isSecurityEnabled()) {
       rules.holds("right", "security is off in " + realm + ", so everybody may do it");
     } else if (login(rules, realm, name)) {
-      judge(
-          rules,
-          realm,
-          rights.explain(realm, name, new Question(permission, uri, MatchPolicy.EXACT)),
-          "starling grant create "
-              + realm
-              + " --role "
-              + name
-              + " --permission "
-              + permission
-              + " --uri "
-              + uri);
+      Question question = new Question(permission, uri, MatchPolicy.EXACT);
+      Explanation why = rights.explain(realm, name, question);
+      String protector = rights.protector(realm, question);
+      String remedy =
+          "starling grant create %s --role %s --permission %s --uri %s"
+              .formatted(realm, name, permission, uri);
+      if (protector != null && why.outcome() == Explanation.Outcome.NOT_GRANTED) {
+        rules.stops(
+            "right",
+            protector + " protects the procedure, and no grant is on exactly its URI",
+            remedy);
+      } else {
+        judge(rules, realm, why, remedy);
+      }
     }
   }
 

@@ -74,6 +74,11 @@ public interface Feature extends AutoCloseable {
     return rights;
   }
 
+  /** Returns the procedures for which {@link #authorizer} demands an exact grant. */
+  default ProtectedProcedures protectedProcedures() {
+    return ProtectedProcedures.NONE;
+  }
+
   /** Returns what administrators have written of procedures and topics. */
   default Descriptions descriptions() {
     return Descriptions.NONE;

@@ -3,6 +3,7 @@ package io.starling.distribution.node;
 import io.starling.administration.AdminProcedure;
 import io.starling.administration.feature.Condition;
 import io.starling.administration.feature.Feature;
+import io.starling.administration.feature.ProtectedProcedures;
 import io.starling.router.Router;
 import io.starling.router.memory.HistoryStorage;
 import io.starling.router.port.Authorizer;
@@ -68,6 +69,13 @@ final class Features implements Feature {
       decides = feature.authorizer(decides);
     }
     return decides;
+  }
+
+  @Override
+  public ProtectedProcedures protectedProcedures() {
+    return all.stream()
+        .map(Feature::protectedProcedures)
+        .reduce(ProtectedProcedures.NONE, ProtectedProcedures::and);
   }
 
   @Override

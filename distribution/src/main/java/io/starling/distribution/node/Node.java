@@ -123,6 +123,7 @@ public final class Node {
             version);
     this.features = Wiring.features(effective, context);
     administration.procedures().with(features.procedures());
+    administration.procedures().explain(features.protectedProcedures());
     administration.onOtherCredentials(features::credentialsChanged);
     administration.onRealmRemoved(features::realmRemoved);
     this.news = new MemberNews(administration.masterRealm());

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A consumer of a whole node while its histories are edited. */
+/** A consumer of a whole node with real histories. */
 @Timeout(120)
 class ConsumerHistoriesTest {
 
@@ -111,6 +111,40 @@ class ConsumerHistoriesTest {
 
     publish(8, 8);
     awaitEachOnce(8);
+  }
+
+  @Test
+  void aSeekToAnUnknownPublicationIsRefusedAndChangesNothing() {
+    createConsumer();
+    admin("consumer.pause", "billing");
+    publish(0, 0);
+    admin("consumer.seek", "billing", "now");
+    publish(1, 3);
+
+    assertThat(TestNode.outcome(ann, "starling.consumer.seek", "billing", "12345"))
+        .startsWith("wamp.error.invalid_argument");
+
+    work();
+    admin("consumer.resume", "billing");
+    awaitEachOnce(3);
+  }
+
+  @Test
+  void whyCallAgreesWithTheProtectionOfTheProcedure() {
+    work();
+    createConsumer();
+
+    assertThat(TestNode.outcome(ann, PROCEDURE, 1)).startsWith("wamp.error.not_authorized");
+    assertThat(admin("why.call", PROCEDURE, "ann").toString())
+        .contains("arrives=false", "consumer billing protects");
+    assertThat(admin("rbac.authorize", "ann", "wamp.call", PROCEDURE)).isEqualTo(false);
+
+    admin(
+        "grant.create",
+        Map.of("roles", "ann", "permissions", List.of("wamp.call"), "uri", PROCEDURE));
+
+    assertThat(TestNode.outcome(ann, PROCEDURE, 1)).startsWith("done");
+    assertThat(admin("why.call", PROCEDURE, "ann").toString()).contains("arrives=true");
   }
 
   @Test

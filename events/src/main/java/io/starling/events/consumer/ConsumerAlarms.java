@@ -10,7 +10,7 @@ import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The alarms of consumers. The node that runs a consumer raises them. */
+/** The alarms of consumers. Those about progress come from the node that runs the consumer. */
 final class ConsumerAlarms {
 
   private final Consumers consumers;
@@ -27,7 +27,14 @@ final class ConsumerAlarms {
     return List.of(
         new Condition("consumer_behind", Severity.WARNING, () -> find(this::behind)),
         new Condition(
-            "consumer_missed_events", Severity.CRITICAL, () -> find((_, state) -> missed(state))));
+            "consumer_missed_events", Severity.CRITICAL, () -> find((_, state) -> missed(state))),
+        new Condition("consumer_misconfigured", Severity.WARNING, this::misconfigured));
+  }
+
+  private Map<String, String> misconfigured() {
+    Map<String, String> found = new TreeMap<>();
+    consumers.definitions().mistakes().forEach((id, mistake) -> found.put(id.toString(), mistake));
+    return found;
   }
 
   /** Returns the alarm text of each consumer for which the check returns one. */

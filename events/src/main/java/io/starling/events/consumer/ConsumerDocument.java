@@ -1,6 +1,7 @@
 package io.starling.events.consumer;
 
 import io.starling.router.memory.Start;
+import io.starling.router.port.UriPatterns;
 import io.starling.security.authorization.ByName;
 import io.starling.settings.Key;
 import io.starling.settings.KeySpec;
@@ -12,6 +13,7 @@ import io.starling.wamp.uri.UriRule;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -33,52 +35,53 @@ import org.jspecify.annotations.Nullable;
  */
 public record ConsumerDocument(
     @Key(doc = "Name of the consumer, unique in the realm.") String name,
-    @Key(doc = "Topic or pattern, with a durable history.") Uri topic,
-    @Key(fallback = "exact", doc = "How topics are matched.") MatchPolicy match,
+    @Key(doc = "Topic or pattern. It needs a durable history.") Uri topic,
+    @Key(fallback = "exact", doc = "How `topic` is matched: `exact`, `prefix` or `wildcard`.")
+        MatchPolicy match,
     @Key(doc = "Procedure that is called with each event.") Uri procedure,
     @Key(
             fallback = "now",
             doc =
-                "First event of a new consumer: `now`, `earliest`, behind a publication id, or from"
-                    + " a time like `2026-11-20T10:30:00Z` on.")
+                "Where a new consumer starts: `now`, `earliest`, after a publication id, or at a"
+                    + " time such as `2026-11-20T10:30:00Z`.")
         String start,
     @Key(
             fallback = "0",
             min = "1",
             max = "1000",
             zero = "1, or 100 with `key`",
-            doc = "Most events that are worked on at a time.")
+            doc = "Maximum number of events in flight.")
         int window,
     @Key(
             unset = "none",
             doc =
-                "Expression such as `{{event.kwargs.customer}}`: events with the same value keep"
-                    + " their order, others are worked on side by side.")
+                "Expression such as `{{event.kwargs.customer}}`. Events with the same value are"
+                    + " processed in order, others concurrently.")
         @Nullable String key,
     @Key(
             fallback = "30s",
             min = "1s",
             max = "1d",
-            doc = "Time for one call; then the event is tried again.")
+            doc = "Time limit for one call. A call that times out is a failed attempt.")
         Duration timeout,
     @Key(
             fallback = "0",
             min = "1",
             max = "1000000",
-            zero = "no bound, or 10 with `dead_letter`",
-            doc = "How often an event is tried before it goes to `dead_letter`.")
+            zero = "unlimited, or 10 with `dead_letter`",
+            doc = "Number of attempts before an event goes to `dead_letter`.")
         int attempts,
     @Key(
             name = "dead_letter",
             unset = "none",
-            doc = "Topic with a durable history, for events that were tried so often.")
+            doc = "Topic for events that have used all their attempts. It needs a durable history.")
         @Nullable Uri deadLetter,
     @Key(
             name = "details_arg",
             unset = "none",
             doc =
-                "Keyword argument that has the event's `publication`, `topic`, `time` and"
-                    + " `attempt`.")
+                "Keyword argument in which the procedure receives the event's `publication`,"
+                    + " `topic`, `time`, `attempt` and `x_id`.")
         @Nullable String detailsArg) {
 
   private static final Schema<ConsumerDocument> SCHEMA = Schema.of(ConsumerDocument.class);
@@ -90,11 +93,15 @@ public record ConsumerDocument(
   public ConsumerDocument {
     window = window == 0 ? key == null ? 1 : WINDOW_WITH_KEY : window;
     attempts = attempts == 0 && deadLetter != null ? ATTEMPTS : attempts;
+    start =
+        start
+            .strip()
+            .replaceFirst("^(\\d{4}-\\d\\d-\\d\\d) +(?=\\d)", "$1T"); // RFC 3339 allows a space.
   }
 
   private void check() {
-    require(NAME.matcher(name).matches(), "name: letters, digits, '.', '_' and '-', 100 at most");
-    require(topic.isValid(match.rule(false)), "topic: not a URI or pattern: " + topic);
+    require(NAME.matcher(name).matches(), "name: use 1 to 100 letters, digits, '.', '_' or '-'");
+    require(topic.isValid(match.rule(false)), "topic: " + UriPatterns.mistake(match, topic));
     requireOfClients("procedure", procedure);
     require(Start.of(start) != null, "start: " + Start.FORMS + "; found " + start);
     if (deadLetter != null) {
@@ -102,10 +109,83 @@ public record ConsumerDocument(
     }
     require(
         attempts == 0 || deadLetter != null,
-        "attempts: needs dead_letter, the topic where events go after that");
+        "attempts: needs dead_letter, the topic for events that have used all attempts");
     if (key != null) {
       EventKey _ = new EventKey(key);
     }
+  }
+
+  /**
+   * Returns a setting that works but cannot be what its author meant, with the correction; null if
+   * there is none. New documents with a mistake are refused. Stored ones run and raise an alarm.
+   */
+  @Nullable String mistake() {
+    String mistake = mistake("topic", match, topic);
+    if (mistake == null) {
+      mistake = mistake("procedure", MatchPolicy.EXACT, procedure);
+    }
+    if (mistake == null && deadLetter != null) {
+      mistake = mistake("dead_letter", MatchPolicy.EXACT, deadLetter);
+    }
+    if (mistake == null && key != null && new EventKey(key).isConstant()) {
+      String example = key.startsWith("event.") ? key : "event.kwargs.customer";
+      return "key: '%s' is the same for every event; write an expression in braces, such as {{%s}}"
+          .formatted(key, example);
+    }
+    return mistake;
+  }
+
+  private static @Nullable String mistake(String field, MatchPolicy match, Uri uri) {
+    String mistake = UriPatterns.mistake(match, uri);
+    if (mistake == null) {
+      return null;
+    }
+    return field.equals("topic")
+        ? field + ": " + mistake
+        : field + ": '" + uri + "' must be one URI, without '*'";
+  }
+
+  /** Returns the parsed {@code start}. */
+  Start firstEvent() {
+    return Objects.requireNonNull(Start.of(start));
+  }
+
+  /**
+   * Reads a new consumer's document. A null value or an empty string stands for the default.
+   *
+   * @throws IllegalArgumentException if the document is invalid
+   */
+  static ConsumerDocument of(Map<String, @Nullable Object> fields) {
+    Map<String, Object> given = new LinkedHashMap<>();
+    fields.forEach(
+        (field, value) -> {
+          if (value != null && isSet(value)) {
+            given.put(field, value);
+          }
+        });
+    return read(given);
+  }
+
+  /**
+   * Returns the document with some fields changed, or reset as in {@link #of}. Defaults that depend
+   * on a changed field follow it: without that, removing {@code key} would leave 100 unordered
+   * calls in flight.
+   */
+  ConsumerDocument with(Map<String, @Nullable Object> changes) {
+    Map<String, @Nullable Object> fields = write();
+    if (isSet(changes.getOrDefault("key", key)) != isSet(key)
+        && window == (key == null ? 1 : WINDOW_WITH_KEY)) {
+      fields.remove("window");
+    }
+    if (!isSet(changes.getOrDefault("dead_letter", deadLetter))) {
+      fields.remove("attempts");
+    }
+    fields.putAll(changes);
+    return of(fields);
+  }
+
+  private static boolean isSet(@Nullable Object value) {
+    return value != null && !value.equals("");
   }
 
   /** The router judges who calls its own procedures, and here it would be itself. */
@@ -113,7 +193,7 @@ public record ConsumerDocument(
     require(uri.isValid(UriRule.LOOSE), name + ": not a URI: " + uri);
     require(
         !uri.isInNamespace("wamp") && ByName.ADMINISTRATION.stream().noneMatch(uri::isInNamespace),
-        name + ": " + uri + " belongs to the router");
+        name + ": " + uri + " is reserved for the router");
   }
 
   private static void require(boolean isGood, String text) {

@@ -4,6 +4,7 @@ import io.starling.administration.AdminProcedure;
 import io.starling.administration.feature.Condition;
 import io.starling.administration.feature.Feature;
 import io.starling.administration.feature.FeatureContext;
+import io.starling.administration.feature.ProtectedProcedures;
 import io.starling.events.EventStorage.Name;
 import io.starling.router.Router;
 import io.starling.router.memory.Place;
@@ -27,8 +28,8 @@ public final class ConsumerFeature implements Feature {
   public ConsumerFeature(ConsumerSettings settings, FeatureContext node) {
     this.settings = settings;
     this.node = node;
-    this.guard = new HandlerGuard(node.directory());
-    this.consumers = new Consumers(node, guard);
+    this.consumers = new Consumers(node);
+    this.guard = new HandlerGuard(node.directory(), consumers.definitions());
   }
 
   /** Returns the places behind which consumers have yet to do the events of a history. */
@@ -43,7 +44,13 @@ public final class ConsumerFeature implements Feature {
 
   @Override
   public List<AdminProcedure> procedures() {
-    return new ConsumerProcedures(consumers, node.secrets(), settings, node.masterRealm()).all();
+    ConsumerAccess access = new ConsumerAccess(consumers.grants(), node.masterRealm());
+    return new ConsumerProcedures(consumers, node.secrets(), settings, access).all();
+  }
+
+  @Override
+  public ProtectedProcedures protectedProcedures() {
+    return guard;
   }
 
   @Override

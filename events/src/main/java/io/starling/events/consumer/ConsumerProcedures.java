@@ -1,6 +1,7 @@
 package io.starling.events.consumer;
 
 import static io.starling.administration.AdminProcedure.ofRealm;
+import static io.starling.administration.Argument.flag;
 import static io.starling.administration.Argument.object;
 import static io.starling.administration.Argument.text;
 
@@ -10,19 +11,18 @@ import io.starling.administration.AdminProcedure;
 import io.starling.administration.Pages;
 import io.starling.events.consumer.Definition.Creator;
 import io.starling.events.consumer.Report.State;
+import io.starling.router.memory.Place;
+import io.starling.router.memory.Start;
 import io.starling.router.memory.TopicMatch;
 import io.starling.router.port.HistorySettings;
-import io.starling.router.port.Principal.Rights;
 import io.starling.security.directory.Realm;
 import io.starling.security.token.SecretStore;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.time.Instant;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -30,17 +30,32 @@ import org.jspecify.annotations.Nullable;
 /** The procedures {@code starling.consumer.*}. */
 final class ConsumerProcedures {
 
+  private static final String PAUSED = "paused";
+  private static final String TAKE_OVER = "take_over";
+
+  /** What {@code get} adds to the settings. They are ignored, so its result can be loaded again. */
+  private static final Set<String> STATUS_FIELDS =
+      Set.of(
+          "created_by",
+          "protected",
+          "node",
+          "behind_since",
+          "missed",
+          "missed_by_cause",
+          "waits",
+          "last_error");
+
   private final Consumers consumers;
   private final SecretStore store;
   private final ConsumerSettings settings;
-  private final Uri masterRealm;
+  private final ConsumerAccess access;
 
   ConsumerProcedures(
-      Consumers consumers, SecretStore store, ConsumerSettings settings, Uri masterRealm) {
+      Consumers consumers, SecretStore store, ConsumerSettings settings, ConsumerAccess access) {
     this.consumers = consumers;
     this.store = store;
     this.settings = settings;
-    this.masterRealm = masterRealm;
+    this.access = access;
   }
 
   /** Returns the procedures. */
@@ -49,10 +64,11 @@ final class ConsumerProcedures {
     String one = all + "/{name}";
     return List.of(
         ofRealm("consumer.create", this::create, object("consumer"))
+            .keywords(flag(TAKE_OVER))
             .tells("consumer.created")
             .at("POST " + all, "name"),
         ofRealm("consumer.list", this::list).inPages().at("GET " + all),
-        ofRealm("consumer.get", call -> view(named(call)), text("name")).at("GET " + one),
+        ofRealm("consumer.get", call -> view(call, named(call)), text("name")).at("GET " + one),
         ofRealm("consumer.pause", call -> setPaused(call, true), text("name"))
             .tells("consumer.paused")
             .at("PUT " + one + "/paused"),
@@ -69,105 +85,155 @@ final class ConsumerProcedures {
 
   // ---------------------------------------------------------------------------- changing
 
-  /** Makes a consumer, or changes what is said of one, which goes on where it is. */
+  /** Creates a consumer, or changes the named fields of one and keeps its position. */
   private Object create(AdminCall call) {
-    ConsumerDocument document = ConsumerDocument.read(given(call.dict(0)));
-    Realm realm = call.realm();
-    requireHistory(realm, document.match(), document.topic());
-    if (document.deadLetter() != null) {
-      requireHistory(realm, MatchPolicy.EXACT, document.deadLetter());
-      if (TopicMatch.matches(document.match(), document.topic(), document.deadLetter())) {
-        throw new IllegalArgumentException(
-            "dead_letter: the consumer would get its own dead letters, since its topic matches");
-      }
-    }
-    Creator creator = creatorIn(call);
-    Definition made =
+    Definition planned = plan(call);
+    boolean isNew = consumers.find(planned.realm(), planned.name()) == null;
+    Place start = isNew ? resolveStart(call.realm(), planned.document()) : null;
+    Definition saved =
         store.change(
             writing -> {
-              DurableConsumer known = consumers.find(realm.uri(), document.name());
-              Definition before = known == null ? null : known.definition();
-              if (before == null || !before.creator().equals(creator)) {
-                checkLimits(realm.uri(), creator, before == null);
-              }
-              Definition next =
-                  new Definition(
-                      realm.uri(),
-                      document,
-                      creator,
-                      before == null ? drawMade() : before.made(),
-                      before != null && before.isPaused());
-              String refusal = consumers.rightsOf(next).refusal();
-              if (refusal != null) { // Or it would keep others from calling any procedure.
-                throw new AdminException(AdminException.NOT_AUTHORIZED, refusal);
+              Definition next = plan(call); // The consumer may have changed during the lookup.
+              if (start != null && consumers.find(next.realm(), next.name()) == null) {
+                next = next.restartedAt(start, next.made());
               }
               writing.put(next.entry());
               return next;
             });
-    consumers.awaitBegin(made);
-    return view(Objects.requireNonNull(consumers.find(realm.uri(), document.name())));
+    warnAboutProtection(call, saved);
+    consumers.awaitBegin(saved);
+    return view(call, saved);
   }
 
-  private static Map<String, Object> given(Map<String, @Nullable Object> document) {
-    Map<String, Object> given = new LinkedHashMap<>();
-    document.forEach(
-        (key, value) -> {
-          if (value != null) {
-            given.put(key, value);
-          }
-        });
-    return given;
+  /** Returns the definition that a call of {@code create} asks for, if the caller may have it. */
+  private Definition plan(AdminCall call) {
+    Uri realm = call.realm().uri();
+    Map<String, @Nullable Object> fields = call.dict(0);
+    fields.keySet().removeAll(STATUS_FIELDS);
+    Object paused = fields.remove(PAUSED);
+    DurableConsumer known = consumers.find(realm, String.valueOf(fields.get("name")));
+    Definition before = known == null ? null : known.definition();
+    Definition next =
+        before == null
+            ? new Definition(
+                realm,
+                ConsumerDocument.of(fields),
+                access.creator(call),
+                ConsumerAccess.role(call),
+                false,
+                drawMade(),
+                null,
+                false)
+            : edited(call, before, fields);
+    next =
+        switch (paused) {
+          case null -> next;
+          case Boolean flag -> next.withPaused(flag);
+          default -> throw AdminException.invalid("paused: expected true or false");
+        };
+    check(call.realm(), next.document());
+    if (before == null || !before.creator().equals(next.creator())) {
+      checkLimits(realm, next.creator(), before == null);
+    }
+    CreatorRights rights = consumers.rightsOf(next);
+    String refusal = rights.refusal();
+    if (refusal != null) {
+      throw new AdminException(AdminException.NOT_AUTHORIZED, refusal);
+    }
+    return next.withProtection(next.protects() || rights.mayProtect());
+  }
+
+  /**
+   * Applies changed fields. An edit from the master realm keeps the creator, so it does not give a
+   * user's consumer more permissions. Any other editor becomes the creator, and gains none either.
+   */
+  private Definition edited(
+      AdminCall call, Definition before, Map<String, @Nullable Object> fields) {
+    access.checkEdit(call, before);
+    ConsumerDocument document = before.document().with(fields);
+    String start = before.document().start();
+    if (fields.get("start") != null && !document.start().equals(start)) {
+      call.warn("start: ignored, because the consumer exists; use consumer seek to move it");
+    }
+    Definition next =
+        before
+            .withDocument(document.with(Map.of("start", start)))
+            .withProtection(
+                before.protects() && document.procedure().equals(before.document().procedure()));
+    boolean keepsCreator =
+        access.isFromMaster(call)
+            && !call.flagKeyword(TAKE_OVER)
+            && before.creator().kind() != Creator.Kind.REMOVED;
+    return keepsCreator ? next : next.withCreator(access.creator(call), ConsumerAccess.role(call));
+  }
+
+  private static void check(Realm realm, ConsumerDocument document) {
+    String mistake = document.mistake();
+    if (mistake != null) {
+      throw AdminException.invalid(mistake);
+    }
+    requireHistory(realm, document.match(), document.topic());
+    if (document.deadLetter() != null) {
+      requireHistory(realm, MatchPolicy.EXACT, document.deadLetter());
+      if (TopicMatch.matches(document.match(), document.topic(), document.deadLetter())) {
+        throw AdminException.invalid(
+            "dead_letter: matches the consumer's topic, so it would get its own dead letters");
+      }
+    }
+  }
+
+  private void warnAboutProtection(AdminCall call, Definition saved) {
+    Uri procedure = saved.document().procedure();
+    String rival = consumers.definitions().rivalOf(saved);
+    if (saved.protects() && rival != null) {
+      call.warn(
+          "consumer %s also calls %s; a user's consumer now needs a grant on exactly that URI"
+              .formatted(rival, procedure));
+    } else if (!saved.protects() && rival == null) {
+      call.warn(
+          "%s is not protected against forged events, because %s may not register it"
+              .formatted(procedure, saved.creator().name()));
+    }
+  }
+
+  /** The position names its history, so a history that is added later cannot hide its events. */
+  private Place resolveStart(Realm realm, ConsumerDocument document) {
+    HistorySettings history = requireHistory(realm, document.match(), document.topic());
+    Place place = StartLookup.resolve(consumers.source(), realm.uri(), document);
+    return place.equals(Place.START) ? place.in(history) : place;
   }
 
   private static long drawMade() {
     return ThreadLocalRandom.current().nextLong(Long.MAX_VALUE);
   }
 
-  private static void requireHistory(Realm realm, MatchPolicy match, Uri topic) {
-    boolean isDurable =
-        realm.effectiveRouting().histories().stream()
-            .filter(HistorySettings::durable)
-            .anyMatch(history -> TopicMatch.covers(history.match(), history.uri(), match, topic));
-    if (!isDurable) {
+  private static HistorySettings requireHistory(Realm realm, MatchPolicy match, Uri topic) {
+    List<HistorySettings> durable =
+        realm.effectiveRouting().histories().stream().filter(HistorySettings::durable).toList();
+    HistorySettings history = Place.START.historyAmong(durable, match, topic);
+    if (history == null) {
       throw new AdminException(
           "no_such_history",
-          "no durable history has the events of "
-              + topic
-              + "; add one with: starling history set "
-              + realm.uri()
-              + " "
-              + topic
-              + " --durable");
+          "%s has no durable history; add one with: starling history set %s %s --durable"
+              .formatted(topic, realm.uri(), topic));
     }
-  }
-
-  private Creator creatorIn(AdminCall call) {
-    Rights rights = call.call().principal().rights();
-    if (call.call().realm().equals(masterRealm)) {
-      return new Creator(Creator.Kind.ADMINISTRATOR, rights.subject());
-    }
-    if (rights.isVouched() || call.realm().user(rights.subject()) == null) {
-      throw new AdminException(
-          AdminException.NOT_AUTHORIZED,
-          "only a user of the realm may, since a consumer has the user's rights");
-    }
-    return new Creator(Creator.Kind.USER, rights.subject());
+    return history;
   }
 
   private void checkLimits(Uri realm, Creator creator, boolean isNew) {
-    List<Definition> others = consumers.definitions(realm).toList();
-    long own = others.stream().filter(each -> each.creator().equals(creator)).count();
-    if (isNew && others.size() >= settings.perRealm()) {
-      throw tooMany("the realm " + realm, settings.perRealm(), "per-realm");
+    Definitions all = consumers.definitions();
+    if (isNew && all.count(realm) >= settings.perRealm()) {
+      throw tooMany("realm " + realm, settings.perRealm(), "per-realm");
     }
-    if (creator.kind() == Creator.Kind.USER && own >= settings.perUser()) {
-      throw tooMany(creator.name(), settings.perUser(), "per-user");
+    if (creator.kind() == Creator.Kind.USER && all.count(realm, creator) >= settings.perUser()) {
+      throw tooMany("user " + creator.name(), settings.perUser(), "per-user");
     }
   }
 
-  private static AdminException tooMany(String who, int most, String key) {
+  private static AdminException tooMany(String who, int limit, String key) {
     return new AdminException(
-        "limit_exceeded", who + " has " + most + " consumers: no more by consumers." + key);
+        "limit_exceeded",
+        who + " has reached the limit of " + limit + " consumers (consumers." + key + ")");
   }
 
   private @Nullable Object setPaused(AdminCall call, boolean isPaused) {
@@ -176,27 +242,24 @@ final class ConsumerProcedures {
   }
 
   private Object seek(AdminCall call) {
+    String requested = String.valueOf(call.value(1));
+    if (requested.isEmpty()) { // In a document, this would stand for the default.
+      throw AdminException.invalid("start: " + Start.FORMS);
+    }
+    Map<String, @Nullable Object> start = Map.of("start", requested);
+    Place position = resolveStart(call.realm(), operable(call).document().with(start));
     Definition moved =
         change(
             call,
-            definition -> {
-              Map<String, Object> document = given(definition.document().write());
-              document.put("start", String.valueOf(call.value(1)));
-              return new Definition(
-                  definition.realm(),
-                  ConsumerDocument.read(document),
-                  definition.creator(),
-                  drawMade(),
-                  definition.isPaused());
-            });
+            old -> old.withDocument(old.document().with(start)).restartedAt(position, drawMade()));
     consumers.awaitBegin(moved);
-    return view(named(call));
+    return view(call, moved);
   }
 
   private Definition change(AdminCall call, UnaryOperator<Definition> change) {
     return store.change(
         writing -> {
-          Definition next = change.apply(Objects.requireNonNull(named(call).definition()));
+          Definition next = change.apply(operable(call));
           writing.put(next.entry());
           return next;
         });
@@ -205,48 +268,53 @@ final class ConsumerProcedures {
   private @Nullable Object delete(AdminCall call) {
     store.change(
         writing -> {
-          DurableConsumer consumer = named(call);
-          Uri realm = consumer.id().realm();
-          String name = consumer.id().name();
+          Uri realm = call.realm().uri();
+          String name = operable(call).name();
           writing.remove(realm, Definition.KIND, name);
-          consumer
-              .reports()
-              .keySet()
-              .forEach(node -> writing.remove(realm, Report.KIND, Report.id(name, node)));
+          DurableConsumer consumer = consumers.find(realm, name);
+          Set<String> nodes = consumer == null ? Set.of() : consumer.reports().keySet();
+          nodes.forEach(node -> writing.remove(realm, Report.KIND, Report.id(name, node)));
           return true;
         });
     return null;
   }
 
+  /** Returns the consumer that a call names, if the caller may pause, seek or delete it. */
+  private Definition operable(AdminCall call) {
+    Definition consumer = named(call);
+    access.checkOperation(call, consumer);
+    return consumer;
+  }
+
   // ---------------------------------------------------------------------------- telling
 
-  private DurableConsumer named(AdminCall call) {
+  private Definition named(AdminCall call) {
     DurableConsumer found = consumers.find(call.realm().uri(), call.text(0));
-    if (found == null) {
+    Definition definition = found == null ? null : found.definition();
+    if (definition == null) {
       throw new AdminException("no_such_consumer", "there is no consumer " + call.text(0));
     }
-    return found;
+    return definition;
   }
 
   private Object list(AdminCall call) {
-    return Pages.ofFew(
-        call,
-        consumers.all().stream()
-            .filter(each -> each.id().realm().equals(call.realm().uri()))
-            .filter(each -> each.definition() != null)
-            .sorted(Comparator.comparing(each -> each.id().name()))
-            .map(this::view)
-            .toList(),
-        "name");
+    List<Definition> all = consumers.definitions().in(call.realm().uri());
+    return Pages.ofFew(call, all.stream().map(each -> view(call, each)).toList(), "name");
   }
 
-  private Map<String, @Nullable Object> view(DurableConsumer consumer) {
-    Definition definition = Objects.requireNonNull(consumer.definition());
+  private Map<String, @Nullable Object> view(AdminCall call, Definition definition) {
     Map<String, @Nullable Object> view = definition.document().write();
-    Report report = consumer.latest();
+    DurableConsumer consumer = consumers.find(definition.realm(), definition.name());
+    Report report = consumer == null ? null : consumer.latest();
     State state = report == null ? State.NEW : report.state();
+    Uri procedure = definition.document().procedure();
+    String error = state.lastError();
     view.put("created_by", definition.creator().name());
-    view.put("paused", definition.isPaused());
+    view.put(
+        "protected",
+        call.realm().isSecurityEnabled()
+            && consumers.definitions().protector(definition.realm(), procedure) != null);
+    view.put(PAUSED, definition.isPaused());
     view.put("node", report == null || report.hasLeft() ? null : report.node());
     view.put(
         "behind_since",
@@ -254,7 +322,11 @@ final class ConsumerProcedures {
     view.put("missed", state.missed().total());
     view.put("missed_by_cause", state.missed().byCause());
     view.put("waits", definition.isPaused() ? "until it is resumed" : state.waits());
-    view.put("last_error", state.lastError());
+    view.put(
+        "last_error",
+        error == null || access.maySeeErrorMessages(call, definition)
+            ? error
+            : ErrorText.withoutMessage(error));
     return view;
   }
 }

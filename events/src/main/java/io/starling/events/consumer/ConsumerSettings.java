@@ -16,19 +16,19 @@ public record ConsumerSettings(
             fallback = "10000",
             min = "1",
             max = "1000000",
-            doc = "Most durable consumers of one realm.")
+            doc = "Maximum number of durable consumers in one realm.")
         int perRealm,
     @Key(
             fallback = "1000",
             min = "1",
             max = "1000000",
-            doc = "Most durable consumers that one user has created in a realm.")
+            doc = "Maximum number of durable consumers that one user can create in a realm.")
         int perUser,
     @Key(
             fallback = "5m",
             min = "1s",
             max = "30d",
-            doc = "Age of an unfinished event from which on its consumer is an alarm.")
+            doc = "Age at which an unprocessed event raises the alarm `consumer_behind`.")
         Duration lateAfter) {
 
   /** The defaults. */

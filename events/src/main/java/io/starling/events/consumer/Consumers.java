@@ -34,8 +34,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -68,7 +66,8 @@ final class Consumers implements Surroundings, AutoCloseable {
   private final ProgressWriter progress;
   private final MemoryBudget budget;
   private final Authorizer rights;
-  private final HandlerGuard guard;
+  private final SecurityDirectory directory;
+  private final Definitions definitions = new Definitions();
   private final Map<FullName, DurableConsumer> all = new ConcurrentHashMap<>();
   private final Unread unread;
   private final Map<Uri, Traffic> traffic = new ConcurrentHashMap<>();
@@ -108,21 +107,16 @@ final class Consumers implements Surroundings, AutoCloseable {
   private volatile @Nullable Router router;
   private volatile @Nullable Source source;
 
-  /**
-   * Follows the consumers in a node's store.
-   *
-   * @param guard is told which procedures are called
-   */
-  Consumers(FeatureContext context, HandlerGuard guard) {
+  /** Follows the consumers in a node's store. */
+  Consumers(FeatureContext context) {
     SecretStore store = context.secrets();
-    SecurityDirectory directory = context.directory();
+    this.directory = context.directory();
     this.node = context.name();
     this.members = context::nodes;
     this.budget = context.budget();
     this.progress = new ProgressWriter(store);
     this.rights = new DirectoryAuthorizer(directory);
     this.unread = new Unread(directory);
-    this.guard = guard;
     store.follow(Definition.KIND, this::takeDefinitions);
     store.follow(Report.KIND, this::takeReports);
     store.alongWith(this::follow);
@@ -133,8 +127,8 @@ final class Consumers implements Surroundings, AutoCloseable {
     if (change instanceof Change.UserChanged user
         && (user.before() == null || user.after() == null)) {
       Creator known = new Creator(Creator.Kind.USER, user.username());
-      definitions(user.realm())
-          .filter(each -> each.creator().equals(known))
+      definitions
+          .createdBy(user.realm(), known)
           .forEach(each -> writing.put(each.withoutCreator().entry()));
     }
   }
@@ -143,17 +137,10 @@ final class Consumers implements Surroundings, AutoCloseable {
     for (Kept kept : together) {
       SecretStore.Entry entry = entry(kept);
       Definition said = kept.after() == null ? null : Definition.of(kept.after());
-      know(new FullName(entry.realm(), entry.id()), consumer -> consumer.define(said));
+      FullName name = new FullName(entry.realm(), entry.id());
+      definitions.put(name, said);
+      know(name, consumer -> consumer.define(said));
     }
-    together.stream().map(kept -> entry(kept).realm()).distinct().forEach(this::guardHandlers);
-  }
-
-  private void guardHandlers(Uri realm) {
-    guard.guard(
-        realm,
-        definitions(realm)
-            .map(definition -> definition.document().procedure())
-            .collect(Collectors.toUnmodifiableSet()));
   }
 
   private void takeReports(List<Kept> together) {
@@ -217,16 +204,9 @@ final class Consumers implements Surroundings, AutoCloseable {
       try {
         task.run();
       } catch (RuntimeException failure) {
-        LOG.atError()
-            .setCause(failure)
-            .log("durable consumers are not looked after as they should");
+        LOG.atError().setCause(failure).log("a task of the durable consumers failed");
       }
     };
-  }
-
-  /** Returns the consumers that there are. */
-  Collection<DurableConsumer> all() {
-    return all.values();
   }
 
   /** Returns those that may be behind: who looks every second need not look at the rest. */
@@ -234,15 +214,16 @@ final class Consumers implements Surroundings, AutoCloseable {
     return busy;
   }
 
-  /** Returns what was said of the consumers of a realm. */
-  Stream<Definition> definitions(Uri realm) {
-    return all.values().stream()
-        .filter(consumer -> consumer.id().realm().equals(realm))
-        .map(DurableConsumer::definition)
-        .filter(Objects::nonNull);
+  Definitions definitions() {
+    return definitions;
   }
 
-  /** Waits until a consumer knows where it begins: it gets the events from then on. */
+  /** Returns what users are granted, without the protection of consumers' procedures. */
+  Authorizer grants() {
+    return rights;
+  }
+
+  /** Waits until a node has started a consumer, so that its status names that node. */
   void awaitBegin(Definition made) {
     CompletableFuture<@Nullable Void> begins =
         beginning.computeIfAbsent(made.made(), _ -> new CompletableFuture<>());
@@ -287,7 +268,10 @@ final class Consumers implements Surroundings, AutoCloseable {
         (realm, consumers) -> {
           long version = router().callables(realm);
           if (!Objects.equals(version, callables.put(realm, version))) {
-            List.copyOf(consumers).forEach(this::adjust);
+            consumers.stream()
+                .filter(each -> isRegistered(each.definition()))
+                .toList()
+                .forEach(this::adjust);
           }
         });
   }
@@ -371,7 +355,11 @@ final class Consumers implements Surroundings, AutoCloseable {
   }
 
   private boolean canGoOn(Definition definition) {
-    return rightsOf(definition).refusal() == null
+    return isRegistered(definition) && rightsOf(definition).refusal() == null;
+  }
+
+  private boolean isRegistered(@Nullable Definition definition) {
+    return definition != null
         && router().isRegistered(definition.realm(), definition.document().procedure());
   }
 
@@ -423,7 +411,7 @@ final class Consumers implements Surroundings, AutoCloseable {
 
   @Override
   public CreatorRights rightsOf(Definition definition) {
-    return new CreatorRights(rights.in(definition.realm()), definition);
+    return new CreatorRights(rights.in(definition.realm()), directory, definitions, definition);
   }
 
   @Override

@@ -1,9 +1,14 @@
 package io.starling.events.consumer;
 
-import io.starling.events.consumer.Definition.Creator;
+import io.starling.router.memory.KeptEvent;
 import io.starling.router.port.Authorizer.Action;
 import io.starling.router.port.Principal.Rights;
 import io.starling.router.port.RealmRights;
+import io.starling.security.authentication.Roles;
+import io.starling.security.authorization.ByName;
+import io.starling.security.directory.Realm;
+import io.starling.security.directory.SecurityDirectory;
+import io.starling.security.model.User;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.util.Locale;
@@ -11,70 +16,135 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether the creator of a consumer may still do what it does for them.
+ * Applies a creator's current permissions and role to their consumer, as if it were one of their
+ * sessions.
  *
  * <p>Threads: safe for all.
  */
 final class CreatorRights {
 
-  private record Decision(long version, @Nullable String refusal) {}
+  /**
+   * What holds for one version of the permissions.
+   *
+   * @param refusal why the consumer must wait; null if it may run
+   * @param createdMillis when the user was created
+   */
+  private record Decision(
+      long version, @Nullable String refusal, String authid, String authrole, long createdMillis) {}
 
-  private final RealmRights realm;
+  private final RealmRights grants;
+  private final SecurityDirectory directory;
+  private final Definitions definitions;
   private final Definition definition;
+  private final String creator;
   private final Rights rights;
   private volatile @Nullable Decision last;
 
-  CreatorRights(RealmRights realm, Definition definition) {
-    this.realm = realm;
+  CreatorRights(
+      RealmRights grants,
+      SecurityDirectory directory,
+      Definitions definitions,
+      Definition definition) {
+    this.grants = grants;
+    this.directory = directory;
+    this.definitions = definitions;
     this.definition = definition;
-    this.rights = new Rights(definition.creator().name(), Set.of("all"));
+    this.creator = definition.creator().name();
+    this.rights = new Rights(creator, Set.of(definition.role()));
   }
 
-  /** Returns why the consumer has to wait, for people; null when it may go on. */
+  /** Returns why the consumer must wait; null if it may run. */
   @Nullable String refusal() {
-    long version = realm.version();
+    return decision().refusal;
+  }
+
+  /**
+   * Returns whether an event's receiver lists exclude the creator. While the consumer must wait,
+   * nothing is excluded: skipping an event is final, and the creator's role may come back.
+   */
+  boolean isExcludedFrom(KeptEvent event) {
+    if (event.isUnrestricted()) {
+      return false;
+    }
+    Decision now = decision();
+    return now.refusal == null
+        && (!event.receivers().include(0, now.authid, now.authrole)
+            || event.predates(now.createdMillis));
+  }
+
+  /**
+   * Returns whether the consumer may keep others from calling its procedure. A user's consumer may
+   * only if the user could provide the procedure, and no other creator has protected it.
+   */
+  boolean mayProtect() {
+    return definition.creator().kind() == Definition.Creator.Kind.ADMINISTRATOR
+        || (definitions.rivalOf(definition) == null
+            && missing(Action.REGISTER, definition.document().procedure(), MatchPolicy.EXACT)
+                == null);
+  }
+
+  private Decision decision() {
+    long version = grants.version() + definitions.protectionVersion(); // Both only rise.
     Decision known = last;
     if (known == null || known.version != version) {
-      known = new Decision(version, decide());
+      known =
+          switch (definition.creator().kind()) {
+            case ADMINISTRATOR -> new Decision(version, null, "", "", 0);
+            case REMOVED -> refused(version, "was removed; create it again to take it over");
+            case USER -> decideForUser(version);
+          };
       last = known;
     }
-    return known.refusal;
+    return known;
   }
 
-  private @Nullable String decide() {
+  private Decision decideForUser(long version) {
+    Realm realm = directory.realm(definition.realm());
+    User user = realm == null ? null : realm.user(creator);
+    if (realm == null || user == null) {
+      return refused(version, "is not a user of the realm");
+    }
+    String authrole = Roles.authrole(realm, user, definition.role());
+    if (authrole == null) {
+      return refused(version, "does not have the role " + definition.role());
+    }
+    String lack = missingGrant(realm);
+    return lack == null
+        ? new Decision(
+            version, null, creator, authrole, directory.createdMillis(realm.uri(), creator))
+        : refused(version, lack);
+  }
+
+  private Decision refused(long version, String reason) {
+    return new Decision(version, "its creator " + creator + " " + reason, "", "", 0);
+  }
+
+  private @Nullable String missingGrant(Realm realm) {
     ConsumerDocument document = definition.document();
-    Uri deadLetter = document.deadLetter();
-    return switch (definition.creator().kind()) {
-      case ADMINISTRATOR -> null;
-      case REMOVED ->
-          "its creator "
-              + definition.creator().name()
-              + " was removed; create it again to take it over";
-      case USER -> {
-        String refusal = missing(Action.SUBSCRIBE, document.topic(), document.match());
-        if (refusal == null) {
-          refusal = missing(Action.CALL, document.procedure(), MatchPolicy.EXACT);
-        }
-        yield refusal != null || deadLetter == null
-            ? refusal
-            : missing(Action.PUBLISH, deadLetter, MatchPolicy.EXACT);
-      }
-    };
+    String lack = missing(Action.SUBSCRIBE, document.topic(), document.match());
+    if (lack == null) {
+      lack = missing(Action.CALL, document.procedure(), MatchPolicy.EXACT);
+    }
+    if (lack == null && document.deadLetter() != null) {
+      lack = missing(Action.PUBLISH, document.deadLetter(), MatchPolicy.EXACT);
+    }
+    return lack == null ? missingExactGrant(realm, document.procedure()) : lack;
   }
 
   private @Nullable String missing(Action action, Uri uri, MatchPolicy match) {
-    return realm.allow(rights, action, uri, match)
+    return grants.allow(rights, action, uri, match)
         ? null
-        : "its creator "
-            + definition.creator().name()
-            + " has no grant of wamp."
-            + action.name().toLowerCase(Locale.ROOT)
-            + " on "
-            + uri;
+        : "has no grant of wamp." + action.name().toLowerCase(Locale.ROOT) + " on " + uri;
   }
 
-  /** Returns the name of a creator whose events it gets, as a subscriber of that name would. */
-  static String authid(Creator creator) {
-    return creator.kind() == Creator.Kind.USER ? creator.name() : "";
+  private @Nullable String missingExactGrant(Realm realm, Uri procedure) {
+    String rival = definitions.rivalOf(definition);
+    if (rival == null
+        || grants.allowEverything()
+        || ByName.isCallGranted(realm, rights, procedure)) {
+      return null;
+    }
+    return "needs a grant of wamp.call on exactly %s, which consumer %s protects"
+        .formatted(procedure, rival);
   }
 }

@@ -1,25 +1,39 @@
 package io.starling.events.consumer;
 
 import io.starling.documents.json.Json;
+import io.starling.router.memory.Place;
 import io.starling.router.memory.Start;
 import io.starling.security.token.SecretStore.Entry;
 import io.starling.wamp.uri.Uri;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A consumer as all nodes know it.
+ * A consumer as it is stored on all nodes.
  *
- * @param document what was said of it
- * @param creator whose rights it has
- * @param made another number when it begins anew; what was done under others does not count
- * @param isPaused whether it rests until somebody lets it go on
+ * @param document its settings
+ * @param creator whose permissions it has
+ * @param role the one role with which the creator acts, or {@link #ALL_ROLES}
+ * @param protects whether others need an exact grant to call its procedure
+ * @param made changes with each seek; progress that was saved under another number is ignored
+ * @param position what the document's {@code start} meant when it was set; null if not resolved
+ * @param isPaused whether it waits to be resumed
  */
 record Definition(
-    Uri realm, ConsumerDocument document, Creator creator, long made, boolean isPaused) {
+    Uri realm,
+    ConsumerDocument document,
+    Creator creator,
+    String role,
+    boolean protects,
+    long made,
+    @Nullable Place position,
+    boolean isPaused) {
 
   static final String KIND = "consumer";
+  static final String ALL_ROLES = "all";
 
   /**
    * Who has made a consumer.
@@ -46,37 +60,51 @@ record Definition(
 
   /** Returns where the consumer starts if it has saved no progress yet. */
   Start start() {
-    return Objects.requireNonNull(Start.of(document.start()));
+    return position == null ? document.firstEvent() : new Start.After(position);
   }
 
   Definition withPaused(boolean paused) {
-    return new Definition(realm, document, creator, made, paused);
+    return new Definition(realm, document, creator, role, protects, made, position, paused);
+  }
+
+  Definition withDocument(ConsumerDocument other) {
+    return new Definition(realm, other, creator, role, protects, made, position, isPaused);
+  }
+
+  Definition withCreator(Creator other, String otherRole) {
+    return new Definition(realm, document, other, otherRole, protects, made, position, isPaused);
+  }
+
+  Definition withProtection(boolean isOn) {
+    return new Definition(realm, document, creator, role, isOn, made, position, isPaused);
+  }
+
+  /** Returns the consumer at a new position, without its earlier progress. */
+  Definition restartedAt(Place other, long otherMade) {
+    return new Definition(realm, document, creator, role, protects, otherMade, other, isPaused);
   }
 
   /** Returns the same, when its creator is removed. */
   Definition withoutCreator() {
-    return new Definition(
-        realm, document, new Creator(Creator.Kind.REMOVED, creator.name()), made, isPaused);
+    return withCreator(new Creator(Creator.Kind.REMOVED, creator.name()), role);
   }
 
+  /** The position is stored as the document's {@code start}, where older nodes look for it. */
   Entry entry() {
-    return new Entry(
-        realm,
-        KIND,
-        name(),
-        Json.write(
-            Map.of(
-                "document",
-                document.write(),
-                "creator",
-                creator.name(),
-                "creator_kind",
-                creator.kind().name(),
-                "made",
-                made,
-                "paused",
-                isPaused)),
-        null);
+    Map<String, @Nullable Object> written = document.write();
+    Map<String, Object> form = new LinkedHashMap<>();
+    if (position != null) {
+      written.put("start", position.text());
+      form.put("requested_start", document.start());
+    }
+    form.put("document", written);
+    form.put("creator", creator.name());
+    form.put("creator_kind", creator.kind().name());
+    form.put("creator_role", role);
+    form.put("protects", protects);
+    form.put("made", made);
+    form.put("paused", isPaused);
+    return new Entry(realm, KIND, name(), Json.write(form), null);
   }
 
   /**
@@ -90,13 +118,20 @@ record Definition(
     ((Map<?, ?>) Objects.requireNonNull(kept.get("document")))
         .forEach((key, value) -> document.put(String.valueOf(key), value));
     document.values().removeIf(Objects::isNull);
+    Place position =
+        kept.get("requested_start") instanceof String requested
+            ? Place.of(String.valueOf(document.put("start", requested)))
+            : null;
     return new Definition(
         entry.realm(),
         ConsumerDocument.read(document),
         new Creator(
             Creator.Kind.valueOf(String.valueOf(kept.get("creator_kind"))),
             String.valueOf(kept.get("creator"))),
+        kept.get("creator_role") instanceof String role ? role : ALL_ROLES,
+        !Boolean.FALSE.equals(kept.get("protects")),
         (Long) Objects.requireNonNull(kept.get("made")),
+        position,
         Boolean.TRUE.equals(kept.get("paused")));
   }
 }

@@ -1,10 +1,8 @@
 package io.starling.events.consumer;
 
-import io.starling.events.consumer.Definition.Creator;
 import io.starling.events.consumer.Report.State;
 import io.starling.router.memory.EventReader;
 import io.starling.router.memory.Following;
-import io.starling.router.memory.KeptEvent;
 import io.starling.router.memory.Place;
 import io.starling.router.memory.PlacedEvent;
 import io.starling.router.memory.Start;
@@ -110,7 +108,7 @@ final class Dispatch {
     this.intake =
         new Intake(
             definition.document(),
-            this::isForCreator,
+            rights::isExcludedFrom,
             state.missed(),
             traffic,
             surroundings.memoryIn(definition.realm()));
@@ -267,11 +265,6 @@ final class Dispatch {
     return new Window(definition.document().window(), Acknowledged.upTo(place));
   }
 
-  private boolean isForCreator(KeptEvent event) {
-    Creator creator = definition.creator();
-    return event.receivers().include(0, CreatorRights.authid(creator), "");
-  }
-
   // ---------------------------------------------------------------------------- calling
 
   /** Calls for all events whose turn it is, and has more come when there is room for them. */
@@ -306,7 +299,11 @@ final class Dispatch {
     while (next != null) {
       Delivery open = next;
       Failure defect = open.defect();
-      if (defect == null) {
+      if (rights.isExcludedFrom(open.event().event())) { // The role may have changed since reading.
+        traffic.skipped();
+        finish(present, open);
+        listener.progressed();
+      } else if (defect == null) {
         handler.call(open, outcome -> answered(open, outcome));
       } else {
         failed(present, open, defect);

@@ -64,8 +64,12 @@ final class EventKey {
         names.getFirst().equals("event") && (names.size() == 1 || NAMES.contains(names.get(1)));
     return isKnown
         ? null
-        : String.join(".", names)
-            + " is not known; there are event.topic, event.args and event.kwargs";
+        : String.join(".", names) + " is unknown; use event.topic, event.args or event.kwargs";
+  }
+
+  /** Returns whether every event has the same key. */
+  boolean isConstant() {
+    return !expression.needs(List.of("event"));
   }
 
   /** Returns the memory that computing an event's key takes. */

@@ -2,6 +2,7 @@ package io.starling.events.consumer;
 
 import io.starling.router.Router;
 import io.starling.router.memory.KeptEvent;
+import io.starling.router.memory.NamedPublications.Name;
 import io.starling.router.port.CallOutcome;
 import io.starling.router.port.CallOutcome.Failure;
 import io.starling.router.port.IngressEvent;
@@ -58,6 +59,10 @@ final class Handler {
     details.put("topic", event.topic());
     details.put("time", Instant.ofEpochMilli(delivery.event().unixMillis()).toString());
     details.put("attempt", delivery.attempts() + 1);
+    Name name = event.name();
+    if (name != null) {
+      details.put("x_id", name.text());
+    }
     return details;
   }
 

@@ -1,5 +1,6 @@
 package io.starling.events.consumer;
 
+import io.starling.administration.feature.ProtectedProcedures;
 import io.starling.router.port.Authorizer;
 import io.starling.router.port.Authorizer.Action;
 import io.starling.router.port.DynamicAuthorizer;
@@ -10,10 +11,6 @@ import io.starling.security.directory.Realm;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
-import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,24 +19,20 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threads: safe for all.
  */
-final class HandlerGuard {
+final class HandlerGuard implements ProtectedProcedures {
 
   private final SecurityDirectory directory;
-  private final Map<Uri, Set<Uri>> handlers = new ConcurrentHashMap<>();
+  private final Definitions definitions;
 
-  /** Rises with each change of the handlers. */
-  private final AtomicLong changes = new AtomicLong();
-
-  /** Makes a guard that has nothing to guard yet. */
-  HandlerGuard(SecurityDirectory directory) {
+  HandlerGuard(SecurityDirectory directory, Definitions definitions) {
     this.directory = directory;
+    this.definitions = definitions;
   }
 
-  /** Says which procedures the consumers of a realm call. */
-  void guard(Uri realm, Set<Uri> procedures) {
-    if (!procedures.equals(handlers.put(realm, procedures))) {
-      changes.incrementAndGet();
-    }
+  @Override
+  public @Nullable String protector(Uri realm, Uri procedure) {
+    String name = definitions.protector(realm, procedure);
+    return name == null ? null : "consumer " + name;
   }
 
   /** Returns what decides as somebody else does, but for calls of these procedures. */
@@ -58,7 +51,7 @@ final class HandlerGuard {
     }
 
     private boolean isForged(Rights who, Action action, Uri uri) {
-      if (action != Action.CALL || !handlers.getOrDefault(realm, Set.of()).contains(uri)) {
+      if (action != Action.CALL || definitions.protector(realm, uri) == null) {
         return false;
       }
       Realm present = directory.realm(realm);
@@ -67,7 +60,7 @@ final class HandlerGuard {
 
     @Override
     public long version() {
-      return all.version() + changes.get(); // Both only rise.
+      return all.version() + definitions.protectionVersion(); // Both only rise.
     }
 
     @Override

@@ -31,7 +31,7 @@ final class Intake {
   private record Shortage(long next, long rest) {}
 
   private final ConsumerDocument document;
-  private final Predicate<KeptEvent> isReceiver;
+  private final Predicate<KeptEvent> isExcluded;
   private final Traffic traffic;
   private final EventMemory memory;
   private final @Nullable EventKey key;
@@ -45,17 +45,17 @@ final class Intake {
   /**
    * Creates an intake.
    *
-   * @param isReceiver whether an event's receiver lists include the consumer
+   * @param isExcluded whether an event's receiver lists exclude the consumer
    * @param missed the events that were missed before
    */
   Intake(
       ConsumerDocument document,
-      Predicate<KeptEvent> isReceiver,
+      Predicate<KeptEvent> isExcluded,
       Missed missed,
       Traffic traffic,
       MemoryAccount account) {
     this.document = document;
-    this.isReceiver = isReceiver;
+    this.isExcluded = isExcluded;
     this.missed = missed;
     this.traffic = traffic;
     this.memory = new EventMemory(account);
@@ -90,7 +90,7 @@ final class Intake {
     if (!window.isNew(placed)) {
       return true;
     }
-    if (!isReceiver.test(event)) {
+    if (isExcluded.test(event)) {
       traffic.skipped();
       window.skip(placed);
     } else if (parsed > memory.itemLimit()) {

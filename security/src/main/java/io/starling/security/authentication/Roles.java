@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param groups the groups that count, or {@link #ALL} alone for all that the user has at the time
  *     of each question
  */
-record Roles(String name, Set<String> groups) {
+public record Roles(String name, Set<String> groups) {
 
   /** Stands for all groups of a user, also in {@code authrole} of HELLO. */
   static final String ALL = "all";
@@ -29,6 +29,15 @@ record Roles(String name, Set<String> groups) {
   /** Returns whether a name asks for no role in particular. */
   static boolean isAll(String asked) {
     return NAMES_OF_ALL.contains(asked);
+  }
+
+  /**
+   * Returns the {@code authrole} that a user's session gets when it asks for a role; null if the
+   * user does not have that role.
+   */
+  public static @Nullable String authrole(Realm realm, User user, String asked) {
+    Roles roles = of(realm, user, asked);
+    return roles == null ? null : roles.name;
   }
 
   /** Returns the roles of a user, or null when they may not have the one that is asked for. */

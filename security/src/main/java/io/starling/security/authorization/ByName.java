@@ -35,9 +35,14 @@ public final class ByName {
         .anyMatch(uri -> subject.allows(Permission.CALL, uri, MatchPolicy.EXACT));
   }
 
+  /** Returns a realm's grants on exactly one URI, and all its denials. */
+  public static Policy exactly(Realm realm, Uri uri) {
+    return Subjects.policy(realm).only(uri);
+  }
+
   /** Returns whether a grant that names a procedure, and no other one, lets somebody call it. */
   public static boolean isCallGranted(Realm realm, Rights rights, Uri procedure) {
-    Policy.Subject subject = Subjects.of(realm, Subjects.policy(realm).only(procedure), rights);
+    Policy.Subject subject = Subjects.of(realm, exactly(realm, procedure), rights);
     return subject != null && subject.allows(Permission.CALL, procedure, MatchPolicy.EXACT);
   }
 

@@ -1,0 +1,101 @@
+package io.starling.events.consumer;
+
+import io.starling.administration.AdminCall;
+import io.starling.administration.AdminException;
+import io.starling.events.consumer.Definition.Creator;
+import io.starling.router.port.Authorizer;
+import io.starling.router.port.Authorizer.Action;
+import io.starling.router.port.Principal;
+import io.starling.router.port.Principal.Rights;
+import io.starling.security.authorization.ByName;
+import io.starling.wamp.uri.Uri;
+
+/**
+ * Decides what the caller of a {@code starling.consumer.*} procedure may do with one consumer. The
+ * caller already has a grant for the procedure itself.
+ */
+final class ConsumerAccess {
+
+  private static final Uri CREATE = Uri.of("starling.consumer.create");
+
+  private final Authorizer grants;
+  private final Uri masterRealm;
+
+  ConsumerAccess(Authorizer grants, Uri masterRealm) {
+    this.grants = grants;
+    this.masterRealm = masterRealm;
+  }
+
+  /** Returns the caller as the creator of a consumer. */
+  Creator creator(AdminCall call) {
+    Rights rights = rightsOf(call);
+    if (isFromMaster(call)) {
+      return new Creator(Creator.Kind.ADMINISTRATOR, rights.subject());
+    }
+    if (rights.isVouched() || call.realm().user(rights.subject()) == null) {
+      throw new AdminException(
+          AdminException.NOT_AUTHORIZED,
+          "only a user of the realm can create a consumer, because it runs with that user's"
+              + " permissions");
+    }
+    return new Creator(Creator.Kind.USER, rights.subject());
+  }
+
+  /** Returns the one role to which the caller's session is limited, or all roles. */
+  static String role(AdminCall call) {
+    Principal caller = call.call().principal();
+    return caller.rights().roles().contains(Definition.ALL_ROLES)
+        ? Definition.ALL_ROLES
+        : caller.authrole();
+  }
+
+  boolean isFromMaster(AdminCall call) {
+    return call.call().realm().equals(masterRealm);
+  }
+
+  /** Refuses to replace the settings of another user's consumer, except for administrators. */
+  void checkEdit(AdminCall call, Definition consumer) {
+    if (!mayEdit(call, consumer)) {
+      throw new AdminException(
+          AdminException.NOT_AUTHORIZED,
+          "consumer %s belongs to %s; choose another name"
+              .formatted(consumer.name(), consumer.creator().name()));
+    }
+  }
+
+  /** Pausing, seeking or deleting another user's consumer needs a grant on exactly that action. */
+  void checkOperation(AdminCall call, Definition consumer) {
+    Uri operation = call.call().procedure();
+    if (!mayEdit(call, consumer)
+        && !ByName.isCallGranted(call.realm(), rightsOf(call), operation)) {
+      throw new AdminException(
+          AdminException.NOT_AUTHORIZED,
+          "consumer %s belongs to %s; this needs a grant of wamp.call on exactly %s"
+              .formatted(consumer.name(), consumer.creator().name(), operation));
+    }
+  }
+
+  private boolean mayEdit(AdminCall call, Definition consumer) {
+    return isFromMaster(call)
+        || consumer.creator().kind() == Creator.Kind.REMOVED
+        || isCreatorOrAdministrator(call, consumer);
+  }
+
+  /** Workers' error messages often quote payloads, so observers do not see them. */
+  boolean maySeeErrorMessages(AdminCall call, Definition consumer) {
+    return isFromMaster(call)
+        ? grants.in(masterRealm).allowByName(rightsOf(call), Action.CALL, CREATE)
+        : isCreatorOrAdministrator(call, consumer);
+  }
+
+  private boolean isCreatorOrAdministrator(AdminCall call, Definition consumer) {
+    Rights rights = rightsOf(call);
+    return (!rights.isVouched()
+            && consumer.creator().equals(new Creator(Creator.Kind.USER, rights.subject())))
+        || grants.in(consumer.realm()).isAdministrator(rights);
+  }
+
+  private static Rights rightsOf(AdminCall call) {
+    return call.call().principal().rights();
+  }
+}

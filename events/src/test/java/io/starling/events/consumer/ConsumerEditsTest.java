@@ -1,0 +1,131 @@
+package io.starling.events.consumer;
+
+import static io.starling.events.consumer.ConsumerNode.DEAD_LETTERS;
+import static io.starling.events.consumer.ConsumerNode.billing;
+import static io.starling.events.consumer.ConsumerNode.call;
+import static io.starling.events.consumer.ConsumerNode.fields;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.starling.documents.json.Json;
+import io.starling.security.token.SecretStore.Entry;
+import io.starling.wamp.uri.Uri;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Creating, editing and moving consumers. */
+@Timeout(90)
+class ConsumerEditsTest {
+
+  private static final String KEY = "{{event.kwargs.customer}}";
+
+  private final ConsumerNode shop = new ConsumerNode();
+
+  @AfterEach
+  void stop() {
+    shop.close();
+  }
+
+  private Map<String, Object> edit(Object... keysAndValues) {
+    Map<String, Object> changes = fields(keysAndValues);
+    changes.put("name", "billing");
+    call(shop.root(), "create", changes);
+    return shop.get("billing");
+  }
+
+  @Test
+  void aSeekIsResolvedWhenItIsRequested() {
+    shop.create();
+    call(shop.root(), "pause", "billing");
+    await().until(() -> shop.history.readers() == 0);
+    shop.history.publish(0L, Map.of());
+
+    call(shop.root(), "seek", "billing", "now");
+    List.of(1L, 2L, 3L).forEach(number -> shop.history.publish(number, Map.of()));
+    shop.restart();
+    List<Object> processed = shop.work();
+    call(shop.root(), "resume", "billing");
+    shop.history.publish(4L, Map.of());
+
+    await().until(() -> processed.contains(4L));
+    assertThat(processed).containsExactly(1L, 2L, 3L, 4L);
+    assertThat(shop.get("billing")).containsEntry("start", "now");
+  }
+
+  @Test
+  void repeatingCreateChangesOnlyTheNamedFields() {
+    shop.create("dead_letter", DEAD_LETTERS, "attempts", 3, "details_arg", "event");
+
+    Map<String, Object> after = edit("timeout", "5m");
+
+    assertThat(after)
+        .containsEntry("dead_letter", DEAD_LETTERS)
+        .containsEntry("details_arg", "event");
+    call(shop.root(), "create", after);
+    assertThat(shop.get("billing")).containsEntry("attempts", 3L).containsEntry("timeout", "5m");
+  }
+
+  @Test
+  void aRemovedFieldTakesTheDefaultsThatDependOnItAlong() {
+    shop.create("dead_letter", DEAD_LETTERS, "attempts", 3);
+
+    assertThat(edit("key", KEY)).containsEntry("window", 100L);
+    assertThat(edit("key", "")).containsEntry("window", 1L).containsEntry("key", null);
+    assertThat(edit("dead_letter", null)).containsEntry("attempts", 0L);
+  }
+
+  @Test
+  void settingsThatCannotBeMeantAreRefusedWithACorrection() {
+    assertThatThrownBy(() -> shop.create("key", "event.kwargs.customer")).hasMessageContaining(KEY);
+    assertThatThrownBy(() -> shop.create("topic", "com.shop.*"))
+        .hasMessageContaining("match: prefix");
+    assertThatThrownBy(() -> shop.create("topic", "com.shop."))
+        .hasMessageContaining("match: prefix");
+    assertThatThrownBy(() -> shop.create("procedure", "com.billing.*"))
+        .hasMessageContaining("without '*'");
+  }
+
+  @Test
+  void aStartTimeMayHaveASpace() {
+    shop.create("start", "2026-11-20 10:30:00Z");
+
+    assertThat(shop.get("billing")).containsEntry("start", "2026-11-20T10:30:00Z");
+  }
+
+  @Test
+  void aStoredDefinitionThatIsRefusedNowStillRunsAndRaisesAnAlarm() {
+    Map<String, ?> stored =
+        Map.of(
+            "document",
+            billing("key", "event.kwargs.customer", "start", "earliest"),
+            "creator",
+            "ann",
+            "creator_kind",
+            "USER",
+            "made",
+            1L,
+            "paused",
+            false);
+    shop.node()
+        .secrets()
+        .change(
+            writing -> {
+              writing.put(
+                  new Entry(Uri.of("shop"), Definition.KIND, "billing", Json.write(stored), null));
+              return true;
+            });
+    shop.restart();
+    List<Object> processed = shop.work();
+    shop.history.publish(1L, Map.of());
+
+    await().until(() -> processed.size() == 1);
+    assertThat(shop.get("billing")).containsEntry("protected", true);
+    assertThat(shop.alarm("consumer_misconfigured").get("billing in shop")).contains(KEY);
+    edit("key", KEY);
+    assertThat(shop.alarm("consumer_misconfigured")).isEmpty();
+  }
+}
