@@ -502,15 +502,6 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
           <version>3.5.1</version>
-          <executions>
-            <execution>
-              <id>support-for-tests-of-other-modules</id>
-              <configuration>
-                <!-- A minimal build leaves an empty jar that is newer than the classes. -->
-                <forceCreation>true</forceCreation>
-              </configuration>
-            </execution>
-          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -905,6 +896,7 @@
                 <id>support-for-tests-of-other-modules</id>
                 <configuration>
                   <testClassesDirectory>src/test/java</testClassesDirectory>
+                  <outputDirectory>${project.build.directory}/minimal</outputDirectory>
                 </configuration>
               </execution>
             </executions>
