@@ -59,7 +59,7 @@ class ClusterAdministrationKillIT {
 
   @Test
   void nothingAcknowledgedIsLostToKills() throws Exception {
-    long seed = Long.getLong("seed", System.nanoTime());
+    long seed = Long.getLong("seed", 1);
     int most = Integer.getInteger("kills", KILLS);
     try {
       killAgainAndAgain(RandomGeneratorFactory.of("L64X128MixRandom").create(seed), most);

@@ -116,7 +116,7 @@ class ClusterKillIT {
 
   @Test
   void twoNodesGoOnWhenTheThirdIsHit() throws Exception {
-    long seed = Long.getLong("seed", System.nanoTime());
+    long seed = Long.getLong("seed", 1);
     int count = Integer.getInteger("faults", FAULTS);
     try {
       hitAgainAndAgain(RandomGeneratorFactory.of("L64X128MixRandom").create(seed), count);

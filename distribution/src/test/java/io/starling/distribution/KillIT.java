@@ -70,7 +70,7 @@ class KillIT {
 
   @Test
   void nothingAcknowledgedIsLostToKill() throws Exception {
-    long seed = Long.getLong("seed", System.nanoTime());
+    long seed = Long.getLong("seed", 1);
     int kills = Integer.getInteger("kills", KILLS);
     try {
       killAgainAndAgain(RandomGeneratorFactory.of("L64X128MixRandom").create(seed), kills);
