@@ -13,6 +13,8 @@ set -uo pipefail
 here=$(cd "$(dirname "$0")" && pwd)
 root=$(dirname "$here")
 export STARLING_HOME=${STARLING_HOME:-$root/distribution/target/starling}
+# The nodes of the suites exit before the optimizing JIT pays off.
+export STARLING_E2E_NODE_OPTS=${STARLING_E2E_NODE_OPTS--XX:TieredStopAtLevel=1}
 # What docs/features.md says works (a Java test compares it with WELCOME): a case that needs something else is skipped and says so.
 # shellcheck disable=SC2016 # backquotes of Markdown
 STARLING_E2E_FEATURES=$(sed -n 's/^| `\([a-z_]*\)` | [a-z]* | works.*/\1/p' "$root/docs/features.md" | sort -u | tr '\n' ' ')
@@ -91,7 +93,7 @@ start_daemon() {
   local directory=$work/$1 tries
   mkdir -p "$directory"
   export STARLING_E2E_READY_FILE=$directory/ready.json
-  "$STARLING_HOME/bin/starling" start --data-dir "$directory/data" --ready-file "$STARLING_E2E_READY_FILE" \
+  STARLING_JAVA_OPTS=${STARLING_JAVA_OPTS:-$STARLING_E2E_NODE_OPTS} "$STARLING_HOME/bin/starling" start --data-dir "$directory/data" --ready-file "$STARLING_E2E_READY_FILE" \
     --set listeners.http.bind=127.0.0.1:0 \
     --set listeners.admin-http.bind=127.0.0.1:0 \
     --set listeners.raw-tcp.bind=127.0.0.1:0 \

@@ -57,9 +57,10 @@ class Daemon:
     def start(self):
         with contextlib.suppress(FileNotFoundError):
             self.ready_file.unlink()
+        environment = {'STARLING_JAVA_OPTS': os.environ.get('STARLING_E2E_NODE_OPTS', ''), **(self.environment or os.environ)}
         with open(self.log_file, 'ab') as log:
             self.process = subprocess.Popen(
-                self.arguments(), cwd=self.home, env=self.environment, stdin=subprocess.DEVNULL, stdout=log, stderr=subprocess.STDOUT)
+                self.arguments(), cwd=self.home, env=environment, stdin=subprocess.DEVNULL, stdout=log, stderr=subprocess.STDOUT)
         deadline = time.monotonic() + STARTUP_DEADLINE
         while not self._is_ready():
             if self.process.poll() is not None:
