@@ -144,8 +144,13 @@ final class GrantDocument {
       if (!prefix.endsWith(".") && !StarredUri.is(prefix) && !isPresent.test(prefix)) {
         resource.remark(
             "uri",
-            "the prefix '%1$s' also allows URIs such as '%1$s_admin.delete'; write '%1$s.' to allow only the URIs below it"
-                .formatted(prefix));
+            "the prefix '"
+                + prefix
+                + "' also allows URIs such as '"
+                + prefix
+                + "_admin.delete'; write '"
+                + prefix
+                + ".' to allow only the URIs below it");
       }
     }
 
