@@ -14,6 +14,8 @@
   <description>Realms, users, grants, authentication, authorisation, tickets and audit</description>
 
   <properties>
+    <!-- The tests generate RSA keys and hash passwords, which is slow without the optimizing JIT. -->
+    <starling.jit-level>4</starling.jit-level>
     <!-- Until the module's code has arrived; then remove, so that unused dependencies fail the build. -->
     <starling.declared-ahead>*:*</starling.declared-ahead>
   </properties>
