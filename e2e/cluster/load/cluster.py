@@ -1,0 +1,154 @@
+"""Packaged nodes on loopback, as clients and an administrator reach them."""
+
+import concurrent.futures
+import glob
+import json
+import os
+import random
+import shutil
+import signal
+import time
+from typing import Any
+
+from daemon import Daemon
+from wire import CALL, HELLO, RESULT, WELCOME, Session, WebSocket
+
+FAKETIME = next(iter(glob.glob('/usr/lib/*/faketime/libfaketimeMT.so.1')), None)
+DEADLINE = 120  # seconds; generous, since the machine may be busy
+
+ROLES = {
+    'publisher': {},
+    'caller': {},
+    'subscriber': {'features': {'subscription_revocation': True}},
+    'callee': {'features': {'registration_revocation': True}},
+}
+TRUST = {'usernames': 'all', 'authmethod': 'trust', 'cidr': '127.0.0.0/8'}
+MASTER_REALM = {
+    'uri': 'starling.master',
+    'authmethods': ['trust'],
+    'users': [{'username': 'root'}],
+    'grants': [{'permissions': ['wamp.call'], 'uri': 'starling.', 'match': 'prefix', 'roles': ['root']}],
+    'sources': [TRUST],
+}
+
+
+class RefusedError(Exception):
+    """The router has answered with ABORT or ERROR."""
+
+
+class Host:
+    """A node that keeps its data directory and its ports from one start to the next."""
+
+    def __init__(self, name: str, **settings: str) -> None:
+        self.name = name
+        self.daemon = Daemon(node__name=name, realms=json.dumps([MASTER_REALM]), **settings)
+        self._snapshot = self.daemon.directory / 'snapshot'
+
+    def is_up(self) -> bool:
+        return self.daemon.process is not None and self.daemon.process.poll() is None
+
+    def start(self) -> None:
+        if not self.is_up():
+            for listener, address in self.daemon.start().ready['listeners'].items():
+                self.daemon.settings[f'listeners.{listener}.bind'] = address
+
+    def kill(self) -> None:
+        self.daemon.kill()
+
+    def stop(self) -> None:
+        """Stops the node in an orderly way."""
+        self.daemon.terminate()
+        self.daemon.wait(DEADLINE)
+
+    def restart_with_clock(self, offset: str | None) -> None:
+        """Restarts the node with an offset in libfaketime's notation, such as `+8d`, or with the true time."""
+        if self.is_up():
+            self.stop()
+        skewed = {'LD_PRELOAD': FAKETIME, 'FAKETIME': offset, 'FAKETIME_DONT_FAKE_MONOTONIC': '1', 'FAKETIME_FORCE_MONOTONIC_FIX': '0'}
+        self.daemon.environment = {**os.environ, **skewed} if offset else None
+        self.start()
+
+    def take_snapshot(self) -> None:
+        """Copies the data directory while the process is frozen, as a volume snapshot would see it."""
+        self.daemon.process.send_signal(signal.SIGSTOP)
+        try:
+            os.waitid(os.P_PID, self.daemon.process.pid, os.WSTOPPED)
+            shutil.copytree(self.daemon.data, self._snapshot, ignore=shutil.ignore_patterns('*.sock'))
+        finally:
+            self.daemon.process.send_signal(signal.SIGCONT)
+
+    def restore_snapshot(self) -> None:
+        shutil.rmtree(self.daemon.data)
+        self._snapshot.rename(self.daemon.data)
+
+    def join(self, realm: str, user: str) -> Any:
+        """Returns a `wire.Session`."""
+        session = Session(WebSocket(self.daemon.address('http')), join=False)
+        try:
+            session.send(HELLO, realm, {'roles': ROLES, 'authmethods': ['trust'], 'authid': user})
+            expect(session, WELCOME)
+        except BaseException:
+            session.close()
+            raise
+        return session
+
+    def call(self, procedure: str, *args: object, **kwargs: object) -> Any:
+        """Calls an administrative procedure, and returns its result."""
+        with self.join('starling.master', 'root') as session:
+            session.send(CALL, session.next(), {}, f'starling.{procedure}', args, kwargs)
+            result = expect(session, RESULT)
+            return result[3][0] if len(result) > 3 and result[3] else None
+
+
+def expect(session: Any, code: int) -> list[Any]:
+    """Returns the next message if it has this type."""
+    message: list[Any] = session.receive(DEADLINE)
+    if message[0] != code:
+        raise RefusedError(message)
+    return message
+
+
+class Cluster:
+    """One node, or several that join the first."""
+
+    def __init__(self, name: str, size: int, choices: random.Random) -> None:
+        clustered = {'cluster__name': name, 'cluster__secret': 'only-for-this-trial', 'listeners__cluster__bind': '127.0.0.1:0'}
+        self.hosts = [Host(f'{name}-{number}', **(clustered if size > 1 else {})) for number in range(size)]
+        self._choices = choices
+
+    def start(self) -> None:
+        """Starts the nodes that are down."""
+        first, *others = self.hosts
+        first.start()
+        for host in others:
+            host.daemon.settings['cluster.join'] = first.daemon.ready['listeners']['cluster']
+        with concurrent.futures.ThreadPoolExecutor() as pool:
+            list(pool.map(Host.start, others))
+
+    def any_host(self) -> Host:
+        return self._choices.choice(self.hosts)
+
+    def running(self) -> list[Host]:
+        return [host for host in self.hosts if host.is_up()]
+
+    def change(self, procedure: str, *args: object) -> None:
+        """Calls an administrative procedure that changes something. Forces it if the node asks."""
+        if not self.running():
+            self.start()
+        host = self._choices.choice(self.running())
+        try:
+            host.call(procedure, *args)
+        except RefusedError as refusal:
+            if 'force' not in str(refusal):
+                raise
+            host.call(procedure, *args, force=True)
+        if len(self.running()) > 2:
+            time.sleep(1)  # A change is acknowledged when two nodes have it. The others follow.
+
+    def rows(self, procedure: str) -> list[dict[str, Any]]:
+        """Calls an administrative procedure on every running node, and returns all rows."""
+        return [row for host in self.running() for row in host.call(procedure)]
+
+    def remove(self) -> None:
+        for host in self.hosts:
+            host.daemon.__exit__()
