@@ -14,6 +14,8 @@
   <description>The starling command, configuration and packaging</description>
 
   <properties>
+    <!-- The simulation of whole nodes schedules virtual threads itself, and abandons those of killed nodes. -->
+    <argLine>${starling.test.jvm-flags} --add-opens=java.base/java.lang=ALL-UNNAMED -Djdk.trackAllThreads=false</argLine>
     <starling.tree>${project.build.directory}/starling</starling.tree>
     <!--
       java.naming, java.xml: logback. jdk.net: socket options of NIO channels. jdk.unsupported: Unsafe in Netty.
@@ -241,6 +243,14 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
+        <configuration>
+          <!-- Only the simulation uses these directly. The scope "test" would remove them from the package. -->
+          <ignoredUsedUndeclaredDependencies>
+            <ignored>io.netty:netty-buffer</ignored>
+            <ignored>io.netty:netty-common</ignored>
+            <ignored>io.netty:netty-handler</ignored>
+          </ignoredUsedUndeclaredDependencies>
+        </configuration>
         <executions>
           <execution>
             <id>lib</id>

@@ -1,0 +1,159 @@
+package io.starling.distribution.load;
+
+import io.starling.distribution.config.ConfigurationSources;
+import io.starling.distribution.config.Configurations;
+import io.starling.distribution.config.EffectiveConfiguration;
+import io.starling.distribution.node.Node;
+import io.starling.distribution.simulation.SimulatedProcess;
+import io.starling.distribution.simulation.Simulation;
+import io.starling.store.disk.FileDisk;
+import java.io.IOException;
+import java.lang.reflect.Field;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+/** A simulated machine with a data directory and a clock, on which a whole {@link Node} runs. */
+final class Host {
+
+  private static final String CONFIGURATION =
+      """
+      node: {name: %s, data-dir: "%s"}
+      transport: {io: nio, loops: %d}
+      listeners:
+        raw-tcp: {bind: "127.0.0.1:%d"}
+        http: {enabled: false}
+        admin-http: {enabled: false}
+      %s
+      realms:
+        - uri: starling.master
+          authmethods: [trust]
+          users: [{username: root}]
+          grants: [{permissions: [wamp.call], uri: starling., match: prefix, roles: [root]}]
+          sources: [{usernames: all, authmethod: trust, cidr: 127.0.0.0/8}]
+      """;
+
+  private static final String CLUSTER =
+      """
+        cluster: {bind: "127.0.0.1:%d"}
+      cluster: {name: site, secret: simulated-cluster, join: ["127.0.0.1:%d"]}
+      """;
+
+  private static final int FIRST_CLIENT_PORT = 1000;
+  private static final int FIRST_CLUSTER_PORT = 2000;
+
+  /** Seeds share few configurations, and parsing one takes longer than starting a node. */
+  private static final Map<String, EffectiveConfiguration> PARSED = new HashMap<>();
+
+  private final String name;
+  private final int port;
+  private final Path data;
+  private final Path snapshot;
+  private final EffectiveConfiguration configuration;
+  private SimulatedProcess process;
+  private Duration clockSkew = Duration.ZERO;
+  private boolean isUp;
+
+  /**
+   * Prepares a host with an empty disk.
+   *
+   * @param number selects the ports; the members of the cluster join number 0
+   */
+  Host(Path folder, String name, int number, int loops, boolean isClustered) throws IOException {
+    this.name = name;
+    this.port = FIRST_CLIENT_PORT + number;
+    this.data = folder.resolve(name);
+    this.snapshot = folder.resolve(name + ".snapshot");
+    String cluster =
+        isClustered ? CLUSTER.formatted(FIRST_CLUSTER_PORT + number, FIRST_CLUSTER_PORT) : "";
+    String text = CONFIGURATION.formatted(name, data, loops, port, cluster);
+    if (!PARSED.containsKey(text)) {
+      Path file = Files.writeString(folder.resolve(name + ".yaml"), text);
+      PARSED.put(text, Configurations.load(ConfigurationSources.none().withFile(file)));
+    }
+    this.configuration = PARSED.get(text);
+    delete(data);
+  }
+
+  String url() {
+    return "rs://127.0.0.1:" + port;
+  }
+
+  boolean isUp() {
+    return isUp;
+  }
+
+  /** Starts the node unless it runs, and returns when it serves clients. */
+  void start() {
+    if (isUp) {
+      return;
+    }
+    forgetOpenDirectories();
+    process = Simulation.current().newProcess(name);
+    process.skewClock(clockSkew);
+    CompletableFuture.supplyAsync(() -> Node.start(configuration, "simulated"), process::start)
+        .join();
+    isUp = true;
+  }
+
+  /** {@link FileDisk} lists open directories per JVM, so the list outlives a simulated process. */
+  private void forgetOpenDirectories() {
+    try {
+      Field open = FileDisk.class.getDeclaredField("OPEN");
+      open.setAccessible(true);
+      ((Set<?>) open.get(null)).removeIf(directory -> ((Path) directory).startsWith(data));
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  void kill() {
+    isUp = false;
+    process.kill();
+  }
+
+  void skewClock(Duration skew) {
+    clockSkew = skew;
+    process.skewClock(skew);
+  }
+
+  /** Copies the data directory at one instant, as a volume snapshot does. */
+  void takeSnapshot() throws IOException {
+    delete(snapshot);
+    for (Path file : files(data)) {
+      Files.copy(file, snapshot.resolve(data.relativize(file)));
+    }
+  }
+
+  /** Replaces the data directory of a killed node with its snapshot. */
+  void restoreSnapshot() throws IOException {
+    delete(data);
+    Files.move(snapshot, data);
+  }
+
+  private static void delete(Path folder) throws IOException {
+    if (Files.exists(folder)) {
+      for (Path file : files(folder).reversed()) {
+        Files.delete(file);
+      }
+    }
+  }
+
+  private static List<Path> files(Path folder) throws IOException {
+    try (Stream<Path> files = Files.walk(folder)) {
+      return files.sorted(Comparator.naturalOrder()).toList();
+    }
+  }
+
+  @Override
+  public String toString() {
+    return name;
+  }
+}

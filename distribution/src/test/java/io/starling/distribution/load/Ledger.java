@@ -1,0 +1,128 @@
+package io.starling.distribution.load;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+
+/**
+ * Records what publishers were promised and what readers got. It knows nothing of how the product
+ * works. Events are numbered in the order in which they were sent.
+ */
+final class Ledger {
+
+  /** The events that one follower, consumer or bridge is owed. */
+  final class Account {
+    private final String name;
+    private final String topicPrefix;
+    private final BitSet received = new BitSet();
+    private int first = Integer.MAX_VALUE;
+
+    private Account(String name, String topicPrefix) {
+      this.name = name;
+      this.topicPrefix = topicPrefix;
+    }
+
+    /** The reader is owed the events that are sent from now on, and no earlier ones. */
+    void open() {
+      first = topics.size();
+    }
+
+    /** The reader is owed nothing. */
+    void close() {
+      first = Integer.MAX_VALUE;
+    }
+
+    boolean isOpen() {
+      return first != Integer.MAX_VALUE;
+    }
+
+    void received(int event) {
+      received.set(event);
+    }
+
+    /** Returns the acknowledged events that the reader is owed and has not received. */
+    BitSet missing() {
+      BitSet missing = new BitSet();
+      acknowledged.stream()
+          .filter(event -> event >= first && topics.get(event).startsWith(topicPrefix))
+          .forEach(missing::set);
+      missing.andNot(released);
+      missing.andNot(received);
+      return missing;
+    }
+
+    @Override
+    public String toString() {
+      return name;
+    }
+  }
+
+  private final List<String> topics = new ArrayList<>();
+  private final BitSet acknowledged = new BitSet();
+
+  /** Events that an administrator has destroyed, or that were sent while no history existed. */
+  private final BitSet released = new BitSet();
+
+  private final BitSet deletedFromHistory = new BitSet();
+  private final BitSet deletedWithRealm = new BitSet();
+
+  /** Returns a closed account for the topics that start with a prefix. */
+  Account newAccount(String name, String topicPrefix) {
+    return new Account(name, topicPrefix);
+  }
+
+  /** Returns the number of a new event. */
+  int send(String topic) {
+    topics.add(topic);
+    return topics.size() - 1;
+  }
+
+  /** Returns how many events have been sent. */
+  int sent() {
+    return topics.size();
+  }
+
+  void acknowledge(int event) {
+    acknowledged.set(event);
+  }
+
+  int acknowledged() {
+    return acknowledged.cardinality();
+  }
+
+  /** No reader is owed the events that have been sent so far. */
+  void releaseAll() {
+    released.set(0, sent());
+  }
+
+  /** Of the events that have been sent so far, readers are owed only the given ones. */
+  void releaseAllBut(BitSet kept) {
+    BitSet others = new BitSet();
+    others.set(0, sent());
+    others.andNot(kept);
+    released.or(others);
+  }
+
+  BitSet acknowledgedSoFar() {
+    return (BitSet) acknowledged.clone();
+  }
+
+  /** The events acknowledged so far are about to be deleted from the history. */
+  void deleteHistory() {
+    deletedFromHistory.or(acknowledged);
+  }
+
+  /** The events acknowledged so far are about to be deleted everywhere. */
+  void deleteRealm() {
+    deleteHistory();
+    deletedWithRealm.or(acknowledged);
+  }
+
+  BitSet deletedFromHistory() {
+    return deletedFromHistory;
+  }
+
+  BitSet deletedWithRealm() {
+    return deletedWithRealm;
+  }
+}

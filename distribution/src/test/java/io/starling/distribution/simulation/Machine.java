@@ -1,0 +1,88 @@
+package io.starling.distribution.simulation;
+
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryPoolMXBean;
+import java.nio.channels.FileChannel;
+import java.nio.file.FileStore;
+import java.nio.file.Files;
+import java.nio.file.OpenOption;
+import java.nio.file.Path;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Replaces what a process learns about its machine, and its log. Files are real, but a sync only
+ * takes virtual time: a killed process loses nothing that it has written.
+ */
+public final class Machine {
+
+  private static final long SYNC_NANOS_MAX = 3_000_000;
+  private static final long HEAP_BYTES = 1L << 30;
+  private static final long DISK_BYTES = 1L << 40;
+  private static final Logger LOG = new SimulationLogger();
+
+  private static FileStore anyFileStore;
+
+  private Machine() {}
+
+  @Replaces(FileChannel.class)
+  public static FileChannel open(Path file, OpenOption... options) throws IOException {
+    return Simulation.current().process().own(FileChannel.open(file, options));
+  }
+
+  @Replaces(FileChannel.class)
+  public static void force(FileChannel file, boolean withMetadata) {
+    TimedWaits.pause(Simulation.current().random().nextLong(SYNC_NANOS_MAX));
+  }
+
+  /** The real lookup parses the mount table, which is too slow for every virtual second. */
+  @Replaces(Files.class)
+  public static FileStore getFileStore(Path path) throws IOException {
+    if (anyFileStore == null) {
+      anyFileStore = Files.getFileStore(path.toAbsolutePath().getRoot());
+    }
+    return anyFileStore;
+  }
+
+  @Replaces(FileStore.class)
+  public static long getUsableSpace(FileStore store) {
+    return DISK_BYTES;
+  }
+
+  @Replaces(FileStore.class)
+  public static long getTotalSpace(FileStore store) {
+    return DISK_BYTES;
+  }
+
+  @Replaces(Runtime.class)
+  public static int availableProcessors(Runtime runtime) {
+    return 1;
+  }
+
+  @Replaces(Runtime.class)
+  public static long maxMemory(Runtime runtime) {
+    return HEAP_BYTES;
+  }
+
+  @Replaces(Runtime.class)
+  public static long totalMemory(Runtime runtime) {
+    return HEAP_BYTES;
+  }
+
+  @Replaces(Runtime.class)
+  public static long freeMemory(Runtime runtime) {
+    return HEAP_BYTES;
+  }
+
+  @Replaces(ManagementFactory.class)
+  public static List<MemoryPoolMXBean> getMemoryPoolMXBeans() {
+    return List.of();
+  }
+
+  @Replaces(LoggerFactory.class)
+  public static Logger getLogger(Class<?> type) {
+    return LOG;
+  }
+}

@@ -1,0 +1,96 @@
+package io.starling.distribution.simulation;
+
+import io.netty.channel.IoEventLoopGroup;
+import io.netty.channel.IoHandle;
+import io.netty.channel.IoHandler;
+import io.netty.channel.IoHandlerContext;
+import io.netty.channel.IoRegistration;
+import io.netty.channel.SingleThreadIoEventLoop;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.util.concurrent.Ticker;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Netty's event loop in virtual time. It has no selector: channels hand it their input as tasks.
+ */
+final class SimulatedEventLoop extends SingleThreadIoEventLoop {
+
+  private static final Ticker VIRTUAL_TIME =
+      new Ticker() {
+        @Override
+        public long initialNanoTime() {
+          return 0;
+        }
+
+        @Override
+        public long nanoTime() {
+          return Clocks.nanoTime();
+        }
+
+        @Override
+        public void sleep(long delay, TimeUnit unit) {
+          TimedWaits.pause(unit.toNanos(delay));
+        }
+      };
+
+  SimulatedEventLoop(IoEventLoopGroup group, Executor threads) {
+    super(group, threads, _ -> new Idler());
+  }
+
+  @Override
+  public Ticker ticker() {
+    return VIRTUAL_TIME;
+  }
+
+  @Override
+  public boolean isIoType(Class<? extends IoHandler> type) {
+    return type == NioIoHandler.class;
+  }
+
+  /** Parks the loop until it gets a task, or until a scheduled task is due. */
+  private static final class Idler implements IoHandler {
+
+    private static final long NONE = -1;
+
+    private Thread thread;
+    private long alarm = NONE;
+
+    @Override
+    public int run(IoHandlerContext loop) {
+      thread = Thread.currentThread();
+      if (loop.canBlock()) {
+        long deadline = loop.deadlineNanos();
+        if (deadline != NONE && (alarm == NONE || deadline < alarm)) {
+          alarm = deadline;
+          Simulation.current().after(deadline - Clocks.nanoTime(), () -> ring(deadline));
+        }
+        LockSupport.park();
+      }
+      return 0;
+    }
+
+    private void ring(long deadline) {
+      if (alarm == deadline) {
+        alarm = NONE;
+        wakeup();
+      }
+    }
+
+    @Override
+    public void wakeup() {
+      LockSupport.unpark(thread);
+    }
+
+    @Override
+    public IoRegistration register(IoHandle handle) {
+      throw new UnsupportedOperationException("a simulation has no real sockets");
+    }
+
+    @Override
+    public boolean isCompatible(Class<? extends IoHandle> type) {
+      return false;
+    }
+  }
+}

@@ -1,0 +1,101 @@
+package io.starling.distribution.simulation;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.reflect.Constructor;
+import java.nio.channels.FileChannel;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Executor;
+
+/** The threads, open files, sockets and wall clock of one simulated program. */
+public final class SimulatedProcess {
+
+  private static final Instant START = Instant.parse("2027-01-01T00:00:00Z");
+  private static final Constructor<?> BUILDER = builderWithScheduler();
+
+  private final Simulation simulation;
+  private final String name;
+  private final List<FileChannel> files = new ArrayList<>();
+  private Duration clockSkew = Duration.ZERO;
+  private boolean isAlive = true;
+
+  SimulatedProcess(Simulation simulation, String name) {
+    this.simulation = simulation;
+    this.name = name;
+  }
+
+  /** The JDK supports a custom scheduler for virtual threads, but has no public API for it. */
+  private static Constructor<?> builderWithScheduler() {
+    try {
+      Constructor<?> constructor =
+          Class.forName("java.lang.ThreadBuilders$VirtualThreadBuilder")
+              .getDeclaredConstructor(Executor.class);
+      constructor.setAccessible(true);
+      return constructor;
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("this JDK has no scheduler for virtual threads", e);
+    }
+  }
+
+  /** Starts a thread in this process. */
+  public void start(Runnable task) {
+    threads().start(task);
+  }
+
+  /** Sets the wall clock ahead of the true time, or back if the skew is negative. */
+  public void skewClock(Duration skew) {
+    clockSkew = skew;
+  }
+
+  /** Stops all threads where they are and closes files and sockets, as SIGKILL does. */
+  public void kill() {
+    if (!isAlive) {
+      return;
+    }
+    isAlive = false;
+    simulation.killed(this);
+    try {
+      for (FileChannel file : files) {
+        file.close();
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  boolean isAlive() {
+    return isAlive;
+  }
+
+  Instant wallClock() {
+    return START.plusNanos(simulation.now()).plus(clockSkew);
+  }
+
+  FileChannel own(FileChannel file) {
+    files.add(file);
+    return file;
+  }
+
+  Thread.Builder.OfVirtual threads() {
+    Executor scheduler =
+        continuation -> {
+          if (isAlive) {
+            simulation.makeReady(this, continuation);
+          }
+        };
+    try {
+      return ((Thread.Builder.OfVirtual) BUILDER.newInstance(scheduler))
+          .uncaughtExceptionHandler((_, thrown) -> simulation.fail(thrown));
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  @Override
+  public String toString() {
+    return name;
+  }
+}
