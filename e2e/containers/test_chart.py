@@ -45,6 +45,18 @@ def test_the_chart_makes_what_was_reviewed(values, tmp_path):
     assert checked.returncode == 0, checked.stderr
 
 
+def test_an_upgrade_keeps_the_size_of_the_volumes(tmp_path):
+    chart = shutil.copytree(CHART, tmp_path / 'starling')
+    helpers = chart / 'templates/_helpers.tpl'
+    present = '{"spec": {"volumeClaimTemplates": [{"spec": {"resources": {"requests": {"storage": "1Gi"}}}}]}}'
+    text, lookups = re.subn(r'lookup "apps/v1" "StatefulSet" .*\)', f'fromJson `{present}`', helpers.read_text())  # there is no cluster to ask
+    assert lookups == 1
+    helpers.write_text(text)
+
+    assert '{storage: 1Gi}' in helm('template', chart).stdout
+    assert '{storage: 20Gi}' in helm('template', chart, '--set=persistence.size=20Gi').stdout
+
+
 def test_values_that_nobody_knows_are_refused():
     refused = helm('template', CHART, '--set=replica=3')
     assert refused.returncode != 0 and 'replica' in refused.stderr

@@ -259,7 +259,7 @@ spec:
     - metadata: {name: data}
       spec:
         accessModes: [ReadWriteOnce]
-        resources: {requests: {storage: 1Gi}}
+        resources: {requests: {storage: 8Gi}}
 
 ---
 # Source: starling/templates/ingress.yaml

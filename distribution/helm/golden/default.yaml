@@ -274,4 +274,4 @@ spec:
     - metadata: {name: data}
       spec:
         accessModes: [ReadWriteOnce]
-        resources: {requests: {storage: 1Gi}}
+        resources: {requests: {storage: 8Gi}}

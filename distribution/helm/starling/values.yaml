@@ -30,7 +30,10 @@ resources:
   requests: {cpu: 250m, memory: 512Mi}
   limits: {memory: 512Mi}
 persistence:
-  size: 1Gi
+  # Each node's volume. By default 8Gi, enough for three durable histories of the default size with their replicas. An upgrade keeps
+  # the size of the existing StatefulSet, because Kubernetes refuses to change it. Tools that render the chart without the Kubernetes
+  # cluster, such as Argo CD, cannot see that size: with these, set it here.
+  size: ""
   # By default that of the Kubernetes cluster.
   storageClass: ""
 

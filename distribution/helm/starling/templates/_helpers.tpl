@@ -25,6 +25,15 @@ helm.sh/chart: {{ .Chart.Name }}-{{ .Chart.Version }}
 {{- end }}
 {{- end }}
 
+{{/* The size of each node's volume. The volume claim template of a StatefulSet is immutable, so an upgrade keeps its size. */}}
+{{- define "starling.volumeSize" -}}
+{{- $present := lookup "apps/v1" "StatefulSet" .Release.Namespace (include "starling.name" .) }}
+{{- if .Values.persistence.size }}{{ .Values.persistence.size }}
+{{- else if $present }}{{ (first $present.spec.volumeClaimTemplates).spec.resources.requests.storage }}
+{{- else }}8Gi
+{{- end }}
+{{- end }}
+
 {{/* What the chart knows, under what the user has written. */}}
 {{- define "starling.config" -}}
 {{- /* Of the time that a pod has to end, load balancers take 5 s (preStop), clients that are slow to leave 5 s, and 5 s are left for all else. */}}

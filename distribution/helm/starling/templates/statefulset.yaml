@@ -123,4 +123,4 @@ spec:
         {{- with .Values.persistence.storageClass }}
         storageClassName: {{ . }}
         {{- end }}
-        resources: {requests: {storage: {{ .Values.persistence.size }}}}
+        resources: {requests: {storage: {{ include "starling.volumeSize" . }}}}
