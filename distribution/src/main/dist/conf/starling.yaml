@@ -29,6 +29,7 @@ node:
 #     call_timeout_maximum: 10m        # or off
 #     trust_levels_by_authid: {}       # for example {alice: 5}
 #     trust_levels_by_authrole: {}     # for example {staff: 2}
+#     deduplicate_by_transaction_hash: false
 #     event_history: []                # for example
 #       - uri: com.example.log
 #         match: prefix                # or exact, wildcard

@@ -568,6 +568,7 @@ class ConfigurationsTest {
                     copies: 1
                     copies_missing: accept
                     full: drop_oldest
+                deduplicate_by_transaction_hash: false
                 description: ""
                 is_prototype: false
                 is_sso_realm: false

@@ -99,7 +99,12 @@ final class Publications implements MetaEvents {
       return;
     }
     Publication publication = publication(publisher, request);
-    Name name = Name.of(publisher.principal(), publication.topic(), options.attributes());
+    Name name =
+        Name.of(
+            publisher.principal(),
+            publication.topic(),
+            options.attributes(),
+            rules.settings().routing());
     Named first = name == null ? null : repetitions.first(name, publication.id());
     long id = first == null ? publication.id() : first.id();
     Confirmation confirmation =

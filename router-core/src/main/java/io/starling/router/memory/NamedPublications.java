@@ -5,6 +5,7 @@ import io.starling.router.port.MemoryAccount;
 import io.starling.router.port.Outlet.Failure;
 import io.starling.router.port.Principal;
 import io.starling.router.port.Reservation;
+import io.starling.router.port.RoutingSettings;
 import io.starling.wamp.uri.Uri;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -60,13 +61,11 @@ public final class NamedPublications {
      * cannot be told apart when they come again.
      */
     public static @Nullable Name of(
-        Principal publisher, Uri topic, Map<String, Object> attributes) {
+        Principal publisher, Uri topic, Map<String, Object> attributes, RoutingSettings realm) {
       if (attributes.isEmpty() || publisher.authmethod().equals("anonymous")) {
         return null;
       }
-      Object id = attributes.getOrDefault("x_id", attributes.get("_id"));
-      String name =
-          id instanceof Long number ? number.toString() : id instanceof String it ? it : null;
+      String name = DeduplicationId.in(attributes, realm);
       if (name == null) {
         return null;
       }

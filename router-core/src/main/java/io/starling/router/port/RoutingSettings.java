@@ -30,6 +30,7 @@ import java.util.regex.Pattern;
  *     no limit
  * @param trustLevels how far callers and publishers are trusted
  * @param eventHistory the topics and patterns whose events are remembered; none twice
+ * @param deduplicateByTransactionHash whether {@code transaction_hash} is a deduplication id
  */
 @BondyDocument
 public record RoutingSettings(
@@ -79,7 +80,13 @@ public record RoutingSettings(
             doc =
                 "Topics and patterns whose events are stored for"
                     + " `wamp.subscription.get_events`.")
-        List<HistorySettings> eventHistory)
+        List<HistorySettings> eventHistory,
+    @Key(
+            fallback = "false",
+            doc =
+                "Whether the PUBLISH option `transaction_hash` is a deduplication id, like `x_id`."
+                    + " Autobahn for Python cannot send `x_id`.")
+        boolean deduplicateByTransactionHash)
     implements Checked {
 
   private static final Pattern CUSTOM_ATTRIBUTE =
@@ -121,6 +128,30 @@ public record RoutingSettings(
     eventHistory = List.copyOf(eventHistory);
   }
 
+  /** Settings in which {@code transaction_hash} is not a deduplication id. */
+  public RoutingSettings(
+      Conformance conformance,
+      Conformance requestIds,
+      Conformance roleCheck,
+      UriStrictness uriStrictness,
+      Disclosure disclosure,
+      List<String> relayCustomAttributes,
+      Duration callTimeoutMaximum,
+      TrustLevels trustLevels,
+      List<HistorySettings> eventHistory) {
+    this(
+        conformance,
+        requestIds,
+        roleCheck,
+        uriStrictness,
+        disclosure,
+        relayCustomAttributes,
+        callTimeoutMaximum,
+        trustLevels,
+        eventHistory,
+        false);
+  }
+
   /** Refuses histories that are there twice, and names that no custom option can have. */
   @Override
   public void check() {
@@ -157,6 +188,7 @@ public record RoutingSettings(
         relayCustomAttributes,
         callTimeoutMaximum,
         trustLevels,
-        others);
+        others,
+        deduplicateByTransactionHash);
   }
 }

@@ -33,6 +33,7 @@ public final class RoutingDocument {
   private static final String TIMEOUT = "call_timeout_maximum";
   private static final String AUTHIDS = "trust_levels_by_authid";
   private static final String AUTHROLES = "trust_levels_by_authrole";
+  private static final String TRANSACTION_HASH = "deduplicate_by_transaction_hash";
   private static final String HISTORY = "event_history";
   private static final String DURABLE_HISTORY = "durable_history";
   private static final String COPIES_MISSING = "copies_missing";
@@ -61,6 +62,7 @@ public final class RoutingDocument {
     all.put(AUTHROLES, settings.trustLevels().authroles());
     all.put(HISTORY, histories(settings, false));
     all.put(DURABLE_HISTORY, histories(settings, true));
+    all.put(TRANSACTION_HASH, settings.deduplicateByTransactionHash());
     return all;
   }
 
@@ -113,7 +115,8 @@ public final class RoutingDocument {
         Stream.of(HISTORY, DURABLE_HISTORY)
             .flatMap(key -> ((List<?>) value(all, key)).stream())
             .map(history -> history((Map<?, ?>) history))
-            .toList());
+            .toList(),
+        Boolean.TRUE.equals(all.get(TRANSACTION_HASH)));
   }
 
   /**

@@ -46,7 +46,8 @@ class RoutingDocumentTest {
             new TrustLevels(Map.of("ann", 3), Map.of("staff", 1)),
             List.of(
                 new HistorySettings(
-                    MatchPolicy.PREFIX, Uri.of("com.shop."), 100, 1 << 20, Duration.ofDays(2))));
+                    MatchPolicy.PREFIX, Uri.of("com.shop."), 100, 1 << 20, Duration.ofDays(2))),
+            /* deduplicateByTransactionHash= */ true);
 
     assertThat(stored(all)).isEqualTo(all);
   }
