@@ -348,8 +348,14 @@ final class WhyProcedures {
       Explanation why = rights.explain(realm, name, question);
       String protector = rights.protector(realm, question);
       String remedy =
-          "starling grant create %s --role %s --permission %s --uri %s"
-              .formatted(realm, name, permission, uri);
+          "starling grant create "
+              + realm
+              + " --role "
+              + name
+              + " --permission "
+              + permission
+              + " --uri "
+              + uri;
       if (protector != null && why.outcome() == Explanation.Outcome.NOT_GRANTED) {
         rules.stops(
             "right",

@@ -58,8 +58,11 @@ final class ConsumerAccess {
     if (!mayEdit(call, consumer)) {
       throw new AdminException(
           AdminException.NOT_AUTHORIZED,
-          "consumer %s belongs to %s; choose another name"
-              .formatted(consumer.name(), consumer.creator().name()));
+          "consumer "
+              + consumer.name()
+              + " belongs to "
+              + consumer.creator().name()
+              + "; choose another name");
     }
   }
 
@@ -70,8 +73,12 @@ final class ConsumerAccess {
         && !ByName.isCallGranted(call.realm(), rightsOf(call), operation)) {
       throw new AdminException(
           AdminException.NOT_AUTHORIZED,
-          "consumer %s belongs to %s; this needs a grant of wamp.call on exactly %s"
-              .formatted(consumer.name(), consumer.creator().name(), operation));
+          "consumer "
+              + consumer.name()
+              + " belongs to "
+              + consumer.creator().name()
+              + "; this needs a grant of wamp.call on exactly "
+              + operation);
     }
   }
 

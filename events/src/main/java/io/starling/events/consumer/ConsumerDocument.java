@@ -129,8 +129,11 @@ public record ConsumerDocument(
     }
     if (mistake == null && key != null && new EventKey(key).isConstant()) {
       String example = key.startsWith("event.") ? key : "event.kwargs.customer";
-      return "key: '%s' is the same for every event; write an expression in braces, such as {{%s}}"
-          .formatted(key, example);
+      return "key: '"
+          + key
+          + "' is the same for every event; write an expression in braces, such as {{"
+          + example
+          + "}}";
     }
     return mistake;
   }

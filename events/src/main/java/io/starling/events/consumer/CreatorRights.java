@@ -144,7 +144,10 @@ final class CreatorRights {
         || ByName.isCallGranted(realm, rights, procedure)) {
       return null;
     }
-    return "needs a grant of wamp.call on exactly %s, which consumer %s protects"
-        .formatted(procedure, rival);
+    return "needs a grant of wamp.call on exactly "
+        + procedure
+        + ", which consumer "
+        + rival
+        + " protects";
   }
 }

@@ -112,8 +112,10 @@ final class Intake {
   private Failure tooLarge(long parsed) {
     return Failure.of(
         WampUris.PAYLOAD_SIZE_EXCEEDED,
-        "computing the event's key needs %d bytes of memory, but the limit is %d"
-            .formatted(parsed, memory.itemLimit()));
+        "computing the event's key needs "
+            + parsed
+            + " bytes of memory, but the limit is "
+            + memory.itemLimit());
   }
 
   // ---------------------------------------------------------------------------- memory
