@@ -26,8 +26,7 @@ final class EventReader {
   private final LaneReader reader = new LaneReader();
 
   /**
-   * Reads an event, without its name; null for the place of one that could not be read when it was
-   * copied.
+   * Reads an event; null for the place of one that could not be read when it was copied.
    *
    * @throws IllegalArgumentException when this software does not know its form
    */
@@ -48,7 +47,9 @@ final class EventReader {
             Objects.requireNonNull(
                 reader.read(Unpooled.wrappedBuffer(entry.bytes()), frame, in.limit() - frame));
     long position = Objects.requireNonNull(event.retained()).stamp();
-    return new Entry(position, entry.millis(), KeptEvent.of(event).publishedAt(entry.millis()));
+    KeptEvent kept = KeptEvent.of(event).publishedAt(entry.millis());
+    Name name = name(entry);
+    return new Entry(position, entry.millis(), name == null ? kept : kept.named(name));
   }
 
   /** Returns the {@link Horizon} of an event. */

@@ -12,6 +12,7 @@ import io.starling.documents.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -113,6 +114,11 @@ final class AdminOptions {
         throw failure(e, text -> text);
       }
     }
+  }
+
+  /** Returns the value of {@code --timeout}; null if it was not given. */
+  @Nullable Duration timeout() {
+    return connection.timeout();
   }
 
   /** Calls procedures of one session. */

@@ -116,7 +116,8 @@ final class ConnectionOptions {
       paramLabel = "DURATION",
       description =
           "The connect timeout, such as 500ms, 10s or 2m. Default: 10s. For 'call', it"
-              + " also limits the wait for the result, which is unlimited by default.")
+              + " also limits the wait for the result, which is unlimited by default."
+              + " For 'consumer create', it also sets the time limit for one call.")
   private @Nullable Duration timeout;
 
   @Option(

@@ -148,6 +148,44 @@ class ConsumerHistoriesTest {
   }
 
   @Test
+  void aTopicChangeThatWouldDiscardEventsNeedsForce() {
+    createConsumer();
+    publish(1, 3);
+    Map<String, ?> change = Map.of("name", "billing", "topic", "com.shop.returned");
+
+    assertThat(TestNode.outcome(ann, "starling.consumer.create", change))
+        .contains("would discard 3 unprocessed events");
+
+    work();
+    awaitEachOnce(3);
+    await()
+        .until(() -> TestNode.outcome(ann, "starling.consumer.create", change).startsWith("done"));
+  }
+
+  @Test
+  void workersGetThePublishersIdHoweverManyHistoriesStoreTheEvent() {
+    admin(
+        "consumer.create",
+        Map.of("name", "billing", "topic", TOPIC, "procedure", PROCEDURE, "details_arg", "event"));
+    ann.register(
+            PROCEDURE,
+            invocation -> processed.add(((Map<?, ?>) invocation.kwargs().get("event")).get("x_id")))
+        .join();
+
+    publishWithId("order-1");
+    addNarrowerHistory();
+    publishWithId("order-2");
+
+    await().atMost(PATIENCE).until(() -> processed.size() == 2);
+    assertThat(processed).containsExactly("order-1", "order-2");
+  }
+
+  private void publishWithId(String id) {
+    ann.publish(PublishRequest.to(TOPIC).withAttributes(Map.of("x_id", id)).withAcknowledge())
+        .join();
+  }
+
+  @Test
   void eventsInFlightWhenTheirHistoryIsDeletedAreProcessedOnce() {
     addNarrowerHistory();
     createConsumer();

@@ -32,6 +32,7 @@ final class ConsumerProcedures {
 
   private static final String PAUSED = "paused";
   private static final String TAKE_OVER = "take_over";
+  private static final String FORCE = "force";
 
   /** What {@code get} adds to the settings. They are ignored, so its result can be loaded again. */
   private static final Set<String> STATUS_FIELDS =
@@ -64,7 +65,7 @@ final class ConsumerProcedures {
     String one = all + "/{name}";
     return List.of(
         ofRealm("consumer.create", this::create, object("consumer"))
-            .keywords(flag(TAKE_OVER))
+            .keywords(flag(TAKE_OVER), flag(FORCE))
             .tells("consumer.created")
             .at("POST " + all, "name"),
         ofRealm("consumer.list", this::list).inPages().at("GET " + all),
@@ -88,8 +89,12 @@ final class ConsumerProcedures {
   /** Creates a consumer, or changes the named fields of one and keeps its position. */
   private Object create(AdminCall call) {
     Definition planned = plan(call);
-    boolean isNew = consumers.find(planned.realm(), planned.name()) == null;
-    Place start = isNew ? resolveStart(call.realm(), planned.document()) : null;
+    DurableConsumer known = consumers.find(planned.realm(), planned.name());
+    Definition before = known == null ? null : known.definition();
+    if (known != null && before != null && !call.flagKeyword(FORCE)) {
+      Backlog.requireKept(consumers.source(), before, known.reported(before), planned.document());
+    }
+    Place start = before == null ? resolveStart(call.realm(), planned.document()) : null;
     Definition saved =
         store.change(
             writing -> {
@@ -187,12 +192,17 @@ final class ConsumerProcedures {
     String rival = consumers.definitions().rivalOf(saved);
     if (saved.protects() && rival != null) {
       call.warn(
-          "consumer %s also calls %s; a user's consumer now needs a grant on exactly that URI"
-              .formatted(rival, procedure));
+          "consumer "
+              + rival
+              + " also calls "
+              + procedure
+              + "; a user's consumer now needs a grant on exactly that URI");
     } else if (!saved.protects() && rival == null) {
       call.warn(
-          "%s is not protected against forged events, because %s may not register it"
-              .formatted(procedure, saved.creator().name()));
+          procedure
+              + " is not protected against forged events, because "
+              + saved.creator().name()
+              + " may not register it");
     }
   }
 
@@ -214,8 +224,12 @@ final class ConsumerProcedures {
     if (history == null) {
       throw new AdminException(
           "no_such_history",
-          "%s has no durable history; add one with: starling history set %s %s --durable"
-              .formatted(topic, realm.uri(), topic));
+          topic
+              + " has no durable history; add one with: starling history set "
+              + realm.uri()
+              + " "
+              + topic
+              + " --durable");
     }
     return history;
   }

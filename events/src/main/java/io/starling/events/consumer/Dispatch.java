@@ -356,7 +356,7 @@ final class Dispatch {
         case Failure failure when failure.isUndelivered() -> {
           busy(present, delivery);
           if (!surroundings.router().isRegistered(definition.realm(), handled)) {
-            stop("nobody has registered " + handled);
+            stop("no worker has registered " + handled);
           }
         }
         case Failure failure -> failed(present, delivery, failure);

@@ -5,7 +5,7 @@
  * <pre>
  *   procedures -> store -> Consumers, on all nodes: one of them drives a consumer
  *                              |
- *   Router.follow -> Dispatch -> Window -> Router.call -> what is done -> store, once a second
+ *   Router.follow -> Dispatch -> Intake -> Window -> Router.call -> what is done -> store, once a second
  * </pre>
  *
  * <p>Start here: {@link io.starling.events.consumer.Consumers}, {@link

@@ -146,7 +146,7 @@ class ConsumersTest {
   void eventsWaitUntilSomebodyRegistersAndComeInTheirOrder() {
     create(joinAsAnn());
     publish(1, 120);
-    await().until(() -> "nobody has registered com.billing.on_sold".equals(told().get("waits")));
+    await().until(() -> "no worker has registered com.billing.on_sold".equals(told().get("waits")));
     assertThat(history.readers()).isZero();
 
     List<Object> done = new CopyOnWriteArrayList<>();

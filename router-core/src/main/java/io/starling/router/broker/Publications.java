@@ -37,6 +37,7 @@ import io.starling.wamp.message.TraceContext;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -137,7 +138,7 @@ final class Publications implements MetaEvents {
       tell(publisher, request, isHeard(request.topic()) ? Fate.RECEIVED : Fate.NO_SUBSCRIPTION);
     }
     slowed.published(publisher);
-    long position = remember(publication, name, confirmation);
+    long position = remember(publication, name, options.attributes(), confirmation);
     if (confirmation != null) {
       confirmation.end();
     }
@@ -248,7 +249,7 @@ final class Publications implements MetaEvents {
       return WampUris.UNAVAILABLE;
     }
     count(publication);
-    deliveries.route(publication, remember(publication, null, null));
+    deliveries.route(publication, remember(publication, null, options.attributes(), null));
     return null;
   }
 
@@ -256,11 +257,15 @@ final class Publications implements MetaEvents {
    * Keeps what is to be retained or recorded, before anybody receives it.
    *
    * @param name that its publisher has given it, if any
+   * @param attributes the publisher's custom options
    * @param confirmation waits until it is recorded, if there is one
    * @return the position among the retained events, 0 when it is not retained
    */
   private long remember(
-      Publication publication, @Nullable Name name, @Nullable Confirmation confirmation) {
+      Publication publication,
+      @Nullable Name name,
+      Map<String, Object> attributes,
+      @Nullable Confirmation confirmation) {
     boolean recorded = recorder.wants(publication);
     Retained how = publication.retained();
     if (!recorded && how == null) {
@@ -268,7 +273,11 @@ final class Publications implements MetaEvents {
     }
     KeptEvent event = publication.kept();
     if (recorded) {
-      recorder.record(name != null && isKeptOnce(event.topic()) ? event.named(name) : event);
+      Name stored =
+          name != null && isKeptOnce(event.topic())
+              ? name
+              : Name.label(event.topic(), attributes, rules.settings().routing());
+      recorder.record(stored == null ? event : event.named(stored));
       awaitStored(publication, confirmation);
     }
     if (how == null) {
@@ -441,7 +450,7 @@ final class Publications implements MetaEvents {
       return;
     }
     count(publication);
-    long position = remember(publication, null, null);
+    long position = remember(publication, null, Map.of(), null);
     topics.inWriteSection(() -> deliveries.postToAll(publication, position));
   }
 }

@@ -62,9 +62,22 @@ public final class NamedPublications {
      */
     public static @Nullable Name of(
         Principal publisher, Uri topic, Map<String, Object> attributes, RoutingSettings realm) {
-      if (attributes.isEmpty() || publisher.authmethod().equals("anonymous")) {
-        return null;
-      }
+      return attributes.isEmpty() || publisher.authmethod().equals("anonymous")
+          ? null
+          : ofAuthid(publisher.authid(), topic, attributes, realm);
+    }
+
+    /**
+     * Returns a publication's id only for consumers to see, or null. It names no publisher, so no
+     * later publication is taken for a duplicate.
+     */
+    public static @Nullable Name label(
+        Uri topic, Map<String, Object> attributes, RoutingSettings realm) {
+      return attributes.isEmpty() ? null : ofAuthid("", topic, attributes, realm);
+    }
+
+    private static @Nullable Name ofAuthid(
+        String authid, Uri topic, Map<String, Object> attributes, RoutingSettings realm) {
       String name = DeduplicationId.in(attributes, realm);
       if (name == null) {
         return null;
@@ -72,7 +85,7 @@ public final class NamedPublications {
       // Only a publication that crossed a bridge keeps the prefix, and with it the long lifetime.
       boolean imitatesBridge = name.startsWith(BRIDGE_PREFIX) && !attributes.containsKey("x_via");
       return new Name(
-          publisher.authid(),
+          authid,
           topic,
           name.length() <= TEXT_MAX && !imitatesBridge
               ? name
@@ -208,7 +221,7 @@ public final class NamedPublications {
 
   /** Returns whether a publication of this age may be repeated still. */
   public static boolean mayBeRepeated(Name name, long ageMillis) {
-    return name.isOfBridge() || ageMillis <= LIFETIME.toMillis();
+    return !name.publisher().isEmpty() && (name.isOfBridge() || ageMillis <= LIFETIME.toMillis());
   }
 
   /** Forgets a publication that was refused. */

@@ -1,0 +1,103 @@
+package io.starling.events.consumer;
+
+import io.starling.administration.AdminException;
+import io.starling.router.memory.EventReader;
+import io.starling.router.memory.Following;
+import io.starling.router.memory.Place;
+import io.starling.router.memory.PlacedEvent;
+import io.starling.router.memory.Start;
+import io.starling.router.memory.TopicMatch;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Counts the unprocessed events that a consumer would lose by a change of its topic. */
+final class Backlog implements EventReader {
+
+  private static final int COUNT_MAX = 10_000;
+  private static final long TIMEOUT_SECONDS = 20;
+
+  private final ConsumerDocument next;
+  private final CompletableFuture<@Nullable Long> counted = new CompletableFuture<>();
+  private @Nullable Acknowledged done;
+  private long count;
+
+  private Backlog(ConsumerDocument next, @Nullable Acknowledged done) {
+    this.next = next;
+    this.done = done;
+  }
+
+  /**
+   * Refuses new settings whose topic excludes events that the consumer has not processed yet.
+   *
+   * @param done the saved progress; null if there is none
+   * @throws AdminException if there are such events, or if they cannot be counted in time
+   */
+  static void requireKept(
+      Surroundings.Source source,
+      Definition consumer,
+      @Nullable Acknowledged done,
+      ConsumerDocument next) {
+    ConsumerDocument old = consumer.document();
+    if (TopicMatch.covers(next.match(), next.topic(), old.match(), old.topic())) {
+      return;
+    }
+    Backlog backlog = new Backlog(next, done);
+    Start start = done == null ? consumer.start() : new Start.After(done.place());
+    try (Following _ = source.follow(consumer.realm(), old.match(), old.topic(), start, backlog)) {
+      Long events =
+          backlog.counted.completeOnTimeout(null, TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
+      if (events == null || events > 0) {
+        String amount =
+            events == null ? "any" : events < COUNT_MAX ? events.toString() : "at least " + events;
+        throw AdminException.invalid(
+            "topic: the change would discard "
+                + amount
+                + " unprocessed events of "
+                + old.topic()
+                + "; let the consumer catch up, or set force");
+      }
+    }
+  }
+
+  @Override
+  public void take(List<PlacedEvent> events, Runnable proceed) {
+    for (PlacedEvent event : events) {
+      boolean isDone = done != null && done.isDone(event.sequence(), event.number());
+      if (!isDone && !TopicMatch.matches(next.match(), next.topic(), event.event().topic())) {
+        count++;
+      }
+    }
+    if (count < COUNT_MAX) {
+      proceed.run();
+    } else {
+      counted.complete(count);
+    }
+  }
+
+  @Override
+  public void caughtUp() {
+    counted.complete(count);
+  }
+
+  @Override
+  public void moved(Place place) {
+    done = null; // Its numbers belong to the old position.
+  }
+
+  @Override
+  public void waits(String reason) {
+    counted.complete(null);
+  }
+
+  @Override
+  public void begins(Place place) {
+    // Only the events are counted.
+  }
+
+  @Override
+  public void missed(long events) {
+    // They are lost with either topic.
+  }
+}
