@@ -141,6 +141,21 @@ groups:
         expr: starling_alarm{name="events_without_room"} == 1
         labels: {severity: critical}
         annotations: {summary: "{{ $labels.instance }} has no room for events in {{ $labels.subject }}: publications to durable topics are refused"}
+      - alert: StarlingHistoriesExceedDisk
+        expr: starling_alarm{name="histories_exceed_disk"} == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "The durable histories of {{ $labels.instance }} can outgrow the disk of {{ $labels.subject }}"}
+      - alert: StarlingHistoryMatchesNothing
+        expr: starling_alarm{name="history_matches_nothing"} == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "The history {{ $labels.subject }} matches only a literal *"}
+      - alert: StarlingConfigMistake
+        expr: starling_alarm{name="config_mistake"} == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "The configuration of {{ $labels.instance }} has a mistake in {{ $labels.subject }}"}
       - alert: StarlingHistoryFull
         expr: starling_alarm{name="history_full"} == 1
         for: 1m

@@ -21,6 +21,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The part of a node that keeps retained events and those of durable histories, in the folder
@@ -33,6 +34,7 @@ public final class EventFeature implements Feature {
   private final SecurityDirectory directory;
   private final EventStorage storage;
   private final String folder;
+  private final HistoryChecks checks;
 
   /**
    * Makes the feature of a node, and reads the retained events.
@@ -60,6 +62,12 @@ public final class EventFeature implements Feature {
               }
             });
     this.folder = node.data().resolve(FOLDER).toString();
+    this.checks =
+        new HistoryChecks(
+            directory,
+            () -> node.nodes().size(),
+            EventDisk.of(node.data().resolve(FOLDER), node.data()),
+            settings.spaceLeft());
     HistoryGeneration.follow(node.secrets(), storage::setGeneration);
     storage.readRetained(directory.realms().stream().map(Realm::uri).toList());
   }
@@ -105,6 +113,10 @@ public final class EventFeature implements Feature {
 
   @Override
   public List<Condition> conditions() {
+    return Stream.concat(storageConditions().stream(), checks.conditions().stream()).toList();
+  }
+
+  private List<Condition> storageConditions() {
     return List.of(
         new Condition("events_unwritten", Severity.CRITICAL, storage::troubles),
         new Condition("event_copies_missing", Severity.WARNING, storage::copiesMissing),

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -121,6 +122,27 @@ public record Schema<T extends Record>(
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException(type + " must be public with a public constructor", e);
     }
+  }
+
+  /**
+   * Returns the {@linkplain Checked#mistakes mistakes} in a record.
+   *
+   * @param values the components that it was made of
+   * @param isWritten whether a key was written, rather than left to its default
+   */
+  public List<ConfigProblem> mistakes(
+      T made, @Nullable Object[] values, Predicate<String> isWritten) {
+    if (!(made instanceof Checked checked)) {
+      return List.of();
+    }
+    Map<String, Object> written = new LinkedHashMap<>();
+    for (int i = 0; i < values.length; i++) {
+      Object value = values[i];
+      if (value != null && isWritten.test(keys.get(i).name())) {
+        written.put(keys.get(i).name(), value);
+      }
+    }
+    return checked.mistakes(written);
   }
 
   /**

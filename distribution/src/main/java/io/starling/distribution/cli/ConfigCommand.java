@@ -6,6 +6,7 @@ import io.starling.distribution.config.Configurations;
 import io.starling.distribution.config.EffectiveConfiguration;
 import io.starling.distribution.node.CertificateCheck;
 import io.starling.distribution.node.ReloadSocket;
+import io.starling.settings.ConfigException;
 import io.starling.settings.FileTrouble;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -69,6 +70,9 @@ final class ConfigCommand implements Runnable {
               .withEnvironment(environment ? System.getenv() : Map.of());
       EffectiveConfiguration loaded =
           Configurations.load(strict ? sources.withStrictCheck() : sources);
+      if (!loaded.mistakes().isEmpty()) {
+        throw new ConfigException(loaded.mistakes());
+      }
       loaded.warnings().forEach(warning -> terminal.complain("warning: " + warning));
       CertificateCheck.require(loaded);
       BridgeFeature.checkFiles(loaded.configuration().features().bridges())

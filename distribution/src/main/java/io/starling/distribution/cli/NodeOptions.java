@@ -1,6 +1,5 @@
 package io.starling.distribution.cli;
 
-import io.starling.distribution.config.Configuration;
 import io.starling.distribution.config.DevelopmentNode;
 import io.starling.distribution.config.EffectiveConfiguration;
 import io.starling.distribution.node.CertificateCheck;
@@ -106,13 +105,13 @@ final class NodeOptions implements AutoCloseable {
    *
    * @throws ConfigException when it is wrong, or a certificate that it names cannot be used
    */
-  @Nullable Configuration reload() {
+  @Nullable EffectiveConfiguration reload() {
     if (!configuration.hasFile()) {
       return null;
     }
     EffectiveConfiguration loaded = configuration.load();
     CertificateCheck.require(loaded);
-    return loaded.configuration();
+    return loaded;
   }
 
   private static String list(List<String> texts) {

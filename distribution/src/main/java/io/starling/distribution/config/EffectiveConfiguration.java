@@ -26,6 +26,7 @@ public final class EffectiveConfiguration {
             .map(found -> new ConfigProblem(origin(found.key()), found.key(), found.message()))
             .toList();
     List<ConfigProblem> all = new ArrayList<>(bound.warnings());
+    all.addAll(bound.mistakes());
     all.addAll(unknownInRealms);
     warnOfClosedRealms(all);
     warnOfUnnamedPages(all);
@@ -74,6 +75,13 @@ public final class EffectiveConfiguration {
   /** Returns what should be told to the operator, but keeps nothing from working. */
   public List<ConfigProblem> warnings() {
     return warnings;
+  }
+
+  /**
+   * Returns the warnings that {@code config check} refuses, and that a node raises an alarm for.
+   */
+  public List<ConfigProblem> mistakes() {
+    return bound.mistakes();
   }
 
   /**

@@ -144,7 +144,8 @@ public final class Node {
     router.tellRefusedLogins(authenticator.refused()::views);
     administration.follow(router);
     router.logSlowCalls(configuration.log().slowCalls());
-    this.reload = new Reload(configuration, this::reloadCertificates, this::takeUp);
+    this.reload =
+        new Reload(configuration, effective.mistakes(), this::reloadCertificates, this::takeUp);
     Enforcement enforcement = new Enforcement(directory, router);
     directory.onChange(enforcement);
     enforcement.follow(administration.tickets());
@@ -254,6 +255,7 @@ public final class Node {
             Condition.Severity.WARNING,
             () -> configuration.limits().histories().exceeded(administration.directory())));
     all.add(ListenerProcedures.condition(listeners));
+    all.add(reload.condition());
     all.addAll(new CertificateConditions(this::certificates, InstantSource.system()).all());
     all.add(new Condition("issuer_away", Condition.Severity.WARNING, issuers::away));
     if (cluster != null) {
@@ -448,7 +450,7 @@ public final class Node {
    *
    * @param written gives null when there is no file
    */
-  public void reloadFrom(Supplier<@Nullable Configuration> written) {
+  public void reloadFrom(Supplier<@Nullable EffectiveConfiguration> written) {
     reload.from(written);
   }
 

@@ -1,12 +1,16 @@
 package io.starling.distribution.node;
 
+import io.starling.administration.feature.Condition;
 import io.starling.distribution.config.Configuration;
+import io.starling.distribution.config.EffectiveConfiguration;
 import io.starling.distribution.config.binding.Differences;
 import io.starling.settings.ConfigException;
+import io.starling.settings.ConfigProblem;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,23 +28,40 @@ final class Reload {
   private final Configuration running;
   private final Runnable certificates;
   private final Consumer<Configuration> changes;
-  private Supplier<@Nullable Configuration> source = () -> null;
+  private Supplier<@Nullable EffectiveConfiguration> source = () -> null;
+  private volatile List<ConfigProblem> mistakes;
 
   /**
    * Makes one.
    *
    * @param running without the realms
+   * @param mistakes in the configuration that the node started with
    * @param certificates reads those of all listeners again
    * @param changes takes up what else may change while the node runs
    */
-  Reload(Configuration running, Runnable certificates, Consumer<Configuration> changes) {
+  Reload(
+      Configuration running,
+      List<ConfigProblem> mistakes,
+      Runnable certificates,
+      Consumer<Configuration> changes) {
     this.running = running;
+    this.mistakes = mistakes;
     this.certificates = certificates;
     this.changes = changes;
   }
 
+  /** Returns the alarm for mistakes in the configuration that was read last. */
+  Condition condition() {
+    return new Condition(
+        "config_mistake",
+        Condition.Severity.WARNING,
+        () ->
+            mistakes.stream()
+                .collect(Collectors.toMap(ConfigProblem::key, ConfigProblem::toString)));
+  }
+
   /** Says where the configuration is read again; before that only certificates are. */
-  synchronized void from(Supplier<@Nullable Configuration> written) {
+  synchronized void from(Supplier<@Nullable EffectiveConfiguration> written) {
     source = written;
   }
 
@@ -51,13 +72,15 @@ final class Reload {
    * @throws ConfigException when the configuration is wrong; then all stays as it was
    */
   synchronized Map<String, Object> run() {
-    Configuration written = source.get();
+    EffectiveConfiguration loaded = source.get();
     certificates.run();
-    if (written == null) {
+    if (loaded == null) {
       return Map.of("restart", List.of());
     }
+    Configuration written = loaded.configuration();
     Logging.apply(written.log());
     changes.accept(written);
+    mistakes = loaded.mistakes();
     List<String> restart =
         Differences.between(running, written.withoutRealms()).stream()
             .filter(key -> !key.startsWith(LOG_SECTION + "."))

@@ -2,11 +2,17 @@ package io.starling.router.port;
 
 import io.starling.settings.Checked;
 import io.starling.settings.ConfigException;
+import io.starling.settings.ConfigProblem;
 import io.starling.settings.Key;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 
 /**
  * A topic or pattern whose events a realm remembers (WAMP, "Event History"), and how many of them.
@@ -149,12 +155,34 @@ public record HistorySettings(
   @Override
   public void check() {
     if (!uri.isValid(match.rule(false))) {
-      throw ConfigException.of(
-          "uri", "'" + uri + "' is not a topic or pattern to match " + match.wireName());
+      throw ConfigException.of("uri", Objects.requireNonNull(UriPatterns.mistake(match, uri)));
     }
     if (uri.isInNamespace("wamp") || uri.isInNamespace("starling")) {
       throw ConfigException.of(
           "uri", "'" + uri + "' is the router's own; only what clients publish is remembered");
     }
+  }
+
+  /** Finds a {@code *} in the URI, and values that only a durable history can honor. */
+  @Override
+  public List<ConfigProblem> mistakes(Map<String, Object> written) {
+    List<ConfigProblem> mistakes = new ArrayList<>();
+    String inUri = UriPatterns.mistake(match, uri);
+    if (inUri != null) {
+      mistakes.add(new ConfigProblem(null, "uri", inUri));
+    }
+    new TreeMap<String, Object>(
+            Map.of("copies", copies, "copies_missing", copiesMissing, "full", full))
+        .forEach(
+            (key, effective) -> {
+              if (!effective.equals(written.getOrDefault(key, effective))) {
+                mistakes.add(
+                    new ConfigProblem(
+                        null,
+                        key,
+                        "has no effect without durable: true; add that, or remove " + key));
+              }
+            });
+    return mistakes;
   }
 }

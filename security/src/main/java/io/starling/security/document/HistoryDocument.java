@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +24,8 @@ final class HistoryDocument {
   static final String LIST = "event_history";
 
   /** The keys whose defaults depend on where the events are. */
-  static final Set<String> BOUNDS = Set.of("events", "size", "time", "copies");
+  static final Set<String> BOUNDS =
+      Set.of("events", "size", "time", "copies", "copies_missing", "full");
 
   private static final Schema<HistorySettings> SCHEMA = Schema.of(HistorySettings.class);
   private static final Set<String> KEYS =
@@ -32,14 +34,16 @@ final class HistoryDocument {
   private HistoryDocument() {}
 
   /**
-   * Reads the list of a realm.
+   * Reads the list of a realm. A mistaken URI is tolerated in a history that the realm already has,
+   * so that it does not block changes to the rest of the realm.
    *
    * @param present those that the realm has, whose order stays
    */
   static List<HistorySettings> readAll(Section realm, List<HistorySettings> present) {
     Map<String, HistorySettings> all = new LinkedHashMap<>();
     for (Section section : realm.sections(LIST)) {
-      HistorySettings history = read(section);
+      HistorySettings history =
+          read(section, (read, key) -> key.equals("uri") && present.contains(read));
       if (history != null
           && all.put(Histories.name(history.match(), history.uri()), history) != null) {
         section.error("uri", "'" + history.uri() + "' is there twice");
@@ -53,6 +57,17 @@ final class HistoryDocument {
 
   /** Reads one; null when something is wrong, which was reported. */
   static @Nullable HistorySettings read(Section section) {
+    return read(section, (_, _) -> false);
+  }
+
+  /** Reads a partial document, whose keys may depend on others that it leaves out. */
+  static @Nullable HistorySettings readPartial(Section section) {
+    return read(section, (_, _) -> true);
+  }
+
+  /** Reads one, and reports the mistakes in its keys unless they are tolerated. */
+  private static @Nullable HistorySettings read(
+      Section section, BiPredicate<HistorySettings, String> isTolerated) {
     section.knows(KEYS);
     @Nullable Object[] values = new Object[SCHEMA.keys().size()];
     boolean isWhole = true;
@@ -68,7 +83,13 @@ final class HistoryDocument {
       return null;
     }
     try {
-      return SCHEMA.newInstance(values);
+      HistorySettings history = SCHEMA.newInstance(values);
+      for (ConfigProblem mistake : SCHEMA.mistakes(history, values, section::has)) {
+        if (!isTolerated.test(history, mistake.key())) {
+          section.mistake(mistake.key(), mistake.message());
+        }
+      }
+      return history;
     } catch (ConfigException refused) {
       for (ConfigProblem problem : refused.problems()) {
         section.error(problem.key(), problem.message());

@@ -110,12 +110,12 @@ public final class ObjectDocuments {
 
   /** Reads a history; what is not said stays as it is when the realm has it already. */
   public HistorySettings history(Map<String, ?> document) {
-    HistorySettings said = read(document, HistoryDocument::read);
+    HistorySettings said = read(document, HistoryDocument::readPartial);
     HistorySettings present =
         Histories.byName(realm.definition().histories())
             .get(Histories.name(said.match(), said.uri()));
     if (present == null) {
-      return said;
+      return read(document, HistoryDocument::read);
     }
     Map<String, Object> form = new LinkedHashMap<>(ObjectForms.history(present));
     if (document.containsKey("durable") && said.durable() != present.durable()) {

@@ -71,7 +71,12 @@ final class Binder {
       return null;
     }
     try {
-      return schema.newInstance(values);
+      T made = schema.newInstance(values);
+      for (ConfigProblem mistake : schema.mistakes(made, values, key -> mapping.get(key) != null)) {
+        KeyPath full = path.child(mistake.key());
+        problems.mistake(tree.nearest(full), full, mistake.message());
+      }
+      return made;
     } catch (ConfigException e) {
       report(e.problems(), path);
       return null;

@@ -13,11 +13,13 @@ public final class Bound<T extends Record> {
   private final T value;
   private final Value.Mapping tree;
   private final List<ConfigProblem> warnings;
+  private final List<ConfigProblem> mistakes;
 
-  Bound(T value, Value.Mapping tree, List<ConfigProblem> warnings) {
+  Bound(T value, Value.Mapping tree, List<ConfigProblem> warnings, List<ConfigProblem> mistakes) {
     this.value = value;
     this.tree = tree;
     this.warnings = List.copyOf(warnings);
+    this.mistakes = List.copyOf(mistakes);
   }
 
   /** Returns the record. */
@@ -28,6 +30,11 @@ public final class Bound<T extends Record> {
   /** Returns what is doubtful, but no error. */
   public List<ConfigProblem> warnings() {
     return warnings;
+  }
+
+  /** Returns the {@linkplain io.starling.settings.Checked#mistakes mistakes}. */
+  public List<ConfigProblem> mistakes() {
+    return mistakes;
   }
 
   /**

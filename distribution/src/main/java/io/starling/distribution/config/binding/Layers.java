@@ -210,7 +210,7 @@ public final class Layers {
     if (bound == null) {
       throw new IllegalStateException("binding failed without a reason");
     }
-    return new Bound<>(bound, tree, problems.warnings());
+    return new Bound<>(bound, tree, problems.warnings(), problems.mistakes());
   }
 
   private void put(KeyPath path, String text, Origin origin) {

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 final class Problems {
   private final List<ConfigProblem> errors = new ArrayList<>();
   private final List<ConfigProblem> warnings = new ArrayList<>();
+  private final List<ConfigProblem> mistakes = new ArrayList<>();
   private final boolean strict;
 
   Problems(boolean strict) {
@@ -24,6 +25,15 @@ final class Problems {
   /** Adds a warning, which a strict check turns into an error. */
   void tolerated(@Nullable Origin origin, KeyPath path, String message) {
     (strict ? errors : warnings).add(new ConfigProblem(origin, path.toString(), message));
+  }
+
+  /** Adds what {@code config check} refuses, but a node starts with. */
+  void mistake(@Nullable Origin origin, KeyPath path, String message) {
+    mistakes.add(new ConfigProblem(origin, path.toString(), message));
+  }
+
+  List<ConfigProblem> mistakes() {
+    return mistakes.stream().sorted(ConfigProblem.BY_PLACE).toList();
   }
 
   boolean hasErrors() {
