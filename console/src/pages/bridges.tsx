@@ -11,7 +11,7 @@ import { useWho } from '../rights'
 import { go, to } from '../route'
 import { count, instant, plain } from '../text'
 
-const MOODS: Record<string, Mood> = { open: 'good', down: 'bad', paused: 'warning' }
+const MOODS: Record<string, Mood> = { open: 'good', down: 'bad', blocked: 'bad', paused: 'warning' }
 
 const example = (realm: string) => ({
   name: 'centre',
@@ -48,10 +48,10 @@ function Edit({ bridge, onDone }: { bridge?: Bridge; onDone: () => void }) {
 
 export function Bridges() {
   const [spans, setSpans] = useState<Span[]>([])
-  /** The realm that is down, if there is one. */
+  /** The realm that is down or blocked, if there is one. */
   const worst = ({ name }: Bridge) => {
     const own = spans.filter(({ bridge }) => bridge === name)
-    return own.find(({ state }) => state === 'down') ?? own[0]
+    return own.find(({ state }) => state === 'down' || state === 'blocked') ?? own[0]
   }
   const load = async (part: Part) => {
     setSpans(await allSpans())

@@ -199,6 +199,10 @@ groups:
         expr: starling_alarm{name="bridge_misconfigured"} == 1
         labels: {severity: warning}
         annotations: {summary: "The bridge {{ $labels.subject }} needs a corrected document: starling alarm list shows why"}
+      - alert: StarlingBridgeClonedRealm
+        expr: starling_alarm{name="bridge_cloned_realm"} == 1
+        labels: {severity: warning}
+        annotations: {summary: "The bridge {{ $labels.subject }} has found a clone of its site: starling alarm list shows the fix"}
       - alert: StarlingBridgeEventsLost
         expr: starling_alarm{name="bridge_events_lost"} == 1
         labels: {severity: critical}

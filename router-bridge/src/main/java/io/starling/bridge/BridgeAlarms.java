@@ -7,13 +7,20 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
 /** The alarms of bridges. */
 final class BridgeAlarms {
 
-  /** How long the alarm stays raised after the latest loss. */
-  private static final Duration LOSS_ALARM = Duration.ofHours(1);
+  /** How long an alarm about an incident stays raised. */
+  private static final Duration HOLD = Duration.ofHours(1);
+
+  private static final String CLONE_ADVICE =
+      " has found another site with the same realm id, probably cloned from the same disk image."
+          + " Events between the two can be dropped as loops. On one of them, run 'starling"
+          + " export', restart with an empty data directory, run 'starling apply' and load its"
+          + " bridges again";
 
   private final Bridges bridges;
   private final BridgeLoader loader;
@@ -27,7 +34,29 @@ final class BridgeAlarms {
     return List.of(
         new Condition("bridge_down", Severity.WARNING, this::down),
         new Condition("bridge_events_lost", Severity.CRITICAL, this::losses),
-        new Condition("bridge_misconfigured", Severity.WARNING, this::misconfigured));
+        new Condition("bridge_misconfigured", Severity.WARNING, this::misconfigured),
+        new Condition("bridge_cloned_realm", Severity.WARNING, this::clones));
+  }
+
+  private Map<String, String> clones() {
+    Map<String, String> alarms = new TreeMap<>();
+    Instant oldest = Instant.now().minus(HOLD);
+    forEachSpan(
+        (id, span) -> {
+          Instant seen = span.ledger().cloneSeenAt();
+          if (seen != null && seen.isAfter(oldest)) {
+            alarms.put(id.toString(), describe(id) + CLONE_ADVICE);
+          }
+        });
+    return alarms;
+  }
+
+  private void forEachSpan(BiConsumer<SpanId, Span> action) {
+    bridges
+        .spans()
+        .forEach(
+            (name, spans) ->
+                spans.forEach(span -> action.accept(new SpanId(name, span.realm()), span)));
   }
 
   private Map<String, String> misconfigured() {
@@ -39,18 +68,13 @@ final class BridgeAlarms {
 
   private Map<String, String> down() {
     Map<String, String> alarms = new TreeMap<>();
-    bridges
-        .spans()
-        .forEach(
-            (name, spans) -> {
-              for (Span span : spans) {
-                SpanId id = new SpanId(name, span.realm());
-                SpanState state = span.state();
-                if (state.needsAttention()) {
-                  alarms.put(id.toString(), describe(id) + " " + describe(state));
-                }
-              }
-            });
+    forEachSpan(
+        (id, span) -> {
+          SpanState state = span.state();
+          if (state.needsAttention()) {
+            alarms.put(id.toString(), describe(id) + " " + describe(state));
+          }
+        });
     return alarms;
   }
 
@@ -74,7 +98,7 @@ final class BridgeAlarms {
 
   private Map<String, String> losses() {
     Map<String, String> alarms = new TreeMap<>();
-    Instant oldest = Instant.now().minus(LOSS_ALARM);
+    Instant oldest = Instant.now().minus(HOLD);
     bridges
         .durableLosses()
         .forEach(
@@ -82,8 +106,13 @@ final class BridgeAlarms {
               if (total.at().isAfter(oldest)) {
                 alarms.put(
                     id.toString(),
-                    "%s has lost durable events, %d in total; latest at %s: %s"
-                        .formatted(describe(id), total.events(), total.at(), total.last()));
+                    describe(id)
+                        + " has lost durable events, "
+                        + total.events()
+                        + " in total; latest at "
+                        + total.at()
+                        + ": "
+                        + total.last());
               }
             });
     return alarms;

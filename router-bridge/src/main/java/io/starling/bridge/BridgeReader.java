@@ -248,9 +248,10 @@ final class BridgeReader {
     if (fields.find(name) instanceof Expression.Members) {
       findings.fault(
           fields.pointer(name),
-          ("must be the secret itself, as in \"%s\": \"...\"; it cannot name a file. To keep it"
-                  + " out of files, pipe the document to 'starling bridge load -'")
-              .formatted(name));
+          "must be the secret itself, as in \""
+              + name
+              + "\": \"...\"; it cannot name a file. To keep it out of files, pipe the"
+              + " document to 'starling bridge load -'");
       return;
     }
     String secret = fields.text(name, "");

@@ -41,6 +41,7 @@ final class Bridges {
   private final Dialer dialer;
   private final Places places;
   private final DurableLosses losses;
+  private final RunIds runs;
   private final Map<SpanId, Ledger> ledgers = new ConcurrentHashMap<>();
   private final Map<String, String> problems = new ConcurrentHashMap<>();
   private final Semaphore news = new Semaphore(0);
@@ -56,6 +57,7 @@ final class Bridges {
     this.node = node;
     this.dialer = new Dialer(settings);
     this.places = new Places(node);
+    this.runs = new RunIds(node);
     this.losses = new DurableLosses(node);
     node.secrets().follow(KIND, this::take);
   }
@@ -120,6 +122,9 @@ final class Bridges {
             close(present);
           }
         });
+    if (!wanted.isEmpty()) {
+      registerRun();
+    }
     keepPlaces(); // From which others go on now.
     Set<String> wantedNow = Set.copyOf(wanted.keySet());
     if (node.nodes().size() > 1) {
@@ -142,7 +147,12 @@ final class Bridges {
 
   private Span open(StoredBridge stored, SpanDocument realm) {
     SpanId id = new SpanId(stored.bridge().name(), realm.realm().text());
-    return Span.start(stored.bridge(), realm, saved(stored, id), ledger(id), node, dialer);
+    return Span.start(
+        stored.bridge(),
+        realm,
+        saved(stored, id),
+        ledger(id),
+        new Span.Services(node, dialer, runs));
   }
 
   private Map<String, String> saved(StoredBridge stored, SpanId id) {
@@ -177,12 +187,20 @@ final class Bridges {
   /** Returns the counters of a span, which this node keeps until the bridge is deleted. */
   Ledger ledger(SpanId id) {
     return ledgers.computeIfAbsent(
-        id, _ -> Ledger.reportingTo((description, events) -> losses.add(id, description, events)));
+        id, _ -> new Ledger((description, events) -> losses.add(id, description, events)));
   }
 
   /** Returns the durable events that bridges have lost, on any node. */
   Map<SpanId, DurableLosses.Total> durableLosses() {
     return losses.all();
+  }
+
+  private void registerRun() {
+    try {
+      runs.register();
+    } catch (RuntimeException full) {
+      LOG.atWarn().addKeyValue("error", full.getMessage()).log("cannot save the run id of bridges");
+    }
   }
 
   private void keepPlaces() {

@@ -9,6 +9,9 @@ interface Crossing {
   /** Subscribes or registers; the future fails if the router refuses. */
   CompletableFuture<?> begin();
 
+  /** Does periodic work; must not block. */
+  default void poll() {}
+
   /** Returns which event holds up the others and why; null if none does. */
   default @Nullable String blockage() {
     return null;

@@ -105,6 +105,16 @@ final class Crossings implements AutoCloseable {
     }
   }
 
+  /** Lets the active entries do their periodic work. */
+  void poll() {
+    for (Entry entry : entries) {
+      Crossing crossing = entry.crossing;
+      if (crossing != null && entry.handle != null) {
+        crossing.poll();
+      }
+    }
+  }
+
   /** Returns the entries that a router has refused or revoked, with the reasons. */
   Map<String, String> refused() {
     Map<String, String> refused = new TreeMap<>();

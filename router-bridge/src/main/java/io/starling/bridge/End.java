@@ -8,10 +8,9 @@ import io.starling.wamp.message.Receivers;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param receivers who gets the events that the bridge publishes there
  * @param clock that of its router, as far as it has told
  * @param messageSize the largest message that its router accepts
- * @param pace is told of the subscriptions whose events come from disk
+ * @param local null for the remote end
  */
 record End(
     WampClient client,
@@ -31,7 +30,7 @@ record End(
     Receivers receivers,
     InstantSource clock,
     long messageSize,
-    Consumer<Subscription> pace) {
+    @Nullable Local local) {
 
   /** Behind which event a subscription can begin again, in the details of events from disk. */
   static final String PLACE = "x_place";
@@ -45,31 +44,41 @@ record End(
   /** Where a router tells its time, in milliseconds since 1970, in the details of WELCOME. */
   private static final String TIME = "x_time";
 
-  /** The realms that an event or a call has passed, as a custom option. */
-  private static final String VIA = "x_via";
-
-  /** Ends a loop through routers that do not pass the option on, sooner or later. */
-  private static final int VIA_MAX = 8;
+  /**
+   * What only the local end has.
+   *
+   * @param pace is told of the subscriptions whose events come from disk
+   * @param onClone is told when a message comes from another cluster with this realm's id
+   */
+  record Local(Consumer<Subscription> pace, RunIds runs, Runnable onClone) {}
 
   /**
    * Returns the end of a client that has joined.
    *
-   * @param place names the realm when the router has no id for it
+   * @param name identifies the realm if the router has no id for it
+   * @param local null for the remote end
    */
-  static End of(WampClient client, String place, int messageSize, Consumer<Subscription> pace) {
+  static End of(WampClient client, String name, int messageSize, @Nullable Local local) {
     SessionInfo session =
         client
             .session()
-            .orElseThrow(() -> new IllegalStateException("the session has ended at once"));
+            .orElseThrow(() -> new IllegalStateException("the session ended immediately"));
     Object id = session.details().get(REALM_ID);
     long size =
         session.details().get(Relay.MESSAGE_SIZE) instanceof Long announced
             ? Math.min(announced, messageSize)
             : messageSize;
-    // Such a router does not tell either what an event has passed, so the bridge's own are refused.
+    // A router without ids does not pass on x_via either, so the bridge excludes its own user.
     return id == null
-        ? new End(client, place, exceptFor(session.authid()), clock(session), size, pace)
-        : new End(client, id, Receivers.ALL, clock(session), size, pace);
+        ? new End(client, name, exceptFor(session.authid()), clock(session), size, local)
+        : new End(client, id, Receivers.ALL, clock(session), size, local);
+  }
+
+  /** Has the local router read a subscription's history only as fast as its events cross. */
+  void pace(Subscription subscription) {
+    if (local != null) {
+      local.pace().accept(subscription);
+    }
   }
 
   private static InstantSource clock(SessionInfo session) {
@@ -90,24 +99,25 @@ record End(
    * @param attributes those that it has come with
    */
   @Nullable Map<String, Object> attributesTo(End other, Map<String, Object> attributes) {
-    List<Object> via = new ArrayList<>(via(attributes));
-    if (other.hasSeen(attributes) || via.size() >= VIA_MAX) {
+    Route route = Route.of(attributes);
+    if (other.hasSeen(attributes) || route.isTooLong()) {
       return null;
     }
-    via.add(realm);
     Map<String, Object> next = new HashMap<>(attributes);
     next.remove(PLACE);
     next.remove(MISSED);
-    next.put(VIA, via);
+    Optional<String> runId = local == null ? Optional.empty() : local.runs().own();
+    next.put(Route.OPTION, route.through(realm, runId).elements());
     return next;
   }
 
-  /** Returns whether an event or call with these custom options has been in this realm. */
+  /** Returns whether an event or call has been in this realm, and not just in a clone of it. */
   boolean hasSeen(Map<String, Object> attributes) {
-    return via(attributes).contains(realm);
-  }
-
-  private static List<?> via(Map<String, Object> attributes) {
-    return attributes.get(VIA) instanceof List<?> passed ? passed : List.of();
+    Route route = Route.of(attributes);
+    if (local != null && route.startsInCloneOf(realm, local.runs())) {
+      local.onClone().run();
+      return false;
+    }
+    return route.contains(realm);
   }
 }

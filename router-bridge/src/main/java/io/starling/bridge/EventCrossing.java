@@ -6,6 +6,7 @@ import io.starling.client.SubscribeRequest;
 import io.starling.client.Subscription;
 import io.starling.wamp.message.PublishOptions;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -23,29 +24,32 @@ final class EventCrossing implements Crossing, EventHandler {
   private static final String ID_PREFIX = "bridge:";
 
   private final Way way;
-  private final boolean isRetained;
+  private final @Nullable RetainedMirror mirror;
   private final @Nullable Progress progress;
   private final @Nullable DeadLetters deadLetters;
   private final Outbox outbox = new Outbox(Outbox.Timer.REAL);
 
   private EventCrossing(
-      Way way, boolean isRetained, @Nullable Progress progress, @Nullable DeadLetters deadLetters) {
+      Way way,
+      @Nullable Set<String> mirrored,
+      @Nullable Progress progress,
+      @Nullable DeadLetters deadLetters) {
     this.way = way;
-    this.isRetained = isRetained;
+    this.mirror = mirrored == null ? null : new RetainedMirror(way, mirrored, outbox::isCongested);
     this.progress = progress;
     this.deadLetters = deadLetters;
   }
 
   static EventCrossing live(Way way) {
-    return new EventCrossing(way, false, null, null);
+    return new EventCrossing(way, null, null, null);
   }
 
-  static EventCrossing retained(Way way) {
-    return new EventCrossing(way, true, null, null);
+  static EventCrossing retained(Way way, Set<String> mirrored) {
+    return new EventCrossing(way, mirrored, null, null);
   }
 
   static EventCrossing durable(Way way, Progress progress, @Nullable DeadLetters deadLetters) {
-    return new EventCrossing(way, false, progress, deadLetters);
+    return new EventCrossing(way, null, progress, deadLetters);
   }
 
   /** Subscribes. A backlog arrives first. */
@@ -55,13 +59,13 @@ final class EventCrossing implements Crossing, EventHandler {
         SubscribeRequest.to(way.names().from()).withMatch(way.names().match());
     End from = way.from();
     if (progress == null) {
-      return from.client().subscribe(isRetained ? request.withRetained() : request, this);
+      return from.client().subscribe(mirror == null ? request : request.withRetained(), this);
     }
     return from.client()
         .subscribe(request.withAfter(progress.resume(from.clock())), this)
         .thenApply(
             subscription -> {
-              from.pace().accept(subscription);
+              from.pace(subscription);
               return subscription;
             });
   }
@@ -83,6 +87,9 @@ final class EventCrossing implements Crossing, EventHandler {
       }
       advance.run();
     } else if (progress == null) {
+      if (mirror != null) {
+        mirror.crossing(event);
+      }
       outbox.add(new LiveEvent(way, event, options(event, next)));
     } else {
       next.put(ID, ID_PREFIX + event.publication());
@@ -93,7 +100,7 @@ final class EventCrossing implements Crossing, EventHandler {
   private PublishOptions options(Event event, Map<String, Object> attributes) {
     return PublishOptions.DEFAULT
         .withAcknowledge(true)
-        .withRetain(isRetained)
+        .withRetain(mirror != null)
         .withPassthru(event.details().passthru())
         .withAttributes(attributes);
   }
@@ -110,6 +117,13 @@ final class EventCrossing implements Crossing, EventHandler {
   public void discarded(Event event) {
     if (progress == null && !way.to().hasSeen(event.details().attributes())) {
       lose(LossCause.DISCONNECTED, event, 1, "still waiting at a disconnect");
+    }
+  }
+
+  @Override
+  public void poll() {
+    if (mirror != null) {
+      mirror.poll();
     }
   }
 

@@ -214,6 +214,11 @@ final class Outbox {
     }
   }
 
+  /** Returns whether events wait to be sent. */
+  synchronized boolean isCongested() {
+    return !waiting.isEmpty();
+  }
+
   /** Returns which event holds up the others and why; null if events flow. */
   synchronized @Nullable String blockage() {
     return blocker == null || blocker.refusal == null

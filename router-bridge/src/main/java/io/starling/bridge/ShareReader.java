@@ -60,8 +60,7 @@ final class ShareReader {
       String example = uri + (endsAtComponent(uri) ? "x" : ".x");
       findings.warn(
           fields.pointer("as"),
-          "%s becomes %s; end both uri and as with a dot"
-              .formatted(example, names.rename(example)));
+          example + " becomes " + names.rename(example) + "; end both uri and as with a dot");
     }
     return names;
   }

@@ -32,7 +32,7 @@ final class Span {
 
   private static final Duration STOP_MAX = Duration.ofSeconds(2);
 
-  /** How often refused subscriptions and registrations are retried. */
+  /** How often refused subscriptions and registrations are retried, and retained topics polled. */
   private static final Duration RETRY_PERIOD = Duration.ofSeconds(2);
 
   /** After an outage of this length, the remote side is tried less often. */
@@ -40,10 +40,14 @@ final class Span {
 
   private static final String NOT_YET = "not connected yet";
 
+  /** What all spans of a node use. */
+  record Services(FeatureContext node, Dialer dialer, RunIds runs) {}
+
   private final BridgeDocument bridge;
   private final SpanDocument shared;
   private final FeatureContext node;
   private final Dialer dialer;
+  private final RunIds runs;
   private final Ledger ledger;
   private final Positions positions;
   private final OutageCounter outage;
@@ -65,13 +69,13 @@ final class Span {
       SpanDocument shared,
       Map<String, String> saved,
       Ledger ledger,
-      FeatureContext node,
-      Dialer dialer) {
-    this.dialer = dialer;
+      Services services) {
+    this.dialer = services.dialer();
+    this.runs = services.runs();
     this.bridge = bridge;
     this.shared = shared;
     this.ledger = ledger;
-    this.node = node;
+    this.node = services.node();
     this.positions = new Positions(shared, saved, since);
     this.outage =
         new OutageCounter(
@@ -91,9 +95,8 @@ final class Span {
       SpanDocument shared,
       Map<String, String> saved,
       Ledger ledger,
-      FeatureContext node,
-      Dialer dialer) {
-    Span span = new Span(bridge, shared, saved, ledger, node, dialer);
+      Services services) {
+    Span span = new Span(bridge, shared, saved, ledger, services);
     span.thread.start();
     return span;
   }
@@ -150,10 +153,13 @@ final class Span {
         WampClient there = await(dialer.join(bridge, shared, all.listener(ledger.in())));
         WampClient here = await(joinLocally(inner, all.listener(ledger.out())))) {
       String remoteName = Urls.redact(bridge.urls().getFirst()) + " " + shared.remoteRealm();
-      addEntries(
-          all,
-          End.of(here, shared.realm().text(), Integer.MAX_VALUE, inner::pace),
-          End.of(there, remoteName, bridge.messageSize(), _ -> {}));
+      End.Local local = new End.Local(inner::pace, runs, ledger::cloneSeen);
+      End localEnd = End.of(here, shared.realm().text(), Integer.MAX_VALUE, local);
+      End remoteEnd = End.of(there, remoteName, bridge.messageSize(), null);
+      if (localEnd.realm().equals(remoteEnd.realm())) {
+        ledger.cloneSeen();
+      }
+      addEntries(all, localEnd, remoteEnd);
       outage.stop();
       all.begin();
       crossings = all;
@@ -163,6 +169,7 @@ final class Span {
           CompletableFuture.anyOf(here.closed(), there.closed()).thenRun(ended::countDown);
       while (!ended.await(RETRY_PERIOD.toMillis(), TimeUnit.MILLISECONDS)) {
         all.begin();
+        all.poll();
       }
       disconnected("the connection is lost: " + all.end());
     }
@@ -220,7 +227,7 @@ final class Span {
   private Crossing events(Way way, Share share, Direction direction, End here) {
     return switch (share.delivery()) {
       case LIVE -> EventCrossing.live(way);
-      case RETAINED -> EventCrossing.retained(way);
+      case RETAINED -> EventCrossing.retained(way, ledger.mirrored(direction, share.names()));
       case DURABLE ->
           EventCrossing.durable(
               way,

@@ -1,14 +1,12 @@
 package io.starling.router.broker;
 
 import io.starling.router.port.Retained;
+import io.starling.router.realm.Rules;
 import java.time.Duration;
 import java.util.Map;
 
 /** For how long an event is retained. */
 final class Retention {
-
-  /** The custom option of PUBLISH: seconds. Its name is Bondy's. */
-  private static final String TTL = "_retained_ttl";
 
   private Retention() {}
 
@@ -20,7 +18,7 @@ final class Retention {
    */
   static long millis(Map<String, Object> attributes, Duration limit) {
     long most = limit.toMillis();
-    if (!(attributes.get(TTL) instanceof Long seconds) || seconds <= 0) {
+    if (!(attributes.get(Rules.RETAINED_TTL) instanceof Long seconds) || seconds <= 0) {
       return most;
     }
     long wanted = Math.min(seconds, Duration.ofDays(36_500).toSeconds()) * 1_000L;

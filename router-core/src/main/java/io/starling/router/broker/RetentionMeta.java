@@ -26,7 +26,7 @@ import java.util.List;
  */
 final class RetentionMeta {
 
-  private static final String CLEAR_UP_TO = "starling.nodes.clear_retained";
+  static final String CLEAR_UP_TO = "starling.nodes.clear_retained";
 
   private final Rules rules;
   private final RetainedEvents retained;
@@ -49,6 +49,7 @@ final class RetentionMeta {
         "starling.retained.list",
         Signature.of(Argument.TEXT).optionally(Argument.DICT),
         this::list);
+    new RetentionMirrorMeta(rules, retained).addTo(procedures);
   }
 
   /** Answers with the topics of the events that a subscriber of everything would get. */

@@ -13,12 +13,14 @@ public final class ReservedUris {
   private static final List<String> NAMESPACES =
       List.of("wamp", "starling", "bondy", "com.bondy", "com.leapsight.bondy");
 
-  /** They tell only of what the caller may use, and change only what the caller has registered. */
+  /** They tell only of what the caller may use, and change only what the caller could replace. */
   private static final Set<Uri> FREE =
       Set.of(
           Uri.of("starling.procedure.list"),
           Uri.of("starling.procedure.describe"),
           Uri.of("starling.procedure.set_description"),
+          Uri.of("starling.retained.topics"),
+          Uri.of("starling.retained.withdraw"),
           Uri.of("starling.topic.list"),
           Uri.of("starling.topic.get"));
 

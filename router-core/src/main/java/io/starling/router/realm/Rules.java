@@ -30,7 +30,10 @@ import org.jspecify.annotations.Nullable;
 public final class Rules {
 
   /** The realms that an event or a call has passed; without it, bridges would send it round. */
-  private static final String VIA = "x_via";
+  public static final String VIA = "x_via";
+
+  /** How many seconds an event is retained; bridges pass it on with the event. */
+  public static final String RETAINED_TTL = "_retained_ttl";
 
   private final Loop loop;
   private final Permissions permissions;
@@ -210,6 +213,8 @@ public final class Rules {
   }
 
   private boolean isRelayed(String name) {
-    return name.equals(VIA) || settings.routing().relayCustomAttributes().contains(name);
+    return name.equals(VIA)
+        || name.equals(RETAINED_TTL)
+        || settings.routing().relayCustomAttributes().contains(name);
   }
 }

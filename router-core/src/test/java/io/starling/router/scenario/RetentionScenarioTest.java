@@ -219,12 +219,12 @@ class RetentionScenarioTest extends ScenarioTest {
             after 59900 ms
             A -> [32, 1, {'match': 'prefix', 'get_retained': true}, 'com.']
             A <- [33, 1, $sub]
-            A <- [36, $sub, *, {'topic': 'com.short', 'retained': true}, [1]]
-            A <- [36, $sub, *, {'topic': 'com.long', 'retained': true}, [2]]
+            A <- [36, $sub, *, {'topic': 'com.short', 'retained': true, '_retained_ttl': 60}, [1]]
+            A <- [36, $sub, *, {'topic': 'com.long', 'retained': true, '_retained_ttl': 'long'}, [2]]
             after 200 ms
             A -> [32, 2, {'match': 'prefix', 'get_retained': true}, 'com.']
             A <- [33, 2, $sub]
-            A <- [36, $sub, *, {'topic': 'com.long', 'retained': true}, [2]]
+            A <- [36, $sub, *, {'topic': 'com.long', 'retained': true, '_retained_ttl': 'long'}, [2]]
             """);
   }
 
@@ -256,7 +256,7 @@ class RetentionScenarioTest extends ScenarioTest {
             B -> [16, 5, {'retain': true, 'eligible_authrole': ['user']}, 'com.b', [5]]
             A -> [32, 1, {'match': 'prefix', 'get_retained': true}, 'com.']
             A <- [33, 1, $sub]
-            A <- [36, $sub, *, {'topic': 'com.a', 'retained': true}, [1]]
+            A <- [36, $sub, *, {'topic': 'com.a', 'retained': true, '_retained_ttl': 10}, [1]]
             A -> [34, 2, $sub]
             A <- [35, 2]
             after 10000 ms

@@ -1,0 +1,77 @@
+package io.starling.bridge;
+
+import io.starling.administration.feature.FeatureContext;
+import io.starling.documents.json.Json;
+import io.starling.security.token.SecretStore;
+import io.starling.security.token.SecretStore.Entry;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Random ids of the recent runs of this cluster's nodes. They tell this cluster from a clone of its
+ * disk, which has the same realm ids but draws other run ids.
+ *
+ * <p>Threads: safe for all; only one thread calls {@link #register}.
+ */
+final class RunIds {
+
+  private static final String KIND = "bridge-runs";
+  private static final String PREFIX = "run:";
+
+  /** How many runs of each node are remembered. */
+  private static final int KEPT = 100;
+
+  private final FeatureContext node;
+  private final Map<String, List<?>> byNode = new ConcurrentHashMap<>();
+  private volatile Optional<String> own = Optional.empty();
+
+  RunIds(FeatureContext node) {
+    this.node = node;
+    node.secrets().follow(KIND, changes -> changes.forEach(this::apply));
+  }
+
+  private void apply(SecretStore.Kept change) {
+    Entry after = change.after();
+    if (after != null && Json.read(after.value()) instanceof List<?> ids) {
+      byNode.put(after.id(), ids);
+    }
+  }
+
+  /** Returns whether an element of {@code x_via} is a run id. */
+  static boolean isRunId(Object element) {
+    return element instanceof String text && text.startsWith(PREFIX);
+  }
+
+  /** Draws and stores the id of this run, unless it has one. */
+  void register() {
+    if (own.isPresent()) {
+      return;
+    }
+    String id = PREFIX + HexFormat.of().toHexDigits(new SecureRandom().nextInt());
+    List<Object> ids = new ArrayList<>(byNode.getOrDefault(node.name(), List.of()));
+    ids.add(id);
+    String value = Json.write(ids.subList(Math.max(0, ids.size() - KEPT), ids.size()));
+    node.secrets()
+        .change(
+            writing -> {
+              writing.put(new Entry(node.masterRealm(), KIND, node.name(), value, null));
+              return true;
+            });
+    own = Optional.of(id);
+  }
+
+  /** Returns the id of this run; empty until it is stored. */
+  Optional<String> own() {
+    return own;
+  }
+
+  /** Returns whether a run id belongs to this cluster. */
+  boolean contain(Object id) {
+    return byNode.values().stream().anyMatch(ids -> ids.contains(id));
+  }
+}
