@@ -5,22 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.netty.buffer.Unpooled;
-import io.starling.administration.AdminProcedure;
-import io.starling.administration.feature.Feature;
-import io.starling.administration.feature.FeatureContext;
 import io.starling.client.InvocationHandler;
 import io.starling.client.RegisterRequest;
 import io.starling.client.WampClient;
 import io.starling.client.WampException;
-import io.starling.client.auth.Authentication;
 import io.starling.gateway.testing.SmallNode;
-import io.starling.router.Router;
-import io.starling.router.port.Authorizer;
 import io.starling.wamp.message.EncodedPayload;
 import io.starling.wamp.message.InvocationPolicy;
 import io.starling.wamp.message.SerializerFormat;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -29,7 +22,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -37,91 +29,24 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class ConsumersTest {
 
-  private static final String REALM =
-      """
-      realms:
-        - uri: shop
-          event_history: [{uri: com.shop., match: prefix, durable: true}]
-          authmethods: [anonymous, wampcra]
-          users:
-            - {username: ann, password: secret}
-          grants:
-            - {permissions: [wamp.subscribe, wamp.call, wamp.register], uri: com., match: prefix, roles: all}
-            - {permissions: [wamp.call], uri: starling.consumer., match: prefix, roles: [ann]}
-          sources: [{usernames: all, authmethod: anonymous, cidr: 0.0.0.0/0}, {usernames: all, authmethod: wampcra, cidr: 0.0.0.0/0}]
-      """;
-
-  private final FakeHistory history = new FakeHistory();
-  private SmallNode node;
-
-  @BeforeEach
-  void start() {
-    node = SmallNode.start(REALM, (_, context) -> new Fed(context));
-  }
+  private final ConsumerNode shop = new ConsumerNode();
+  private final FakeHistory history = shop.history;
 
   @AfterEach
   void stop() {
-    node.close();
-    history.close();
-  }
-
-  /** The feature, with other events. */
-  private final class Fed implements Feature {
-
-    private final ConsumerFeature feature;
-
-    Fed(FeatureContext context) {
-      feature = new ConsumerFeature(ConsumerSettings.DEFAULT, context);
-    }
-
-    @Override
-    public Authorizer authorizer(Authorizer rights) {
-      return feature.authorizer(rights);
-    }
-
-    @Override
-    public List<AdminProcedure> procedures() {
-      return feature.procedures();
-    }
-
-    @Override
-    public void start(Router router) {
-      feature.start(router, history);
-    }
-
-    @Override
-    public List<Measure> measures() {
-      return feature.measures();
-    }
-
-    @Override
-    public void stop() {
-      feature.stop();
-    }
-
-    @Override
-    public void close() {
-      feature.close();
-    }
+    shop.close();
   }
 
   private WampClient join() {
-    return node.join("shop", Authentication.anonymous());
+    return shop.join();
   }
 
   private WampClient joinAsAnn() {
-    return node.join("shop", Authentication.wampCra("ann", "secret"));
+    return shop.joinAs("ann");
   }
 
-  private static Object create(WampClient client, Object... more) {
-    Map<String, Object> document = new LinkedHashMap<>();
-    document.put("name", "billing");
-    document.put("topic", "com.shop.sold");
-    document.put("procedure", "com.billing.on_sold");
-    for (int i = 0; i < more.length; i += 2) {
-      document.put((String) more[i], more[i + 1]);
-    }
-    return client.call("starling.consumer.create", document).join().value();
+  private static void create(WampClient client, Object... more) {
+    ConsumerNode.call(client, "create", ConsumerNode.billing(more));
   }
 
   private Map<?, ?> told() {
@@ -203,7 +128,7 @@ class ConsumersTest {
     publish(1, 10);
     await().until(() -> done.size() == 10);
 
-    node = node.restart();
+    shop.restart();
     publish(11, 20);
     register(join(), invocation -> done.add(invocation.args().getFirst()));
 
@@ -248,7 +173,7 @@ class ConsumersTest {
 
     assertThat(SmallNode.outcome(join(), "com.billing.on_sold", 1))
         .startsWith("wamp.error.not_authorized");
-    node.joinAsRoot()
+    shop.root()
         .call(
             "starling.grant.create",
             "shop",
@@ -261,7 +186,7 @@ class ConsumersTest {
   @Test
   void aUserWhoWasMadeAnewHasNoConsumers() {
     create(joinAsAnn());
-    WampClient root = node.joinAsRoot();
+    WampClient root = shop.root();
     root.call("starling.user.delete", "shop", "ann").join();
     root.call("starling.user.add", "shop", Map.of("username", "ann", "password", "secret")).join();
     List<Object> done = new CopyOnWriteArrayList<>();
