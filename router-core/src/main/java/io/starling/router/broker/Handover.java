@@ -94,7 +94,7 @@ final class Handover {
         marks.forEachRemaining(missing::add);
         Place start =
             translated.withSince(place.unreadSince(missing)).in(target.history()).succeeding(place);
-        target.later(() -> then.accept(new EventPage(start, List.of(), 0)));
+        target.later(new EventPage(start, List.of(), 0), then, otherwise);
         return;
       }
       Mark mark = marks.next();

@@ -71,7 +71,8 @@ final class HistoryMeta {
         .memory()
         .forQuery(
             memory -> {
-              MetaCall charged = call.whenAnswered(memory::close);
+              MetaCall charged =
+                  call.whenAnswered(() -> tails.memory().releaseAfterAnswer(memory, call.caller()));
               charged.attempt(() -> read(charged, view, query, procedures));
             },
             call::refuse);

@@ -134,9 +134,9 @@ final class HistoryPages {
         });
   }
 
-  /** Runs a task on the loop after the current one. */
-  void later(Runnable task) {
-    loop.post(loop, task::run, 0);
+  /** Delivers a page after the loop's current task. */
+  void later(EventPage page, Consumer<EventPage> then, Consumer<Refusal> otherwise) {
+    loop.post(loop, new Outcome<>(page, null, then, otherwise), 0);
   }
 
   /** Finds out whether any log of this history has one of a position's sequences. */

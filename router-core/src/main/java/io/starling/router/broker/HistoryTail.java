@@ -74,7 +74,12 @@ final class HistoryTail extends Timer {
     private void fetch(Reservation memory) {
       heardBefore = heard;
       pages.next(
-          place, ReadMemory.closing(memory, this::read), ReadMemory.closing(memory, this::failed));
+          place,
+          page -> {
+            read(page); // If this throws, the failure is reported to the other callback.
+            pages.memory().release(memory, page.bytes());
+          },
+          ReadMemory.closing(memory, this::failed));
     }
 
     private void read(EventPage page) {

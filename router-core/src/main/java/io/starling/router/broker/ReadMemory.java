@@ -1,6 +1,8 @@
 package io.starling.router.broker;
 
 import io.starling.router.loop.Loop;
+import io.starling.router.loop.Peer;
+import io.starling.router.loop.Timer;
 import io.starling.router.meta.Refusal;
 import io.starling.router.port.MemoryAccount;
 import io.starling.router.port.MemoryHolder;
@@ -22,6 +24,9 @@ record ReadMemory(Loop loop, Uri realm) {
 
   /** A page is in memory as it was read, as it is decoded, and as it is sent; replicas add one. */
   private static final int FORMS_OF_PAGE = 4;
+
+  /** Reads of this size are paced; see {@link #release}. */
+  private static final long LARGE_BYTES = 256 << 10;
 
   /** Returns the size of a page without its last event. All nodes together fill it. */
   long pageBytes() {
@@ -63,6 +68,31 @@ record ReadMemory(Loop loop, Uri realm) {
     } else {
       then.accept(granted.resultNow());
     }
+  }
+
+  /**
+   * Releases the memory of a read whose events were queued for clients. The transport counts what
+   * is queued only when it flushes. So a large read holds its memory until the next timer tick, or
+   * the waiting reads would all queue their events before the transport could limit them.
+   */
+  void release(Reservation memory, long sentBytes) {
+    if (sentBytes < LARGE_BYTES) {
+      memory.close();
+      return;
+    }
+    Timer release =
+        new Timer() {
+          @Override
+          public void expired(long nowNanos) {
+            memory.close();
+          }
+        };
+    loop.timers().schedule(release, loop.now() + 1);
+  }
+
+  /** Releases the memory of a query once its answer is in the caller's queue. */
+  void releaseAfterAnswer(Reservation memory, Peer caller) {
+    loop.post(loop, () -> release(memory, caller.link().queuedBytes()), 0);
   }
 
   /** Returns a callback that releases memory after it has run. */

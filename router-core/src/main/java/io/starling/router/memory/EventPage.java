@@ -44,6 +44,11 @@ public record EventPage(Place start, List<PlacedEvent> events, long missed) {
     return merge.page();
   }
 
+  /** Returns about how much memory the events take. */
+  public long bytes() {
+    return events.stream().mapToLong(placed -> placed.event().bytes()).sum();
+  }
+
   /** Drops the excess of unknown sequences, keeping those that were read most recently. */
   private static Place pruned(Place place, Set<Long> known) {
     if (place.numbers().size() <= UNKNOWN_SEQUENCES_MAX) {

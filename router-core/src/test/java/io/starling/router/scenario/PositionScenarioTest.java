@@ -301,6 +301,18 @@ class PositionScenarioTest extends ScenarioTest {
   }
 
   @Test
+  void aLargePageHoldsItsMemoryUntilTheTransportHasSeenIt() {
+    keep(WIDE);
+    play("P -> [16, 1, {}, 'com.shop.orders', ['%s']]".formatted("x".repeat(300_000)));
+
+    assertThat(read(WIDE, Place.START).events).hasSize(1);
+
+    assertThat(budget().used()).isPositive();
+    play("after 20 ms");
+    assertThat(budget().used()).isZero();
+  }
+
+  @Test
   void queriesWaitForTheMemoryBudgetAndReleaseItHoweverTheyEnd() {
     keep(WIDE);
     publish(ORDERS, 1);
