@@ -166,6 +166,9 @@ function Edit({
   const [before] = useState<Record<string, unknown>>({ ...history })
   const [after, setAfter] = useState<Record<string, unknown>>({ match: 'exact', durable: true, ...before })
   const set = (key: string, value: unknown) => setAfter({ ...after, [key]: value })
+  // The node refuses these two for a history in memory, and the form hides them.
+  const { copies: _copies, full: _full, ...common } = after
+  const setDurable = (durable: boolean) => setAfter({ ...common, durable })
   const bound = (key: string) => ({
     value: String(after[key] || ''),
     onInput: (text: string) => set(key, Number(text) || text || null),
@@ -198,7 +201,7 @@ function Edit({
           label="Kept"
           of={PLACES}
           value={String(after.durable)}
-          onChoose={(text) => set('durable', text === 'true')}
+          onChoose={(text) => setDurable(text === 'true')}
         />
       )}
       <Text label="Most events" {...bound('events')} />
