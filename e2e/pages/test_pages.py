@@ -299,13 +299,13 @@ def test_an_order_waits_for_a_worker(terminal, language, program_of):
 
 
 def test_every_snippet_is_tried():
-    """TlsPageTest has those of docs/tls.md, EdgePageTest those of docs/edge.md, JavaClientPageTest those in Java and XML."""
+    """TlsPageTest has those of docs/tls.md, EdgePageTest and test_edge_page.py those of docs/edge.md, JavaClientPageTest those in Java and XML."""
     tried = collections.Counter({
         ('README.md', 'sh'): 4, ('README.md', 'js'): 1, ('README.md', 'python'): 1, ('docs/cli.md', 'sh'): 3, ('docs/administration.md', 'sh'): 2, ('docs/operations.md', 'sh'): 1,
         ('docs/clients.md', 'html'): 1, ('docs/clients.md', 'js'): 1, ('docs/logins.md', 'js'): 1, ('docs/logins.md', 'python'): 3, ('docs/cluster.md', 'sh'): 2, ('docs/store.md', 'sh'): 1,
         ('docs/features.md', 'sh'): 1, ('docs/tls.md', 'sh'): 2, ('docs/tls.md', 'nginx'): 1, ('docs/agents.md', 'js'): 1, ('docs/agents.md', 'python'): 1,
         ('docs/consumers.md', 'sh'): 1, ('docs/consumers.md', 'js'): 1, ('docs/consumers.md', 'python'): 1,
         ('docs/kafka.md', 'sh'): 2, ('docs/kafka.md', 'json'): 1, ('docs/durable-events.md', 'js'): 1, ('docs/durable-events.md', 'python'): 1, ('docs/tracing.md', 'js'): 1, ('docs/tracing.md', 'python'): 1,
-        ('docs/edge.md', 'json'): 1})
+        ('docs/edge.md', 'json'): 2, ('docs/edge.md', 'sh'): 3})
     found = collections.Counter((each.page, each.language) for each in all_snippets() if each.language not in ('yaml', 'java', 'xml'))
     assert found == tried, 'a snippet without a test'

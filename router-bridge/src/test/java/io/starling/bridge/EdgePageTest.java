@@ -32,12 +32,13 @@ class EdgePageTest {
   private static String block(String language) throws IOException {
     String page = Files.readString(Path.of("../docs/edge.md"));
     String begin = "```" + language + "\n";
-    int start = page.indexOf(begin) + begin.length();
+    int start =
+        page.indexOf(begin, page.indexOf("## Connect to a secured centre")) + begin.length();
     return page.substring(start, page.indexOf("```", start));
   }
 
   @Test
-  void theFirstBridgeDoesWhatThePageSays() throws Exception {
+  void theBridgeToASecuredCentreDoesWhatThePageSays() throws Exception {
     String realm =
         block("yaml")
                 .replace(

@@ -766,6 +766,8 @@ class ConfigurationsTest {
             bridges:
               files: []
               backlog: 16MiB
+              ping-interval: 10s
+              ping-timeout: 5s
             telemetry:
               headers: {}
               sample: 0.01
