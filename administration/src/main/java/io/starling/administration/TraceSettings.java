@@ -16,15 +16,15 @@ public record TraceSettings(
             min = "1",
             max = "10000",
             doc =
-                "Messages a second that a [trace](troubleshooting.md) has from each node. It tells"
-                    + " how many it leaves out.")
+                "Maximum number of messages per second that each node sends to a"
+                    + " [trace](troubleshooting.md). The node reports how many it skipped.")
         int rate,
     @Key(
             name = "trace-time",
             fallback = "10m",
             min = "1s",
             max = "1d",
-            doc = "Longest time of a trace.")
+            doc = "Maximum duration of a trace.")
         Duration time,
     @Key(
             name = "traces-per-realm",

@@ -16,8 +16,8 @@ public record EventSettings(
             min = "1MiB",
             max = "64GiB",
             doc =
-                "Memory for events that wait for the disk. Publications to durable topics are"
-                    + " refused while it is full.")
+                "Memory for events waiting to be written to disk. While it is full,"
+                    + " publications to durable topics are refused.")
         long queueSize,
     @Key(
             bytes = true,
@@ -26,8 +26,8 @@ public record EventSettings(
             max = "1024GiB",
             zero = "none",
             doc =
-                "Free space below which publications to durable topics are refused, so that the"
-                    + " node's other data has room.")
+                "Free disk space reserved for the node's other data. Below it,"
+                    + " publications to durable topics are refused.")
         long spaceLeft) {
 
   /** The defaults. */

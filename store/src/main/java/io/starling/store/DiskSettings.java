@@ -13,16 +13,15 @@ public record DiskSettings(
     @Key(
             fallback = "refuse",
             doc =
-                "With a damaged store, the node refuses to start, or goes on with"
-                    + " [what was there before the"
-                    + " damage](store.md#repair-a-damaged-store).")
+                "What to do if the store is damaged: refuse to start, or continue with"
+                    + " [the data before the damage](store.md#repair-a-damaged-store).")
         OnDamage onDamage,
     @Key(
             bytes = true,
             fallback = "64MiB",
             min = "1MiB",
             max = "4GiB",
-            doc = "Growth of the log after which the store writes a checkpoint.")
+            doc = "Log growth after which the store writes a checkpoint.")
         long checkpointSize) {
 
   /** The defaults. */

@@ -28,24 +28,24 @@ import org.jspecify.annotations.Nullable;
 public record ClusterSettings(
     @Key(
             unset = "the node is alone",
-            doc = "Name of the cluster. Nodes of another cluster are refused.")
+            doc = "The cluster's name. Nodes of other clusters are refused.")
         @Nullable String name,
     @Key(
             unset = "none, which takes `tls`",
             doc =
-                "Secret that all nodes of the cluster share, at least 16"
-                    + " characters. To change it, write two lines, the new secret first.")
+                "Secret shared by all nodes, at least 16 characters long. To rotate it,"
+                    + " write two lines, with the new secret first.")
         @Nullable Secret secret,
     @Key(
             unset = "the nodes make certificates themselves",
-            doc = "Certificates that the nodes show each other.")
+            doc = "Certificates with which nodes authenticate each other.")
         @Nullable Tls tls,
     @Key(
             fallback = "[]",
             doc =
-                "Addresses of other nodes: `HOST[:PORT]`, which stands for all"
-                    + " addresses of the name, or an SRV record that begins with `_`. The"
-                    + " list may contain this node.")
+                "Addresses of other nodes. Each is `HOST[:PORT]`, which stands for all of"
+                    + " the host's addresses, or an SRV record that starts with `_`. The list"
+                    + " can include this node.")
         List<String> join,
     @Key(
             unset = "the address that its connections come from",
@@ -57,17 +57,17 @@ public record ClusterSettings(
             min = "1ms",
             max = "1h",
             doc =
-                "Longest time that a starting node waits without a word from the others before it"
-                    + " lets clients in.")
+                "How long a starting node waits for a response from other nodes before it"
+                    + " accepts clients.")
         Duration waitForOthers,
     @Key(
             fallback = "2",
             min = "1",
             max = "128",
             doc =
-                "Number of nodes that have an administrator's change on disk when"
-                    + " it is answered. If so many cannot be reached within 5 s,"
-                    + " the answer says so.")
+                "Number of nodes that must write an administrative change to disk before"
+                    + " it is acknowledged. If fewer confirm it within 5 s, the response says"
+                    + " so.")
         int acknowledge,
     @Key(name = "link", doc = "The links to other nodes.") Limits limits) {
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._-]{1,64}");
@@ -158,15 +158,13 @@ public record ClusterSettings(
    * @param authority a PEM file with the authority that all nodes' certificates come from
    */
   public record Tls(
-      @Key(doc = "PEM file with the node's certificate and its intermediate certificates.")
-          Path certificate,
-      @Key(doc = "PEM file with its private key (PKCS#8).") Path key,
+      @Key(doc = "PEM file with the node's certificate chain.") Path certificate,
+      @Key(doc = "PEM file with the node's private key (PKCS#8).") Path key,
       @Key(
               name = "ca",
               doc =
-                  "PEM file with the authority that issues the certificates of all"
-                      + " nodes. Any holder of such a certificate may join, unless `secret`"
-                      + " is set as well.")
+                  "PEM file with the authority that issues all nodes' certificates. Any"
+                      + " holder of such a certificate can join, unless `secret` is also set.")
           Path authority) {}
 
   /**
@@ -187,31 +185,31 @@ public record ClusterSettings(
               min = "64KiB",
               max = "4GiB",
               doc =
-                  "Most bytes queued for another node. Above it, events for that"
-                      + " node are dropped and calls refused. Answers are always sent; the"
-                      + " link ends at four times this size.")
+                  "Maximum bytes queued for another node. Above it, events for that node"
+                      + " are dropped and calls are refused. Responses are always sent, and the"
+                      + " link closes at four times this size.")
           long queueBytes,
       @Key(
               fallback = "2s",
               min = "100ms",
               max = "10m",
               doc =
-                  "Silence after which another node gets no new calls; after twice"
-                      + " this time it counts as lost.")
+                  "Silence after which another node gets no new calls. After twice this"
+                      + " time, it is considered lost.")
           Duration silence,
       @Key(
               fallback = "5s",
               min = "10ms",
               max = "10m",
-              doc = "Longest time until both nodes have proven who they are.")
+              doc = "Timeout for two nodes to authenticate each other.")
           Duration handshakeTimeout,
       @Key(
               fallback = "64",
               min = "0",
               max = "100000",
               doc =
-                  "Most links that the node carries for others at a time, since they"
-                      + " cannot connect to each other.")
+                  "Maximum number of links that this node relays between nodes that cannot"
+                      + " connect directly.")
           int tunnels) {
 
     /** The defaults. */

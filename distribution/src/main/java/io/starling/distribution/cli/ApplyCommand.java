@@ -24,10 +24,11 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "apply",
     description =
-        "Makes realms match a file, each in one step, and prints the changes. Nothing is changed"
-            + " when something in the file is wrong. It is YAML or JSON: a realm, a list of realms,"
-            + " or an object with a list 'realms'; separate several of these with ---. What the"
-            + " file does not name stays as it is.")
+        "Changes realms to match a YAML or JSON file, each in one atomic step,"
+            + " and prints the changes. If the file is invalid, nothing changes. The"
+            + " file contains a realm, a list of realms, or an object with a list"
+            + " 'realms'; separate several documents with ---. Anything that the file"
+            + " does not mention is kept.")
 class ApplyCommand implements Callable<Integer> {
   private static final String[] COLUMNS = {"realm", "action", "kind", "name", "changes"};
 
@@ -46,11 +47,12 @@ class ApplyCommand implements Callable<Integer> {
   @Option(
       names = "--prune",
       description =
-          "Also removes users, groups, sources and grants that are not in the file, and takes"
-              + " settings back to their defaults. Users keep passwords, and stay disabled.")
+          "Also deletes users, groups, sources and grants that are not in the file,"
+              + " and resets omitted settings to their defaults. Users keep their"
+              + " passwords, and disabled users stay disabled.")
   private boolean prune;
 
-  @Parameters(paramLabel = "FILE", description = "- for standard input.")
+  @Parameters(paramLabel = "FILE", description = "The file, or - for standard input.")
   private Path file = Path.of("");
 
   ApplyCommand(Terminal terminal) {

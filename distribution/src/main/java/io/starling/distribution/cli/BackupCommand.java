@@ -23,9 +23,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code starling backup}. */
-@Command(
-    name = "backup",
-    description = "Makes and restores backups of realms and all that belongs to them.")
+@Command(name = "backup", description = "Creates and restores backups of realms.")
 final class BackupCommand {
   private final Terminal terminal;
 
@@ -33,20 +31,18 @@ final class BackupCommand {
     this.terminal = terminal;
   }
 
-  @Command(
-      name = "create",
-      description = "Makes a running node write a backup into its folder of backups.")
+  @Command(name = "create", description = "Creates a backup in a running node's backup folder.")
   int create(
       @Mixin AdminOptions admin,
       @Option(
               names = "--realm",
               paramLabel = "URI",
-              description = "Only this realm; may be given several times.")
+              description = "Includes only this realm. Repeatable.")
           @Nullable List<String> realms,
       @Parameters(
               paramLabel = "NAME",
               arity = "0..1",
-              description = "The name of the file; by default it contains the time.")
+              description = "The backup's file name. The default contains the current time.")
           @Nullable String name) {
     return admin.run(
         "backup.create", List.of(AdminOptions.given("filename", name, "realms", realms)));
@@ -57,9 +53,7 @@ final class BackupCommand {
     return admin.run("backup.list", List.of(), "filename", "timestamp", "bytes");
   }
 
-  @Command(
-      name = "status",
-      description = "Makes a running node read a backup, and tells whether it is complete.")
+  @Command(name = "status", description = "Verifies that a backup on a running node is complete.")
   int status(@Mixin AdminOptions admin, @Parameters(paramLabel = "NAME") String name) {
     return admin.run("backup.status", List.of(name));
   }
@@ -74,7 +68,7 @@ final class BackupCommand {
       @Option(
               names = "--realm",
               paramLabel = "URI",
-              description = "Only this realm; may be given several times.")
+              description = "Includes only this realm. Repeatable.")
           @Nullable List<String> realms,
       @Parameters(paramLabel = "NAME") String name) {
     Rows rows = admin.rows("realm", "action", "kind", "name");
@@ -100,9 +94,11 @@ final class BackupCommand {
       @Option(
               names = "--realm",
               paramLabel = "URI",
-              description = "Only this realm; may be given several times.")
+              description = "Includes only this realm. Repeatable.")
           @Nullable List<String> realms,
-      @Option(names = "--force", description = "Replaces the realms that the data directory has.")
+      @Option(
+              names = "--force",
+              description = "Replaces realms that already exist in the data directory.")
           boolean force,
       @Parameters(paramLabel = "FILE") Path file) {
     EffectiveConfiguration effective = configuration.load();

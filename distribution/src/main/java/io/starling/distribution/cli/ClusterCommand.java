@@ -12,9 +12,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code starling cluster}. */
-@Command(
-    name = "cluster",
-    description = "Shows the cluster that a node is in, and removes nodes from it.")
+@Command(name = "cluster", description = "Shows a node's cluster, and removes nodes from it.")
 final class ClusterCommand {
   private static final List<String> HEADING =
       List.of("NODE", "STATE", "ADDRESS", "VERSION", "UP", "SESSIONS", "LINK", "BEHIND", "CLOCK");
@@ -30,8 +28,7 @@ final class ClusterCommand {
   @Command(
       name = "status",
       description =
-          "Shows the nodes of the cluster as one of them sees them, the one with the star, and"
-              + " problems to solve.")
+          "Shows the cluster's nodes and problems, as seen by the node marked with" + " a star.")
   int status(@Mixin AdminOptions admin) {
     try (AdminOptions.Session session = admin.session()) {
       Object status = session.call("cluster.status", List.of(), Map.of());
@@ -44,9 +41,7 @@ final class ClusterCommand {
     return ExitCode.DONE;
   }
 
-  @Command(
-      name = "members",
-      description = "Shows the nodes that belong to the cluster, whether they run or not.")
+  @Command(name = "members", description = "Lists the cluster's members, including stopped ones.")
   int members(@Mixin AdminOptions admin) {
     try (AdminOptions.Session session = admin.session()) {
       Object members = session.call("cluster.members", List.of(), Map.of());
@@ -64,8 +59,8 @@ final class ClusterCommand {
   @Command(
       name = "forget",
       description =
-          "Removes a node from the cluster that is down and does not come back. It can join again"
-              + " with an empty data directory only.")
+          "Removes a permanently lost node from the cluster. It can rejoin only"
+              + " with an empty data directory.")
   int forget(
       @Mixin AdminOptions admin,
       @Parameters(paramLabel = "NODE", description = "The node's name or id.") String node) {

@@ -42,20 +42,20 @@ final class ConfigCommand implements Runnable {
   @Command(
       name = "check",
       description =
-          "Says whether a configuration file is right, with the certificates that it names, or all"
-              + " that is wrong with it.")
+          "Validates a configuration file and the certificates that it names, and"
+              + " lists all errors.")
   static final class Check implements Callable<Integer> {
     private final Terminal terminal;
 
     @Parameters(paramLabel = "FILE", description = "The configuration file.")
     private Path file = Path.of("");
 
-    @Option(names = "--strict", description = "Takes unknown keys of realms for errors.")
+    @Option(names = "--strict", description = "Treats unknown realm keys as errors.")
     private boolean strict;
 
     @Option(
         names = "--environment",
-        description = "Has variables of the environment override the file, as a node does.")
+        description = "Applies environment variable overrides, as a node does.")
     private boolean environment;
 
     Check(Terminal terminal) {
@@ -86,8 +86,8 @@ final class ConfigCommand implements Runnable {
   @Command(
       name = "show",
       description =
-          "Shows the configuration that 'starling start' would have with the same options, and"
-              + " where each value comes from.")
+          "Shows the configuration that 'starling start' would use with the same"
+              + " options, and each value's source.")
   static final class Show implements Callable<Integer> {
     private final Terminal terminal;
 
@@ -112,8 +112,8 @@ final class ConfigCommand implements Runnable {
   @Command(
       name = "reload",
       description =
-          "Has a running node read its configuration and certificates again, as SIGHUP does. It"
-              + " prints the keys that wait for a restart.")
+          "Reloads a running node's configuration and certificates, as SIGHUP does,"
+              + " and prints the keys that need a restart.")
   static final class Reload implements Callable<Integer> {
     private final Terminal terminal;
 
@@ -123,8 +123,8 @@ final class ConfigCommand implements Runnable {
         names = "--socket",
         paramLabel = "FILE",
         description =
-            "Asks the node on this machine that was started with this --reload-socket, without a"
-                + " login.")
+            "Contacts the local node that was started with this --reload-socket."
+                + " Needs no login.")
     private @Nullable Path socket;
 
     Reload(Terminal terminal) {

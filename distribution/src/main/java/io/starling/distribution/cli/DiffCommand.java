@@ -6,8 +6,8 @@ import picocli.CommandLine.Command;
 @Command(
     name = "diff",
     description =
-        "Prints the changes that 'apply' would make, and makes none. The exit code is 0 when"
-            + " nothing differs, and 1 when something does.")
+        "Prints the changes that 'apply' would make, without making them. Exits"
+            + " with code 0 if there are none, and 1 otherwise.")
 final class DiffCommand extends ApplyCommand {
 
   DiffCommand(Terminal terminal) {

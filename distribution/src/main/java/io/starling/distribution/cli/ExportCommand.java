@@ -13,9 +13,7 @@ import picocli.CommandLine.Parameters;
 /** {@code starling export}. */
 @Command(
     name = "export",
-    description =
-        "Prints realms with everything that belongs to them, as YAML for 'apply'; with --json as"
-            + " JSON.")
+    description = "Prints complete realms as YAML that 'apply' accepts. Use --json for" + " JSON.")
 final class ExportCommand implements Callable<Integer> {
   /** The lists of a realm, and the keys of their objects' names. */
   private static final Map<String, String> LISTS = new LinkedHashMap<>();
@@ -33,13 +31,13 @@ final class ExportCommand implements Callable<Integer> {
 
   @Option(
       names = "--secrets",
-      description = "Also prints the stored forms of passwords, which are secret.")
+      description = "Includes password records, which you must keep secret.")
   private boolean secrets;
 
   @Parameters(
       paramLabel = "REALM",
       arity = "0..*",
-      description = "Prints only these realms; default all.")
+      description = "The realms to export. Default: all.")
   private List<String> realms = List.of();
 
   ExportCommand(Terminal terminal) {

@@ -9,9 +9,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code starling history}. */
-@Command(
-    name = "history",
-    description = "Lists, sets, deletes and clears histories: which events a realm stores.")
+@Command(name = "history", description = "Lists, sets, deletes and clears event histories.")
 final class HistoryCommand {
   private static final String[] COLUMNS = {
     "uri",
@@ -37,7 +35,7 @@ final class HistoryCommand {
         names = "--match",
         paramLabel = "exact|prefix|wildcard",
         defaultValue = "exact",
-        description = "How topics match; default exact.")
+        description = "The match policy for topics. Default: exact.")
     private String match = "";
 
     List<Object> name() {
@@ -48,42 +46,47 @@ final class HistoryCommand {
   @Command(
       name = "set",
       description =
-          "Stores the events of a topic or pattern, or changes how many: options that you leave out"
-              + " stay as they are.")
+          "Creates or changes the history of a topic or pattern. Omitted options"
+              + " keep their values.")
   int set(
       @Mixin AdminOptions admin,
       @Mixin Said history,
-      @Option(names = "--events", paramLabel = "NUMBER", description = "Most events.")
+      @Option(names = "--events", paramLabel = "NUMBER", description = "Maximum number of events.")
           @Nullable Integer events,
       @Option(
               names = "--size",
               paramLabel = "SIZE",
-              description = "Memory for the events, or room on disk, such as 64MiB.")
+              description = "Memory or disk space for the events, such as 64MiB.")
           @Nullable String size,
       @Option(
               names = "--time",
               paramLabel = "TIME",
-              description = "How long an event is stored, such as 12h or 7d; off for no limit.")
+              description =
+                  "How long to keep each event, such as 12h or 7d, or 'off' for no limit.")
           @Nullable String time,
       @Option(
               names = "--durable",
               negatable = true,
-              description = "Whether the events are on disk, and outlive the node.")
+              description = "Stores the events on disk, so that they survive a restart.")
           @Nullable Boolean durable,
       @Option(
               names = "--copies",
               paramLabel = "NUMBER",
-              description = "On how many nodes each durable event is.")
+              description = "Number of nodes that store each durable event.")
           @Nullable Integer copies,
       @Option(
               names = "--copies-missing",
               paramLabel = "accept|refuse",
-              description = "Whether publications are accepted while fewer nodes can have them.")
+              description =
+                  "Whether to accept publications while fewer nodes than --copies can store"
+                      + " them.")
           @Nullable String copiesMissing,
       @Option(
               names = "--full",
               paramLabel = "drop_oldest|refuse",
-              description = "What gives way at a bound while consumers have yet to do the events.")
+              description =
+                  "What to do when the history is full of events that consumers have not"
+                      + " processed.")
           @Nullable String full) {
     return admin.run(
         "history.set",
@@ -103,12 +106,12 @@ final class HistoryCommand {
 
   @Command(
       name = "list",
-      description = "Lists the histories of a realm, and what all nodes have stored.")
+      description = "Lists a realm's histories, with their cluster-wide totals.")
   int list(@Mixin AdminOptions admin, @Parameters(paramLabel = "REALM") String realm) {
     return admin.list("history.list", List.of(realm), Map.of(), null, COLUMNS);
   }
 
-  @Command(name = "get", description = "Shows a history, and what all nodes have stored.")
+  @Command(name = "get", description = "Shows a history, with its cluster-wide totals.")
   int get(@Mixin AdminOptions admin, @Mixin Said history) {
     return admin.run("history.get", history.name());
   }
@@ -120,7 +123,7 @@ final class HistoryCommand {
 
   @Command(
       name = "clear",
-      description = "Forgets the events of a history, on all nodes; prints how many there were.")
+      description = "Deletes a history's events on all nodes, and prints their number.")
   int clear(@Mixin AdminOptions admin, @Mixin Said history) {
     return admin.run("history.clear", history.name());
   }

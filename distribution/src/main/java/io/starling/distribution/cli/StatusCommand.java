@@ -15,8 +15,8 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "status",
     description =
-        "Shows the state of a running node: version, listeners, sessions, messages per second,"
-            + " memory, and problems to solve. It measures for one second.")
+        "Shows a running node's version, listeners, sessions, message rates,"
+            + " memory and problems. Rates are measured over one second.")
 final class StatusCommand implements Callable<Integer> {
   private static final Duration LOOK = Duration.ofSeconds(1);
   private static final String STATUS = "node.status";

@@ -33,9 +33,7 @@ public record LimitSettings(
             min = "1MiB",
             max = "1024GiB",
             zero = "a sixteenth of the heap",
-            doc =
-                "Memory for documents that administrators upload in parts, until"
-                    + " they apply them.")
+            doc = "Memory for documents that have been uploaded in parts and not yet" + " applied.")
         ByteSize uploadSize,
     @Key(
             fallback = "80",
@@ -43,9 +41,9 @@ public record LimitSettings(
             max = "99",
             zero = "never",
             doc =
-                "Percent of the heap that are in use after a garbage collection, from"
-                    + " which on the node refuses new sessions. Above it, the node slows"
-                    + " publishers, and then closes the sessions that take most.")
+                "Heap usage after garbage collection, in percent, at which the node"
+                    + " refuses new sessions. At higher usage, it throttles publishers, and"
+                    + " then closes the sessions that use the most memory.")
         int memoryShort,
     @Key(inline = true, doc = "What administrators see of messages.") TraceSettings traces,
     @Key(inline = true, doc = "The number of event histories.") HistoryLimits histories,
@@ -55,9 +53,9 @@ public record LimitSettings(
             min = "1s",
             max = "1d",
             doc =
-                "Time that an HTTP connection stays open between requests. It must"
-                    + " be longer than that of a load balancer in front, or the balancer"
-                    + " answers some requests with 502.")
+                "How long an HTTP connection stays open between requests. It must exceed"
+                    + " your load balancer's idle timeout, or the load balancer will answer"
+                    + " some requests with 502.")
         Duration httpIdleTimeout,
     @Key(inline = true, doc = "How many connections there may be.") ConnectionLimits connections,
     @Key(
@@ -65,13 +63,13 @@ public record LimitSettings(
             min = "100ms",
             max = "1h",
             zero = "do not wait",
-            doc = "Time for open calls to end when the node stops.")
+            doc = "How long open calls have to finish when the node stops.")
         Duration drainTimeout,
     @Key(
             fallback = "false",
             doc =
-                "Sends GOODBYE to clients when the node stops. Several client"
-                    + " libraries then stay away for good; without it they reconnect.")
+                "Sends GOODBYE to clients when the node stops. Several client libraries"
+                    + " never reconnect after GOODBYE.")
         boolean drainGoodbye) {
 
   /** Refuses what contradicts itself. */

@@ -11,16 +11,16 @@ public record ForwardSettings(
     @Key(
             fallback = "[]",
             doc =
-                "Networks whose services requests may be forwarded to, besides public addresses. In"
-                    + " development mode this machine is one.")
+                "Private networks that requests can be forwarded to, in addition to"
+                    + " public addresses. Development mode includes this machine.")
         List<Cidr> allow,
     @Key(
             unset = "`gateway.body-size`",
             min = "1KiB",
             max = "1GiB",
             doc =
-                "Longest answer of a service that a specification reads or changes. Other answers"
-                    + " have no limit.")
+                "Maximum size of an upstream response that a specification reads or"
+                    + " modifies. Other responses have no limit.")
         @Nullable ByteSize answerSize) {
 
   public ForwardSettings {

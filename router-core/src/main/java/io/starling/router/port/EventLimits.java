@@ -24,7 +24,7 @@ public record EventLimits(
             min = "1",
             max = "100000000",
             zero = "none are kept",
-            doc = "Retained events of one realm.")
+            doc = "Retained events per realm.")
         int retained,
     @Key(
             name = "retained-size",
@@ -32,16 +32,16 @@ public record EventLimits(
             fallback = "64MiB",
             min = "1MiB",
             max = "1024GiB",
-            doc = "Memory for the retained events of one realm.")
+            doc = "Memory for one realm's retained events.")
         long retainedBytes,
     @Key(
             fallback = "off",
             min = "1s",
             max = "3650d",
-            zero = "for ever",
+            zero = "forever",
             doc =
-                "Longest time that an event is retained; a publisher can set a"
-                    + " shorter one (`_retained_ttl`).")
+                "Maximum lifetime of a retained event. A publisher can set a shorter one"
+                    + " with `_retained_ttl`.")
         Duration retainedTime,
     @Key(
             name = "retained-replay",
@@ -49,14 +49,16 @@ public record EventLimits(
             min = "1",
             max = "100000000",
             doc =
-                "Most retained events that one SUBSCRIBE to a pattern gets; the"
-                    + " latest ones if there are more.")
+                "Maximum number of retained events sent for one pattern subscription. The"
+                    + " most recent ones are sent.")
         int replay,
     @Key(
             fallback = "10000",
             min = "1",
             max = "1000000",
-            doc = "Most events that one call of `wamp.subscription.get_events`" + " returns.")
+            doc =
+                "Maximum number of events that one call to `wamp.subscription.get_events`"
+                    + " returns.")
         int historyAnswer,
     @Key(
             name = "testaments-per-session",
@@ -64,7 +66,7 @@ public record EventLimits(
             min = "1",
             max = "1000000",
             zero = "none are taken",
-            doc = "Testaments of one session.")
+            doc = "Testaments per session.")
         int testaments,
     @Key(
             name = "testament-size",
@@ -72,7 +74,7 @@ public record EventLimits(
             fallback = "1MiB",
             min = "1KiB",
             max = "1GiB",
-            doc = "Memory for the testaments of one session.")
+            doc = "Memory for one session's testaments.")
         long testamentBytes,
     @Key(
             fallback = "1000000",

@@ -38,7 +38,9 @@ public record HistorySettings(
             min = "1",
             max = "100000000",
             zero = "10000, or no bound if `durable`",
-            doc = "Most events of all its topics together; the oldest are forgotten.")
+            doc =
+                "Maximum number of events across all of the history's topics. The oldest"
+                    + " are evicted.")
         int events,
     @Key(
             name = "size",
@@ -47,41 +49,42 @@ public record HistorySettings(
             min = "1KiB",
             max = "1024GiB",
             zero = "16MiB, or 1GiB if `durable`",
-            doc = "Memory for these events, or room on disk; the oldest are forgotten.")
+            doc = "Memory or disk space for the events. The oldest are evicted.")
         long bytes,
     @Key(
             unset = "off, or 7d if `durable`",
             min = "1s",
             max = "3650d",
-            zero = "for ever",
-            doc = "Longest time that an event is stored.")
+            zero = "forever",
+            doc = "Maximum age of a stored event.")
         Duration time,
     @Key(
             fallback = "false",
             doc =
-                "Whether the events are on disk: they outlive the node, and publishers that want an"
-                    + " acknowledgement get it when the event is there.")
+                "Stores the events on disk, so that they survive a restart. A publication"
+                    + " is then acknowledged only after it is on disk.")
         boolean durable,
     @Key(
             fallback = "2",
             min = "1",
             max = "7",
             doc =
-                "If `durable`, on how many nodes each event is. An acknowledgement waits for all of"
-                    + " them that can be reached.")
+                "If `durable`, the number of nodes that store each event. An"
+                    + " acknowledgement waits for all of them that are reachable.")
         int copies,
     @Key(
             name = "copies_missing",
             fallback = "accept",
             doc =
-                "If `durable`, whether publications are accepted or refused while fewer nodes than"
-                    + " `copies` can have them.")
+                "If `durable`, whether to accept or refuse publications while fewer than"
+                    + " `copies` nodes can store them.")
         MissingCopies copiesMissing,
     @Key(
             fallback = "drop_oldest",
             doc =
-                "If `durable`, whether events that consumers have yet to do are forgotten at a"
-                    + " bound, or stay while publications are refused.")
+                "If `durable`, what to do when the history is full of events that"
+                    + " consumers have not processed: evict the oldest, or refuse new"
+                    + " publications.")
         Full full)
     implements Checked, TopicPattern {
 

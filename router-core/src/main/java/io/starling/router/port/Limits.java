@@ -25,39 +25,39 @@ import java.time.Duration;
  * @param quotas what sessions, users, realms and addresses may take
  */
 public record Limits(
-    @Key(fallback = "1024", min = "64", max = "65535", doc = "Longest URI, in bytes of UTF-8.")
+    @Key(fallback = "1024", min = "64", max = "65535", doc = "Maximum URI length, in UTF-8 bytes.")
         int uriLength,
     @Key(
             bytes = true,
             fallback = "8MiB",
             min = "64KiB",
             max = "1GiB",
-            doc = "Queued bytes from which on a session is a slow receiver.")
+            doc = "Queue size at which a session counts as a slow receiver.")
         long outboundSoft,
     @Key(
             bytes = true,
             fallback = "16MiB",
             min = "64KiB",
             max = "2GiB",
-            doc = "Queued bytes at which a session is closed.")
+            doc = "Queue size at which a session is closed.")
         long outboundHard,
     @Key(
             fallback = "drop",
             doc =
-                "Drops events for a slow receiver, pauses their publisher for at"
-                    + " most a second, or closes the receiver.")
+                "What to do with a slow receiver: drop its events, pause their publisher"
+                    + " for up to a second, or close the receiver.")
         SlowReceiverPolicy slowReceiver,
     @Key(
             fallback = "10s",
             min = "100ms",
             max = "10m",
-            doc = "Longest time from the connection to a complete HELLO.")
+            doc = "Timeout from connecting to a complete HELLO.")
         Duration helloTimeout,
     @Key(
             fallback = "5s",
             min = "100ms",
             max = "10m",
-            doc = "Longest time for a client to answer GOODBYE.")
+            doc = "Timeout for a client's reply to GOODBYE.")
         Duration goodbyeTimeout,
     @Key(
             fallback = "off",
@@ -72,7 +72,7 @@ public record Limits(
             fallback = "64MiB",
             min = "1MiB",
             max = "4GiB",
-            doc = "Bytes queued from other event loops for one event loop.")
+            doc = "Maximum bytes queued for one event loop by other event loops.")
         long mailboxBytes,
     @Key(inline = true, doc = "What realms remember of publications.") EventLimits events,
     @Key(inline = true, doc = "Session resumption.") ResumeLimits resume,

@@ -19,8 +19,8 @@ public record ValueLimits(
             max = "1024GiB",
             zero = "a quarter of the heap",
             doc =
-                "Memory for what the node has read of HTTP requests, their answers and"
-                    + " administrative calls, such as the objects of a JSON body.")
+                "Memory for parsed HTTP requests, responses and administration calls,"
+                    + " such as the objects in a JSON body.")
         long size,
     @Key(
             name = "values-per-request",
@@ -29,7 +29,9 @@ public record ValueLimits(
             min = "64KiB",
             max = "1024GiB",
             zero = "an eighth of the heap",
-            doc = "The same for one request. Usual records in JSON take ten times their text.")
+            doc =
+                "Memory for parsing one request. Parsed JSON typically needs 10 times its"
+                    + " encoded size.")
         long requestSize,
     @Key(
             name = "memory-budget",
