@@ -20,26 +20,26 @@
   </licenses>
 
   <modules>
-    <module>build-tools</module>
-    <module>settings</module>
-    <module>wamp</module>
-    <module>store</module>
-    <module>documents</module>
+    <module>dev/build-tools</module>
+    <module>base/settings</module>
+    <module>base/wamp</module>
+    <module>base/store</module>
+    <module>base/documents</module>
     <module>router-core</module>
     <module>security</module>
     <module>transport-netty</module>
-    <module>administration</module>
+    <module>platform/administration</module>
     <module>cluster</module>
-    <module>events</module>
+    <module>features/events</module>
     <module>client</module>
     <module>http-gateway</module>
-    <module>agents</module>
+    <module>features/agents</module>
     <module>kafka-bridge</module>
-    <module>router-bridge</module>
-    <module>telemetry</module>
+    <module>features/router-bridge</module>
+    <module>features/telemetry</module>
     <module>testkit</module>
     <module>distribution</module>
-    <module>bench</module>
+    <module>dev/bench</module>
   </modules>
 
   <properties>
@@ -664,7 +664,7 @@
       </build>
     </profile>
     <profile>
-      <!-- What scripts/fuzz runs the fuzz targets with; they themselves do not need it. -->
+      <!-- What dev/scripts/fuzz runs the fuzz targets with; they themselves do not need it. -->
       <id>fuzz</id>
       <dependencies>
         <dependency>

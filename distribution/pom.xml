@@ -223,7 +223,7 @@
   <build>
     <resources>
       <resource>
-        <directory>../console/target/classes</directory>
+        <directory>../features/console/target/classes</directory>
       </resource>
       <resource>
         <directory>src/main/resources</directory>
@@ -400,8 +400,8 @@
               <executable>${starling.java}</executable>
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
-                <argument>${project.basedir}/../build-tools/BuildConsole.java</argument>
-                <argument>${project.basedir}/../console</argument>
+                <argument>${project.basedir}/../dev/build-tools/BuildConsole.java</argument>
+                <argument>${project.basedir}/../features/console</argument>
               </arguments>
             </configuration>
           </execution>
@@ -415,7 +415,7 @@
               <executable>${starling.java}</executable>
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
-                <argument>${project.basedir}/../build-tools/LinkRuntime.java</argument>
+                <argument>${project.basedir}/../dev/build-tools/LinkRuntime.java</argument>
                 <argument>${starling.tree}/runtime</argument>
                 <argument>${project.build.directory}/runtime.made-from</argument>
                 <argument>${runtime.modules}</argument>
@@ -436,7 +436,7 @@
               <executable>${starling.java}</executable>
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
-                <argument>${project.basedir}/../build-tools/RenewClasses.java</argument>
+                <argument>${project.basedir}/../dev/build-tools/RenewClasses.java</argument>
                 <argument>${starling.tree}/lib/picocli-${picocli.version}.jar</argument>
               </arguments>
             </configuration>
@@ -453,9 +453,9 @@
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>-cp</argument>
                 <argument>${starling.tree}/lib/*</argument>
-                <argument>${project.basedir}/../build-tools/ListComponents.java</argument>
+                <argument>${project.basedir}/../dev/build-tools/ListComponents.java</argument>
                 <argument>${starling.tree}</argument>
-                <argument>${project.basedir}/../console</argument>
+                <argument>${project.basedir}/../features/console</argument>
               </arguments>
             </configuration>
           </execution>
@@ -470,7 +470,7 @@
               <executable>${starling.java}</executable>
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
-                <argument>${project.basedir}/../build-tools/TrainCache.java</argument>
+                <argument>${project.basedir}/../dev/build-tools/TrainCache.java</argument>
                 <argument>${starling.tree}</argument>
                 <argument>${starling.cache}</argument>
               </arguments>

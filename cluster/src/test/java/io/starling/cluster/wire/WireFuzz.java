@@ -13,7 +13,7 @@ import java.util.List;
  * the same one.
  *
  * <p>An input of {@code lane} is frames of one connection with an octet of length before each; one
- * of {@code control} is a frame. {@code scripts/fuzz} has Jazzer call the static methods.
+ * of {@code control} is a frame. {@code dev/scripts/fuzz} has Jazzer call the static methods.
  */
 public final class WireFuzz {
 

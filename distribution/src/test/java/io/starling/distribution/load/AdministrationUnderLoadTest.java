@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Nodes, cluster links, the bridge and the clients are the product's own classes. Threads,
  * clocks, sockets and disk syncs are simulated. WebSockets, orderly stops and real threads are left
- * to {@code e2e/cluster/test_administration_under_load.py}.
+ * to {@code dev/e2e/cluster/test_administration_under_load.py}.
  *
  * <p>{@code -Dseeds=10000} runs more seeds, and {@code -Dseed=7} replays one with its log. {@code
  * -Doperations=REGEX} selects operations by name, and {@code -Dnodes=3} sets the size of the site.

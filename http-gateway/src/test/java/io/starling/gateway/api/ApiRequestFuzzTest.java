@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Whatever a client sends, it gets an answer, and none that blames the gateway. {@code
- * scripts/fuzz-gateway} does this for longer.
+ * dev/scripts/fuzz-gateway} does this for longer.
  */
 class ApiRequestFuzzTest {
 

@@ -1,0 +1,74 @@
+"""Three daemons in one cluster, with an application on each."""
+
+import concurrent.futures
+import pathlib
+import signal
+import subprocess
+import sys
+
+import pytest
+
+_suites = pathlib.Path(__file__).resolve().parents[1]
+sys.path += [str(_suites / folder) for folder in ('wire', 'python', 'network', 'pages')]
+
+from nodes import Home, Node, cluster_port  # noqa: E402 (its place is known now)
+
+# Told to stop (dev/e2e/run.sh does so after a while), the daemons that the tests started are stopped as well.
+signal.signal(signal.SIGTERM, signal.default_int_handler)
+
+
+@pytest.fixture(scope='session')
+def home():
+    made = Home()
+    yield made
+    made.remove()
+
+
+@pytest.fixture(scope='session')
+def tool_server():
+    """The address of a server with tools, which speaks the Model Context Protocol by the official SDK."""
+    with subprocess.Popen(['node', _suites / 'js/agents/tools.mjs'], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as process:
+        yield process.stdout.readline().strip()
+        process.stdin.close()
+
+
+@pytest.fixture(scope='session')
+def nodes(home, tool_server):
+    """The nodes by their names. Those that are to join the first one are started before it; the third one has a server with tools."""
+    port = cluster_port()
+    first = f'localhost:{port}'
+    servers = {f'agents__servers__{name}__url': f'{tool_server}/{path}' for name, path in (('sdk', 'mcp'), ('older', 'older'))}
+    third = Node(home, 'c', first, agents__servers__sdk__realm='realm1', agents__servers__older__realm='realm1', **servers)
+    nodes = {'b': Node(home, 'b', first), 'c': third, 'a': Node(home, 'a')}
+    try:
+        with concurrent.futures.ThreadPoolExecutor() as pool:
+            list(pool.map(Node.start, nodes.values()))
+        assert nodes['a'].address('cluster')[1] == port, 'somebody else has taken the ports'
+        yield nodes
+    finally:
+        for node in nodes.values():
+            node.__exit__()
+
+
+@pytest.fixture(scope='session')
+def applications(nodes):
+    """autobahn-js as callee on the first node, wampy as subscriber on the third; tests are Autobahn on the second."""
+    processes = []
+    try:
+        for program, node in (('callee', 'a'), ('subscriber', 'c')):
+            processes.append(subprocess.Popen(
+                ['node', '--no-deprecation', _suites / 'js/cluster' / f'{program}.mjs', nodes[node].url],
+                stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True))
+        for process in processes:
+            assert process.stdout.readline() == 'ready\n', f'{process.args} did not begin'
+        yield
+    finally:
+        for process in processes:
+            process.stdin.close()
+            process.wait(10)
+            process.stdout.close()
+
+
+@pytest.fixture(autouse=True, params=[None], ids=['three-nodes/ws/-'])
+def combination():
+    """Only a name for the report."""

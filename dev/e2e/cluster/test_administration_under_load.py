@@ -1,0 +1,11 @@
+"""A site and a centre are administered at random while events flow, and no acknowledged event is lost silently."""
+
+from load import trial
+from load.operations import OPERATIONS
+
+# Each of these waits for an orderly stop. dev/scripts/administration-under-load runs them.
+SLOW = {'skew_clock', 'stop_node'}
+
+
+def test_no_acknowledged_event_is_lost_silently():
+    assert trial.run(seed=1, site_size=1, names=sorted(OPERATIONS.keys() - SLOW)) > 0

@@ -1,0 +1,52 @@
+"""The console in Chromium, at one of three nodes: dev/e2e/js/console has what people do there."""
+
+import contextlib
+import json
+import os
+import pathlib
+import shutil
+import socket
+import subprocess
+from concurrent.futures import ThreadPoolExecutor
+
+import pytest
+from daemon import Daemon
+
+TESTS = pathlib.Path(__file__).resolve().parents[1] / 'js/console/console.test.mjs'
+
+
+@contextlib.contextmanager
+def cluster():
+    """Gives the environment that names three nodes, and a port of this test where no Kafka and no other cluster answers."""
+    with contextlib.ExitStack() as stack:
+        nobody = stack.enter_context(socket.socket())
+        nobody.bind(('127.0.0.1', 0))
+        silent = f'127.0.0.1:{nobody.getsockname()[1]}'
+
+        def node(name, **settings):
+            made = Daemon(
+                node__name=name, cluster__name='shop', cluster__secret='of the test of the console', listeners__cluster__bind='127.0.0.1:0',
+                cluster__link__silence='1m',  # No node ends here, so none is to count as lost because the machine is busy.
+                kafka__clients__default__brokers=silent, security__pbkdf_iterations=5000, **settings)
+            stack.push(made)
+            return made
+
+        first = node('a').start()
+        others = [node(name, cluster__join=first.ready['listeners']['cluster']) for name in 'bc']
+        with ThreadPoolExecutor() as pool:
+            list(pool.map(Daemon.start, others))
+        yield {'STARLING_E2E_CLUSTER': json.dumps({
+            'nodes': [each.ready['listeners'] for each in (first, *others)],
+            'token': str(first.data / 'bootstrap-token'),
+            'silent': silent,
+        })}
+
+
+@pytest.mark.skipif(not os.environ.get('CI') and not shutil.which(os.environ.get('CHROMIUM', 'chromium')), reason='no chromium')
+def test_console():
+    with cluster() as environment:
+        done = subprocess.run(
+            ['node', '--no-deprecation', '--test', '--test-reporter=spec', TESTS],
+            env=os.environ | environment, capture_output=True, text=True, timeout=400)
+    print(done.stdout, done.stderr)
+    assert done.returncode == 0, done.stdout[-6000:]

@@ -1,0 +1,27 @@
+"""What was acknowledged outlives faults of nodes and of their disks. dev/scripts/durability does this for longer, and with more kinds."""
+
+import os
+import pathlib
+import shutil
+import subprocess
+
+import pytest
+
+from hosts import unavailable
+
+SCRIPT = pathlib.Path(__file__).resolve().parents[3] / 'dev/scripts/durability'
+FAULTS = ['blackout', 'kill', 'truncate']
+
+
+def test_acknowledged_events_outlive_power_cuts_kills_and_damage():
+    if not os.access('/dev/loop-control', os.W_OK) or not shutil.which('mkfs.ext4'):
+        pytest.skip('no disks can be made here')
+    if reason := unavailable():
+        pytest.skip(reason)
+    with subprocess.Popen([SCRIPT, str(len(FAULTS)), '--faults', *FAULTS], stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True) as trial:
+        try:
+            told = trial.communicate()[0]
+        finally:
+            trial.terminate()
+    assert trial.returncode == 0, told
+    assert f'After {len(FAULTS)} faults' in told, told

@@ -1,0 +1,50 @@
+"""StarlingContainer of the testkit, which tests of users start the image with, over podman's socket."""
+
+import os
+import pathlib
+import subprocess
+import sys
+import time
+
+import pytest
+from podman import DEADLINE, HERE, IMAGE, ROOT
+
+sys.path += [str(ROOT / 'dev/e2e/pages'), str(ROOT / 'dev/e2e/wire')]
+
+from snippets import find  # noqa: E402 (its place is known now)
+from toolchain import jdk  # noqa: E402
+
+TREE = pathlib.Path(os.environ.get('STARLING_HOME', ROOT / 'distribution/target/starling'))
+LIBRARIES = f'{TREE}/lib/*:{ROOT}/dev/e2e/target/testcontainers/*'
+CONTAINER = ROOT / 'testkit/src/main/java/io/starling/testkit/StarlingContainer.java'
+
+pytestmark = pytest.mark.usefixtures('image')
+
+
+@pytest.fixture
+def engine(tmp_path):
+    """The environment in which Testcontainers finds podman."""
+    environment = {**os.environ, 'CONTAINERS_CONF': str(HERE / 'containers.conf'), 'DOCKER_HOST': f'unix://{tmp_path}/podman', 'TESTCONTAINERS_RYUK_DISABLED': 'true'}
+    with subprocess.Popen(['podman', 'system', 'service', '--time=0', environment['DOCKER_HOST']], env=environment) as service:
+        deadline = time.monotonic() + DEADLINE
+        while not (tmp_path / 'podman').is_socket():
+            assert service.poll() is None and time.monotonic() < deadline
+            time.sleep(0.1)
+        yield environment
+        service.terminate()
+
+
+def test_tests_of_users_start_the_image(engine, tmp_path):
+    """With the example of the manual."""
+    example = tmp_path / 'ShopContainerTest.java'
+    example.write_text(find('docs/java-client.md', 'java', 'import static org.junit.jupiter.api.Assertions.assertEquals;\n').text, encoding='utf-8')
+    configured = tmp_path / 'ConfiguredTest.java'
+    configured.write_text((ROOT / 'dev/e2e/testcontainers/ConfiguredTest.java').read_text(encoding='utf-8'), encoding='utf-8')
+    for test in (example, configured):
+        test.write_text(test.read_text(encoding='utf-8').replace('"starling"', f'"{IMAGE}"'), encoding='utf-8')
+    classes = tmp_path / 'classes'
+    subprocess.run([jdk().with_name('javac'), '-cp', LIBRARIES, '-d', classes, CONTAINER, example, configured], check=True, timeout=DEADLINE)
+    ended = subprocess.run(
+        [jdk(), '-cp', f'{classes}:{LIBRARIES}', 'org.junit.platform.console.ConsoleLauncher', 'execute', '--disable-banner', f'--scan-class-path={classes}'],
+        env=engine, capture_output=True, text=True, timeout=4 * DEADLINE, check=False)
+    assert ended.returncode == 0 and '3 tests successful' in ended.stdout, ended.stdout + ended.stderr

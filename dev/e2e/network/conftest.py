@@ -1,0 +1,57 @@
+"""Three nodes on hosts of their own."""
+
+import concurrent.futures
+import os
+import pathlib
+import signal
+import sys
+
+import pytest
+
+_suites = pathlib.Path(__file__).resolve().parents[1]
+sys.path += [str(_suites / folder) for folder in ('wire', 'python', 'restart')]
+
+from asyncio_session import run  # noqa: E402 (its place is known now; and before anything else of Autobahn: it chooses the framework)
+from cluster import Cluster  # noqa: E402
+from hosts import CLUSTER_PORT, Host, Network  # noqa: E402
+from work import make_operator  # noqa: E402
+
+# Told to stop (dev/e2e/run.sh does so after a while), the daemons and namespaces that the tests made are removed as well.
+signal.signal(signal.SIGTERM, signal.default_int_handler)
+NAMES = ['a', 'b', 'c']
+
+
+@pytest.fixture(scope='session')
+def seconds():
+    """How long a network is in trouble."""
+    return float(os.environ.get('STARLING_TROUBLE_SECONDS', '3'))
+
+
+@pytest.fixture(scope='session')
+def network():
+    made = Network('e2e')
+    try:
+        for name in NAMES:
+            made.add(name)
+        yield made
+    finally:
+        made.remove()
+
+
+@pytest.fixture(scope='session')
+def hosts(network):
+    others = [f'{network.address(name)}:{CLUSTER_PORT}' for name in NAMES]
+    made = [Host(network, name, others) for name in NAMES]
+    try:
+        with concurrent.futures.ThreadPoolExecutor() as pool:
+            list(pool.map(Host.start, made))
+        yield made
+    finally:
+        for host in made:
+            host.__exit__()
+
+
+@pytest.fixture(scope='session')
+def cluster(hosts, network):
+    run(make_operator(hosts[0]))
+    return Cluster(hosts, network)

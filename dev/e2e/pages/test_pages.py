@@ -1,0 +1,311 @@
+"""Whoever copies what the pages say gets what they promise. Only the place of the command and names of files and hosts are replaced."""
+
+import collections
+import json
+import os
+import re
+import textwrap
+import urllib.request
+
+import pytest
+
+from snippets import ROOT, all_snippets, find
+from terminal import READY, free_ports, is_free
+
+PACKAGES = f'env NODE_PATH={ROOT}/dev/e2e/js/node_modules'
+OLDER_NODE = os.environ.get('STARLING_E2E_OLDER_NODE', 'node')
+BROWSER = ROOT / 'dev/e2e/js/pages'
+
+
+def starling(text):
+    """The commands of a snippet with `starling` on the path."""
+    return re.sub(r'\S*bin/starling', 'starling', text)
+
+
+def start(terminal, line='starling start'):
+    assert is_free(18080), 'a router runs here already: the pages need its port'
+    return terminal.start(line, until=READY)
+
+
+def start_configured(terminal, configuration):
+    (terminal.home / 'starling.yaml').write_text(configuration, encoding='utf-8')
+    start(terminal, 'starling start --config starling.yaml')
+
+
+def javascript(terminal, program, node='node'):
+    (terminal.home / 'program.js').write_text(program, encoding='utf-8')
+    return f'{PACKAGES} {node} --no-deprecation program.js'
+
+
+def python(terminal, program):
+    (terminal.home / 'program.py').write_text(program, encoding='utf-8')
+    return '/usr/bin/python3 -u program.py'
+
+
+def open_page(terminal, page, as_whom):
+    """Opens a page beside its packages in a browser, as somebody who has a script of their own; returns what that prints."""
+    (terminal.home / 'page.html').write_text(page, encoding='utf-8')
+    (terminal.home / 'node_modules').symlink_to(ROOT / 'dev/e2e/js/node_modules')
+    return terminal.run(f'node {BROWSER}/{as_whom}.mjs file://{terminal.home}/page.html')
+
+
+# --- README.md
+
+
+def test_quick_start(terminal):
+    build, first = find('README.md', 'sh', './mvnw -B package').text.strip().split(' && ')
+    assert build == './mvnw -B package -DskipTests'
+    assert find('README.md', 'sh', './mvnw -B verify').text == './mvnw -B verify\n', 'the rest is what .ci/run runs'
+    start(terminal, starling(first))
+    register, call = [starling(each.text).strip() for each in all_snippets() if each.page == 'README.md' and each.text.startswith('distribution/')]
+    terminal.start(register, until='{"registered"')
+    assert f'It prints `{terminal.run(call).strip()}`' in (ROOT / 'README.md').read_text(encoding='utf-8')
+    assert 'hello\n' in terminal.run(python(terminal, find('README.md', 'python').text))
+
+
+def test_quick_start_from_javascript(terminal):
+    start(terminal)
+    printed = terminal.run(javascript(terminal, find('README.md', 'js').text))
+    assert '2 + 3 = 5\n' in printed and 'event: hello\n' in printed
+
+
+# --- docs/clients.md
+
+
+def test_a_chat_tells_who_speaks(terminal):
+    start_configured(terminal, find('docs/clients.md', 'yaml').text)
+    assert json.loads(open_page(terminal, find('docs/clients.md', 'html').text, 'chat')) == ['ann: Hello?', 'eve: Hi!']
+
+
+# --- docs/cli.md, docs/administration.md
+
+
+def test_commands_of_the_client(terminal):
+    start(terminal)
+    terminal.start(find('docs/cli.md', 'sh', 'starling register').text.strip(), until='{"registered"')
+    assert terminal.run('starling call com.example.add 2 3') == '{"args":[5],"kwargs":{}}\n'
+    assert 'subscribe' in terminal.run(find('docs/cli.md', 'sh', 'source').text.strip() + ' && complete -p starling && declare -f')
+
+
+def test_commands_of_administration(terminal):
+    start(terminal)
+    printed = terminal.type(find('docs/cli.md', 'sh', 'starling realm').text)
+    assert 'com.shop.' in printed[4], 'the rights are explained'
+    terminal.type(find('docs/administration.md', 'sh', 'starling user').text)
+    (terminal.home / 'password').write_text('open sesame\n', encoding='utf-8')
+    assert 'com.shop' in terminal.run('starling realm list --authid root --secret-file password')
+
+
+def test_administration_over_http(terminal):
+    start(terminal)
+    *_, listed = terminal.type(find('docs/administration.md', 'sh', 'curl').text)
+    assert 'com.shop' in listed
+
+
+# --- docs/features.md
+
+
+def test_a_history_is_set(terminal):
+    start(terminal)
+    *_, listed = terminal.type(find('docs/features.md', 'sh').text)
+    headings, *rows = listed.splitlines()
+    assert headings.startswith('URI') and any(row.startswith('com.example.log') for row in rows)
+
+
+# --- docs/security.md, docs/logins.md
+
+
+def test_logins(terminal):
+    start_configured(terminal, find('docs/security.md', 'yaml', 'realms:\n  - uri: com.example\n    authmethods: [wampcra').text)
+    program = find('docs/logins.md', 'js').text
+    assert 'logged in as ann' in terminal.run(javascript(terminal, program))
+    assert 'logged in as ann' in terminal.run(python(terminal, find('docs/logins.md', 'python', 'from autobahn.twisted.component import Component, run\n\n').text))
+
+    script, = re.findall('<script src=.*</script>', find('docs/clients.md', 'html').text)
+    in_a_page = program.removeprefix("const autobahn = require('autobahn');\n")
+    assert in_a_page != program
+    assert open_page(terminal, f'{script}<script>{in_a_page}</script>', 'console') == 'logged in as ann\n'
+
+
+@pytest.mark.parametrize('number,method', enumerate(['ticket', 'wampcra']))
+def test_logins_that_a_procedure_decides_on(number, method, terminal):
+    configuration = find('docs/logins.md', 'yaml', 'realms:\n  - uri: com.example\n    authmethods: [ticket]').text
+    start_configured(terminal, configuration.replace('[ticket]', f'[{method}]').replace('authmethod: ticket', f'authmethod: {method}') + '''
+    grants: [{permissions: [wamp.publish], roles: [staff], uri: "*"}]
+  - {uri: com.example.auth, security_enabled: false}
+''')
+    services = [each.text for each in all_snippets() if each.page == 'docs/logins.md' and '@component.register' in each.text]
+    terminal.start(python(terminal, services[number]))
+    (terminal.home / 'secret').write_text('open sesame\n', encoding='utf-8')
+    terminal.run(f'until starling publish com.example.news hello --acknowledge --realm com.example --authid ann --authmethod {method} --secret-file secret; do sleep 0.1; done')
+
+
+# --- docs/agents.md
+
+
+def ask_as_agent(method, **params):
+    """One request of an agent, as the version 2026-07-28 of its protocol has them."""
+    meta = {'io.modelcontextprotocol/protocolVersion': '2026-07-28', 'io.modelcontextprotocol/clientCapabilities': {}}
+    request = {'jsonrpc': '2.0', 'id': 1, 'method': method, 'params': {**params, '_meta': meta}}
+    headers = {'MCP-Protocol-Version': '2026-07-28', 'Mcp-Method': method, 'Mcp-Name': params.get('name', '')}
+    with urllib.request.urlopen(urllib.request.Request(
+            'http://localhost:18080/mcp/realm1', json.dumps(request).encode(), headers), timeout=20) as answer:
+        return json.load(answer)['result']
+
+
+def test_procedures_are_tools_of_agents(terminal):
+    start(terminal)
+    terminal.start(javascript(terminal, find('docs/agents.md', 'js').text), until='registered')
+    terminal.start(python(terminal, find('docs/agents.md', 'python').text), until='described')
+
+    assert [tool['name'] for tool in ask_as_agent('tools/list')['tools']] == ['com_shop_find_orders', 'com_shop_greet']
+    found = ask_as_agent('tools/call', name='com_shop_find_orders', arguments={'customer': 'Eve'})
+    assert json.loads(found['content'][0]['text']) == [{'customer': 'Eve', 'total': 12.5}]
+    assert ask_as_agent('tools/call', name='com_shop_greet', arguments={'customer': 'Eve'})['content'][0]['text'] == 'EVE'
+
+
+@pytest.mark.parametrize('node,first_lines', [('node', ''), (OLDER_NODE, find('docs/clients.md', 'js').text)], ids=['newer', 'older'])
+def test_a_program_in_javascript_outlives_its_router(node, first_lines, terminal):
+    router = start(terminal)
+    terminal.start(javascript(terminal, first_lines + find('docs/agents.md', 'js').text, node), until='registered')
+
+    terminal.stop(router)
+    start(terminal)
+    assert '"customer":"Eve"' in terminal.run("until starling call com.shop.find_orders --kwarg customer=Eve; do sleep 0.1; done")
+
+
+# --- docs/kafka.md
+
+
+BROKER = '''
+process.roles=broker,controller
+node.id=1
+controller.quorum.voters=1@127.0.0.1:{controller}
+listeners=PLAINTEXT://127.0.0.1:{port},CONTROLLER://127.0.0.1:{controller}
+advertised.listeners=PLAINTEXT://127.0.0.1:{port}
+controller.listener.names=CONTROLLER
+offsets.topic.replication.factor=1
+group.initial.rebalance.delay.ms=0
+log.dirs=broker
+'''
+
+
+def start_broker(terminal):
+    """Starts a broker of Kafka, whose class path the build leaves, and returns its port."""
+    port, controller = free_ports(2)
+    (terminal.home / 'broker').mkdir()
+    (terminal.home / 'broker/meta.properties').write_text('version=1\ncluster.id=c3RhcmxpbmctcGFnZXMtMQ\nnode.id=1\n', encoding='utf-8')
+    (terminal.home / 'server.properties').write_text(BROKER.format(port=port, controller=controller), encoding='utf-8')
+    classes = (ROOT / 'kafka-bridge/target/broker.classpath').read_text(encoding='utf-8').strip()
+    terminal.start(f'java -Xmx512m -XX:TieredStopAtLevel=1 -cp {classes} kafka.Kafka server.properties')
+    terminal.run(f'until kcat -L -b localhost:{port}; do sleep 0.2; done')
+    return port
+
+
+def test_rules_for_kafka(terminal):
+    port = start_broker(terminal)
+
+    def here(language, beginning):
+        return find('docs/kafka.md', language, beginning).text.replace('localhost:9092', f'localhost:{port}')
+
+    start(terminal, here('sh', 'starling start').strip())
+    (terminal.home / 'shop.json').write_text(here('json', '{'), encoding='utf-8')
+    load, *commands, read, write = here('sh', 'starling kafka load').splitlines()
+    terminal.type('\n'.join([load, *commands]))
+    assert terminal.run(f'until {read}; do sleep 0.2; done') == 'ann {"customer":"ann","price":12}\n'
+    terminal.run(write)
+    terminal.expect(terminal.home / 'output-2', '"args":[{"tea":3}]')
+
+
+# --- docs/cluster.md
+
+
+def test_cluster(terminal):
+    nodes = find('docs/cluster.md', 'sh', 'starling start').text.splitlines()
+    start(terminal, nodes[0])
+    for line in nodes[1:]:
+        terminal.start(line, until=READY)
+    register, call = find('docs/cluster.md', 'sh', 'starling register').text.splitlines()
+    terminal.start(register.removesuffix(' &'), until='{"registered"')
+    answer = terminal.run(f'until {call}; do sleep 0.1; done')
+    assert json.loads(answer)['args'] == [2, 3]
+
+
+# --- configurations
+
+
+def configuration(snippet):
+    """A configuration that has the snippet where it belongs."""
+    text = snippet.text.replace('"..."', '"q83vEjRWeJCrze8SNFZ4kKvN7xI0VniQq83vEjRWeJA="')
+    if text.startswith('password:'):
+        return 'realms:\n  - uri: com.example\n    users:\n      - username: ann\n' + textwrap.indent(text, ' ' * 8)
+    if text.startswith('grants:'):
+        return 'realms:\n  - uri: com.example\n    groups: [{name: staff}]\n' + textwrap.indent(text, ' ' * 4)
+    return text
+
+
+CONFIGURATIONS = [each for each in all_snippets() if each.language == 'yaml']
+
+
+@pytest.mark.parametrize('snippet', CONFIGURATIONS, ids=str)
+def test_configuration(snippet, terminal):
+    """With the files that it names."""
+    certificate = find('docs/tls.md', 'sh', 'openssl').text
+    terminal.run(certificate)
+    conf = terminal.home / 'conf'
+    conf.mkdir()
+    (conf / 'security_config.json').write_text('[{"uri": "com.example"}]', encoding='utf-8')
+    terminal.run('cp certificate.pem conf/node.crt && cp key.pem conf/node.key && cp certificate.pem conf/clients-ca.pem')
+    terminal.run(find('docs/store.md', 'sh').text.replace('/etc/starling', str(conf)))
+    terminal.run('(umask 077 && openssl rand -base64 32 > conf/cluster-secret)')
+    (terminal.home / 'starling.yaml').write_text(configuration(snippet).replace('/etc/starling', str(conf)), encoding='utf-8')
+    terminal.run('starling config check starling.yaml')
+
+
+# --- docs/durable-events.md
+
+
+def test_a_client_gets_what_it_missed(terminal):
+    page = find('docs/durable-events.md', 'yaml').text
+    start_configured(terminal, page)
+    terminal.run('starling publish com.shop.orders 7 --acknowledge --realm shop')
+    program = find('docs/durable-events.md', 'js').text
+    early = program.replace('new Date().toISOString(); // Keep', 'new Date(0).toISOString(); // Keep')
+    terminal.start(javascript(terminal, early), until='order 7')
+    terminal.start(python(terminal, find('docs/durable-events.md', 'python').text), until='order 7')
+
+
+# --- docs/tracing.md
+
+
+def test_a_trace_goes_from_javascript_to_python(terminal):
+    start(terminal)
+    service = terminal.start(python(terminal, find('docs/tracing.md', 'python').text))
+    terminal.run('until starling call com.example.price coffee; do sleep 0.1; done')
+    program = find('docs/tracing.md', 'js').text
+    assert terminal.run(javascript(terminal, program)).startswith('3\n')
+    terminal.expect(service, 'tea is asked for by ' + re.search("'(00-.*)'", program)[1])
+
+
+# --- docs/consumers.md
+
+
+@pytest.mark.parametrize('language, program_of', [('js', javascript), ('python', python)])
+def test_an_order_waits_for_a_worker(terminal, language, program_of):
+    start(terminal)
+    terminal.run(find('docs/consumers.md', 'sh').text)
+    terminal.run('starling publish com.shop.orders 7 --acknowledge')
+    terminal.start(program_of(terminal, find('docs/consumers.md', language).text), until='bill order 7')
+
+
+def test_every_snippet_is_tried():
+    """TlsPageTest has those of docs/tls.md, EdgePageTest and test_edge_page.py those of docs/edge.md, JavaClientPageTest those in Java and XML."""
+    tried = collections.Counter({
+        ('README.md', 'sh'): 4, ('README.md', 'js'): 1, ('README.md', 'python'): 1, ('docs/cli.md', 'sh'): 3, ('docs/administration.md', 'sh'): 2, ('docs/operations.md', 'sh'): 1,
+        ('docs/clients.md', 'html'): 1, ('docs/clients.md', 'js'): 1, ('docs/logins.md', 'js'): 1, ('docs/logins.md', 'python'): 3, ('docs/cluster.md', 'sh'): 2, ('docs/store.md', 'sh'): 1,
+        ('docs/features.md', 'sh'): 1, ('docs/tls.md', 'sh'): 2, ('docs/tls.md', 'nginx'): 1, ('docs/agents.md', 'js'): 1, ('docs/agents.md', 'python'): 1,
+        ('docs/consumers.md', 'sh'): 1, ('docs/consumers.md', 'js'): 1, ('docs/consumers.md', 'python'): 1,
+        ('docs/kafka.md', 'sh'): 2, ('docs/kafka.md', 'json'): 1, ('docs/durable-events.md', 'js'): 1, ('docs/durable-events.md', 'python'): 1, ('docs/tracing.md', 'js'): 1, ('docs/tracing.md', 'python'): 1,
+        ('docs/edge.md', 'json'): 2, ('docs/edge.md', 'sh'): 3})
+    found = collections.Counter((each.page, each.language) for each in all_snippets() if each.language not in ('yaml', 'java', 'xml'))
+    assert found == tried, 'a snippet without a test'

@@ -1,0 +1,106 @@
+#!/usr/bin/env bash
+# Installs what the end-to-end suites need: Debian packages (as root, where apt is) and the npm packages of js/ and of the console.
+# `setup.sh engines` brings Docker and Kubernetes, too. Safe to run again. What cannot be installed is said here, and the suites that need it say so again when they run.
+set -euo pipefail
+cd "$(dirname "$0")"
+
+debian_packages=(
+  aardvark-dns
+  binutils
+  buildah
+  chromium
+  curl
+  e2fsprogs
+  gcc
+  iproute2
+  iptables
+  jq
+  kcat
+  libc6-dev
+  lintian
+  netavark
+  openssl
+  podman
+  prometheus
+  python3
+  python3-argon2
+  python3-autobahn
+  python3-cbor2
+  python3-msgpack
+  python3-nacl
+  python3-passlib
+  python3-pyflakes
+  python3-pytest
+  python3-requests-oauthlib
+  python3-twisted
+  runc
+  shellcheck
+  unzip
+)
+
+missing_packages() {
+  local package
+  for package in "${debian_packages[@]}"; do
+    dpkg-query --show --showformat='${db:Status-Status}\n' "$package" 2>/dev/null | grep -qx installed || echo "$package"
+  done
+}
+
+if command -v dpkg-query >/dev/null; then
+  mapfile -t missing < <(missing_packages)
+  if ((${#missing[@]})); then
+    if [[ $(id -u) == 0 ]]; then
+      DEBIAN_FRONTEND=noninteractive apt-get install --yes --no-install-recommends "${missing[@]}"
+    else
+      echo "not root, so not installed: ${missing[*]}" >&2
+    fi
+  fi
+else
+  echo "no dpkg here; needed by other means: ${debian_packages[*]}" >&2
+fi
+
+# from_conda_forge FOLDER WHY PACKAGE...: for what no package of Debian 12 has
+from_conda_forge() {
+  local folder=target/$1 why=$2
+  shift 2
+  [[ -d $folder/bin ]] && return
+  if command -v micromamba >/dev/null; then
+    micromamba create --yes --quiet --prefix "$PWD/$folder" --channel conda-forge "$@" >/dev/null
+  else
+    echo "neither $* nor micromamba: $why" >&2
+  fi
+}
+command -v helm >/dev/null || from_conda_forge helm "the chart cannot be tested" kubernetes-helm
+node -e 'process.exit(parseInt(process.versions.node) < 24 ? 1 : 0)' 2>/dev/null ||
+  from_conda_forge node24 "the programs of the manual and what agents are served cannot be tried" nodejs=24
+
+if [[ ${1:-} == engines ]]; then
+  from_conda_forge docker-compose "docker/compose.yaml is not tried with Docker" docker-compose
+  from_conda_forge kubernetes "the chart is not installed" coredns etcd kubernetes-{client,node,server}=1.34
+  # Only unpacked: installed, Docker would start and change the firewall.
+  if command -v apt-get >/dev/null && [[ ! -e target/docker/usr/lib/cni ]]; then
+    packages=$(mktemp -d)
+    (cd "$packages" && apt-get -qq -o APT::Sandbox::User=root download containerd containernetworking-plugins docker.io)
+    for package in "$packages"/*.deb; do
+      dpkg-deb --extract "$package" target/docker
+    done
+    rm -r "$packages"
+  fi
+fi
+
+# The official SDK for agents in Java, and Testcontainers.
+for project in java-agent testcontainers; do
+  if [[ ! $project/pom.xml -ot target/$project ]]; then
+    ../../mvnw -B -q -ntp -f "$project/pom.xml" dependency:copy-dependencies </dev/null && touch "target/$project"
+  fi
+done
+
+if command -v npm >/dev/null; then
+  # npm leaves a copy of the lock file behind: nothing to do while it matches
+  for folder in js ../../features/console; do
+    if [[ ! $folder/node_modules/.package-lock.json -nt $folder/package-lock.json ]]; then
+      (cd "$folder" && npm ci --no-audit --no-fund)
+    fi
+  done
+else
+  echo "no npm: the JavaScript suite cannot run" >&2
+fi
