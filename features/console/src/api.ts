@@ -40,7 +40,7 @@ const EVENTS = 'text/event-stream'
 const DATA = 'data:'
 
 /** What it means that a change says `durability: local`. */
-const ALONE = 'Only this node has the change so far: too few others can be reached.'
+const ALONE = 'The change is saved only on this node so far: too few other nodes are reachable.'
 
 /** The page lies in a folder beside the paths of administration, whatever a proxy has in front. */
 const SERVICE = new URL('../services/call', document.baseURI)
@@ -156,12 +156,12 @@ async function send(who: Login, asked: Asked, accept: string, signal: AbortSigna
 }
 
 const unreachable = () =>
-  new Refusal(0, 'unreachable', 'The node does not answer. It may be stopped, or the network is down.')
+  new Refusal(0, 'unreachable', 'The node is not responding. It may be stopped, or the network is down.')
 
 async function answerOf<T>(response: Response): Promise<Answer<T>> {
   const body = await response.json().catch(() => undefined)
   if (!response.ok || !body) {
-    const text = body?.message ?? `The answer was ${response.status}, and no text.`
+    const text = body?.message ?? `The node responded with status ${response.status} and no message.`
     throw new Refusal(response.status, body?.code ?? 'unknown', text)
   }
   const warnings = [...(body.kwargs.durability ? [ALONE] : []), ...(body.kwargs.warnings ?? [])]

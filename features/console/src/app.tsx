@@ -57,7 +57,7 @@ function Console({ login, leave }: { login: Login; leave: () => void }) {
     <Who.Provider value={{ ...who, realm, realms: all }}>
       <div class="console">
         <button type="button" class="skip" onClick={() => document.getElementById('content')?.focus()}>
-          To the content
+          Skip to content
         </button>
         <Menu key={visit} place={place} leave={leave} />
         <main id="content" tabIndex={-1} key={`${visit}`}>

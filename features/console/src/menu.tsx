@@ -58,7 +58,7 @@ export function Menu({ place, leave }: { place: Place; leave: () => void }) {
                 </select>
               </p>
               <ul>
-                {!login.realm && <Link href={to('realms', realm)} title="About it" here={here} />}
+                {!login.realm && <Link href={to('realms', realm)} title="Realm details" here={here} />}
                 {links(OF_REALM, 'realms', realm)}
               </ul>
             </div>

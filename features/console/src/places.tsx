@@ -87,9 +87,9 @@ function among(kinds: Kind[], realm: string, [kind, id]: string[]): ComponentChi
   }
   return (
     <>
-      <Heading text="Nothing is here" />
+      <Heading text="Page not found" />
       <p>
-        <a href="#/">To the first page</a>
+        <a href="#/">Go to the first page</a>
       </p>
     </>
   )

@@ -72,7 +72,7 @@ step('a stranger is refused, and whoever has the token becomes the administrator
   await night.logIn('bootstrap', { password: bootstrapToken() });
   await night.sees('Become the administrator');
   await night.fill({ Name: ADMINISTRATOR, Password: PASSWORD });
-  await night.press('Go on');
+  await night.press('Continue');
   await night.page.getByRole('img', { name: '3 nodes, 3 of 3 links are up' }).waitFor();
   const loaded = await night.page.evaluate(() => performance.getEntries()
     .filter(({ initiatorType }) => initiatorType !== 'fetch')
@@ -104,7 +104,7 @@ step('the session that floods is found, watched and disconnected', async (t) => 
   await inspect(night, 'floods');
   await night.follow('web');
   await night.sees('com.bank.withdraw');
-  await night.sees('It has subscribed to nothing.');
+  await night.sees('This session has no subscriptions.');
   await inspect(night, 'session');
 
   await night.follow('See its messages');
@@ -130,7 +130,7 @@ step('the session that floods is found, watched and disconnected', async (t) => 
   await night.change('Disconnect', { 'Message to the client': 'Good night.' });
   const { reason, message } = await within(60_000, web.closed, 'end of the session');
   assert.deepEqual([reason, message], ['wamp.close.killed', 'Good night.']);
-  await night.sees('3 in all');
+  await night.sees('3 in total');
 });
 
 step('a new user is refused without a grant, and admitted with it', async () => {
@@ -181,7 +181,7 @@ step('a login that another node has refused is listed with its reason', async ()
 
 step('a consumer is made, paused, resumed, sent back and edited', async () => {
   await night.choose('Histories');
-  await night.change('Add a history', { Topic: ORDERS, 'Most room': '8MiB' }, 'Add');
+  await night.change('Add a history', { Topic: ORDERS, 'Maximum size': '8MiB' }, 'Add');
   await until('b has the history', () => administer('history.get', [REALM, ORDERS, 'exact'], b));
   await night.choose('Consumers');
   await night.change('Add a consumer', { Name: 'billing', Topic: ORDERS, Procedure: 'com.shop.bill', Start: 'earliest' }, 'Add');
@@ -191,19 +191,19 @@ step('a consumer is made, paused, resumed, sent back and edited', async () => {
   await until('the history takes an event', () => publish(till, ORDERS, 7));
   await night.change('Resume');
   await billed.take(1, 60_000);
-  await night.change('Seek', { 'Go on from': 'earliest' });
+  await night.change('Seek', { 'Continue from': 'earliest' });
   assert.deepEqual(await billed.take(2, 60_000), [7, 7]);
 
   await night.press('Edit');
   await night.dialog.getByText('Order, time and failures').click();
-  await night.fill({ 'Time for a call': '5s' }, night.dialog);
+  await night.fill({ 'Call timeout': '5s' }, night.dialog);
   assert.deepEqual(await night.dialog.locator('del, ins').allTextContents(), ['30s', '5s']);
   await inspect(night, 'consumer-edit');
   await night.apply('Save');
   assert.equal((await administer('consumer.get', [REALM, 'billing'])).timeout, '5s');
 
   await night.go(`realms/${REALM}/histories/${ORDERS}`);
-  await night.change('Edit', { 'Longest time': '2d' }, 'Save');
+  await night.change('Edit', { 'Maximum age': '2d' }, 'Save');
   const { time, size } = await administer('history.get', [REALM, ORDERS]);
   assert.deepEqual([time, size], ['2d', '8MiB']);
 });
@@ -230,7 +230,7 @@ step('an API is loaded and edited, and nobody overwrites what they have not seen
   assert.deepEqual(await changes(), ['− "name": "Shop",', `+ "name": "${MARKUP}",`, '− "/price": {', '+ "/prices": {']);
   await administer('api.load', [REALM, api('Of somebody else')]);
   await night.press('Save', night.dialog);
-  await night.sees('Look at the difference again.');
+  await night.sees('Review the changes again.');
   assert.equal((await changes())[0], '− "name": "Of somebody else",');
   await inspect(night, 'api-edit');
   await night.apply('Save');
@@ -308,7 +308,7 @@ step('an observer sees, and is offered no change and no payload', async () => {
     'bridges/centre': '(hidden)',
     [`realms/${REALM}/consumers/billing`]: 'com.shop.bill',
     [`realms/${REALM}/histories/${ORDERS}`]: '8MiB',
-    [`realms/${REALM}/sessions/${till.session.id}`]: 'It has subscribed to nothing.',
+    [`realms/${REALM}/sessions/${till.session.id}`]: 'This session has no subscriptions.',
     'why/floods': 'Addresses',
     [`why/trace?realm=${REALM}&user=till`]: /^live$/,
   };
@@ -369,9 +369,9 @@ step('it works with a ticket below a path of a proxy, and says so when the node 
 
   isAway = true;
   servers.at(-1).closeAllConnections();
-  await far.sees('The node does not answer.');
+  await far.sees('The node is not responding.');
   await far.choose('Realms');
-  await far.sees('The node does not answer.');
+  await far.sees('The node is not responding.');
   await inspect(far, 'away');
   await far.page.locator('.brand svg').waitFor();
   isAway = false;

@@ -64,7 +64,7 @@ export function Apis({ realm }: { realm: string }) {
   return (
     <ListPage
       title="APIs"
-      about="Specifications by which the gateway turns HTTP requests into calls and events."
+      about="Specifications that map HTTP requests to calls and events."
       adder={(onDone) => <Edit realm={realm} onDone={onDone} />}
       of="APIs"
       columns={[
@@ -78,7 +78,7 @@ export function Apis({ realm }: { realm: string }) {
         {
           title: 'State',
           cell: (api) =>
-            api.refused ? <Tag mood="warning">served in part</Tag> : <Tag mood="good">served</Tag>,
+            api.refused ? <Tag mood="warning">partly served</Tag> : <Tag mood="good">served</Tag>,
         },
         { title: 'Paths', isNumber: true, cell: (api) => count(pathsOf(api).length) },
       ]}
@@ -106,7 +106,7 @@ export function ApiPage({ realm, id }: { realm: string; id: string }) {
               before={{ id, paths: pathsOf(api.value).map(({ path }) => path) }}
               onDone={() => go(to('realms', realm, 'apis'))}
             >
-              <p>No node serves its paths any more.</p>
+              <p>All nodes stop serving its paths.</p>
             </Act>
           </>
         )}

@@ -39,7 +39,7 @@ function Edit({ bridge, onDone }: { bridge?: Bridge; onDone: () => void }) {
           onDone={onDone}
           close={close}
         >
-          {bridge && <p>The node shows no secrets: write them again where it says “(hidden)”.</p>}
+          {bridge && <p>The node does not show secrets: enter them again in place of “(hidden)”.</p>}
         </EditDocument>
       )}
     </Opener>
@@ -106,7 +106,7 @@ export function BridgePage({ name }: { name: string }) {
               isPaused={loaded.value.spans.some(({ state }) => state === 'paused')}
               onDone={loaded.reload}
             >
-              <p>Its connections close. Only events of durable topics cross later.</p>
+              <p>Its connections close. Only events on durable topics are forwarded after it resumes.</p>
             </Pause>
             <Act
               label="Delete"
@@ -117,7 +117,7 @@ export function BridgePage({ name }: { name: string }) {
               before={{ name, urls: loaded.value.bridge.urls }}
               onDone={() => go(to('bridges'))}
             >
-              <p>Its connections close, and nothing crosses any more.</p>
+              <p>Its connections close, and forwarding stops.</p>
             </Act>
           </>
         )}
@@ -160,7 +160,9 @@ function Crossing({ span }: { span: Span }) {
         ]}
       />
       <Remarks of={[...(span.problem ? [span.problem] : []), ...refused]} />
-      {span.state === 'on another node' && <p class="quiet">The console of that node tells what crosses.</p>}
+      {span.state === 'on another node' && (
+        <p class="quiet">See that node's console for the bridge's traffic.</p>
+      )}
     </>
   )
 }

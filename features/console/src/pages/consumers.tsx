@@ -33,7 +33,7 @@ function State({ of: { paused, waits, behind_since } }: { of: Consumer }) {
   if (paused || waits) {
     return <Tag mood="warning">{paused ? 'paused' : 'waits'}</Tag>
   }
-  return <Tag mood="good">{behind_since ? 'works' : 'all done'}</Tag>
+  return <Tag mood="good">{behind_since ? 'processing' : 'caught up'}</Tag>
 }
 
 const behind = ({ behind_since }: Consumer) => (behind_since ? instant(behind_since) : '–')
@@ -42,7 +42,7 @@ export function Consumers({ realm }: { realm: string }) {
   return (
     <ListPage
       title="Consumers"
-      about="A durable consumer calls a procedure with each event of a durable history, until it is done."
+      about="A durable consumer calls a procedure with each event of a durable history, and retries failed calls."
       adder={(onDone) => (
         <Opener label="Add a consumer" does="consumer.create">
           {(close) => <Edit realm={realm} close={close} onDone={onDone} />}
@@ -140,7 +140,7 @@ function Acts({ realm, consumer, reload }: { realm: string; consumer: Consumer; 
         {(close) => <Seek realm={realm} consumer={consumer} close={close} onDone={reload} />}
       </Opener>
       <Pause kind="consumer" args={[realm, name]} isPaused={consumer.paused} onDone={reload}>
-        <p>Events wait, as long as their history keeps them.</p>
+        <p>Pending events remain available as long as their history retains them.</p>
       </Pause>
       <Act
         label="Delete"
@@ -151,7 +151,7 @@ function Acts({ realm, consumer, reload }: { realm: string; consumer: Consumer; 
         before={{ name, topic, procedure }}
         onDone={() => go(to('realms', realm, 'consumers'))}
       >
-        <p>It forgets where it is. The events stay in their history.</p>
+        <p>Its position is deleted. The events stay in their history.</p>
       </Act>
     </>
   )
@@ -167,16 +167,19 @@ function Seek({ realm, consumer, close, onDone }: Dialog & { consumer: Consumer 
   const [start, setStart] = useState('')
   return (
     <Change
-      title={`Where does ${consumer.name} go on?`}
+      title={`Seek ${consumer.name}`}
       verb="Seek"
-      before={start ? { 'next event': consumer.behind_since ?? 'the next one that is published' } : {}}
+      before={start ? { 'next event': consumer.behind_since ?? 'the next published event' } : {}}
       after={{ 'next event': start }}
       apply={() => ask('consumer.seek', [realm, consumer.name, start])}
       onDone={onDone}
       close={close}
     >
-      <p>Events from there on are worked on, also those that were done. Those before are skipped.</p>
-      <Text label="Go on from" hint={STARTS} value={start} onInput={setStart} />
+      <p>
+        Events from this position are processed, even if they were processed before. Earlier events are
+        skipped.
+      </p>
+      <Text label="Continue from" hint={STARTS} value={start} onInput={setStart} />
     </Change>
   )
 }
@@ -188,10 +191,10 @@ const OPTIONS = [
     label: 'Key',
     hint: 'Events with the same value, such as {{event.kwargs.customer}}, keep their order.',
   },
-  { key: 'window', label: 'Events at a time', isNumber: true },
-  { key: 'timeout', label: 'Time for a call', hint: 'Such as 30s.' },
+  { key: 'window', label: 'Events in flight', isNumber: true },
+  { key: 'timeout', label: 'Call timeout', hint: 'Such as 30s.' },
   { key: 'attempts', label: 'Attempts', isNumber: true },
-  { key: 'dead_letter', label: 'Topic for events that fail' },
+  { key: 'dead_letter', label: 'Dead-letter topic' },
   { key: 'details_arg', label: 'Keyword for details' },
 ]
 
@@ -205,7 +208,7 @@ function Edit({ realm, consumer, close, onDone }: Dialog & { consumer?: Consumer
   })
   const apply = async () => {
     if (!consumer && (await find<Consumer>('consumer.list', [realm], 'name', String(after.name)))) {
-      throw new Refusal(409, 'already_exists', `there is a consumer ${after.name} already`)
+      throw new Refusal(409, 'already_exists', `the consumer ${after.name} already exists`)
     }
     return ask('consumer.create', [realm, after])
   }

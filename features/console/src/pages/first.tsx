@@ -40,7 +40,7 @@ export function FirstPage({ onLogin }: { onLogin: (login: Login) => void }) {
         <Text label="Password" isSecret value={password} onInput={setPassword} autocomplete="new-password" />
         {failure && <Failure refusal={failure} />}
         <button type="submit" class="main">
-          Go on
+          Continue
         </button>
       </form>
     </main>

@@ -13,7 +13,7 @@ export const PERMISSIONS = ['wamp.call', 'wamp.register', 'wamp.subscribe', 'wam
 
 export const MATCHES: [string, string][] = [
   ['exact', 'exactly this URI'],
-  ['prefix', 'all that begin with it'],
+  ['prefix', 'all URIs with this prefix'],
   ['wildcard', 'a pattern, such as com..name'],
 ]
 
@@ -125,7 +125,7 @@ export function NewGrant({
     >
       <Text
         label="Role"
-        hint="A user or a group; all for everybody, anonymous for who has not logged in."
+        hint="A user or a group. Use all for everyone, or anonymous for unauthenticated clients."
         value={roles}
         onInput={setRoles}
       />

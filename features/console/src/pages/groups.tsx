@@ -67,7 +67,7 @@ function EditGroup({
     >
       {!group && <Text label="Name" value={name} onInput={setName} />}
       <Choices
-        label="Belongs to, and has their grants"
+        label="Parent groups (their grants are inherited)"
         of={others}
         value={chosen}
         onChoose={setChosen}
@@ -100,7 +100,7 @@ export function GroupPage({ realm, name }: { realm: string; name: string }) {
               before={{ name, groups: group.value.groups }}
               onDone={() => go(to('realms', realm, 'groups'))}
             >
-              <p>Its members stay, and lose what the group grants them.</p>
+              <p>Its members are kept, but lose the group's grants.</p>
             </Act>
           </>
         )}

@@ -19,8 +19,8 @@ const PLACES: [string, string][] = [
 ]
 
 const WHEN_FULL: [string, string][] = [
-  ['drop_oldest', 'forget the oldest events'],
-  ['refuse', 'refuse new ones, until consumers have done the oldest'],
+  ['drop_oldest', 'drop the oldest events'],
+  ['refuse', 'refuse new events until consumers have processed the oldest'],
 ]
 
 const place = ({ durable }: History) => (durable ? 'on disk' : 'in memory')
@@ -34,7 +34,7 @@ export function Histories({ realm }: { realm: string }) {
   return (
     <ListPage
       title="Histories"
-      about="Topics whose events are stored, for consumers and for subscribers who were away."
+      about="Topics whose events are stored for consumers and for subscribers that were offline."
       adder={(onDone) => (
         <Opener label="Add a history" does="history.set">
           {(close) => <Edit realm={realm} close={close} onDone={onDone} />}
@@ -52,7 +52,7 @@ export function Histories({ realm }: { realm: string }) {
           ),
         },
         { title: 'Match', sort: 'match', isMinor: true, cell: ({ match }) => match },
-        { title: 'Kept', sort: 'durable', cell: place },
+        { title: 'Storage', sort: 'durable', cell: place },
         {
           title: 'Events',
           sort: 'stored_events',
@@ -101,12 +101,12 @@ export function HistoryPage({ realm, name: uri }: { realm: string; name: string 
                 of={[
                   ['Match', value.match],
                   ['Kept', place(value)],
-                  ['Most events', value.events ? count(value.events) : USUAL],
-                  ['Most room', value.size || USUAL],
-                  ['Longest time', value.time ?? USUAL],
-                  ['At a bound', value.durable ? new Map(WHEN_FULL).get(value.full) : undefined],
-                  ['Copies', value.durable ? value.copies : undefined],
-                  ['While copies are missing', value.durable ? plain(value.copies_missing) : undefined],
+                  ['Maximum events', value.events ? count(value.events) : USUAL],
+                  ['Maximum size', value.size || USUAL],
+                  ['Maximum age', value.time ?? USUAL],
+                  ['When full', value.durable ? new Map(WHEN_FULL).get(value.full) : undefined],
+                  ['Replicas', value.durable ? value.copies : undefined],
+                  ['While replicas are missing', value.durable ? plain(value.copies_missing) : undefined],
                 ]}
               />
             </Section>
@@ -134,7 +134,9 @@ function Acts({ realm, history, reload }: { realm: string; history: History; rel
         after={{ events: 0 }}
         onDone={reload}
       >
-        <p>All nodes forget them, also those that no consumer has done. This cannot be undone.</p>
+        <p>
+          All nodes delete the events, including those that no consumer has processed. This cannot be undone.
+        </p>
       </Act>
       <Act
         label="Delete"
@@ -178,7 +180,7 @@ function Edit({
   const [uri, match] = [String(after.uri ?? ''), String(after.match)]
   const apply = async () => {
     if (!history && (await findHistory(realm, uri, match))) {
-      throw new Refusal(409, 'already_exists', `there is a history ${uri} already`)
+      throw new Refusal(409, 'already_exists', `the history ${uri} already exists`)
     }
     return ask('history.set', [realm, { ...changed(before, after), uri, match }])
   }
@@ -198,24 +200,24 @@ function Edit({
       )}
       {!history && (
         <Choice
-          label="Kept"
+          label="Storage"
           of={PLACES}
           value={String(after.durable)}
           onChoose={(text) => setDurable(text === 'true')}
         />
       )}
-      <Text label="Most events" {...bound('events')} />
-      <Text label="Most room" hint="Such as 64MiB." {...bound('size')} />
-      <Text label="Longest time" hint="Such as 7d, or off for ever." {...bound('time')} />
+      <Text label="Maximum events" {...bound('events')} />
+      <Text label="Maximum size" hint="Such as 64MiB." {...bound('size')} />
+      <Text label="Maximum age" hint="Such as 7d, or off for no limit." {...bound('time')} />
       {after.durable === true && (
         <Choice
-          label="At a bound"
+          label="When full"
           of={WHEN_FULL}
           value={String(after.full ?? 'drop_oldest')}
           onChoose={(text) => set('full', text)}
         />
       )}
-      {after.durable === true && <Text label="Copies" {...bound('copies')} />}
+      {after.durable === true && <Text label="Replicas" {...bound('copies')} />}
     </Change>
   )
 }

@@ -27,8 +27,8 @@ function State({ status }: { status: RulesStatus | undefined }) {
   }
   const isAway =
     Object.values(status.connections).some((each) => typeof each === 'object' && each.away) ||
-    status.consumers.some(({ state }) => state === 'Kafka is away')
-  return isAway ? <Tag mood="bad">Kafka is away</Tag> : <Tag mood="good">running</Tag>
+    status.consumers.some(({ state }) => state === 'Kafka is unreachable')
+  return isAway ? <Tag mood="bad">Kafka is unreachable</Tag> : <Tag mood="good">running</Tag>
 }
 
 function Edit({ rules, onDone }: { rules?: Rules; onDone: () => void }) {
@@ -60,7 +60,7 @@ export function KafkaRules() {
   return (
     <ListPage
       title="Kafka rules"
-      about="What goes to Kafka, and what comes from there. The counts are those of this node."
+      about="Rules for writing to and reading from Kafka. The counts are for this node only."
       adder={(onDone) => <Edit onDone={onDone} />}
       of="rules"
       columns={[
@@ -106,7 +106,7 @@ export function RulesPage({ id }: { id: string }) {
           <>
             <Edit rules={loaded.value.rules} onDone={loaded.reload} />
             <Pause kind="kafka" args={[id]} isPaused={loaded.value.status.paused} onDone={loaded.reload}>
-              <p>All nodes stop working by these rules.</p>
+              <p>All nodes stop applying these rules.</p>
             </Pause>
             <Act
               label="Delete"
@@ -117,7 +117,7 @@ export function RulesPage({ id }: { id: string }) {
               before={{ id }}
               onDone={() => go(to('kafka'))}
             >
-              <p>All nodes stop working by these rules, and forget them.</p>
+              <p>All nodes stop applying these rules and delete them.</p>
             </Act>
           </>
         )}

@@ -92,7 +92,7 @@ export function LoginPage({
           </p>
           <Text
             label="Realm"
-            hint="Empty for administrators of all realms."
+            hint="Leave empty if you administer all realms."
             value={realm}
             onInput={setRealm}
             isOptional

@@ -37,7 +37,7 @@ export function RefusedLogins() {
   return (
     <>
       <Heading text="Refused logins" />
-      <p class="quiet">Why logins have failed, which clients are not told. Of all nodes, the latest first.</p>
+      <p class="quiet">Failed logins on all nodes, newest first. Clients never see these reasons.</p>
       <div class="tools">
         {scope.choice}
         <Text label="User or address" value={who} onInput={setWho} isOptional />
@@ -46,7 +46,7 @@ export function RefusedLogins() {
         {({ value, warnings }) => (
           <>
             <Remarks of={warnings} />
-            <Table columns={COLUMNS} rows={value.filter(isWanted)} empty="No login was refused lately." />
+            <Table columns={COLUMNS} rows={value.filter(isWanted)} empty="No logins were refused recently." />
           </>
         )}
       </Of>

@@ -38,7 +38,7 @@ const columns = (hasRealm: boolean): Column<Loss>[] => [
   { title: 'Node', isMinor: true, cell: (loss) => loss.node },
   { title: 'Message', cell: (loss) => <Message of={loss} hasRealm={hasRealm} /> },
   {
-    title: 'Why, and what to do',
+    title: 'Cause and remedy',
     cell: (loss) => (
       <div class="words">
         {sentence(loss.text ?? '')}
@@ -60,9 +60,7 @@ export function Losses() {
   return (
     <>
       <Heading text="Lost messages" />
-      <p class="quiet">
-        Who has missed events, and whose requests were refused, on all nodes. The latest come first.
-      </p>
+      <p class="quiet">Sessions that missed events or had requests refused, on all nodes, newest first.</p>
       <div class="tools">
         {scope.choice}
         <Choice
@@ -98,7 +96,7 @@ function Latest({ losses, hasRealm }: { losses: Loss[]; hasRealm: boolean }) {
         columns={columns(hasRealm)}
         rows={losses.slice(0, ROWS)}
         keyOf={({ node, type, uri, from, to, cause }) => JSON.stringify([node, type, uri, from, to, cause])}
-        empty="Nothing was lost or refused lately."
+        empty="Nothing was lost or refused recently."
       />
       {losses.length > ROWS && (
         <p class="quiet">

@@ -45,7 +45,7 @@ export function MayPage() {
     <>
       <Heading text="Would it work?" />
       <p class="quiet">
-        What would become of a call or an event now, rule by rule, on all nodes. Nothing is sent.
+        Checks rule by rule, on all nodes, whether a call or an event would be delivered now. Nothing is sent.
       </p>
       <Form onAsk={() => setAsked({ realm, user, action, uri, receiver, address })}>
         {!who.login.realm && <Choice label="Realm" of={who.realms} value={realm} onChoose={setRealm} />}
@@ -124,7 +124,7 @@ function Rules({ arrives, verdict, rules }: Verdict) {
             cell: ({ holds }) => <Tag mood={holds ? 'good' : 'warning'}>{holds ? 'yes' : 'no'}</Tag>,
           },
           {
-            title: 'Why, and what to do',
+            title: 'Cause and remedy',
             cell: ({ text, remedy }) => (
               <div class="words">
                 {text}
@@ -144,14 +144,14 @@ const OUTCOMES: Record<string, string> = {
   denied: 'A denial forbids it.',
   not_granted: 'No grant allows it.',
   malformed: 'No URI looks like this.',
-  security_off: 'This realm allows everything to everybody.',
+  security_off: 'This realm allows all operations without authorization.',
   no_such_user: 'The user is disabled.',
 }
 
 const DIFFERENCES: Record<string, string> = {
-  role: 'It is for others.',
-  permission: 'It has other permissions.',
-  resource: 'It has only some of these URIs.',
+  role: 'It applies to other users.',
+  permission: 'It covers other permissions.',
+  resource: 'It covers only some of these URIs.',
   not_by_name: 'This URI has to be granted by name.',
   denied: 'A denial wins over it.',
 }

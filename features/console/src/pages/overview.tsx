@@ -55,10 +55,10 @@ function Wrong({
 }) {
   const others = warnings.filter((text) => !alarms.some((alarm) => alarm.text === text))
   if (!alarms.length && !others.length) {
-    return isKnown ? <p class="note good">Nothing is wrong with this node.</p> : null
+    return isKnown ? <p class="note good">This node has no alarms.</p> : null
   }
   return (
-    <ul class="alarms" aria-label="What is wrong">
+    <ul class="alarms" aria-label="Alarms">
       {alarms.map((alarm) => (
         <li key={`${alarm.name} ${alarm.subject}`} class={`note ${mood(alarm.severity)}`}>
           <p>
@@ -86,7 +86,7 @@ function Node({ status }: { status: Status }) {
     <Facts
       of={[
         ['State', <Tag mood={status.state === 'ready' ? 'good' : 'warning'}>{status.state}</Tag>],
-        ['Up for', duration(status.time_ms / 1000 - status.started_at)],
+        ['Uptime', duration(status.time_ms / 1000 - status.started_at)],
         ['Version', status.version],
         ['Realms', count(status.realms)],
         ['Connections', count(status.connections)],
@@ -107,7 +107,7 @@ function Plots({ samples, heap }: { samples: Samples; heap: number | undefined }
         lines={[{ name: 'open', values: samples.sessions }]}
       />
       <Plot
-        title="Messages a second"
+        title="Messages per second"
         times={times}
         text={rate}
         lines={[
@@ -116,7 +116,7 @@ function Plots({ samples, heap }: { samples: Samples; heap: number | undefined }
         ]}
       />
       <Plot
-        title="Calls a second"
+        title="Calls per second"
         times={times}
         text={rate}
         lines={[
@@ -125,7 +125,7 @@ function Plots({ samples, heap }: { samples: Samples; heap: number | undefined }
         ]}
       />
       <Plot
-        title="Events a second"
+        title="Events per second"
         times={times}
         text={rate}
         lines={[
@@ -134,7 +134,7 @@ function Plots({ samples, heap }: { samples: Samples; heap: number | undefined }
         ]}
       />
       <Plot
-        title="99 of 100 calls take at most"
+        title="p99 call latency"
         times={times}
         text={millis}
         isWide
@@ -167,7 +167,7 @@ function Nodes() {
               <NodeTable nodes={seen.nodes} />
             </div>
           ) : (
-            <p class="quiet">This node is alone. docs/cluster.md tells how nodes find each other.</p>
+            <p class="quiet">This node has no peers. See docs/cluster.md to set up a cluster.</p>
           )
         }
       </Of>
@@ -207,7 +207,7 @@ function NodeTable({ nodes }: { nodes: ClusterNode[] }) {
           cell: (node) => (node.round_trip_us === null ? '–' : millis(node.round_trip_us)),
         },
         {
-          title: 'Up for',
+          title: 'Uptime',
           isMinor: true,
           cell: (node) => (node.started_at ? duration(Date.now() / 1000 - node.started_at) : '–'),
         },

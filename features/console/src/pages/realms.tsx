@@ -64,7 +64,7 @@ function NewRealm({ close, onDone }: { close: () => void; onDone: () => void }) 
       <Text label="URI" hint="Such as com.example.shop." value={uri} onInput={setUri} />
       <Text label="Description" value={description} onInput={setDescription} isOptional />
       <Choices label="Logins" of={METHODS} value={authmethods} onChoose={setMethods} />
-      <p class="quiet">Nobody can log in until the realm has a source.</p>
+      <p class="quiet">No client can log in until the realm has a source.</p>
     </Change>
   )
 }
@@ -84,7 +84,7 @@ export function RealmPage({ realm: uri }: { realm: string }) {
               of={[
                 ['Description', plain(value.description)],
                 ['Security', security(value)],
-                ['New sessions', value.allow_connections ? 'are let in' : 'are refused'],
+                ['New sessions', value.allow_connections ? 'accepted' : 'refused'],
                 ['Logins', plain(value.authmethods)],
                 ['Inherits from', value.prototype_uri ?? undefined],
                 ['Single sign-on', value.sso_realm_uri ?? undefined],
@@ -100,7 +100,7 @@ export function RealmPage({ realm: uri }: { realm: string }) {
               {Object.keys(value.limits).length ? (
                 <Facts of={Object.entries(value.limits).map(([name, limit]) => [name, plain(limit)])} />
               ) : (
-                <p class="quiet">This realm has those of the node.</p>
+                <p class="quiet">This realm uses the node's limits.</p>
               )}
             </Section>
           </>
@@ -125,7 +125,7 @@ function Acts({ realm, reload }: { realm: Realm; reload: () => void }) {
         before={{ uri: realm.uri, description: realm.description }}
         onDone={() => go(to('realms'))}
       >
-        <p>All its sessions end. A realm that has users is not deleted: delete them first.</p>
+        <p>All its sessions are closed. A realm with users cannot be deleted: delete the users first.</p>
       </Act>
     </>
   )
@@ -163,8 +163,8 @@ function EditRealm({ realm, close, onDone }: { realm: Realm; close: () => void; 
       <Choice
         label="New sessions"
         of={[
-          ['true', 'are let in'],
-          ['false', 'are refused'],
+          ['true', 'accepted'],
+          ['false', 'refused'],
         ]}
         value={connections}
         onChoose={setConnections}

@@ -21,7 +21,7 @@ const REGISTRATIONS: Kind = {
   title: 'Registrations',
   members: 'callees',
   member: 'callee',
-  empty: 'Nobody has registered a procedure in this realm.',
+  empty: 'This realm has no registered procedures.',
 }
 
 const SUBSCRIPTIONS: Kind = {
@@ -29,7 +29,7 @@ const SUBSCRIPTIONS: Kind = {
   title: 'Subscriptions',
   members: 'subscribers',
   member: 'subscriber',
-  empty: 'Nobody has subscribed to a topic in this realm.',
+  empty: 'This realm has no subscriptions.',
 }
 
 /** So many members of a route are shown. */
@@ -143,7 +143,7 @@ function RoutePage({ realm, id, kind }: { realm: string; id: string; kind: Kind 
                 ))}
               </ul>
               {hasMore && <p class="quiet">These are the first {MEMBERS}.</p>}
-              {!sessions.length && <p class="quiet">There are none any more.</p>}
+              {!sessions.length && <p class="quiet">There are none left.</p>}
             </>
           )}
         </Of>

@@ -33,7 +33,7 @@ export function Sessions({ realm }: { realm: string }) {
   return (
     <>
       <Heading text="Sessions">
-        {all.value !== undefined && <span class="quiet">{count(all.value)} in all</span>}
+        {all.value !== undefined && <span class="quiet">{count(all.value)} in total</span>}
       </Heading>
       <SessionList realm={realm} />
     </>
@@ -49,7 +49,7 @@ export function SessionList({ realm, user }: { realm: string; user?: string }) {
       columns={columns(realm)}
       load={(part) => call<Session[]>('session.list', [realm], { ...part, authid: user })}
       name={(session) => session.session}
-      empty={user === undefined ? 'Nobody is connected to this realm.' : `${user} is not connected.`}
+      empty={user === undefined ? 'This realm has no sessions.' : `${user} is not connected.`}
     />
   )
 }
@@ -139,7 +139,7 @@ function SubscriptionsOf({ realm, session }: { realm: string; session: number })
               { title: 'Match', cell: ({ match }) => match },
             ]}
             rows={rows}
-            empty="It has subscribed to nothing."
+            empty="This session has no subscriptions."
           />
           {rows.length >= SUBSCRIPTIONS && <p class="quiet">It may have more than these {rows.length}.</p>}
         </>
@@ -161,8 +161,8 @@ function Disconnect({ realm, session, close }: { realm: string; session: Session
       close={close}
     >
       <p>
-        The client is told that it was disconnected. It may come back at once: to keep the user out, disable
-        them.
+        The client is told that it was disconnected. It can reconnect immediately: to keep the user out,
+        disable them.
       </p>
       <Text label="Message to the client" value={message} onInput={setMessage} isOptional />
     </Change>

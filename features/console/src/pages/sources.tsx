@@ -61,7 +61,7 @@ export function Sources({ realm }: { realm: string }) {
           },
         ]}
         load={(part) => call<Source[]>('source.list', [realm], { ...part })}
-        empty="This realm has no sources, so nobody can log in."
+        empty="This realm has no sources, so no client can log in."
       />
     </>
   )
@@ -87,14 +87,14 @@ function NewSource({ realm, close, onDone }: { realm: string; close: () => void;
     >
       <Text
         label="User"
-        hint="all for every user; anonymous for who does not log in."
+        hint="Use all for every user, or anonymous for unauthenticated clients."
         value={user}
         onInput={setUser}
       />
       <Choice label="Login" of={METHODS} value={authmethod} onChoose={setMethod} />
       <Text
         label="Network"
-        hint="Such as 10.0.0.0/8; empty for everywhere."
+        hint="Such as 10.0.0.0/8; leave empty for any address."
         value={cidr}
         onInput={setCidr}
         isOptional

@@ -52,7 +52,7 @@ export function TicketList({ realm, name }: { realm: string; name: string }) {
               before={{ user: ticket.authid, issued: time(ticket.issued_at), ticket: ticket.id }}
               onDone={() => setVersion(version + 1)}
             >
-              <p>Sessions that have logged in with it end.</p>
+              <p>Sessions that logged in with this ticket are closed.</p>
             </Act>
           ),
         },

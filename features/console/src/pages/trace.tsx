@@ -60,7 +60,7 @@ export function TracePage() {
             disabled={!isRunning && !paused}
             onClick={() => setPaused(paused ? undefined : recording)}
           >
-            {paused ? 'Go on' : 'Pause'}
+            {paused ? 'Continue' : 'Pause'}
           </button>
           <button type="button" disabled={!isRunning} onClick={stop}>
             Stop
@@ -83,7 +83,8 @@ export function TracePage() {
         <Messages recording={recording} paused={paused} hasRealm={!wanted.args.length} />
       ) : (
         <p class="quiet">
-          A trace shows who sends each message, who gets it, who does not, and why. Empty fields choose all.
+          A trace shows who sends each message, who gets it, who does not, and why. Empty fields match
+          everything.
         </p>
       )}
     </>
@@ -133,7 +134,7 @@ const columns = (hasRealm: boolean): Column<Passage & { nth: number }>[] => [
     title: 'Message',
     cell: (passage) =>
       passage.left_out ? (
-        `${count(passage.left_out)} messages are left out: choose fewer, or raise limits.trace-rate.`
+        `${count(passage.left_out)} messages were skipped: narrow the filter, or raise limits.trace-rate.`
       ) : (
         <>
           <Message of={passage} hasRealm={hasRealm} />

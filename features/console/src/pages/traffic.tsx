@@ -76,7 +76,7 @@ export const Slow = () => (
     {(top) => (
       <>
         <Ranking
-          title="Procedures that take time"
+          title="Slowest procedures"
           rows={top.procedures}
           by={['time_ms', 'queue']}
           columns={[
@@ -88,21 +88,21 @@ export const Slow = () => (
             minor(measure('Waiting', 'queue')),
             minor(measure('Errors', 'errors')),
           ]}
-          empty="No procedure has taken time."
+          empty="No call durations were recorded."
         />
         <Ranking
-          title="Sessions that answer slowly"
+          title="Slow callees"
           rows={top.sessions}
           by={['time_ms']}
           columns={[SESSION, REALM, TIME]}
-          empty="No session has taken time for calls."
+          empty="No call durations were recorded."
         />
         <Ranking
           title="Sessions that read slowly"
           rows={top.sessions}
           by={['drops', 'queue']}
           columns={[SESSION, REALM, measure('Missed events', 'drops'), measure('Waiting', 'queue', bytes)]}
-          empty="All keep up with what is sent to them."
+          empty="All sessions keep up with their messages."
         />
       </>
     )}
@@ -134,7 +134,7 @@ const Senders = ({ title, rows, name }: { title: string; rows: Busy[]; name: Col
     rows={rows}
     by={['events', 'calls']}
     columns={[name, REALM, ...SENT]}
-    empty="Nobody has called or published."
+    empty="No calls or publications."
   />
 )
 
@@ -144,13 +144,15 @@ function Traffic({ title, children }: { title: string; children: (top: Top) => C
   return (
     <>
       <Heading text={title} />
-      <p class="quiet">Sums of the last minute, on all nodes.</p>
+      <p class="quiet">Totals for the last minute, across all nodes.</p>
       {scope.choice && <div class="tools">{scope.choice}</div>}
       <Of loaded={top}>
         {(value) => (
           <>
             <Remarks
-              of={value.unreachable.map((node) => `the node ${node} does not answer; its traffic is missing`)}
+              of={value.unreachable.map(
+                (node) => `the node ${node} is not responding; its traffic is missing`,
+              )}
             />
             {children(value)}
           </>

@@ -55,7 +55,7 @@ export function UserList({ realm, group, version = 0 }: { realm: string; group?:
       ]}
       load={(part) => call<User[]>('user.list', [realm], { ...part, group })}
       name={(user) => user.username}
-      empty={group === undefined ? 'This realm has no users.' : 'Nobody is in this group.'}
+      empty={group === undefined ? 'This realm has no users.' : 'This group has no members.'}
     />
   )
 }
@@ -134,7 +134,7 @@ export function UserPage({ realm, name }: { realm: string; name: string }) {
       </Of>
       {user.value && (
         <>
-          <Section title="May they?">
+          <Section title="Check a permission">
             <Permission realm={realm} user={name} version={version} />
           </Section>
           <Granted realm={realm} name={name} kind="user" version={version} onChange={reload} />
@@ -177,7 +177,7 @@ function Acts({ realm, user, reload }: { realm: string; user: User; reload: () =
         after={{ enabled: !enabled }}
         onDone={reload}
       >
-        {enabled && <p>All sessions of this user end, and their tickets are revoked.</p>}
+        {enabled && <p>All sessions of this user are closed, and their tickets are revoked.</p>}
       </Act>
       <Act
         label="Delete"
@@ -188,7 +188,7 @@ function Acts({ realm, user, reload }: { realm: string; user: User; reload: () =
         before={{ username, groups: user.groups, aliases: user.aliases, meta: user.meta }}
         onDone={() => go(to('realms', realm, 'users'))}
       >
-        <p>All sessions of this user end. This cannot be undone.</p>
+        <p>All sessions of this user are closed. This cannot be undone.</p>
       </Act>
     </>
   )
@@ -231,7 +231,7 @@ function EditUser({
         label="New password"
         isSecret
         autocomplete="new-password"
-        hint="Leave it empty to keep the present one. A new one revokes the user's tickets."
+        hint="Leave it empty to keep the current password. A new one revokes the user's tickets."
         value={password}
         onInput={setPassword}
         isOptional

@@ -161,7 +161,7 @@ export function Change({
         <h2 id="change">{title}</h2>
         {warnings.length ? (
           <div class="note warning" role="status">
-            <p>Done, with a remark:</p>
+            <p>Done, with a warning:</p>
             {warnings.map((text) => (
               <p key={text}>{text}</p>
             ))}
@@ -216,7 +216,7 @@ function Difference({ before, after }: { before: object; after: object }) {
           ))}
         </dl>
       ) : (
-        <p class="quiet">Nothing changes yet.</p>
+        <p class="quiet">No changes yet.</p>
       )}
     </section>
   )

@@ -52,7 +52,7 @@ export function EditDocument({
       throw new Refusal(
         409,
         'changed',
-        `the node has another ${name} than was shown. Look at the difference again`,
+        `${name} has changed on the node since it was shown. Review the changes again`,
       )
     }
     // As text, so that the node names the lines of faults.
@@ -112,7 +112,7 @@ function Difference({ before, after }: { before: string; after: string }) {
   })
   return (
     <section class="difference" aria-label="What changes">
-      {shown.some(Boolean) ? <pre>{shown}</pre> : <p class="quiet">Nothing changes yet.</p>}
+      {shown.some(Boolean) ? <pre>{shown}</pre> : <p class="quiet">No changes yet.</p>}
     </section>
   )
 }

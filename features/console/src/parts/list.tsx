@@ -91,7 +91,7 @@ export function List<T extends object>({
     if (rows.length) {
       return isPlain ? '' : `${count(first + 1)} to ${count(first + rows.length)}`
     }
-    return wanted ? `Nothing here has “${wanted}” in it.` : empty
+    return wanted ? `No matches for “${wanted}”.` : empty
   }
 
   return (
