@@ -18,7 +18,7 @@ public record ByteSize(long bytes) implements Comparable<ByteSize> {
   /** Refuses negative amounts with an {@link IllegalArgumentException}. */
   public ByteSize {
     if (bytes < 0) {
-      throw new IllegalArgumentException(bytes + " bytes is less than nothing");
+      throw new IllegalArgumentException(bytes + " bytes is negative");
     }
   }
 

@@ -18,7 +18,7 @@ public final class FileTrouble {
     return switch (trouble) {
       case NoSuchFileException _ -> "no such file";
       case AccessDeniedException _ -> "permission denied";
-      case FileAlreadyExistsException _ -> "something else has this name";
+      case FileAlreadyExistsException _ -> "another file with this name exists";
       case FileSystemException known when known.getReason() != null -> known.getReason();
       default -> text(trouble);
     };

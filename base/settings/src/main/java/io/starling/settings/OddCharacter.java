@@ -32,7 +32,7 @@ public final class OddCharacter {
         .flatMap(Optional::stream)
         .findFirst()
         .or(() -> decomposed(text))
-        .map(found -> "has " + found + ", which a keyboard does not write")
+        .map(found -> "has " + found + ", which is not a normal keyboard character")
         .or(() -> text.strip().equals(text) ? Optional.empty() : Optional.of(OUTER_SPACE));
   }
 
@@ -57,7 +57,7 @@ public final class OddCharacter {
         ? Optional.empty()
         : text.codePoints()
             .filter(character -> Character.getType(character) == Character.NON_SPACING_MARK)
-            .mapToObj(character -> code(character) + ", an accent apart from its letter")
+            .mapToObj(character -> code(character) + ", an accent that is separate from its letter")
             .findFirst();
   }
 

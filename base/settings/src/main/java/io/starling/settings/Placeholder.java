@@ -16,7 +16,8 @@ public final class Placeholder {
   /** Tells what is wrong with a secret that is one, and of nothing else. */
   public static Optional<String> in(String secret) {
     return VARIABLE.matcher(secret).matches()
-        ? Optional.of("'" + secret + "' is no variable here, but the secret itself")
+        ? Optional.of(
+            "'" + secret + "' is not expanded as a variable here; it is used as the secret itself")
         : Optional.empty();
   }
 }

@@ -67,8 +67,8 @@ public record UnknownKey(Kind kind, String message) {
           "version");
 
   private static final String SWITCHED_OFF =
-      "this cannot be switched off; leave all of it out instead";
-  private static final String CONDITION = "there are no such conditions, and this holds always";
+      "this cannot be switched off; omit the whole section instead";
+  private static final String CONDITION = "conditions are not supported, so this always applies";
   private static final Set<String> SWITCHES =
       Set.of("active", "disable", "disabled", "enable", "enabled", "inactive");
   private static final Set<String> CONDITIONS =
@@ -173,7 +173,7 @@ public record UnknownKey(Kind kind, String message) {
   /** Judges a key that is not among {@code known}, which are all that have a meaning there. */
   public static UnknownKey of(String key, Collection<String> known) {
     if (REMARK.matcher(key.toLowerCase(Locale.ROOT)).matches()) {
-      return new UnknownKey(Kind.REMARK, "unknown key, taken for a remark");
+      return new UnknownKey(Kind.REMARK, "unknown key, treated as a comment");
     }
     String word = bare(key);
     for (Words mistake : MISTAKES) {
@@ -182,7 +182,7 @@ public record UnknownKey(Kind kind, String message) {
       }
     }
     if (OF_BONDY.contains(key)) {
-      return new UnknownKey(Kind.REMARK, "unknown key of Bondy's, which has no meaning here");
+      return new UnknownKey(Kind.REMARK, "unknown Bondy key, which has no effect here");
     }
     List<String> harmful = known.stream().filter(name -> !HARMLESS.contains(name)).toList();
     Optional<String> meant = Suggestion.of(key, harmful);

@@ -22,7 +22,7 @@ class FileTroubleTest {
 
     assertThat(withFile(() -> Files.readString(missing))).isEqualTo(missing + ": no such file");
     assertThat(withFile(() -> Files.createDirectories(file)))
-        .isEqualTo(file + ": something else has this name");
+        .isEqualTo(file + ": another file with this name exists");
     assertThat(withFile(() -> Files.writeString(file.resolve("below"), "")))
         .isEqualTo(file + "/below: Not a directory");
     assertThat(FileTrouble.reason(new AccessDeniedException("x"))).isEqualTo("permission denied");

@@ -19,11 +19,11 @@ class OddCharacterTest {
           ann\u00a0lee            | U+00A0, a no-break space
           '\ufeffann'             | U+FEFF, a byte-order mark
           a\u202enn               | U+202E, an invisible character
-          Zoe\u0308               | U+0308, an accent apart from its letter
+          Zoe\u0308               | U+0308, an accent that is separate from its letter
           """)
   void tellsOfTheFirstCharacterThatIsNotWhatItLooksLike(String text, String found) {
     assertThat(OddCharacter.in(text))
-        .contains("has " + found + ", which a keyboard does not write");
+        .contains("has " + found + ", which is not a normal keyboard character");
   }
 
   @ParameterizedTest

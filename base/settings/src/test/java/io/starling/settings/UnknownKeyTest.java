@@ -49,12 +49,12 @@ class UnknownKeyTest {
           grant  | Deny           | did you mean 'effect: deny'?
           grant  | type           | did you mean 'effect: allow' or 'effect: deny'?
           grant  | efect          | did you mean 'effect'?
-          grant  | enabled        | this cannot be switched off; leave all of it out instead
-          grant  | except         | there are no such conditions, and this holds always
+          grant  | enabled        | this cannot be switched off; omit the whole section instead
+          grant  | except         | conditions are not supported, so this always applies
           grant  | users          | did you mean 'roles'?
           source | network        | did you mean 'cidr'?
           source | cdir           | did you mean 'cidr'?
-          source | disabled       | this cannot be switched off; leave all of it out instead
+          source | disabled       | this cannot be switched off; omit the whole section instead
           user   | enable         | did you mean 'enabled'?
           source | ipAddress      | did you mean 'cidr'?
           grant  | 'deny '        | did you mean 'effect: deny'?
