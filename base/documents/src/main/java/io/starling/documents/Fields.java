@@ -101,7 +101,7 @@ public final class Fields {
     } else if (found == null) {
       return String.valueOf(otherwise);
     }
-    findings.fault(pointer(name), "has to be a text that depends on no request");
+    findings.fault(pointer(name), "has to be a string that does not depend on the request");
     return String.valueOf(otherwise);
   }
 
@@ -153,7 +153,8 @@ public final class Fields {
     if (value instanceof List<?> list && list.stream().allMatch(String.class::isInstance)) {
       return list.stream().map(String.class::cast).toList();
     }
-    findings.fault(pointer(name), "has to be a list of texts that depends on no request");
+    findings.fault(
+        pointer(name), "has to be a list of strings that does not depend on the request");
     return otherwise;
   }
 

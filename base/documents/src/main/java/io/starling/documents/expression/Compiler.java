@@ -299,7 +299,7 @@ public final class Compiler {
       deepest = Math.min(deepest, DEPTH_MAX);
       nodes = Math.min(nodes, NODES_MAX);
       throw new ExpressionException(
-          "it is too large when its variables are put in: more than "
+          "it is too large after its variables are substituted: more than "
               + (nodes == NODES_MAX ? NODES_MAX + " parts" : DEPTH_MAX + " levels"));
     }
   }

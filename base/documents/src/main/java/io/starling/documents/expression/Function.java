@@ -224,7 +224,7 @@ public enum Function {
       byte[] octets = Base64.getDecoder().decode(text);
       return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(octets)).toString();
     } catch (IllegalArgumentException | CharacterCodingException e) {
-      throw new ExpressionException("wants a text in base64, found " + shown(text));
+      throw new ExpressionException("expects a base64 string, found " + shown(text));
     }
   }
 
@@ -263,7 +263,7 @@ public enum Function {
   private static void checkHas(List<?> list, int number) {
     if (number > list.size()) {
       throw new ExpressionException(
-          "wants element " + number + " of a list that has " + list.size());
+          "expects element " + number + " of a list that has " + list.size());
     }
   }
 
@@ -288,7 +288,7 @@ public enum Function {
     if (one instanceof String text && other instanceof String least) {
       return text.compareTo(least);
     }
-    throw new ExpressionException("wants a list of numbers, or one of texts");
+    throw new ExpressionException("expects a list of numbers or a list of strings");
   }
 
   private static @Nullable Object get(
@@ -318,7 +318,7 @@ public enum Function {
     if (PLACE.equals(arguments.getLast())) {
       return merged(map(arguments.getFirst()), map);
     }
-    throw new ExpressionException("wants _ for the value among its two arguments");
+    throw new ExpressionException("expects _ for the value as one of its two arguments");
   }
 
   private static Object merged(

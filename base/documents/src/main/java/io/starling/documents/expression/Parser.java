@@ -74,8 +74,8 @@ final class Parser {
       }
     }
     throw new ExpressionException(
-        "a text with a tag and something beside it has to be between escaped double quotes:"
-            + " \"\\\"...\\\"\"");
+        "a string that combines a tag with other content has to be between escaped"
+            + " double quotes: \"\\\"...\\\"\"");
   }
 
   private Expression text() {
@@ -96,7 +96,7 @@ final class Parser {
 
   private Expression tag() {
     if (++depth > NESTING_MAX) {
-      throw new ExpressionException("more than " + NESTING_MAX + " tags inside each other");
+      throw new ExpressionException("more than " + NESTING_MAX + " nested tags");
     }
     at += OPEN.length();
     Expression source = source();
@@ -147,7 +147,7 @@ final class Parser {
     if (take("'")) {
       int end = text.indexOf('\'', at);
       if (end < 0) {
-        throw new ExpressionException("a ' has no second one");
+        throw new ExpressionException("a ' is not closed");
       }
       Expression quoted = new Constant(text.substring(at, end));
       at = end + 1;
@@ -155,7 +155,7 @@ final class Parser {
     }
     if (take("[")) {
       if (++depth > NESTING_MAX) {
-        throw new ExpressionException("more than " + NESTING_MAX + " lists inside each other");
+        throw new ExpressionException("more than " + NESTING_MAX + " nested lists");
       }
       Elements list = new Elements(arguments("]"));
       depth--;

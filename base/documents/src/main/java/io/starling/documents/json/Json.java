@@ -299,7 +299,7 @@ public final class Json {
       return Base64.getDecoder().decode(text.substring(1));
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(
-          "has a string that begins with U+0000 and does not go on in base64", e);
+          "has a string that begins with U+0000 but is not followed by base64", e);
     }
   }
 

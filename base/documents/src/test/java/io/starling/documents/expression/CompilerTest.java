@@ -62,7 +62,7 @@ class CompilerTest {
     assertThat(faults)
         .anyMatch(fault -> fault.startsWith("/p/a~1b/0: nobody is not known"))
         .anyMatch(fault -> fault.startsWith("/p/open: expected |> or }}, found the end"))
-        .anyMatch(fault -> fault.startsWith("/p/beside: a text with a tag"))
+        .anyMatch(fault -> fault.startsWith("/p/beside: a string that combines a tag"))
         .anyMatch(fault -> fault.startsWith("/p/function: there is no function upper"))
         .anyMatch(fault -> fault.startsWith("/p/arity: the function get takes 1 or 2 arguments"))
         .anyMatch(fault -> fault.startsWith("/p/undefined: variables.none is not defined"))
