@@ -295,8 +295,9 @@ final class ConnectionInitializer implements ListenerContext {
           .addKeyValue("listener", listener.name())
           .addKeyValue("proxy", channel.remoteAddress())
           .log(
-              "requests are refused whose headers Forwarded and X-Forwarded-For name different"
-                  + " clients; say in forwarded-header of the listener which one the proxy writes");
+              "requests are refused if their Forwarded and X-Forwarded-For headers name"
+                  + " different clients; set the listener's forwarded-header to the header"
+                  + " that the proxy writes");
     }
   }
 

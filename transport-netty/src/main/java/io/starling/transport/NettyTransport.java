@@ -160,7 +160,7 @@ public final class NettyTransport implements AutoCloseable {
    */
   public synchronized List<SocketAddress> open(Listener listener) throws IOException {
     if (open.containsKey(listener.name())) {
-      throw new IllegalStateException("listener " + listener.name() + " is open already");
+      throw new IllegalStateException("listener " + listener.name() + " is already open");
     }
     TlsSettings encryption = listener.tls();
     TlsContext context =

@@ -69,7 +69,9 @@ public final class UnixSocketFile {
     try {
       Files.deleteIfExists(path);
     } catch (IOException failed) {
-      log.atWarn().addKeyValue("error", failed.toString()).log("a Unix socket is left behind");
+      log.atWarn()
+          .addKeyValue("error", failed.toString())
+          .log("a Unix socket file could not be removed");
     }
   }
 }

@@ -99,7 +99,9 @@ final class EventStreams extends HttpTransports<EventStreamLink> {
     public void lost() {
       respond(
           JsonErrors.ofTransports(
-              HttpResponseStatus.GONE, "events_lost", "events behind the last one named are gone"));
+              HttpResponseStatus.GONE,
+              "events_lost",
+              "events after the given id are no longer available"));
     }
 
     @Override

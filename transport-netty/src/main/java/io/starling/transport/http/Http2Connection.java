@@ -230,13 +230,13 @@ public final class Http2Connection extends ChannelInboundHandlerAdapter {
       HttpHeaders request =
           HttpConversionUtil.toHttpRequest(stream.stream().id(), headers, true).headers();
       if (!WEB_SOCKET.contentEquals(protocol)) {
-        refuse(HttpResponseStatus.NOT_IMPLEMENTED, "WebSocket is what CONNECT is for here");
+        refuse(HttpResponseStatus.NOT_IMPLEMENTED, "CONNECT is supported only for WebSocket");
       } else if (settings.webSocketPath().isEmpty()
           || headers.path() == null
           || !path(headers.path()).equals(settings.webSocketPath())) {
         refuse(HttpResponseStatus.NOT_FOUND, "nothing here");
       } else if (begun.isEndStream()) {
-        refuse(HttpResponseStatus.BAD_REQUEST, "a WebSocket does not end with its request");
+        refuse(HttpResponseStatus.BAD_REQUEST, "a WebSocket request must not end its stream");
       } else if (listenerContext.isSuspended()) {
         leave();
         refuse(HttpResponseStatus.SERVICE_UNAVAILABLE, HttpConnection.SUSPENDED);

@@ -74,7 +74,7 @@ public final class HttpConnection extends ChannelInboundHandlerAdapter {
   private static final String BEGINNING = "beginning";
   private static final String DATE = "date";
 
-  static final String SUSPENDED = "this listener takes no new clients";
+  static final String SUSPENDED = "this listener is not accepting new clients";
 
   static final String TOO_LONG = "payload_size_exceeded";
   static final String BODY_TOO_LONG = "the body is too long";
@@ -503,7 +503,7 @@ public final class HttpConnection extends ChannelInboundHandlerAdapter {
     return error(
         HttpResponseStatus.SERVICE_UNAVAILABLE,
         "no_room",
-        "there is no room for the rest of what was sent: limits.unfinished-size");
+        "there is no memory for the rest of the request: limits.unfinished-size");
   }
 
   private void schedule(Duration delay) {
@@ -627,7 +627,7 @@ public final class HttpConnection extends ChannelInboundHandlerAdapter {
             error(
                 HttpResponseStatus.REQUEST_TIMEOUT,
                 "request_timeout",
-                "the request did not come in time"));
+                "the request did not arrive in time"));
       } else {
         channel.close();
       }

@@ -182,7 +182,7 @@ abstract class HttpTransports<L extends HttpLink> {
           JsonErrors.ofTransports(
               HttpResponseStatus.BAD_REQUEST,
               "no_supported_protocol",
-              "none of the protocols is spoken here"));
+              "none of the protocols is supported"));
     } else if (enter(caller, connectionInfo)) {
       open(caller, chosen);
     }

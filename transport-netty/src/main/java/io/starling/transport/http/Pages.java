@@ -92,7 +92,7 @@ final class Pages {
           .addKeyValue("origin", shortened(page))
           .addKeyValue("address", connectionInfo.address())
           .log(
-              "a web page was refused; to let it connect, name it in listeners.{}.origins",
+              "a web page was refused; to allow it, add its origin to listeners.{}.origins",
               connectionInfo.listener());
     }
     return false;

@@ -33,7 +33,7 @@ final class RequestDispatcher {
 
   private static final String MALFORMED = "invalid_argument";
   private static final String FOREIGN =
-      "only pages and names of this machine are served; the log says how to let in others";
+      "only local origins and host names are served; the log explains how to allow others";
 
   private final HttpConnection connection;
   private final NettyLoop loop;
@@ -69,7 +69,7 @@ final class RequestDispatcher {
       refuse(
           HttpResponseStatus.HTTP_VERSION_NOT_SUPPORTED,
           "version_not_supported",
-          request.protocolVersion() + " is not spoken here, but HTTP/1.1 and HTTP/2 are",
+          request.protocolVersion() + " is not supported; use HTTP/1.1 or HTTP/2",
           true);
       return;
     }
@@ -132,7 +132,7 @@ final class RequestDispatcher {
             connection.error(
                 HttpResponseStatus.METHOD_NOT_ALLOWED,
                 "method_not_allowed",
-                request.method() + " is not for this path");
+                request.method() + " is not allowed for this path");
         response.headers().set(HttpHeaderNames.ALLOW, String.join(", ", other.allowed()));
         connection.respond(response);
       }

@@ -52,7 +52,7 @@ final class WebSocketUpgrade {
     if (!request.method().equals(HttpMethod.GET)) {
       return new Refused(
           HttpResponseStatus.METHOD_NOT_ALLOWED,
-          "a WebSocket begins with GET",
+          "a WebSocket handshake must use GET",
           Map.of(HttpHeaderNames.ALLOW, "GET"));
     }
     if (!headers.containsValue(HttpHeaderNames.CONNECTION, HttpHeaderValues.UPGRADE, true)
@@ -61,11 +61,11 @@ final class WebSocketUpgrade {
       return upgradeRequired("this is a WebSocket");
     }
     if (!VERSION.equals(headers.get(HttpHeaderNames.SEC_WEBSOCKET_VERSION))) {
-      return upgradeRequired("WebSocket version 13 is spoken here");
+      return upgradeRequired("only WebSocket version 13 is supported");
     }
     List<String> keys = headers.getAll(HttpHeaderNames.SEC_WEBSOCKET_KEY);
     if (keys.size() != 1 || !isKey(keys.getFirst())) {
-      return new Refused(HttpResponseStatus.BAD_REQUEST, "Sec-WebSocket-Key is not a key");
+      return new Refused(HttpResponseStatus.BAD_REQUEST, "Sec-WebSocket-Key is invalid");
     }
     Verdict verdict = judge(headers, connectionInfo, settings, pages);
     if (verdict instanceof Agreed agreed) {
@@ -84,7 +84,7 @@ final class WebSocketUpgrade {
         ? judge(headers, connectionInfo, settings, pages)
         : new Refused(
             HttpResponseStatus.BAD_REQUEST,
-            "WebSocket version 13 is spoken here",
+            "only WebSocket version 13 is supported",
             Map.of(HttpHeaderNames.SEC_WEBSOCKET_VERSION, VERSION));
   }
 
@@ -102,7 +102,7 @@ final class WebSocketUpgrade {
         choose(tokens(headers, HttpHeaderNames.SEC_WEBSOCKET_PROTOCOL), connectionInfo, settings);
     if (chosen == null) {
       return new Refused(
-          HttpResponseStatus.BAD_REQUEST, "none of the subprotocols offered is spoken here");
+          HttpResponseStatus.BAD_REQUEST, "none of the offered subprotocols is supported");
     }
     return agree(headers, chosen, settings);
   }

@@ -54,7 +54,7 @@ final class UnfinishedMessage extends Timer {
           .refuse(
               client,
               WampUris.LIMIT_EXCEEDED,
-              "there is no room for the rest of the message: limits.unfinished-size",
+              "there is no memory for the rest of the message: limits.unfinished-size",
               System.nanoTime());
     } else if (!loop.roomQueue().letsGoOn(link)) {
       loop.tickSoon();
@@ -72,7 +72,7 @@ final class UnfinishedMessage extends Timer {
           .refuse(
               client,
               WampUris.TIMEOUT,
-              "the rest of a message did not come in time: limits.unfinished-timeout",
+              "the rest of a message did not arrive in time: limits.unfinished-timeout",
               System.nanoTime());
     }
   }

@@ -184,7 +184,9 @@ final class WebSocketDecoder {
     if (!isControl() && opcode() != CONTINUATION && (opcode() == TEXT) != text) {
       events.failed(
           WebSocketCodes.UNSUPPORTED_DATA,
-          text ? "the subprotocol takes text messages" : "the subprotocol takes binary messages");
+          text
+              ? "the subprotocol requires text messages"
+              : "the subprotocol requires binary messages");
       return false;
     }
     if (readable < 2) {
@@ -193,7 +195,7 @@ final class WebSocketDecoder {
     int second = in.getUnsignedByte(index + 1);
     int code = second & 0x7F;
     if ((second & MASKED) == 0) {
-      events.failed(WebSocketCodes.PROTOCOL_ERROR, "frames of a client must be masked");
+      events.failed(WebSocketCodes.PROTOCOL_ERROR, "client frames must be masked");
       return false;
     }
     if (isControl() && code > CONTROL_MAX) {
@@ -411,7 +413,7 @@ final class WebSocketDecoder {
     if (length == 0) {
       events.closed(WebSocketCodes.NONE);
     } else if (length == 1) {
-      events.failed(WebSocketCodes.PROTOCOL_ERROR, "a close code has two octets");
+      events.failed(WebSocketCodes.PROTOCOL_ERROR, "a close code must have two octets");
     } else if (!WebSocketCodes.isValidOnWire(in.getUnsignedShort(start))) {
       events.failed(WebSocketCodes.PROTOCOL_ERROR, "a close code is not allowed");
     } else if (!Utf8.isValid(in, start + 2, start + length)) {

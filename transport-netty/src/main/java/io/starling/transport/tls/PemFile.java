@@ -149,8 +149,8 @@ final class PemFile {
     if (password == null || password.isEmpty()) {
       throw new Refusal(
           path
-              + " is encrypted and there is no password for it: set key-password, or write it"
-              + " without one by 'openssl pkey -in "
+              + " is encrypted and no password is configured: set key-password, or"
+              + " decrypt it with 'openssl pkey -in "
               + path
               + " -out key.pem'",
           null);
@@ -184,7 +184,7 @@ final class PemFile {
   }
 
   private Refusal wrongPassword(Exception cause) {
-    return new Refusal(path + " cannot be decrypted: its password is another", cause);
+    return new Refusal(path + " cannot be decrypted: the password is wrong", cause);
   }
 
   /** Returns what the file has instead, and what helps. */
@@ -199,7 +199,8 @@ final class PemFile {
       return command("it is PKCS#7", "openssl pkcs7 -print_certs -in " + path, wanted);
     }
     if (text.contains("CERTIFICATE REQUEST-----")) {
-      return "it is a request for one, which the authority answers with the certificate";
+      return "it is a certificate signing request; use the certificate that the authority"
+          + " issued for it";
     }
     if (text.contains("PRIVATE KEY-----")) {
       return "it has a private key";
@@ -215,7 +216,7 @@ final class PemFile {
     try {
       content = ASN1Sequence.getInstance(bytes);
     } catch (RuntimeException none) {
-      return "it begins with neither -----BEGIN nor anything else that is known";
+      return "it does not begin with -----BEGIN or any other known header";
     }
     boolean isNumbered = content.size() > 1 && content.getObjectAt(0) instanceof ASN1Integer;
     if (isNumbered

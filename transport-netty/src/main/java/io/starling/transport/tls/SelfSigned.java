@@ -74,7 +74,7 @@ public record SelfSigned(X509Certificate certificate, PrivateKey key) {
                       new JcaContentSignerBuilder("SHA256withECDSA").build(pair.getPrivate()))),
           pair.getPrivate());
     } catch (GeneralSecurityException | OperatorCreationException failed) {
-      throw new IOException("a certificate cannot be made", failed);
+      throw new IOException("a certificate cannot be generated", failed);
     }
   }
 

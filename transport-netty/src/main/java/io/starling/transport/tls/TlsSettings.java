@@ -31,7 +31,7 @@ public record TlsSettings(
   public TlsSettings {
     versions = Set.copyOf(versions);
     if (versions.isEmpty()) {
-      throw new IllegalArgumentException("no version of TLS is spoken");
+      throw new IllegalArgumentException("no TLS version is enabled");
     }
     if (reloadInterval.isNegative()) {
       throw new IllegalArgumentException("a negative interval of reloading: " + reloadInterval);

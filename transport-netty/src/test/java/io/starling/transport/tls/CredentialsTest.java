@@ -141,7 +141,7 @@ class CredentialsTest {
     for (Path file : List.of(sealed, old)) {
       assertThat(PemFile.read(file).key("open sesame")).isIn(own.key(), rsa.getPrivate());
       refusal(certificate, file, null).hasMessageContainingAll("is encrypted", "key-password");
-      refusal(certificate, file, "sesame").hasMessageContaining("its password is another");
+      refusal(certificate, file, "sesame").hasMessageContaining("the password is wrong");
     }
   }
 
