@@ -489,7 +489,7 @@ public final class RouterLoop {
     @Override
     public void discard() {
       if (!delivered) {
-        answer(WampUris.UNAVAILABLE, "the router has too much to do");
+        answer(WampUris.UNAVAILABLE, "the router is overloaded");
       }
     }
 

@@ -290,7 +290,7 @@ final class HistoryMeta {
     if (wanted.stream().mapToLong(FoundEvent::bytes).sum() > most) {
       throw new Refusal(
           WampUris.PAYLOAD_SIZE_EXCEEDED,
-          "the events take more than " + most + " bytes; ask for fewer with limit");
+          "the events exceed " + most + " bytes; request fewer with limit");
     }
     call.result(wanted.stream().map(FoundEvent::dict).toList(), replies);
   }

@@ -357,13 +357,13 @@ final class Publications implements MetaEvents {
 
   private static String reason(Uri error, Uri topic) {
     if (error.equals(WampUris.INVALID_URI)) {
-      return "not a topic to publish to: " + topic;
+      return "not a valid topic for publishing: " + topic;
     }
     if (error.equals(WampUris.OPTION_DISALLOWED_DISCLOSE_ME)) {
-      return "this realm discloses no publisher";
+      return "this realm does not allow publisher disclosure";
     }
     return error.equals(WampUris.UNAVAILABLE)
-        ? "what keeps or gets the events of " + topic + " has no room for more; an alarm tells why"
+        ? "the storage or receiver of events on " + topic + " is full; see the alarms for the cause"
         : "may not publish to " + topic;
   }
 

@@ -263,7 +263,7 @@ final class Subscriptions {
       Members group = membership.members;
       if (rules.forbids(peer, Action.SUBSCRIBE, group.uri, group.match)) {
         loop.count(Counter.SUBSCRIPTIONS_REVOKED);
-        revoke(membership, "not authorized any more");
+        revoke(membership, "no longer authorized");
       }
     }
     return memberships.size();

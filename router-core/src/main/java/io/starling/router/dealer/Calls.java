@@ -138,7 +138,7 @@ final class Calls {
           caller,
           request,
           WampUris.OPTION_DISALLOWED_DISCLOSE_ME,
-          "this realm discloses no caller");
+          "this realm does not allow caller disclosure");
     } else {
       enter(caller, request);
     }
@@ -207,7 +207,7 @@ final class Calls {
           Errors.notDispatched(
               request.request(),
               WampUris.NETWORK_FAILURE,
-              text + " on a node that can be reached from here; out of reach: " + nodes));
+              text + " on a reachable node; unreachable: " + nodes));
     }
   }
 
@@ -355,7 +355,7 @@ final class Calls {
         && call.caller.peer.keep(chunk.payload().size())) {
       call.extras().park(chunk);
     } else {
-      finish(call, WampUris.CANCELED, "too many chunks wait for a callee");
+      finish(call, WampUris.CANCELED, "too many chunks are waiting for a callee");
       release(call, interruptOnce(call));
     }
   }
@@ -465,7 +465,7 @@ final class Calls {
       ended.add(call, answer);
       deliver(call, answer.toMessage(call.request));
     } else if (caller.link().isAbove(rules.limits().outboundSoft())) {
-      finish(call, WampUris.CANCELED, "the caller does not read its progressive results");
+      finish(call, WampUris.CANCELED, "the caller is not reading its progressive results");
       release(call, interruptOnce(call));
     } else {
       call.progressed = true;
@@ -511,12 +511,12 @@ final class Calls {
             MessageType.CALL,
             request,
             WampUris.PAYLOAD_SIZE_EXCEEDED,
-            what + " is longer than its receiver takes")
+            what + " exceeds its receiver's message size limit")
         : Errors.of(
             MessageType.CALL,
             request,
             WampUris.INVALID_ARGUMENT,
-            what + " has a value that its receiver's serializer cannot express");
+            what + " has a value that its receiver's serializer cannot encode");
   }
 
   /** The callee is gone: whether another one has the call now, which may be carried out twice. */
@@ -560,7 +560,7 @@ final class Calls {
           call,
           WampUris.NETWORK_FAILURE,
           Payload.of(
-              List.of("the callee's node cannot be reached any more: " + callee.node.name()),
+              List.of("the callee's node is no longer reachable: " + callee.node.name()),
               Map.of("dispatched", "unknown", "node", callee.node.name())));
     }
   }

@@ -86,7 +86,7 @@ public final class Dealer {
       Loop home = loser.home.loop();
       Loop.postFromOutside(
           home,
-          () -> siblings[home.index()].revoke(loser, "registered before on node " + owner.name()),
+          () -> siblings[home.index()].revoke(loser, "already registered on node " + owner.name()),
           0);
     }
   }

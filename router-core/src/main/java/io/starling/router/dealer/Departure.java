@@ -12,14 +12,15 @@ record Departure(Uri error, Payload payload) {
   private static final Departure OF_CALLEE =
       new Departure(
           WampUris.CANCELED,
-          Errors.dispatchedUnknown("the callee left, and may have carried out the call"));
+          Errors.dispatchedUnknown("the callee left, and may have executed the call"));
 
   /** A callee of last resort is the way to other callees, which are still there. */
   private static final Departure OF_LAST_RESORT =
       new Departure(
           WampUris.NETWORK_FAILURE,
           Errors.dispatchedUnknown(
-              "the bridge to the callee has broken, and the callee may have carried out the call"));
+              "the bridge to the callee disconnected, and the callee may have executed"
+                  + " the call"));
 
   static Departure of(@Nullable Callee callee) {
     return callee != null && callee.options.isLastResort() ? OF_LAST_RESORT : OF_CALLEE;

@@ -214,7 +214,7 @@ public final class Procedures {
     if (present.policy == InvocationPolicy.SINGLE) {
       return "registered already: " + present.uri;
     }
-    return present.has(participant) ? "registered already by this session: " + present.uri : null;
+    return present.has(participant) ? "already registered by this session: " + present.uri : null;
   }
 
   /** Removes a callee, and the registration with the last. */

@@ -70,7 +70,7 @@ final class Registrations {
           participant,
           request,
           WampUris.OPTION_DISALLOWED_DISCLOSE_ME,
-          "this realm discloses no caller");
+          "this realm does not allow caller disclosure");
     } else {
       add(participant, request);
     }
@@ -175,7 +175,7 @@ final class Registrations {
     for (LocalCallee callee : callees) {
       if (rules.forbids(peer, Action.REGISTER, callee.uri, callee.options.match())) {
         loop.count(Counter.REGISTRATIONS_REVOKED);
-        revoke(callee, "not authorized any more");
+        revoke(callee, "no longer authorized");
       }
     }
     return callees.size();

@@ -140,7 +140,7 @@ public final class Losses extends Timer {
     if (unlogged.size() > LINES_MAX) {
       LOG.atWarn()
           .addKeyValue("sessions", unlogged.size() - LINES_MAX)
-          .log("more sessions lose messages");
+          .log("more sessions are losing messages");
     }
     unlogged.clear();
   }
@@ -156,9 +156,9 @@ public final class Losses extends Timer {
         .addKeyValue("cause", last.fate.label())
         .log(
             last.type != MessageType.EVENT
-                ? "a session sends more than it may"
+                ? "a session exceeds its sending limits"
                 : last.to.session() == 0
-                    ? "events of a session do not get to others"
+                    ? "a session's events are not being delivered"
                     : "a session misses events");
   }
 }

@@ -85,7 +85,7 @@ public final class Observers {
         observer.saw(passage, now);
       } catch (RuntimeException bug) {
         remove(observer);
-        LOG.atError().setCause(bug).log("Looking at a message failed; it is given up");
+        LOG.atError().setCause(bug).log("Observing a message failed; the observation is abandoned");
       }
     }
   }

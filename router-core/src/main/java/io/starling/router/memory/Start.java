@@ -25,8 +25,8 @@ public sealed interface Start {
 
   /** The forms that {@link #of} takes, for errors. */
   String FORMS =
-      "expected now, earliest, a publication id, a time like 2026-11-20T10:30:00Z, or the place of"
-          + " an event";
+      "expected now, earliest, a publication id, a time like 2026-11-20T10:30:00Z, or"
+          + " an event position";
 
   /** Returns what a client or a document says, or null when it says nothing of this kind. */
   static @Nullable Start of(@Nullable Object value) {

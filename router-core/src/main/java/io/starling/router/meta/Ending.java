@@ -24,7 +24,8 @@ public enum Ending {
       call.result();
     } else if (parts.contains(REFUSED)) {
       throw new Refusal(
-          WampUris.NOT_AUTHORIZED, "it is an administrator's, which only administrators may end");
+          WampUris.NOT_AUTHORIZED,
+          "the session belongs to an administrator; only administrators may close it");
     } else {
       throw notFound.get();
     }

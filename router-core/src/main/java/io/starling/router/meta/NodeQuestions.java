@@ -118,7 +118,7 @@ public final class NodeQuestions {
             .addKeyValue("node", node)
             .addKeyValue("procedure", procedure)
             .addKeyValue("error", malformed.toString())
-            .log("Another node's answer cannot be read, and counts as none");
+            .log("Another node's response cannot be read and is ignored");
         return silent(node);
       }
     }

@@ -162,7 +162,8 @@ public record HistorySettings(
     }
     if (uri.isInNamespace("wamp") || uri.isInNamespace("starling")) {
       throw ConfigException.of(
-          "uri", "'" + uri + "' is the router's own; only what clients publish is remembered");
+          "uri",
+          "'" + uri + "' is reserved for the router; only events that clients publish are stored");
     }
   }
 

@@ -27,16 +27,16 @@ public record LimitExceeded(Quota quota, long max, long waitNanos) {
           case NODE -> "the node";
         };
     return switch (quota.unit()) {
-      case MESSAGES -> whose + " may send " + max + " messages in a second";
-      case BYTES -> whose + " may send " + max + " bytes of payload in a second";
-      case SIZE -> "a payload may have " + max + " bytes";
+      case MESSAGES -> whose + " is limited to " + max + " messages per second";
+      case BYTES -> whose + " is limited to " + max + " payload bytes per second";
+      case SIZE -> "a payload is limited to " + max + " bytes";
       case NUMBER -> whose + " may have " + max + " " + noun();
       case MEMORY ->
           whose
               + " has "
               + max
-              + " bytes for subscriptions, registrations and open calls, of which none are left for"
-              + " this session: limits.routing-size";
+              + " bytes for subscriptions, registrations and open calls, and none are"
+              + " left for this session: limits.routing-size";
     };
   }
 

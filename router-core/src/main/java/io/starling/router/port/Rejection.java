@@ -9,7 +9,7 @@ public enum Rejection {
   /** The callee left or unregistered meanwhile. */
   GONE(WampUris.NO_SUCH_PROCEDURE, "the callee left before it was invoked"),
   /** It works on as many invocations as it allows. */
-  BUSY(WampUris.UNAVAILABLE, "every callee works on as many invocations as it allows"),
+  BUSY(WampUris.UNAVAILABLE, "every callee is at its concurrency limit"),
   /** Its outbound queue is over the soft limit. */
   OVER_BUDGET(WampUris.UNAVAILABLE, "no callee reads fast enough"),
   /** Its node cannot be reached now, or takes no new calls. */

@@ -78,7 +78,7 @@ public final class ValueMemory {
       }
       if (has + bytes > limits.requestSize()) {
         throw refusal(
-            "what the request has in it takes more than "
+            "the request's values need more than "
                 + limits.requestSize()
                 + " bytes of memory: limits.values-per-request",
             false);
@@ -88,8 +88,7 @@ public final class ValueMemory {
       do { // Nobody sees what is not taken after all.
         others = taken.get();
         if (others + bytes > room) {
-          throw refusal(
-              "there is no memory for what the request has in it: limits.values-size", true);
+          throw refusal("there is no memory for the request's values: limits.values-size", true);
         }
       } while (!taken.compareAndSet(others, others + bytes));
       if (has + bytes <= SMALL) {

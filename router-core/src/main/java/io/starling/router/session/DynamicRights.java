@@ -311,7 +311,7 @@ final class DynamicRights implements DynamicPermissions {
       return allow ? Verdict.ALLOWED : Verdict.REFUSED;
     }
     if (!(first instanceof Map<?, ?> answer) || !(answer.get("allow") instanceof Boolean allow)) {
-      logFailure("it returned neither true or false nor {allow, cache, disclose}");
+      logFailure("it did not return true, false or {allow, cache, disclose}");
       return Verdict.FAILED;
     }
     Verdict verdict =
@@ -345,7 +345,7 @@ final class DynamicRights implements DynamicPermissions {
       failureLogged = true;
       LOG.atWarn()
           .addKeyValue("procedure", authorizer.procedure())
-          .log("a dynamic authorizer failed, which is a refusal: {}", text);
+          .log("a dynamic authorizer failed, so the request is refused: {}", text);
     }
   }
 

@@ -88,7 +88,7 @@ public final class LoadShedding {
     } else {
       connection.refuse(
           WampUris.LIMIT_EXCEEDED,
-          "the node is short of memory, and this session takes more than others");
+          "the node is low on memory, and this session uses more than others");
     }
   }
 }

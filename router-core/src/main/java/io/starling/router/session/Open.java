@@ -85,7 +85,8 @@ final class Open extends Phase {
         connection.expireAfter(connection.loop.limits().goodbyeTimeout());
       }
       case Abort _ -> connection.close(CloseCause.PEER_ABORT);
-      default -> connection.violate("a client with a session does not send " + message.type());
+      default ->
+          connection.violate("a client with an open session must not send " + message.type());
     }
   }
 
@@ -142,7 +143,8 @@ final class Open extends Phase {
   void expired() {
     Duration limit = connection.loop.limits().idleTimeout();
     if (session.leftAt(now()) <= 0) {
-      sayGoodbye(CREDENTIAL_EXPIRED, "what the client has logged in with is no longer valid");
+      sayGoodbye(
+          CREDENTIAL_EXPIRED, "the credentials that the client logged in with are no longer valid");
     } else if (limit.isZero() || now() - heardAt < limit.toNanos()) {
       awaitIdleness();
     } else {

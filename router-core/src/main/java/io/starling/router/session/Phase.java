@@ -69,7 +69,7 @@ abstract class Phase {
     connection.loop.count(Counter.SLOW_RECEIVERS_CLOSED);
     connection.abort(
         WampUris.LIMIT_EXCEEDED,
-        "more is queued for this session than it may have",
+        "this session's outbound queue exceeds its limit",
         CloseCause.SLOW_RECEIVER);
   }
 

@@ -80,10 +80,10 @@ final class Resuming {
       return "there is no such session";
     }
     if (!resumption.link().fits(link)) {
-      return "the session has another serializer or longer messages";
+      return "the session uses a different serializer or longer messages";
     }
     return resumption.isImpossible(request)
-        ? "it cannot be that " + request.received() + " messages were received"
+        ? "the count of " + request.received() + " received messages is impossible"
         : null;
   }
 

@@ -80,7 +80,7 @@ final class RouterCall extends Timer implements Link {
       waiting.accept(outcome);
     } catch (RuntimeException e) {
       loop.count(Counter.INTERNAL_ERRORS);
-      LOG.atError().setCause(e).log("Taking the outcome of a call of the router failed");
+      LOG.atError().setCause(e).log("Handling the result of a call made by the router failed");
     }
   }
 

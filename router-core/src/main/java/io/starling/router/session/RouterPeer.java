@@ -43,7 +43,7 @@ public final class RouterPeer extends Peer {
 
   @Override
   public void violate(String text) {
-    throw new IllegalStateException("the router broke the protocol: " + text);
+    throw new IllegalStateException("the router violated the protocol: " + text);
   }
 
   @Override

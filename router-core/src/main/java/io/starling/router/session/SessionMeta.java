@@ -134,11 +134,11 @@ final class SessionMeta {
           if (!done.orElseThrow(() -> noSuchSession(call))) {
             throw new Refusal(
                 WampUris.LIMIT_EXCEEDED,
-                "a session may have "
+                "a session is limited to "
                     + SessionDetails.ADDED_MAX
-                    + " details added, of "
+                    + " added details and "
                     + SessionDetails.ADDED_BYTES_MAX
-                    + " bytes in all");
+                    + " bytes in total");
           }
           call.result();
         });

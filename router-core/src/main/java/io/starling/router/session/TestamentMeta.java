@@ -60,11 +60,11 @@ final class TestamentMeta {
       call.loop().count(Counter.TESTAMENTS_REFUSED_LIMIT);
       throw new Refusal(
           WampUris.LIMIT_EXCEEDED,
-          "a session may have "
+          "a session is limited to "
               + limits.testaments()
-              + " testaments of "
+              + " testaments and "
               + limits.testamentBytes()
-              + " bytes in all");
+              + " bytes in total");
     }
     testaments.add(scope, testament);
     session.testamentsChanged();
@@ -73,7 +73,7 @@ final class TestamentMeta {
 
   private void check(MetaCall call, Uri topic, PublishOptions options) {
     if (!rules.isOpenToClients(topic, MatchPolicy.EXACT)) {
-      throw new Refusal(WampUris.INVALID_URI, "not a topic to publish to: " + topic);
+      throw new Refusal(WampUris.INVALID_URI, "not a valid topic for publishing: " + topic);
     }
     Uri denial = rules.refusal(call.caller(), Action.PUBLISH, topic, MatchPolicy.EXACT);
     if (denial != null) {
@@ -81,7 +81,7 @@ final class TestamentMeta {
     }
     if (options.discloseMe() && rules.forbidsDisclosure()) {
       throw new Refusal(
-          WampUris.OPTION_DISALLOWED_DISCLOSE_ME, "this realm discloses no publisher");
+          WampUris.OPTION_DISALLOWED_DISCLOSE_ME, "this realm does not allow publisher disclosure");
     }
   }
 
@@ -119,7 +119,7 @@ final class TestamentMeta {
       throw Refusal.invalidArgument("publish_options: expected a dict");
     }
     if (options.get("ppt_scheme") != null) {
-      throw Refusal.invalidArgument("publish_options: a testament has no passthru payload");
+      throw Refusal.invalidArgument("publish_options: a testament cannot have a passthru payload");
     }
     Receivers receivers =
         new Receivers(

@@ -37,7 +37,7 @@ final class ViolationLog {
       line = line.addKeyValue("leftOut", leftOut);
       leftOut = 0;
     }
-    line.log("A client broke the protocol");
+    line.log("A client violated the protocol");
   }
 
   /** Returns whether a line may be written at a time. */

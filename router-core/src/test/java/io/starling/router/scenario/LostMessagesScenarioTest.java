@@ -165,7 +165,7 @@ class LostMessagesScenarioTest extends ScenarioTest {
         "option_disallowed",
         "PUBLISH",
         "bob",
-        "discloses no publisher",
+        "does not allow publisher disclosure",
         "B -> [16, 1, {'disclose_me': true}, 'com.x']");
   }
 
@@ -177,7 +177,7 @@ class LostMessagesScenarioTest extends ScenarioTest {
         "rate_limited",
         "PUBLISH",
         "bob",
-        "1 messages in a second",
+        "1 messages per second",
         """
         B -> [16, 1, {}, 'com.x']
         B -> [16, 2, {}, 'com.x']
@@ -284,7 +284,7 @@ class LostMessagesScenarioTest extends ScenarioTest {
         "unavailable",
         "ERROR",
         "bob",
-        "as many invocations as it allows",
+        "at its concurrency limit",
         """
         B -> [48, 1, {}, 'com.x']
         A <- [68, 1, ...]
@@ -339,7 +339,7 @@ class LostMessagesScenarioTest extends ScenarioTest {
         A <- [69, 1, ...]
         node 1 finds node 2
         """);
-    assertRemembered("network_failure", "ERROR", "bob", "cannot be reached any more");
+    assertRemembered("network_failure", "ERROR", "bob", "is no longer reachable");
   }
 
   @Test
@@ -351,7 +351,7 @@ class LostMessagesScenarioTest extends ScenarioTest {
         "payload_size_exceeded",
         "ERROR",
         "bob",
-        "the result is longer",
+        "the result exceeds",
         """
         B -> [48, 1, {}, 'com.x']
         A <- [68, 1, ...]

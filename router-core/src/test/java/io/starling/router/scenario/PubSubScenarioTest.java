@@ -447,9 +447,9 @@ class PubSubScenarioTest extends ScenarioTest {
         """
         A joins never
         A -> [16, 1, {'acknowledge': true}, 'a..b']
-        A <- [8, 16, 1, {}, 'wamp.error.invalid_uri', ['not a topic to publish to: a..b']]
+        A <- [8, 16, 1, {}, 'wamp.error.invalid_uri', ['not a valid topic for publishing: a..b']]
         A -> [16, 2, {'acknowledge': true, 'disclose_me': true}, 'com.topic']
-        A <- [8, 16, 2, {}, 'wamp.error.option_disallowed.disclose_me', ['this realm discloses no publisher']]
+        A <- [8, 16, 2, {}, 'wamp.error.option_disallowed.disclose_me', ['this realm does not allow publisher disclosure']]
         A -> [16, 3, {'acknowledge': true}, 'com.shut']
         A <- [8, 16, 3, {}, 'wamp.error.not_authorized', ['may not publish to com.shut']]
         """);

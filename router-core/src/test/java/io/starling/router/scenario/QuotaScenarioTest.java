@@ -91,7 +91,7 @@ class QuotaScenarioTest extends ScenarioTest {
         A -> [32, 3, {}, 'com.x']
         A <- [33, 3, *]
         A -> [16, 4, {'acknowledge': true}, 'com.x']
-        A <- [8, 16, 4, {}, 'starling.error.rate_limited', ['a session may send 3 messages in a second'], {'limit': 'message_rate_per_session', 'max': 3, 'retry_after_ms': 334}]
+        A <- [8, 16, 4, {}, 'starling.error.rate_limited', ['a session is limited to 3 messages per second'], {'limit': 'message_rate_per_session', 'max': 3, 'retry_after_ms': 334}]
         A -> [48, 5, {}, 'com.x']
         A <- [8, 48, 5, {}, 'starling.error.rate_limited', ...]
         A -> [64, 6, {}, 'com.x']
@@ -319,7 +319,7 @@ class QuotaScenarioTest extends ScenarioTest {
         """
         A <- nothing
         A -> [16, 12, {}, 'com.x']
-        A <- [3, {'message': 'a session may send 1 messages in a second, and sent many times as much'}, 'starling.error.rate_limited']
+        A <- [3, {'message': 'a session is limited to 1 messages per second, and sent many times as much'}, 'starling.error.rate_limited']
         A <- closed FLOOD
         """);
     assertThat(count(Counter.SESSIONS_FLOODING)).isEqualTo(1);
@@ -380,7 +380,7 @@ class QuotaScenarioTest extends ScenarioTest {
         B <- [65, 1, $reg]
         A joins
         A -> [16, 1, {'acknowledge': true}, 'com.x', [LARGE]]
-        A <- [8, 16, 1, {}, 'wamp.error.payload_size_exceeded', ['a payload may have 50 bytes'], {'limit': 'payload_size', 'max': 50}]
+        A <- [8, 16, 1, {}, 'wamp.error.payload_size_exceeded', ['a payload is limited to 50 bytes'], {'limit': 'payload_size', 'max': 50}]
         A -> [48, 2, {}, 'com.p', [LARGE]]
         A <- [8, 48, 2, {}, 'wamp.error.payload_size_exceeded', ...]
         A -> [48, 3, {}, 'com.p', ['small']]

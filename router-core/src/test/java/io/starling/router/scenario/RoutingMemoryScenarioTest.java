@@ -15,7 +15,7 @@ class RoutingMemoryScenarioTest extends ScenarioTest {
 
   private static final String REFUSED =
       "'starling.error.limit_exceeded', ['the node has 16000 bytes for subscriptions,"
-          + " registrations and open calls, of which none are left for this session:"
+          + " registrations and open calls, and none are left for this session:"
           + " limits.routing-size'], {'limit': 'routing_size', 'max': 16000}]";
 
   private void beginSmall() {

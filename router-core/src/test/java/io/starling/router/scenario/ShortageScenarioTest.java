@@ -75,7 +75,7 @@ class ShortageScenarioTest extends ScenarioTest {
     relieve(Stage.CLOSE_HEAVIEST);
     play(
         """
-        A <- [3, {'message': 'the node is short of memory, and this session takes more than others'}, 'starling.error.limit_exceeded']
+        A <- [3, {'message': 'the node is low on memory, and this session uses more than others'}, 'starling.error.limit_exceeded']
         A <- closed REFUSED
         E <- nothing
         """);
