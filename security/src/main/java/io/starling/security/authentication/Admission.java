@@ -39,9 +39,9 @@ final class Admission {
     InetAddress address = addressOf(origin);
     return origin.stranger() == null || address == null || !address.isLoopbackAddress()
         ? null
-        : "the web page "
+        : "the local web page "
             + origin.stranger()
-            + " on this machine has to prove who logs in; to trust it, name it in listeners."
+            + " must authenticate; to trust it, add it to listeners."
             + origin.listener()
             + ".origins";
   }

@@ -61,7 +61,7 @@ final class AutobahnScramMethod implements Method {
       // The text that is signed has no escapes.
       return SaslPrep.prepare(claim.authid()).matches("[^,=]*")
           ? null
-          : "the authid has a character that scram cannot take";
+          : "the authid has a character that scram does not support";
     } catch (IllegalArgumentException e) {
       return "the authid " + e.getMessage();
     }

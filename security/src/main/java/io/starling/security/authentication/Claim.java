@@ -255,12 +255,14 @@ final class Claim {
    */
   Step busy(String limit) {
     return policy.postponed(
-        this, Refusal.BUSY, "as many logins wait as may: " + limit + ", security.waiting-size");
+        this,
+        Refusal.BUSY,
+        "too many logins are waiting: the limit is " + limit + ", security.waiting-size");
   }
 
   /** The router has failed. */
   Step failed() {
-    return policy.mishap(this, "the router failed at this login");
+    return policy.mishap(this, "an internal error occurred during this login");
   }
 
   Realm realm() {

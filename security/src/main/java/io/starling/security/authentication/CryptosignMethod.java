@@ -86,7 +86,7 @@ final class CryptosignMethod implements Method {
     }
     return claim.authorizedKeys().contains(key)
         ? claim.proven(Map.of())
-        : claim.disproven("the key is none of the user's");
+        : claim.disproven("the key does not belong to the user");
   }
 
   /** Returns why an answer is no signature of the expected octets by a key, or null. */
@@ -99,7 +99,7 @@ final class CryptosignMethod implements Method {
     HexFormat hex = HexFormat.of();
     byte[] signed = hex.parseHex(answer.substring(SIGNATURE_DIGITS));
     if (signed.length > 0 && !MessageDigest.isEqual(signed, expected)) {
-      return "another challenge was signed, or for another connection";
+      return "the signature is for another challenge or another connection";
     }
     boolean right =
         Ed25519.verify(

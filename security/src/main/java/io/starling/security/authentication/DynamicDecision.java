@@ -218,6 +218,6 @@ record DynamicDecision(
     if (value instanceof Number number && number.longValue() >= min && number.longValue() <= max) {
       return number.intValue();
     }
-    throw new IllegalArgumentException(key + " that is no number from " + min + " to " + max);
+    throw new IllegalArgumentException(key + " that is not a number from " + min + " to " + max);
   }
 }

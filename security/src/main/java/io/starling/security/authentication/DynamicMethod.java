@@ -129,7 +129,7 @@ final class DynamicMethod implements Method {
     DynamicAuthenticator authenticator = claim.realm().authenticator();
     ProcedureCaller router = caller;
     if (authenticator == null || router == null) {
-      failed.accept(policy.mishap(claim, "the realm has no dynamic authenticator any more"));
+      failed.accept(policy.mishap(claim, "the realm no longer has a dynamic authenticator"));
     } else {
       pool.judge(
           claim,

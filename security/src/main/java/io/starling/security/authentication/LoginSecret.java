@@ -95,7 +95,7 @@ public final class LoginSecret {
       return Base64.getDecoder()
           .decode(JSONObjectUtils.getString(JSONObjectUtils.parse(text), KIND));
     } catch (ParseException e) {
-      throw new IllegalArgumentException("this is no login secret", e);
+      throw new IllegalArgumentException("this is not a login secret", e);
     }
   }
 

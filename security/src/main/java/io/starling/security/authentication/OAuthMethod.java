@@ -85,7 +85,7 @@ final class OAuthMethod implements Method {
     Claim of = claim.of(bearer.authid());
     Identity identity = of.identity();
     if (named != null && !named.equals(bearer.authid()) && !isName(named, identity)) {
-      return claim.disproven("the token speaks of " + bearer.authid());
+      return claim.disproven("the token was issued for " + bearer.authid());
     }
     Proof proof =
         claim.realm().effectiveOAuth().closeOnExpiry()

@@ -94,14 +94,14 @@ final class PasswordUpgrades {
         LOG.atInfo()
             .addKeyValue("realm", keeper)
             .addKeyValue("user", username)
-            .log("the stored forms of a password were replaced by better ones");
+            .log("the stored hashes of a password were upgraded");
       }
     } catch (RuntimeException e) {
       LOG.atWarn()
           .setCause(e)
           .addKeyValue("realm", keeper)
           .addKeyValue("user", username)
-          .log("better stored forms of a password could not be kept");
+          .log("the upgraded hashes of a password could not be saved");
     }
   }
 }

@@ -124,10 +124,10 @@ final class ScramMethod implements Method {
       String proof,
       Map<String, Object> extra) {
     if (!exchange.nonce().equals(extra.get("nonce"))) {
-      return claim.disproven("another nonce came back");
+      return claim.disproven("the nonce does not match");
     }
     if (!isBoundTo(exchange.binding(), extra)) {
-      return claim.disproven("bound to another connection than this one");
+      return claim.disproven("the channel binding belongs to another connection");
     }
     Base64.Decoder base64 = Base64.getDecoder();
     byte[] candidate;

@@ -79,7 +79,7 @@ final class TicketMethod implements Method {
     }
     Identity identity = claim.identity();
     if (identity == null || !isOf(ticket, claim.realm().uri(), identity)) {
-      then.accept(claim.disproven("the ticket is another user's"));
+      then.accept(claim.disproven("the ticket belongs to another user"));
     } else if (!tickets.whileGood(ticket, () -> then.accept(claim.proven(proof(claim, ticket))))) {
       then.accept(claim.disproven("the ticket was revoked"));
     }

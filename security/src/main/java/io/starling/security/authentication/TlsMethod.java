@@ -51,6 +51,6 @@ final class TlsMethod implements Method {
     next.accept(
         isHis
             ? claim.proven(Map.of())
-            : claim.disproven("the certificate is that of " + LoginLog.printable(name)));
+            : claim.disproven("the certificate belongs to " + LoginLog.printable(name)));
   }
 }

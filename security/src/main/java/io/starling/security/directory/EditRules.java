@@ -61,7 +61,7 @@ record EditRules(Function<Uri, @Nullable Realm> realms) {
     Uri prototypeUri = definition.prototypeUri();
     if (prototypeUri != null) {
       Realm prototype = realms.apply(prototypeUri);
-      require(!definition.prototype(), "a prototype has no prototype");
+      require(!definition.prototype(), "a prototype cannot have a prototype");
       require(
           (prototype != null && prototype.definition().prototype())
               || (before != null && Objects.equals(prototypeUri, before.prototypeUri()))
@@ -71,7 +71,8 @@ record EditRules(Function<Uri, @Nullable Realm> realms) {
     Uri ssoUri = definition.ssoRealmUri();
     if (ssoUri != null) {
       Realm sso = realms.apply(ssoUri);
-      require(!definition.ssoRealm(), "a single sign-on realm has no single sign-on realm");
+      require(
+          !definition.ssoRealm(), "a single sign-on realm cannot use another single sign-on realm");
       require(
           (sso != null && sso.definition().ssoRealm())
               || (before != null && Objects.equals(ssoUri, before.ssoRealmUri()))
@@ -82,11 +83,11 @@ record EditRules(Function<Uri, @Nullable Realm> realms) {
       require(!before.prototype() || definition.prototype(), "a prototype stays a prototype");
       require(
           !before.ssoRealm() || definition.ssoRealm(),
-          "a single sign-on realm stays a single sign-on realm");
+          "a single sign-on realm cannot become an ordinary realm");
       require(
           before.prototypeUri() == null
               || Objects.equals(before.prototypeUri(), definition.prototypeUri()),
-          "a realm keeps its prototype");
+          "the prototype of a realm cannot be changed");
     }
   }
 

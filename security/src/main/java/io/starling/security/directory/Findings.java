@@ -102,7 +102,7 @@ public final class Findings {
             add(
                 "there are grants or sources for "
                     + role
-                    + ", who is not there: "
+                    + ", which does not exist: "
                     + String.join("; ", what),
                 name(role)));
   }
@@ -127,14 +127,14 @@ public final class Findings {
         .forEach(
             group ->
                 add(
-                    kind + " " + name + " is in the group " + group + ", which is not there",
+                    kind + " " + name + " is in the group " + group + ", which does not exist",
                     group));
   }
 
   private void lookAt(String alias, Set<String> users) {
     if (users.size() > 1) {
       add(
-          String.join(" and ", users) + " have the alias " + alias + ", which names nobody now",
+          String.join(" and ", users) + " share the alias " + alias + ", so it identifies no user",
           alias);
     } else if (realm.user(alias) != null && !users.contains(alias)) {
       add(

@@ -61,11 +61,11 @@ final class OAuthDocument {
     Keys keys = keys(section, name);
     Set<String> audiences = Set.copyOf(section.texts("audiences", audience -> audience));
     if (audiences.isEmpty()) {
-      section.error("audiences", "missing: for whom tokens must be meant");
+      section.error("audiences", "missing: the audience that tokens must be issued for");
     }
     Set<String> algorithms = Set.copyOf(section.texts("algorithms", OAuthDocument::algorithm));
     if (section.has("groups_claim") && section.has("role_claim")) {
-      section.error("role_claim", "is another name of groups_claim; write one of them");
+      section.error("role_claim", "is an alias of groups_claim; set only one of them");
     }
     String groupsClaim = section.text("groups_claim");
     Map<String, String> groups = new LinkedHashMap<>();
@@ -115,7 +115,7 @@ final class OAuthDocument {
 
   private static @Nullable Keys keys(Section section, String issuer) {
     if (section.has("jwks_uri") && section.has("jwks")) {
-      section.error("jwks", "write this or jwks_uri");
+      section.error("jwks", "set either this or jwks_uri");
       return null;
     }
     if (section.has("jwks")) {
@@ -125,7 +125,7 @@ final class OAuthDocument {
     String key = section.has("jwks_uri") ? "jwks_uri" : "issuer";
     URI uri = address == null || address.isEmpty() ? null : uri(address);
     if (uri == null) {
-      section.error(key, "'" + address + "' is not an https address where keys could be");
+      section.error(key, "'" + address + "' is not a valid https URL for keys");
       return null;
     }
     return section.has("jwks_uri") ? new Keys.At(uri) : new Keys.Discovered();

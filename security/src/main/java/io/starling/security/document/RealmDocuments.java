@@ -265,10 +265,11 @@ public final class RealmDocuments {
       Uri prototypeUri = realm.uri("prototype_uri");
       Uri ssoUri = realm.uri("sso_realm_uri");
       if (prototype && prototypeUri != null) {
-        realm.error("prototype_uri", "a prototype has no prototype");
+        realm.error("prototype_uri", "a prototype cannot have a prototype");
       }
       if (sso && ssoUri != null) {
-        realm.error("sso_realm_uri", "a single sign-on realm has no single sign-on realm");
+        realm.error(
+            "sso_realm_uri", "a single sign-on realm cannot use another single sign-on realm");
       }
       Boolean allow = realm.flag("allow_connections");
       Boolean secure = realm.flag("security_enabled");
@@ -299,7 +300,7 @@ public final class RealmDocuments {
     private static @Nullable AuthMethod method(Section section, String key, String name) {
       AuthMethod method = AuthMethod.of(name);
       if (method == null && METHODS_NOT_THERE.contains(name)) {
-        section.warning(key, "'" + name + "' does not work in this version and is left out");
+        section.warning(key, "'" + name + "' is not supported in this version and is ignored");
       } else if (method == null) {
         throw new IllegalArgumentException(
             "'"

@@ -63,7 +63,7 @@ final class Section {
   /** Warns of a list without items, which says that nobody or nothing is meant. */
   void warnIfEmpty(String key) {
     if (map.get(key) instanceof List<?> items && items.isEmpty()) {
-      warning(key, "is empty, so all of this means nothing");
+      warning(key, "is empty, so this section has no effect");
     }
   }
 

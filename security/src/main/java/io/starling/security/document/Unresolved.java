@@ -71,8 +71,9 @@ final class Unresolved {
                     + kind
                     + " '"
                     + name
-                    + "' was made after this document. Take the name out of this list to give the"
-                    + " new one what the document has for it; otherwise take that out as well");
+                    + "' was created after this document. To apply the document's entries"
+                    + " to the new one, remove the name from this list; otherwise remove"
+                    + " those entries too");
           }
           return name;
         });

@@ -50,7 +50,7 @@ final class ClaimedNames {
       LOG.atWarn()
           .addKeyValue("realm", in.uri())
           .addKeyValue("user", declared.username())
-          .log("an alias of a user is left out, because somebody else has that name");
+          .log("a user's alias is ignored because another user has that name");
     }
     return declared.withAliases(left);
   }

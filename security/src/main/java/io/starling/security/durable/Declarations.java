@@ -183,7 +183,7 @@ final class Declarations {
       LOG.atWarn()
           .addKeyValue("realm", uri)
           .addKeyValue("why", unsound.getMessage())
-          .log("what was changed at run time does not go with the configuration, which is taken");
+          .log("runtime changes conflict with the configuration; the configuration is applied");
       putOverOthers(realm, edited, all);
     }
     remove(uri, past, gone);
@@ -257,7 +257,7 @@ final class Declarations {
       note(realm, past, wanted);
       LOG.atWarn()
           .addKeyValue("realm", realm.uri())
-          .log("a realm of the configuration was deleted; it comes back when it is edited there");
+          .log("a configured realm was deleted; it is recreated when its configuration is edited");
       return;
     }
     try {
@@ -318,7 +318,7 @@ final class Declarations {
       LOG.atWarn()
           .addKeyValue("realm", realm.uri())
           .addKeyValue("objects", others)
-          .log("the other nodes have it otherwise than this node's configuration; theirs stays");
+          .log("this node's configuration differs from the other nodes; their version is kept");
     }
   }
 

@@ -31,7 +31,8 @@ final class Migration {
   private static final String DONE = "forms";
 
   /** What an older version reads first, takes for the URI of a realm, and tells. */
-  private static final String TOLD = "this data is of a newer version of Starling: start that one";
+  private static final String TOLD =
+      "this data was written by a newer version of Starling: start that version";
 
   private static final int CHUNK_BYTES = 2 << 20;
 
@@ -69,7 +70,7 @@ final class Migration {
     if (migration.count > 0) {
       LOG.atInfo()
           .addKeyValue("objects", migration.count)
-          .log("what an older version has written is in the present form");
+          .log("data written by an older version was migrated to the current format");
     }
   }
 

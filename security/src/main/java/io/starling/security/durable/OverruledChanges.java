@@ -45,7 +45,8 @@ final class OverruledChanges {
         found.add(
             String.format(
                 Locale.ROOT,
-                "%s: %s %s was changed on two nodes at once; what does not hold is %s, of %s",
+                "%s: %s %s was changed on two nodes at once; the discarded change is"
+                    + " %s, from %s",
                 entry.key().realm(),
                 entry.key().type(),
                 entry.key().id(),

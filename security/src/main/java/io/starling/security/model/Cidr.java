@@ -23,7 +23,7 @@ public record Cidr(InetAddress address, int prefixLength) {
   public Cidr {
     int bits = address.getAddress().length * 8;
     if (prefixLength < 0 || prefixLength > bits) {
-      throw new IllegalArgumentException("has a prefix length that is not in 0 to " + bits);
+      throw new IllegalArgumentException("has a prefix length outside the range 0 to " + bits);
     }
     InetAddress first = firstOfBlock(address, prefixLength);
     if (!first.equals(address)) {

@@ -61,13 +61,13 @@ public final class Permission {
     String lower = permission.toLowerCase(Locale.ROOT);
     for (String known : KNOWN) {
       if (known.equals(lower) || known.equals("wamp." + lower)) {
-        return "'" + permission + "' is no permission; did you mean '" + known + "'?";
+        return "'" + permission + "' is not a permission; did you mean '" + known + "'?";
       }
     }
     return lower.startsWith("wamp.")
         ? "'"
             + permission
-            + "' is no permission; the router asks for "
+            + "' is not a permission; the router checks "
             + String.join(", ", KNOWN.subList(0, 4))
         : null;
   }

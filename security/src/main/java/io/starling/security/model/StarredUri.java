@@ -17,7 +17,7 @@ public final class StarredUri {
 
   /** Tells what a star does, and how to write what it was probably meant to say. */
   public static String advice(String uri) {
-    return "'" + uri + "': a * inside a URI is taken word for word; write " + spelling(uri);
+    return "'" + uri + "': a * inside a URI is matched literally; write " + spelling(uri);
   }
 
   private static String spelling(String uri) {

@@ -121,7 +121,8 @@ public final class AccessTokens {
     }
     for (Map.Entry<String, Object> required : issuer.requiredClaims().entrySet()) {
       if (!has(token.claims().get(required.getKey()), required.getValue())) {
-        throw new TokenException("its claim " + required.getKey() + " is not what it must be");
+        throw new TokenException(
+            "its claim " + required.getKey() + " does not have the required value");
       }
     }
     return new Bearer(

@@ -127,7 +127,7 @@ public final class Issuers {
       Map<String, Object> metadata =
           JSONObjectUtils.parse(fetcher.fetch(URI.create(base + METADATA)));
       if (!issuer.equals(metadata.get("issuer"))) {
-        throw new IOException("the metadata are those of " + metadata.get("issuer"));
+        throw new IOException("the metadata belong to " + metadata.get("issuer"));
       }
       if (!(metadata.get("jwks_uri") instanceof String address)) {
         throw new IOException("the metadata have no jwks_uri");

@@ -138,8 +138,8 @@ final class RemoteKeys {
           .addKeyValue("error", e.toString())
           .log(
               isYounger(known, settings.keep())
-                  ? "The keys of an issuer cannot be fetched; those fetched before are used"
-                  : "The keys of an issuer cannot be fetched; its tokens have to wait");
+                  ? "The keys of an issuer cannot be fetched; the cached keys are used"
+                  : "The keys of an issuer cannot be fetched; its tokens cannot be verified yet");
     } finally {
       fetching.unlock();
     }

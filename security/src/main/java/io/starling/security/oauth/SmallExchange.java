@@ -42,7 +42,7 @@ public final class SmallExchange {
      * @param pause how long the server wishes to be left alone; zero when it does not say
      */
     Busy(int status, Duration pause) {
-      super("the answer has the status " + status);
+      super("the response has the status " + status);
       this.pause = pause;
     }
 
@@ -67,7 +67,7 @@ public final class SmallExchange {
     try {
       return exchange.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
     } catch (TimeoutException late) {
-      throw new SocketTimeoutException("no answer in " + timeout.toMillis() + " ms");
+      throw new SocketTimeoutException("no response within " + timeout.toMillis() + " ms");
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("interrupted");
@@ -99,16 +99,16 @@ public final class SmallExchange {
             status, Pauses.wished(connection.getHeaderField("Retry-After"), Instant.now()));
       }
       if (status != HttpURLConnection.HTTP_OK) {
-        throw new IOException("the answer has the status " + status);
+        throw new IOException("the response has the status " + status);
       }
       long length = connection.getContentLengthLong(); // Less than 0 when only the end tells it.
       try (InputStream in = connection.getInputStream()) {
         byte[] answer = in.readNBytes((int) Math.min(length < 0 ? MORE : length, MORE));
         if (answer.length == MORE) {
-          throw new IOException("the answer is longer than " + LENGTH_MAX + " bytes");
+          throw new IOException("the response is longer than " + LENGTH_MAX + " bytes");
         }
         if (answer.length < length) {
-          throw new EOFException("the answer is not whole");
+          throw new EOFException("the response is incomplete");
         }
         return new String(answer, UTF_8);
       }

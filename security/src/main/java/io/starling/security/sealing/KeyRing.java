@@ -35,7 +35,7 @@ public final class KeyRing {
       int id = idOf(secret);
       if (keys.put(id, new SecretKeySpec(secret, "AES")) != null) {
         throw new IllegalArgumentException(
-            "the key " + HexFormat.of().toHexDigits(id) + " is there twice");
+            "the key " + HexFormat.of().toHexDigits(id) + " appears twice");
       }
       ids.add(id);
     }

@@ -35,9 +35,11 @@ public final class Resealing {
       store.checkpoint().join();
       LOG.atInfo()
           .addKeyValue("key", keys.currentId())
-          .log("all that is kept is encrypted with this key; no other is needed any more");
+          .log("all stored data is encrypted with this key; the other keys are no longer needed");
     } catch (CompletionException e) {
-      LOG.atWarn().setCause(e).log("what is kept could not be encrypted anew; the next start will");
+      LOG.atWarn()
+          .setCause(e)
+          .log("the stored data could not be re-encrypted; the next start retries");
     }
   }
 }

@@ -63,14 +63,14 @@ final class TicketForm {
           Instant.ofEpochSecond(JSONObjectUtils.getLong(kept, "iat")),
           Instant.ofEpochSecond(JSONObjectUtils.getLong(kept, "exp")));
     } catch (ParseException e) {
-      throw new IllegalArgumentException("this is no ticket that was kept", e);
+      throw new IllegalArgumentException("this is not a stored ticket", e);
     }
   }
 
   private static String required(Map<String, Object> kept, String key) {
     String text = textOrNull(kept, key);
     if (text == null) {
-      throw new IllegalArgumentException("a ticket that was kept has no " + key);
+      throw new IllegalArgumentException("a stored ticket has no " + key);
     }
     return text;
   }

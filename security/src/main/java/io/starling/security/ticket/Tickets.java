@@ -301,7 +301,7 @@ public final class Tickets {
     Token verified = verifier.verify(token, new TicketSource(keys, realm, ssoOf(realm)));
     Ticket ticket = find(Uri.of(verified.issuer()), verified.subject(), verified.id());
     if (ticket == null) {
-      String why = "it was revoked, or another was issued in its place";
+      String why = "it was revoked or replaced by a newer ticket";
       boolean isYoung =
           verified.claims().get("iat") instanceof Date issued
               && issued.toInstant().isAfter(clock.instant().minus(YOUNG));
@@ -449,7 +449,7 @@ public final class Tickets {
     LOG.atError()
         .addKeyValue("error", reason.toString())
         .addKeyValue("tickets", ended.size())
-        .log("tickets of logins that have ended are still good");
+        .log("tickets of ended logins are still valid");
   }
 
   /**

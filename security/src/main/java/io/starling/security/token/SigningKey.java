@@ -101,14 +101,14 @@ public final class SigningKey {
       Object retired = json.remove(RETIRED);
       ECKey key = ECKey.parse(json);
       if (key.getKeyID() == null || key.getIssueTime() == null || !key.isPrivate()) {
-        throw new IllegalArgumentException("this is no signing key");
+        throw new IllegalArgumentException("this is not a signing key");
       }
       return new SigningKey(
           key,
           key.getIssueTime().toInstant(),
           retired instanceof Number seconds ? Instant.ofEpochSecond(seconds.longValue()) : null);
     } catch (ParseException e) {
-      throw new IllegalArgumentException("this is no signing key", e);
+      throw new IllegalArgumentException("this is not a signing key", e);
     }
   }
 

@@ -93,9 +93,11 @@ public final class TokenVerifier {
         VerifyingKey.ALGORITHMS.contains(algorithm), "the algorithm " + algorithm + " is refused");
     require(
         header.getCriticalParams() == null || header.getCriticalParams().isEmpty(),
-        "it has critical parameters that nobody here knows");
+        "it has unsupported critical parameters");
     String type = type(header);
-    require(source.acceptsType(type), "tokens of the type " + type + " are for something else");
+    require(
+        source.acceptsType(type),
+        "tokens of the type " + type + " are not accepted for this purpose");
     JWTClaimsSet claims = claims(parsed);
     String issuer = claims.getIssuer();
     require(issuer != null, "it names no issuer");
@@ -104,7 +106,7 @@ public final class TokenVerifier {
         "tokens of " + issuer + " for " + claims.getAudience() + " are not accepted here");
     VerifyingKey key = source.key(issuer, header.getKeyID(), algorithm);
     if (key == null && source.mayKnowKeyLater(age(claims))) {
-      throw TokenException.undecided("the keys of " + issuer + " cannot be fetched just now");
+      throw TokenException.undecided("the keys of " + issuer + " cannot be fetched at the moment");
     }
     require(
         key != null && key.fits(algorithm),
@@ -157,7 +159,7 @@ public final class TokenVerifier {
   private Instant judgeTimes(JWTClaimsSet claims, boolean isByOurClock) throws TokenException {
     Instant now = clock.instant();
     Date exp = claims.getExpirationTime();
-    require(exp != null, "it has no time of expiry");
+    require(exp != null, "it has no expiry time");
     Instant expires = Objects.requireNonNull(exp).toInstant();
     if (!isPast(claims.getNotBeforeTime(), now)) {
       throw TokenException.outdated("it is not valid yet");

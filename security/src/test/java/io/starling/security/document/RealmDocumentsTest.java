@@ -391,8 +391,8 @@ class RealmDocumentsTest {
   void aStarInsideAUriClosesNothingSoADenialWithOneIsRefused() {
     assertThatThrownBy(() -> readOne(shop("grants", grantOn("com.secret.*", "deny"))))
         .hasMessage(
-            "[0].grants[0].uri: 'com.secret.*': a * inside a URI is taken word for word; write"
-                + " match: prefix, uri: com.secret.");
+            "[0].grants[0].uri: 'com.secret.*': a * inside a URI is matched literally;"
+                + " write match: prefix, uri: com.secret.");
     assertThatThrownBy(() -> readOne(shop("grants", grantOn("com.*.name", "deny"))))
         .hasMessageEndingWith("write match: wildcard, uri: com..name");
 
@@ -434,9 +434,10 @@ class RealmDocumentsTest {
     assertThat(read.remarks())
         .extracting(DocumentProblem::toString)
         .containsExactlyInAnyOrder(
-            "[0].users[0].username: 'ann\u200b' has U+200B, a zero-width space, which a keyboard"
-                + " does not write",
-            "[0].users[0].password: has U+201C, a curly quote, which a keyboard does not write");
+            "[0].users[0].username: 'ann\u200b' has U+200B, a zero-width space, which"
+                + " is not a normal keyboard character",
+            "[0].users[0].password: has U+201C, a curly quote, which is not a normal"
+                + " keyboard character");
   }
 
   @Test

@@ -443,7 +443,7 @@ class DurableDirectoryTest {
 
     assertThatThrownBy(() -> declare(all))
         .isInstanceOf(ConfigException.class)
-        .hasMessage("realms: com.shop: a realm keeps its prototype");
+        .hasMessage("realms: com.shop: the prototype of a realm cannot be changed");
   }
 
   @Test

@@ -84,7 +84,7 @@ class SealingCodecTest {
         }) {
       assertThatThrownBy(() -> codec.decode(other, "", sealed))
           .isInstanceOf(IOException.class)
-          .hasMessageContaining("was changed, or is not where it belongs");
+          .hasMessageContaining("was modified or moved");
     }
     assertThatThrownBy(() -> codec.decode(ADA, "field", sealed)).isInstanceOf(IOException.class);
   }
@@ -110,6 +110,6 @@ class SealingCodecTest {
     assertThatThrownBy(() -> KeyRing.parse("!secret!"))
         .hasMessage("line 1 is not the Base64 of 32 bytes");
     assertThatThrownBy(() -> KeyRing.parse(FIRST + "\n" + FIRST))
-        .hasMessageContaining("is there twice");
+        .hasMessageContaining("appears twice");
   }
 }

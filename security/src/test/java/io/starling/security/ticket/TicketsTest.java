@@ -174,7 +174,7 @@ class TicketsTest {
     Tickets.Issued phone = tickets.issue(forDevice("ann", "phone"));
     Tickets.Issued second = issue("ann", TicketScope.LOCAL);
 
-    assertRefused(SHOP, first, "another was issued in its place");
+    assertRefused(SHOP, first, "replaced by a newer ticket");
     for (Tickets.Issued good : List.of(sso, phone, second)) {
       assertThat(tickets.verify(SHOP, good.token())).isEqualTo(good.ticket());
     }
@@ -441,6 +441,6 @@ class TicketsTest {
     assertThat(Tickets.isTicket("a password. with two. dots")).isFalse();
     assertThatThrownBy(() -> tickets.verify(SHOP, token))
         .isInstanceOf(TokenException.class)
-        .hasMessageContaining("for something else");
+        .hasMessageContaining("not accepted for this purpose");
   }
 }

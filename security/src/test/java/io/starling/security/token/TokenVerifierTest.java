@@ -252,7 +252,7 @@ class TokenVerifierTest {
     Date soon = Date.from(clock.instant().plusSeconds(31));
     assertRefused(sign(claims().notBeforeTime(soon).build()), "it is not valid yet");
     assertRefused(sign(claims().issueTime(soon).build()), "it was issued in the future");
-    assertRefused(sign(claims().expirationTime(null).build()), "it has no time of expiry");
+    assertRefused(sign(claims().expirationTime(null).build()), "it has no expiry time");
     clock.advance(Duration.ofSeconds(1));
     assertThat(verifier.verify(sign(claims().notBeforeTime(soon).build()), issuer)).isNotNull();
   }
@@ -291,7 +291,8 @@ class TokenVerifierTest {
                 .build(),
             claims().build());
     other.sign(new ECDSASigner(p256));
-    assertRefused(other.serialize(), "tokens of the type ticket+jwt are for something else");
+    assertRefused(
+        other.serialize(), "tokens of the type ticket+jwt are not accepted for this purpose");
     SignedJWT critical =
         new SignedJWT(
             new JWSHeader.Builder(JWSAlgorithm.ES256)
@@ -301,7 +302,7 @@ class TokenVerifierTest {
                 .build(),
             claims().build());
     critical.sign(new ECDSASigner(p256));
-    assertRefused(critical.serialize(), "it has critical parameters");
+    assertRefused(critical.serialize(), "it has unsupported critical parameters");
   }
 
   @Test
