@@ -237,7 +237,7 @@ public final class AdminProcedures implements Services {
           false,
           call.realm(),
           () -> handle(named, call),
-          () -> call.error(WampUris.UNAVAILABLE, "too many long documents at once"));
+          () -> call.error(WampUris.UNAVAILABLE, "too many large documents at once"));
     } else {
       executor.execute(() -> handle(named, call));
     }
@@ -267,7 +267,7 @@ public final class AdminProcedures implements Services {
       }
       if (named.procedure.changes() && context.witness().refuses()) {
         throw new AdminException(
-            AdminException.AUDIT_FAILED, "nothing is changed: the audit log cannot be written");
+            AdminException.AUDIT_FAILED, "nothing was changed: the audit log cannot be written");
       }
       Object result = named.procedure.work().run(admitted);
       String excess = AnswerSize.excess(result, call);
@@ -287,7 +287,7 @@ public final class AdminProcedures implements Services {
             named,
             call,
             AdminException.AUDIT_FAILED,
-            "it was done, but is not in the audit log, which cannot be written");
+            "the action was performed but not recorded: the audit log cannot be written");
       }
     } catch (AdminException refusal) {
       refuse(named, acting, call, refusal.code(), refusal.text());
@@ -299,7 +299,7 @@ public final class AdminProcedures implements Services {
     } catch (IllegalArgumentException unsound) {
       refuse(named, acting, call, AdminException.INVALID_ARGUMENT, unsound.getMessage());
     } catch (StoreException unkept) {
-      LOG.atError().addKeyValue("error", unkept.getMessage()).log("A change could not be kept");
+      LOG.atError().addKeyValue("error", unkept.getMessage()).log("A change could not be saved");
       refuse(named, acting, call, AdminException.STORAGE_FAILED, unkept.getMessage());
     } catch (RuntimeException failure) {
       LOG.atError()
@@ -329,7 +329,7 @@ public final class AdminProcedures implements Services {
     List<@Nullable Object> args = call.args();
     Realm own = directory.realm(call.realm());
     if (own == null) {
-      throw new AdminException(AdminException.NOT_AUTHORIZED, "this realm is gone");
+      throw new AdminException(AdminException.NOT_AUTHORIZED, "this realm no longer exists");
     }
     if (procedure.scope() == Scope.SELF) {
       checkNumber(procedure, args);
@@ -338,13 +338,14 @@ public final class AdminProcedures implements Services {
     if (!own.isSecurityEnabled()) {
       throw new AdminException(
           AdminException.NOT_AUTHORIZED,
-          "this realm has no security; it is administered from the realm " + masterRealm);
+          "this realm has security disabled; it is administered from the realm " + masterRealm);
     }
     if (procedure.scope() == Scope.OWN) {
       if (context.userOf(call) == null) {
         throw new AdminException(
             AdminException.NOT_AUTHORIZED,
-            "only users of the realm may, not anonymous clients or whom somebody else vouches for");
+            "allowed only for users of the realm, not for anonymous or externally"
+                + " authenticated clients");
       }
     } else if (!context.isAdministrator(own, call.principal(), call.procedure())) {
       throw new AdminException(
@@ -354,7 +355,8 @@ public final class AdminProcedures implements Services {
     if (procedure.scope() == Scope.MASTER) {
       if (!isMaster) {
         throw new AdminException(
-            AdminException.NOT_AUTHORIZED, "only sessions of the realm " + masterRealm + " may");
+            AdminException.NOT_AUTHORIZED,
+            "only sessions of the realm " + masterRealm + " may call this procedure");
       }
     } else if (!args.isEmpty()
         && args.getFirst() instanceof String name

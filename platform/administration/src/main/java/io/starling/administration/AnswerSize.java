@@ -19,10 +19,9 @@ final class AnswerSize {
   }
 
   private static String excess(ServiceCall call) {
-    return "the answer has more than "
+    return "the result exceeds your limit of "
         + call.answerSizeMax()
-        + " bytes, the most that you can get: ask for a part with the keyword limit, and for"
-        + " the next with after";
+        + " bytes: request a page with the keyword limit, and the next page with after";
   }
 
   /**

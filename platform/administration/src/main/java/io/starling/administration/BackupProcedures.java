@@ -58,7 +58,7 @@ final class BackupProcedures {
   private Object create(AdminCall call) {
     if (call.has(0) && call.dict(0).containsKey("path")) {
       throw AdminException.invalid(
-          "the folder of backups is a setting of the node (store.backups); name a filename");
+          "the backup folder is a node setting (store.backups); specify only a filename");
     }
     Map<String, @Nullable Object> asked = call.has(0) ? asked(call) : Map.of();
     List<String> realms = realms(asked);
@@ -70,7 +70,7 @@ final class BackupProcedures {
     try {
       return view(backups.create(filename(asked), realms));
     } catch (FileAlreadyExistsException e) {
-      throw new AdminException("already_exists", "there is a backup of this name already");
+      throw new AdminException("already_exists", "a backup with this name already exists");
     } catch (IOException e) {
       throw failed(e);
     }
@@ -107,7 +107,7 @@ final class BackupProcedures {
     Set<String> missing = new HashSet<>(wanted);
     missing.removeAll(backup.realmsWithEntries());
     if (!missing.isEmpty()) {
-      throw new AdminException("no_such_realm", "the backup does not have " + missing);
+      throw new AdminException("no_such_realm", "the backup does not contain " + missing);
     }
     Map<Key, Map<String, byte[]>> entries = backup.entries();
     entries.keySet().removeIf(key -> !wanted.isEmpty() && !wanted.contains(key.realm()));

@@ -165,7 +165,7 @@ public final class Pages {
       }
       default ->
           throw AdminException.invalid(
-              "after: with sort it has to be the last object of the list before");
+              "after: with sort, it must be the last object of the previous page");
     };
   }
 

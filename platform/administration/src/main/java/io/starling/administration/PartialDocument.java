@@ -144,7 +144,7 @@ final class PartialDocument {
     if (!needed.isEmpty()) {
       return new DocumentProblem(
           present.uri().text(),
-          "keeps groups that the document does not have, since others in it are members: "
+          "keeps groups that are not in the document, because they still have members: "
               + some(needed));
     }
     if (kept.isEmpty()) {
@@ -156,7 +156,7 @@ final class PartialDocument {
         present.uri().text(),
         "keeps what the document does not name: "
             + String.join("; ", keys)
-            + ". null takes a key back, and prune all of them");
+            + ". Use null to reset a key, or prune to reset all of them");
   }
 
   private static String some(Set<String> names) {

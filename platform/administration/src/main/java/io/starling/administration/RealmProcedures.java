@@ -127,7 +127,7 @@ final class RealmProcedures {
         .run(
             draft -> {
               if (draft.realm(uri) != null) {
-                throw new AdminException("already_exists", "there is a realm " + uri + " already");
+                throw new AdminException("already_exists", "the realm " + uri + " already exists");
               }
               draft.merge(content);
             });
@@ -188,7 +188,8 @@ final class RealmProcedures {
       return list(call, part);
     }
     if (call.call().kwargs().containsKey("limit") || call.call().kwargs().containsKey("after")) {
-      throw AdminException.invalid("limit, after: only lists have them; say which with part");
+      throw AdminException.invalid(
+          "limit, after: these apply only to lists; select a list with part");
     }
     Map<String, Object> document =
         ObjectForms.definition(
@@ -338,7 +339,7 @@ final class RealmProcedures {
   private @Nullable Object secure(AdminCall call, boolean enabled) {
     Realm realm = named(call);
     if (!enabled && realm.uri().equals(masterRealm)) {
-      throw AdminException.invalid("the master realm cannot be without security");
+      throw AdminException.invalid("security cannot be disabled in the master realm");
     }
     context
         .changes()

@@ -80,7 +80,7 @@ final class TicketProcedures {
     Principal caller = call.call().principal();
     Realm realm = call.realm();
     if (!realm.uri().equals(call.call().realm())) {
-      throw AdminException.invalid("a ticket is issued in the realm of the session");
+      throw AdminException.invalid("a ticket can be issued only in the session's realm");
     }
     User user = context.userOf(call.call());
     if (user == null) {
@@ -131,13 +131,13 @@ final class TicketProcedures {
     if (method == null || !tickets.settings().allows(method)) {
       throw new AdminException(
           AdminException.NOT_AUTHORIZED,
-          "who has logged in by " + caller.authmethod() + " cannot issue tickets");
+          "a session authenticated by " + caller.authmethod() + " cannot issue tickets");
     }
     boolean isByTicket = method == AuthMethod.TICKET && caller.credential() != null;
     if (isByTicket && !isForClient) {
       throw new AdminException(
           AdminException.NOT_AUTHORIZED,
-          "who has logged in with a ticket can issue tickets for clients only");
+          "a session authenticated by a ticket can issue only client tickets");
     }
   }
 
@@ -152,15 +152,16 @@ final class TicketProcedures {
     } else {
       Ticket of = verified(call, token);
       if (of.scope().isForClient()) {
-        throw AdminException.invalid("client_ticket: a client's own ticket is for no client");
+        throw AdminException.invalid(
+            "client_ticket: must be the client's own ticket, not a client-scoped ticket");
       }
       if (named != null && !named.equals(of.authid())) {
-        throw AdminException.invalid("client_id: is not whose ticket client_ticket is");
+        throw AdminException.invalid("client_id: does not match the owner of client_ticket");
       }
       named = of.authid();
     }
     if (user.equals(named)) {
-      throw AdminException.invalid("users are no clients of their own");
+      throw AdminException.invalid("a user cannot be their own client");
     }
     return named;
   }
@@ -208,7 +209,7 @@ final class TicketProcedures {
     try {
       return tickets.verify(call.realm().uri(), token);
     } catch (TokenException refusal) {
-      throw new AdminException(INVALID_TICKET, "the ticket is not good: " + refusal.why());
+      throw new AdminException(INVALID_TICKET, "the ticket is invalid: " + refusal.why());
     }
   }
 

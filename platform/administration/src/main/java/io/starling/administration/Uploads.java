@@ -92,16 +92,16 @@ public final class Uploads {
       }
       if (number != own.parts.size() + 1) {
         throw AdminException.invalid(
-            "part " + number + " does not follow: " + own.parts.size() + " are there");
+            "part " + number + " is out of order: " + own.parts.size() + " were received");
       }
       if (bytes.addAndGet(written.length) > bytesMax || own.isOver) {
         bytes.addAndGet(-written.length);
         refusals.increment();
         throw new AdminException(
             "limit_exceeded",
-            "the documents that are uploaded now may have "
+            "uploads in progress are limited to "
                 + bytesMax
-                + " bytes in all: limits.upload-size");
+                + " bytes in total: limits.upload-size");
       }
       own.bytes += written.length;
       own.parts.add(written);

@@ -159,10 +159,11 @@ final class UserProcedures extends MemberProcedures<User> {
           "no_such_user", "there is no user " + user.username() + " in " + user.ssoRealmUri());
     }
     if (call.has(2) && !context.checker().isPasswordOf(keeper, call.text(2))) {
-      throw new AdminException("bad_password", "the old password is another");
+      throw new AdminException("bad_password", "the old password is wrong");
     }
     if (isOwn && !call.has(2) && !keeper.passwords().isEmpty()) {
-      throw AdminException.invalid("users who change their own password tell the old one as well");
+      throw AdminException.invalid(
+          "users who change their own password must also provide the old one");
     }
     OddCharacter.in(call.text(1))
         .ifPresent(odd -> call.remark(new DocumentProblem("password", odd)));
@@ -194,11 +195,11 @@ final class UserProcedures extends MemberProcedures<User> {
   private static void checkKeptHere(User user) {
     if (user.ssoRealmUri() != null) {
       throw AdminException.invalid(
-          "the password and the keys of "
+          "the password and keys of "
               + user.username()
-              + " are those of the single sign-on realm "
+              + " belong to the single sign-on realm "
               + user.ssoRealmUri()
-              + ", and are changed there");
+              + "; change them there");
     }
   }
 

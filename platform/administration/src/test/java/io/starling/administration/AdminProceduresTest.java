@@ -227,14 +227,14 @@ class AdminProceduresTest {
     assertThat(master("realm.security.disable", SHOP)).isEqualTo("done");
     assertThat(admin("user.list"))
         .isEqualTo(
-            "wamp.error.not_authorized: this realm has no security; it is administered from the"
-                + " realm starling.master");
+            "wamp.error.not_authorized: this realm has security disabled; it is"
+                + " administered from the realm starling.master");
     assertThat(names(master("user.list", SHOP), "username")).containsExactly("ada", "admin");
     assertThat(master("realm.security.is_enabled", SHOP)).isEqualTo(false);
     assertThat(master("realm.security.enable", SHOP)).isEqualTo("done");
     assertThat(master("realm.security.status", SHOP)).isEqualTo("enabled");
     assertThat(master("realm.security.disable", MASTER))
-        .isEqualTo("wamp.error.invalid_argument: the master realm cannot be without security");
+        .isEqualTo("wamp.error.invalid_argument: security cannot be disabled in the master realm");
   }
 
   @Test
@@ -247,7 +247,9 @@ class AdminProceduresTest {
     assertThat(admin("user.get", MASTER, "admin")).isEqualTo(refused);
     assertThat(admin("user.get", "com.none", "admin")).isEqualTo(refused);
     assertThat(admin("realm.list"))
-        .isEqualTo("wamp.error.not_authorized: only sessions of the realm starling.master may");
+        .isEqualTo(
+            "wamp.error.not_authorized: only sessions of the realm starling.master may call this"
+                + " procedure");
     assertThat(master("user.get", "com.nowhere", "admin"))
         .isEqualTo("starling.error.no_such_realm: there is no realm com.nowhere [code]");
   }
@@ -261,7 +263,7 @@ class AdminProceduresTest {
                 .get("description"))
         .isEqualTo("fresh");
     assertThat(master("realm.create", Map.of("uri", "com.new")))
-        .isEqualTo("starling.error.already_exists: there is a realm com.new already [code]");
+        .isEqualTo("starling.error.already_exists: the realm com.new already exists [code]");
     assertThat(names(master("realm.list"), "uri"))
         .containsExactly("com.new", "com.shop", "starling.master");
     assertThat(map(master("realm.get", "com.new")).get("security_status")).isEqualTo("enabled");
@@ -379,7 +381,7 @@ class AdminProceduresTest {
     admin("user.add", Map.of("username", "bob", "password", "one"));
     assertThat(admin("user.change_password", "bob", "two")).isEqualTo("done");
     assertThat(admin("user.change_password", "bob", "three", "one"))
-        .isEqualTo("starling.error.bad_password: the old password is another [code]");
+        .isEqualTo("starling.error.bad_password: the old password is wrong [code]");
     assertThat(admin("user.change_password", "bob", "three", "two")).isEqualTo("done");
     assertThat(shop().user("bob").passwords()).isEqualTo(record("three"));
     assertThat(admin("user.change_password", "admin", "first")).isEqualTo("done");
@@ -544,10 +546,10 @@ class AdminProceduresTest {
       assertThat(admin("grant.create", grantOf(mistake, "com.x")))
           .asString()
           .startsWith("wamp.error.invalid_argument")
-          .contains("'" + mistake + "' is no permission", "wamp.");
+          .contains("'" + mistake + "' is not a permission", "wamp.");
       assertThat(admin("rbac.explain", "ada", mistake, "com.x"))
           .asString()
-          .contains("is no permission");
+          .contains("is not a permission");
     }
     assertThat(admin("grant.create", grantOf("com.shop.approve", "com.x"))).isEqualTo("done");
     for (String empty : List.of("permissions", "roles", "resources")) {

@@ -349,7 +349,8 @@ class AfterSplitTest {
     for (String procedure : List.of("realm.diff", "realm.apply")) {
       assertThat(here.call(procedure, Map.of(), document).answer())
           .asString()
-          .contains("unresolved[0]: a user 'bob' was made after", "unresolved[1]: a group 'temps'");
+          .contains(
+              "unresolved[0]: a user 'bob' was created after", "unresolved[1]: a group 'temps'");
     }
     assertThat(here.shop().rules().grants()).isEmpty();
     assertThat(Objects.requireNonNull(here.shop().user("ann")).groups()).isEmpty();

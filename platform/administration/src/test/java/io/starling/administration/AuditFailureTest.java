@@ -83,7 +83,7 @@ class AuditFailureTest {
 
     assertThat(call(procedures, "group.add", Map.of("name", "after")))
         .asString()
-        .startsWith("starling.error.audit_failed: nothing is changed");
+        .startsWith("starling.error.audit_failed: nothing was changed");
     assertThat(realms.realm(MASTER).rules().groups()).containsOnlyKeys("before");
     assertThat(call(procedures, "group.list"))
         .as("questions are answered")
@@ -99,10 +99,10 @@ class AuditFailureTest {
     Path obstacle = Files.createDirectory(directory.resolve("audit-000000000002.jsonl"));
     assertThat(call(procedures, "group.add", Map.of("name", "unwritten")))
         .asString()
-        .startsWith("starling.error.audit_failed: it was done");
+        .startsWith("starling.error.audit_failed: the action was performed");
     assertThat(call(procedures, "group.add", Map.of("name", "refused")))
         .asString()
-        .startsWith("starling.error.audit_failed: nothing is changed");
+        .startsWith("starling.error.audit_failed: nothing was changed");
 
     Files.delete(obstacle);
     assertThat(call(procedures, "group.add", Map.of("name", "last"))).isInstanceOf(Map.class);
@@ -117,7 +117,7 @@ class AuditFailureTest {
     AdminProcedures procedures = procedures(act -> false);
     assertThat(call(procedures, "group.add", Map.of("name", "staff")))
         .asString()
-        .startsWith("starling.error.audit_failed: it was done, but is not in the audit log");
+        .startsWith("starling.error.audit_failed: the action was performed but not recorded");
     assertThat(realms.realm(MASTER).rules().groups()).containsOnlyKeys("staff");
   }
 

@@ -119,7 +119,7 @@ class HistoryProceduresTest {
             history(MatchPolicy.PREFIX, "com.a", 10_000, Duration.ofDays(7)));
 
     call("history.set", dict("uri", "com.a", "events", null));
-    assertThat(histories().getFirst().events()).as("null takes a key back").isEqualTo(10_000);
+    assertThat(histories().getFirst().events()).as("Use null to reset a key").isEqualTo(10_000);
 
     call("history.delete", "com.a");
     assertThat(histories()).extracting(HistorySettings::match).containsExactly(MatchPolicy.PREFIX);

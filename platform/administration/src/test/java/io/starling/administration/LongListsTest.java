@@ -180,8 +180,8 @@ class LongListsTest {
 
     assertThat(answer)
         .isEqualTo(
-            "wamp.error.payload_size_exceeded: the answer has more than 4000 bytes, the most that"
-                + " you can get: ask for a part with the keyword limit, and for the next with"
+            "wamp.error.payload_size_exceeded: the result exceeds your limit of 4000"
+                + " bytes: request a page with the keyword limit, and the next page with"
                 + " after");
   }
 

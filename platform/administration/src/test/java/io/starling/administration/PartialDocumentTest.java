@@ -198,9 +198,9 @@ class PartialDocumentTest {
         .containsEntry(
             "warnings",
             List.of(
-                "com.shop: keeps what the document does not name: aliases of ann; authorized_keys"
-                    + " of ann; enabled of ann; groups of ann, boss. null takes a key back, and"
-                    + " prune all of them"));
+                "com.shop: keeps what the document does not name: aliases of ann;"
+                    + " authorized_keys of ann; enabled of ann; groups of ann, boss. Use null"
+                    + " to reset a key, or prune to reset all of them"));
   }
 
   @Test
@@ -275,8 +275,8 @@ class PartialDocumentTest {
           .containsEntry(
               "warnings",
               List.of(
-                  "com.shop: keeps groups that the document does not have, since others in it are"
-                      + " members: all-staff, staff"));
+                  "com.shop: keeps groups that are not in the document, because they"
+                      + " still have members: all-staff, staff"));
     }
     assertThat(call("realm.diff", Map.of("prune", true), document).answer()).isEqualTo(List.of());
     assertThat(realm("com.shop").rules().groups()).containsOnlyKeys("staff", "all-staff");

@@ -221,10 +221,10 @@ class TicketProceduresTest {
     assertThat(map(issued.get("scope"))).containsEntry("client_id", "app");
     assertThat(call("ann", "starling.ticket.issue", Map.of("client_ticket", issued.get("ticket"))))
         .asString()
-        .startsWith("wamp.error.invalid_argument: client_ticket: a client's own ticket");
+        .startsWith("wamp.error.invalid_argument: client_ticket: must be the client's own ticket");
     assertThat(call("app", "starling.ticket.issue", Map.of("client_ticket", apps)))
         .asString()
-        .startsWith("wamp.error.invalid_argument: users are no clients of their own");
+        .startsWith("wamp.error.invalid_argument: a user cannot be their own client");
     assertThat(
             call("ann", "starling.ticket.issue", Map.of("client_ticket", apps, "client_id", "bob")))
         .asString()
@@ -240,7 +240,7 @@ class TicketProceduresTest {
 
     assertThat(call(byTicket, "starling.ticket.issue", Map.of()))
         .asString()
-        .startsWith("wamp.error.not_authorized: who has logged in with a ticket");
+        .startsWith("wamp.error.not_authorized: a session authenticated by a ticket");
     assertThat(map(call(byTicket, "starling.ticket.issue", Map.of("client_id", "app"))))
         .containsKey("ticket");
     assertThat(map(call(session("ann", "ticket", null), "starling.ticket.issue", Map.of())))
@@ -252,7 +252,7 @@ class TicketProceduresTest {
   void methodsThatProveTooLittleIssueNone(String method) {
     assertThat(call(session("ann", method, null), "starling.ticket.issue", Map.of()))
         .asString()
-        .startsWith("wamp.error.not_authorized: who has logged in by " + method);
+        .startsWith("wamp.error.not_authorized: a session authenticated by " + method);
   }
 
   @Test
@@ -260,7 +260,7 @@ class TicketProceduresTest {
     for (String procedure : List.of("issue", "list", "revoke_all")) {
       assertThat(call("nobody", "starling.ticket." + procedure))
           .asString()
-          .startsWith("wamp.error.not_authorized: only users of the realm may");
+          .startsWith("wamp.error.not_authorized: allowed only for users of the realm");
     }
   }
 
@@ -280,7 +280,7 @@ class TicketProceduresTest {
     assertThat(acts.getLast().object()).isEqualTo("ann");
     assertThat(call("bob", "starling.ticket.verify", issued.get("ticket")))
         .asString()
-        .startsWith("starling.error.invalid_ticket: the ticket is not good: it was revoked");
+        .startsWith("starling.error.invalid_ticket: the ticket is invalid: it was revoked");
     assertThat((List<?>) call("ann", "starling.ticket.list")).isEmpty();
     assertThat(call("ann", "starling.ticket.revoke", issue("ann").get("id"))).isEqualTo("done");
     issue("ann");
@@ -346,7 +346,7 @@ class TicketProceduresTest {
     for (String procedure : List.of("issue", "list", "revoke_all")) {
       assertThat(call(vouched, "starling.ticket." + procedure, Map.of()))
           .asString()
-          .startsWith("wamp.error.not_authorized: only users of the realm may");
+          .startsWith("wamp.error.not_authorized: allowed only for users of the realm");
     }
     assertThat((List<?>) call("ann", "starling.ticket.list")).hasSize(1);
   }

@@ -123,13 +123,13 @@ class UploadsTest {
     procedures.ended(1);
 
     assertThat(uploads.bytes()).isZero();
-    assertThat(upload(1, 2, "bob")).asString().contains("part 2 does not follow: 0 are there");
+    assertThat(upload(1, 2, "bob")).asString().contains("part 2 is out of order: 0 were received");
   }
 
   @Test
   void aPartThatIsMissingIsNoticedAndTheFirstBeginsAnew() {
     upload(1, 1, "ann");
-    assertThat(upload(1, 3, "bob")).asString().contains("part 3 does not follow: 1 are there");
+    assertThat(upload(1, 3, "bob")).asString().contains("part 3 is out of order: 1 were received");
     upload(1, 1, "cid");
 
     assertThat(call(1, "realm.diff", Map.of("uploaded", 2L), LAST))
@@ -145,8 +145,8 @@ class UploadsTest {
 
     assertThat(upload(3, 1, many))
         .isEqualTo(
-            "starling.error.limit_exceeded: the documents that are uploaded now may have 1000 bytes"
-                + " in all: limits.upload-size [code]");
+            "starling.error.limit_exceeded: uploads in progress are limited to 1000"
+                + " bytes in total: limits.upload-size [code]");
 
     assertThat(uploads.refusals()).isOne();
     procedures.ended(1);
@@ -204,6 +204,6 @@ class UploadsTest {
         .isEqualTo(Map.of("uri", "com.shop"));
     assertThat(call(1, "realm.export", Map.of("limit", 10L), "com.shop"))
         .asString()
-        .contains("only lists have them");
+        .contains("these apply only to lists");
   }
 }

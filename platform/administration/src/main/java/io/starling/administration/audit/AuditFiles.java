@@ -137,7 +137,7 @@ final class AuditFiles {
         if (end > 0 && (start > 0 || length == size)) {
           Line line = Line.read(Arrays.copyOfRange(tail, start, end - 1));
           if (line == null) {
-            throw new IOException(file + ": the last line is not one of an audit log");
+            throw new IOException(file + ": the last line is not an audit log entry");
           }
           return new End(size - length + end, line);
         }

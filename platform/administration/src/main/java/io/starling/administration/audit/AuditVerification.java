@@ -39,11 +39,11 @@ public record AuditVerification(
         Line line = Line.read(text);
         String wrong = null;
         if (line == null) {
-          wrong = "is not a line of an audit log";
+          wrong = "is not an audit log entry";
         } else if (line.seq() != seq + 1) {
           wrong = "has the number " + line.seq() + " where " + (seq + 1) + " was expected";
         } else if (!line.hash().equals(AuditFiles.hash(hash, line.said()))) {
-          wrong = "does not have the hash that follows from it and the line before";
+          wrong = "has a hash that does not match its content and the previous line";
         }
         if (line == null || wrong != null) {
           return new AuditVerification(

@@ -126,7 +126,7 @@ public final class AuditWitness implements AdminAct.Witness, AutoCloseable {
     } catch (IOException notYet) {
       return false;
     }
-    LOG.atWarn().addKeyValue("missing", missing).log("the audit log takes lines again");
+    LOG.atWarn().addKeyValue("missing", missing).log("the audit log is writable again");
     missing = 0;
     return true;
   }
@@ -177,7 +177,7 @@ public final class AuditWitness implements AdminAct.Witness, AutoCloseable {
           .addKeyValue("error", FileTrouble.withFile(e))
           .addKeyValue("procedure", what)
           .addKeyValue("authid", authid)
-          .log("An administrative act is missing in the audit log");
+          .log("An administrative action is missing from the audit log");
       return false;
     }
   }

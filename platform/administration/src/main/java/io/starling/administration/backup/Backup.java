@@ -264,7 +264,7 @@ public record Backup(Instant created, List<String> realms, List<Value> values) {
     MessageDigest digest = sha256();
     DataInputStream in = new DataInputStream(new DigestInputStream(from, digest));
     Map<String, Object> head = take(in);
-    require(FORMAT.equals(head.get("format")), "it is no backup");
+    require(FORMAT.equals(head.get("format")), "it is not a backup");
     require(
         head.get("version") instanceof Long version
             && version >= FIRST_VERSION
@@ -277,7 +277,7 @@ public record Backup(Instant created, List<String> realms, List<Value> values) {
       if (line.containsKey("sha256")) {
         require(Long.valueOf(count).equals(line.get("entries")), "entries are missing");
         require(HexFormat.of().formatHex(before).equals(line.get("sha256")), "the hash differs");
-        require(from.read() < 0, "something comes behind the end");
+        require(from.read() < 0, "there is data after the end of the backup");
         return head;
       }
       Key key = new Key(text(line, "realm"), text(line, "type"), text(line, "id"));

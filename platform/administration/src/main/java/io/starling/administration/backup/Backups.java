@@ -112,7 +112,7 @@ public final class Backups {
   private Path file(String name) {
     if (!NAME.matcher(name).matches()) {
       throw new IllegalArgumentException(
-          "'" + name + "' is no name of a backup: letters, digits, dots, _ and - are allowed");
+          "'" + name + "' is not a valid backup name: letters, digits, dots, _ and - are allowed");
     }
     return folder.resolve(name);
   }

@@ -134,7 +134,9 @@ public final class Bootstrap {
       }
       LOG.atWarn()
           .addKeyValue("error", e.getMessage())
-          .log("nobody can become the first administrator before there is room for a token");
+          .log(
+              "the first administrator cannot be created until there is disk space for a"
+                  + " bootstrap token");
       CompletableFuture.delayedExecutor(PAUSE_SECONDS, TimeUnit.SECONDS, executor)
           .execute(this::begin);
       return;
@@ -221,7 +223,7 @@ public final class Bootstrap {
         || !PROOFS.contains(principal.authmethod())) {
       LOG.atWarn()
           .addKeyValue("address", attempt.origin().address())
-          .log("a login with a bootstrap token that is spent was refused");
+          .log("a login with an already used bootstrap token was refused");
       return new Authenticator.Deny(
           WampUris.AUTHENTICATION_DENIED, "this token has been used; the next one is in its file");
     }
@@ -230,16 +232,19 @@ public final class Bootstrap {
     } catch (UncheckedIOException e) {
       LOG.atWarn()
           .addKeyValue("error", e.getMessage())
-          .log("a login with the bootstrap token was refused: there is no room for the next one");
+          .log(
+              "a login with the bootstrap token was refused: there is no disk space for the"
+                  + " next token");
       return new Authenticator.Deny(
           WampUris.AUTHENTICATION_FAILED,
-          "this token stays good, and is taken when the next one can be kept: " + e.getMessage());
+          "this token stays valid, and will be accepted once the next token can be saved: "
+              + e.getMessage());
     }
     LOG.atWarn()
         .addKeyValue("session", attempt.session())
         .addKeyValue("address", attempt.origin().address())
         .addKeyValue("listener", attempt.origin().listener())
-        .log("somebody has logged in with the bootstrap token");
+        .log("a client has logged in with the bootstrap token");
     witness.saw(attempt, principal);
     return accept;
   }
@@ -298,7 +303,7 @@ public final class Bootstrap {
       token = null;
       setForms(List.of());
       removeFile();
-      LOG.info("there is an administrator, and no bootstrap token any more");
+      LOG.info("an administrator exists, so the bootstrap token was removed");
     }
   }
 

@@ -68,6 +68,8 @@ public final class DeclaredRealms {
             realm ->
                 LOG.atWarn()
                     .addKeyValue("realm", realm)
-                    .log("a realm is defined in no file any more; it stays until it is deleted"));
+                    .log(
+                        "a realm is no longer defined in any file; it remains until it is"
+                            + " deleted"));
   }
 }

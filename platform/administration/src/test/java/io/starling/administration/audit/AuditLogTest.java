@@ -68,8 +68,8 @@ class AuditLogTest {
     Files.writeString(files().getFirst(), whole.replace("user2", "user8"));
     assertThat(AuditVerification.of(directory).problem())
         .isEqualTo(
-            "audit-000000000001.jsonl:2: does not have the hash that follows from it and the line"
-                + " before");
+            "audit-000000000001.jsonl:2: has a hash that does not match its content and"
+                + " the previous line");
     assertThat(AuditVerification.of(directory).lines()).isEqualTo(1);
   }
 
@@ -109,7 +109,7 @@ class AuditLogTest {
     write(1, 2, 1 << 20);
     Files.writeString(files().getFirst(), "{\"seq\":3,\"ti", StandardOpenOption.APPEND);
     assertThat(AuditVerification.of(directory).problem())
-        .isEqualTo("audit-000000000001.jsonl:3: is not a line of an audit log");
+        .isEqualTo("audit-000000000001.jsonl:3: is not an audit log entry");
     write(3, 4, 1 << 20);
     assertThat(AuditVerification.of(directory)).extracting(AuditVerification::lines).isEqualTo(4L);
     assertThat(AuditVerification.of(directory).problem()).isNull();
@@ -168,7 +168,7 @@ class AuditLogTest {
     Files.writeString(directory.resolve(AuditFiles.name(1)), "hello\n");
     assertThatThrownBy(() -> open(400))
         .isInstanceOf(IOException.class)
-        .hasMessageContaining("the last line is not one of an audit log");
+        .hasMessageContaining("the last line is not an audit log entry");
   }
 
   @Test
