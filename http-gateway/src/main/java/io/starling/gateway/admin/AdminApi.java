@@ -221,7 +221,7 @@ public final class AdminApi {
   private static Answer failed(Request request, RuntimeException failure) {
     return ApiError.of(
             failure,
-            new ApiError(500, "internal_error", "the router failed at this request"),
+            new ApiError(500, "internal_error", "an internal error occurred during this request"),
             bug ->
                 LOG.atError()
                     .setCause(bug)

@@ -107,6 +107,6 @@ record Request(
     } catch (IllegalArgumentException e) {
       throw ApiError.invalid("the body " + e.getMessage());
     }
-    throw ApiError.invalid("the body is no JSON object");
+    throw ApiError.invalid("the body is not a JSON object");
   }
 }

@@ -299,7 +299,7 @@ final class ApiRequest {
           } else if (response != null) {
             step(() -> forwarded(Forwarding.filtered(operation, response)));
           } else {
-            LOG.atDebug().setCause(failure).log("a service behind the gateway has failed");
+            LOG.atDebug().setCause(failure).log("an upstream service failed");
             fail(Forwarding.refusal(failure));
           }
         });
@@ -395,7 +395,7 @@ final class ApiRequest {
       throw full;
     } catch (ExpressionException | IllegalArgumentException unfit) {
       conditions.run();
-      log("an answer could not be made as its specification says", unfit);
+      log("a response could not be built according to its specification", unfit);
       fail(otherwise);
     }
   }
@@ -430,7 +430,7 @@ final class ApiRequest {
     return new ApiError(
         500,
         "internal_error",
-        "the gateway failed at this request; its log says why",
+        "the gateway failed to handle this request; see its log",
         Map.of("X-Request-Id", List.of(responder.id())));
   }
 }

@@ -42,7 +42,7 @@ final class Arguments {
     if (expression.valueIn(context) instanceof String text && !text.isEmpty()) {
       return Uri.of(text);
     }
-    throw new ExpressionException("the URI of the procedure or topic has to be a text");
+    throw new ExpressionException("the URI of the procedure or topic has to be a string");
   }
 
   static Payload payload(Endpoint.Arguments arguments, Context context) {

@@ -142,7 +142,7 @@ final class Forwarding {
         return method;
       }
     }
-    throw new ExpressionException("http_method has to be the name of a method that has an answer");
+    throw new ExpressionException("http_method has to name a method that returns a response");
   }
 
   static Duration millis(Expression said, Context context) {
@@ -185,9 +185,9 @@ final class Forwarding {
   static ApiError refusal(@Nullable Throwable failure) {
     return switch (failure) {
       case TimeoutException _ ->
-          new ApiError(504, "timeout", "the service behind the gateway is silent");
+          new ApiError(504, "timeout", "the upstream service did not respond in time");
       case TooLongFrameException _ ->
-          bad("the service's answer is read here, and is longer than gateway.forward.answer-size");
+          bad("the service's response must be buffered, and exceeds gateway.forward.answer-size");
       case NoAnswer broken -> bad(String.valueOf(broken.getMessage()));
       case null, default -> bad("the service cannot be reached");
     };
@@ -225,7 +225,7 @@ final class Forwarding {
    */
   static ApiError errorOf(Upstreams.Response response) {
     return new ApiError(
-        response.status(), "bad_gateway", "the service has answered with " + response.status());
+        response.status(), "bad_gateway", "the service responded with " + response.status());
   }
 
   private static ApiError bad(String text) {

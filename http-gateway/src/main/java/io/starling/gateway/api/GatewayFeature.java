@@ -108,7 +108,7 @@ public final class GatewayFeature implements Feature {
           LOG.atWarn()
               .addKeyValue("file", file)
               .addKeyValue("warning", warning)
-              .log("a file of gateway.specifications may not do what it seems to");
+              .log("a file in gateway.specifications may not work as intended");
         }
       } catch (IOException | IllegalArgumentException e) {
         throw new FeatureException(
@@ -150,7 +150,7 @@ public final class GatewayFeature implements Feature {
                     service,
                     "the service at "
                         + service
-                        + " cannot be connected to, and requests that are forwarded there fail: "
+                        + " is unreachable, so requests forwarded to it fail: "
                         + cause));
     return away;
   }

@@ -29,6 +29,6 @@ record KeptApi(Instant since, Map<String, @Nullable Object> document) {
       said.forEach((name, value) -> document.put(String.valueOf(name), value));
       return new KeptApi(Instant.ofEpochMilli(since.longValue()), document);
     }
-    throw new IllegalArgumentException("an API that is kept is damaged");
+    throw new IllegalArgumentException("a stored API is damaged");
   }
 }

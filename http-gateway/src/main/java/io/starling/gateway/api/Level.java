@@ -192,12 +192,12 @@ final class Level {
             if (!StatusCodes.isStatus(status)) {
               findings.warn(
                   Compiler.pointer("/" + STATUS_CODES, String.valueOf(error)),
-                  StatusCodes.FAULT + "; it will not count");
+                  StatusCodes.FAULT + "; it is ignored");
             }
           });
       return new StatusCodes(map);
     }
-    findings.fault("/" + STATUS_CODES, "has to be numbers that depend on no request");
+    findings.fault("/" + STATUS_CODES, "has to be numbers that do not depend on the request");
     return new StatusCodes(Map.of());
   }
 

@@ -70,7 +70,7 @@ final class MultipartForm {
       int head = find(LINE_END, at + delimiter.length);
       int headEnd = find(HEAD_END, head);
       if (headEnd - head > HEAD_MAX) {
-        throw new IllegalArgumentException("has a field with long headers");
+        throw new IllegalArgumentException("has a field whose headers are too long");
       }
       int value = headEnd + HEAD_END.length;
       at = find(delimiter, value);

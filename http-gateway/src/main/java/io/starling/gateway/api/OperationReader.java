@@ -93,7 +93,7 @@ final class OperationReader {
           default -> {
             findings.fault(
                 action.pointer("type"),
-                "can be wamp_call, wamp_publish, static and forward, found " + type);
+                "must be wamp_call, wamp_publish, static or forward, found " + type);
             yield new Action.None();
           }
         };
@@ -198,13 +198,13 @@ final class OperationReader {
             && (headers == null || headers.needs(AUTHORIZATION))) {
           findings.warn(
               action.pointer(),
-              "the service gets the passwords of users; write credentials: drop to keep them here,"
-                  + " or credentials: pass if it needs them");
+              "the service receives users' passwords; set credentials: drop to remove"
+                  + " them, or credentials: pass if the service needs them");
         }
       }
       default ->
           findings.fault(
-              action.pointer("credentials"), "can be pass and drop, found " + credentials);
+              action.pointer("credentials"), "must be pass or drop, found " + credentials);
     }
     return List.of();
   }
@@ -234,7 +234,7 @@ final class OperationReader {
     Expression headers = reply.find("headers");
     Expression status = optional(reply.find("status_code"));
     if (status instanceof Constant constant && !StatusCodes.isStatus(constant.value())) {
-      findings.warn(reply.pointer("status_code"), StatusCodes.FAULT + "; it will not count");
+      findings.warn(reply.pointer("status_code"), StatusCodes.FAULT + "; it is ignored");
     }
     Reply read =
         new Reply(

@@ -34,7 +34,7 @@ final class PathClaims {
     /** Tells it to people, who learn whose it is only when they administer that realm. */
     String told(Scope scope) {
       if (owner == null) {
-        return "the path " + path + " crosses too many paths of other realms";
+        return "the path " + path + " overlaps too many paths of other realms";
       }
       return scope.contains(owner.realm())
           ? "the path " + path + " is served by the API " + owner.specification()

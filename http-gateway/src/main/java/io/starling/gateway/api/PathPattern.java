@@ -57,7 +57,7 @@ record PathPattern(List<String> segments, List<String> names, boolean isOpen) {
       return;
     }
     if (open < 0 || close < 0) {
-      throw new IllegalArgumentException("has a bracket without its other one");
+      throw new IllegalArgumentException("has an unmatched bracket");
     }
     String before = text.substring(0, open);
     String behind = text.substring(close + 1);
@@ -72,7 +72,7 @@ record PathPattern(List<String> segments, List<String> names, boolean isOpen) {
       if (segment.startsWith(":")) {
         String name = segment.substring(1);
         if (name.isEmpty() || names.contains(name)) {
-          throw new IllegalArgumentException("needs another name for each ':name'");
+          throw new IllegalArgumentException("needs a distinct name for each ':name'");
         }
         names.add(name);
         segments.add(ANY);

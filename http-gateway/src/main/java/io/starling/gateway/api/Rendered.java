@@ -108,7 +108,7 @@ record Rendered(int status, HttpHeaders headers, byte[] body) {
     try {
       headers.set(name, text);
     } catch (IllegalArgumentException unfit) {
-      throw new ExpressionException("'" + name + "' cannot be the name of a header");
+      throw new ExpressionException("'" + name + "' is not a valid header name");
     }
   }
 

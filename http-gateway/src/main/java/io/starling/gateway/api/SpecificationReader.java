@@ -112,7 +112,7 @@ final class SpecificationReader {
     id = id(api);
     List<String> hosts = hosts(api);
     if (!api.text(Compatibility.KEY, Compatibility.OF_BONDY).equals(Compatibility.OF_BONDY)) {
-      findings.warn(api.pointer(Compatibility.KEY), "can be bondy; it will not count");
+      findings.warn(api.pointer(Compatibility.KEY), "can only be bondy; it is ignored");
     }
     api.misplaced("security", "into defaults");
     api.ignore("meta", "ts", "description", "info", Specifications.REFUSED);
@@ -139,7 +139,7 @@ final class SpecificationReader {
     }
     String id = api.text("id", name);
     if (id.isBlank()) {
-      findings.warn(api.pointer("id"), "id is missing: nobody can ask for this API alone");
+      findings.warn(api.pointer("id"), "id is missing: this API cannot be requested individually");
     }
     return id;
   }
@@ -310,7 +310,7 @@ final class SpecificationReader {
           new Security.ApiKey(security.text("header_name", "x-api-key").toLowerCase(Locale.ROOT));
       default -> {
         findings.fault(
-            security.pointer("type"), "can be oauth2, basic, api_key and oidc, found " + type);
+            security.pointer("type"), "must be oauth2, basic, api_key or oidc, found " + type);
         yield new Security.Oidc(); // Never open.
       }
     };

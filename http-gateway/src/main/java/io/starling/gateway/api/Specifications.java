@@ -105,7 +105,7 @@ final class Specifications {
           .addKeyValue("specification", key.id())
           .addKeyValue("realm", key.realm())
           .addKeyValue("refused", String.join("; ", refused))
-          .log("an API is not served in full: others were loaded before it");
+          .log("an API is only partly served: it conflicts with APIs loaded earlier");
     }
   }
 
@@ -123,7 +123,7 @@ final class Specifications {
       LOG.atWarn()
           .addKeyValue("specification", entry.id())
           .addKeyValue("faults", String.join("; ", findings.faults("")))
-          .log("an API that is kept cannot be served");
+          .log("a stored API cannot be served");
       return null;
     }
     return read.keptAs(entry.value(), kept.since());
@@ -158,7 +158,7 @@ final class Specifications {
         throw new IllegalArgumentException(
             "the API "
                 + read.id()
-                + " is of the realm "
+                + " belongs to the realm "
                 + read.realm()
                 + ", which you may not administer");
       }

@@ -80,7 +80,7 @@ final class TokenRequest {
     } catch (RuntimeException failure) {
       return ApiError.of(
               failure,
-              new ApiError(500, "server_error", "the router failed at this request"),
+              new ApiError(500, "server_error", "an internal error occurred during this request"),
               bug ->
                   LOG.atError()
                       .setCause(bug)
@@ -164,7 +164,7 @@ final class TokenRequest {
     if (form.get(name) instanceof String text && !text.isEmpty()) {
       return text;
     }
-    throw new OAuthException("invalid_request", name + " is missing, or there twice");
+    throw new OAuthException("invalid_request", name + " is missing or repeated");
   }
 
   // ---------------------------------------------------------------------------- what for
@@ -177,7 +177,7 @@ final class TokenRequest {
       case "password" -> {
         if (!action.hasPasswords()) {
           throw new OAuthException(
-              "unauthorized_client", "the flow of this API is not that of passwords");
+              "unauthorized_client", "this API does not use the password flow");
         }
         yield tokens.forUser(realm, owner(text(form, "username"), text(form, "password")), client);
       }

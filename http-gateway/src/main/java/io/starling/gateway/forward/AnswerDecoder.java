@@ -105,15 +105,15 @@ final class AnswerDecoder extends HttpResponseDecoder {
 
   private @Nullable String fault(HttpResponse head) {
     if (head.status().code() == SWITCHING_PROTOCOLS) {
-      return "it changes to a protocol that nobody has asked for";
+      return "it switches to a protocol that was not requested";
     }
     if (isInterim(head) && ++interimAnswers > INTERIM_MAX) {
-      return "it has no end of interim answers";
+      return "it has too many interim responses";
     }
     List<String> codings = head.headers().getAll(HttpHeaderNames.TRANSFER_ENCODING);
     return codings.stream().allMatch(HttpHeaderValues.CHUNKED::contentEqualsIgnoreCase)
         ? null
-        : "it is in a transfer coding that nobody has asked for";
+        : "it uses a transfer coding that was not requested";
   }
 
   private static boolean isInterim(HttpResponse head) {

@@ -153,9 +153,9 @@ final class UpstreamConnection extends SimpleChannelInboundHandler<HttpObject> {
     return switch (cause) {
       case TooLongFrameException _ ->
           new NoAnswer(
-              "the head of the service's answer is longer than " + AnswerDecoder.HEAD_MAX, cause);
+              "the service's response headers are longer than " + AnswerDecoder.HEAD_MAX, cause);
       case PrematureChannelClosureException _ -> new NoAnswer(CLOSED, cause);
-      default -> new NoAnswer("the service's answer is malformed", cause);
+      default -> new NoAnswer("the service's response is malformed", cause);
     };
   }
 

@@ -372,7 +372,7 @@ public final class Upstreams implements AutoCloseable {
           Arrays.stream(resolver.addresses(attempt.upstream.host())).filter(allowed).toList();
       if (addresses.isEmpty()) {
         attempt.answer.completeExceptionally(
-            new UnknownHostException("gateway.forward.allow does not have its address"));
+            new UnknownHostException("its address is not in gateway.forward.allow"));
       } else {
         attempt.loop.execute(() -> connect(attempt, addresses));
       }

@@ -63,7 +63,7 @@ public class ApiError extends RuntimeException {
     return new ApiError(
         405,
         "method_not_allowed",
-        method + " is not for this path",
+        method + " is not allowed for this path",
         Map.of(HttpHeaderNames.ALLOW.toString(), List.of(String.join(", ", methods))));
   }
 
@@ -84,7 +84,7 @@ public class ApiError extends RuntimeException {
       case ValueMemory.Refusal full -> ofArgument(full);
       case CompletionException later when later.getCause() != null ->
           of(later.getCause(), bug, log);
-      case TimeoutException _ -> busy("the login was not judged in time");
+      case TimeoutException _ -> busy("the login timed out");
       default -> {
         log.accept(failure);
         yield bug;

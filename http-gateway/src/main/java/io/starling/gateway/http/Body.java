@@ -37,7 +37,7 @@ public final class Body {
     Runnable release = exchange.hold();
     if (release == null) {
       throw new ApiError(
-          503, "no_room", "there is no room for the request: limits.unfinished-size");
+          503, "no_room", "there is no memory for the request: limits.unfinished-size");
     }
     Body body = new Body(exchange.body(), release);
     exchange.onAbandoned(body::forget);
@@ -87,7 +87,7 @@ public final class Body {
   public byte[] octets() {
     byte[] present = octets;
     if (present == null) {
-      throw ApiError.busy("nobody waits for the answer");
+      throw ApiError.busy("the client is no longer waiting for the response");
     }
     return present;
   }

@@ -41,7 +41,7 @@ public final class ContentCodings {
           throw new ApiError(
               415,
               "unsupported_media_type",
-              "the body is packed by '" + coding + "', not by gzip or deflate",
+              "the body is encoded with '" + coding + "', not with gzip or deflate",
               KNOWN);
     };
   }
@@ -78,13 +78,13 @@ public final class ContentCodings {
       for (int count = in.read(piece); count >= 0; count = in.read(piece)) {
         if (unpacked.size() + count > lengthMax) {
           throw new ApiError(
-              413, "payload_size_exceeded", "the unpacked body is longer than " + lengthMax);
+              413, "payload_size_exceeded", "the decompressed body is longer than " + lengthMax);
         }
         memory.accept(count);
         unpacked.write(piece, 0, count);
       }
     } catch (IOException malformed) {
-      throw ApiError.invalid("the body is not packed as its content-encoding says");
+      throw ApiError.invalid("the body does not match its content-encoding");
     }
     return unpacked.toByteArray();
   }

@@ -251,7 +251,7 @@ final class RefreshTokens {
               return next(writing, family);
             });
     if (issued == null) {
-      throw new OAuthException("invalid_grant", "the refresh token is not good, or not any more");
+      throw new OAuthException("invalid_grant", "the refresh token is invalid or no longer valid");
     }
     return issued;
   }

@@ -317,7 +317,7 @@ public final class ActingSession {
       BiConsumer<ActingSession, PendingOutcome> sending) {
     Consumer<CallOutcome.Result> progress =
         result -> {
-          throw new IllegalStateException("progressive results were not asked for");
+          throw new IllegalStateException("progressive results were not requested");
         };
     request(new Request(outcome, progress, memory, sending), false);
   }
@@ -451,7 +451,7 @@ public final class ActingSession {
             ? credential.refused(
                 refused.reason(),
                 refused.message().isEmpty() ? refused.reason().text() : refused.message())
-            : ApiError.busy("nobody can log in just now; try again later"));
+            : ApiError.busy("logins are temporarily unavailable; try again later"));
     local.client().disconnect();
   }
 

@@ -44,7 +44,7 @@ public record Credential(Uri realm, List<String> methods, @Nullable String authi
    */
   public static Credential of(Uri realm, @Nullable String header) {
     if (header == null) {
-      throw unauthorized(realm, "authentication_required", "say who you are by Basic or Bearer");
+      throw unauthorized(realm, "authentication_required", "authenticate with Basic or Bearer");
     }
     if (header.regionMatches(true, 0, BASIC, 0, BASIC.length())) {
       return basic(realm, header.substring(BASIC.length()).strip());
@@ -52,7 +52,7 @@ public record Credential(Uri realm, List<String> methods, @Nullable String authi
     if (header.regionMatches(true, 0, BEARER, 0, BEARER.length())) {
       return bearer(realm, header.substring(BEARER.length()).strip());
     }
-    throw unauthorized(realm, "authentication_required", "only Basic and Bearer are understood");
+    throw unauthorized(realm, "authentication_required", "only Basic and Bearer are supported");
   }
 
   /** Of a user with a password. */
@@ -90,8 +90,8 @@ public record Credential(Uri realm, List<String> methods, @Nullable String authi
       throw unauthorized(
           realm,
           "authentication_required",
-          "a web page of another origin has to log in by a token, unless origins of the listener"
-              + " names it");
+          "a cross-origin web page must log in with a token, unless the listener's"
+              + " origins include it");
     }
     return this;
   }
@@ -197,7 +197,7 @@ public record Credential(Uri realm, List<String> methods, @Nullable String authi
     ApiError error = ApiError.of(reason, text);
     if (reason.equals(WampUris.NO_MATCHING_AUTH_METHOD)) {
       return new ApiError(
-          403, error.code(), "this realm admits neither this scheme nor this address");
+          403, error.code(), "this realm does not allow this scheme from this address");
     }
     if (reason.equals(WampUris.AUTHENTICATION_FAILED)) { // Too many have failed, or too many try.
       return new ApiError(429, error.code(), text);

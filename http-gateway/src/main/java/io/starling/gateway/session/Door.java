@@ -35,11 +35,12 @@ public record Door(Pages pages, SessionPool sessions, ValueMemory values) {
      * Those that the origins of the listener admit. They need more than a password that a browser
      * remembers: see {@link Credential#sentBy}.
      */
-    ADMITTED("the listener does not admit this web page"),
+    ADMITTED("the listener does not allow this web page's origin"),
 
     /** The router's own, and those that the origins of the listener name. */
     TRUSTED(
-        "a web page of another origin cannot administer, unless origins of the listener names it");
+        "a cross-origin web page cannot use the administration API, unless the"
+            + " listener's origins include it");
 
     private final String refusal;
 

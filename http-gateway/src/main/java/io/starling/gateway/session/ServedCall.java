@@ -118,7 +118,7 @@ public final class ServedCall implements InvocationListener {
 
   /** The procedure has gone meanwhile: the router asks another callee. */
   void refuse() {
-    answer(CallOutcome.Failure.of(WampUris.UNAVAILABLE, "the procedure is not served any more"));
+    answer(CallOutcome.Failure.of(WampUris.UNAVAILABLE, "the procedure is no longer served"));
   }
 
   @Override

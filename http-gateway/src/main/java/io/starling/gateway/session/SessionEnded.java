@@ -8,6 +8,6 @@ public final class SessionEnded extends ApiError {
   private static final long serialVersionUID = 1;
 
   SessionEnded(String reason) {
-    super(502, "canceled", reason + "; what was asked for may be done");
+    super(502, "canceled", reason + "; the request may have been executed");
   }
 }

@@ -47,7 +47,7 @@ public final class SessionPool {
   private static final int WORK_MAX = 1_000;
 
   /** What a request is told that takes long, when many do. */
-  public static final String TOO_MANY = "too many requests take long";
+  public static final String TOO_MANY = "too many slow requests are in progress";
 
   private record Key(
       String credential, String listener, @Nullable String address, @Nullable String stranger) {

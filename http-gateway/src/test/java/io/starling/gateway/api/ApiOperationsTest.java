@@ -211,7 +211,7 @@ class ApiOperationsTest {
 
   @Test
   void aHeaderThatCannotHaveItsNameIsAFaultOfTheSpecification() {
-    assertThat(api.told("GET", "/misnamed", "")).startsWith("500 ").contains("its log says why");
+    assertThat(api.told("GET", "/misnamed", "")).startsWith("500 ").contains("see its log");
     assertThat(api.told("OPTIONS", "/misnamed", "")).isEqualTo("204");
   }
 
@@ -263,7 +263,7 @@ class ApiOperationsTest {
   void whatIsDoneIsNoFailureWhenItsAnswerCannotBeMade() {
     assertThat(api.told("GET", "/numbered", "")).startsWith("200 {\"code\":\"done\"");
     assertThat(api.told("POST", "/orders", "")).startsWith("200 {\"code\":\"done\"");
-    assertThat(api.told("GET", "/orders", "")).startsWith("500 ").contains("its log says why");
+    assertThat(api.told("GET", "/orders", "")).startsWith("500 ").contains("see its log");
   }
 
   @Test

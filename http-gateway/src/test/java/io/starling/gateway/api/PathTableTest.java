@@ -114,7 +114,7 @@ class PathTableTest {
     Specification named = api("named", "other", "_", many("/x/:name/b%d"));
     assertThat(PathClaims.of(List.of(worded)).add(named))
         .extracting(taken -> taken.told(Scope.NODE))
-        .contains("the path /x/:name/b19999 crosses too many paths of other realms");
+        .contains("the path /x/:name/b19999 overlaps too many paths of other realms");
   }
 
   private static boolean conflicts(PathTable table, String realm, String host, String path) {
@@ -146,7 +146,7 @@ class PathTableTest {
   @Test
   void faultsOfPathsAreTold() {
     for (Map.Entry<String, String> wrong :
-        Map.of("/ws", "served by the listener", "/[a", "bracket", "/:/x", "another name")
+        Map.of("/ws", "served by the listener", "/[a", "bracket", "/:/x", "a distinct name")
             .entrySet()) {
       assertThatThrownBy(() -> api("a", "r", "_", wrong.getKey()))
           .isInstanceOf(IllegalArgumentException.class)

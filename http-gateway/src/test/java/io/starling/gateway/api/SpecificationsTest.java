@@ -148,7 +148,7 @@ class SpecificationsTest {
           "exclude_me"      | "exclud_me"      | did you mean 'exclude_me'?
           "retain": true    | "timeout": "1"   | is not known
           "timeout": 1      | "timout": 1      | did you mean 'timeout'?
-          "x": 1            | "compatibility": "other" | can be bondy
+          "x": 1            | "compatibility": "other" | can only be bondy
           """)
   void whatDoesNoHarmIsAWarning(String right, String written, String warning) {
     String document =
@@ -320,9 +320,9 @@ class SpecificationsTest {
     assertThatThrownBy(() -> node.load(2, api("a", "r", "x"), of("r")))
         .hasMessage("the path /x is taken");
     assertThatThrownBy(() -> node.load(2, api("a", "s", "y"), of("r")))
-        .hasMessage("the API a is of the realm s, which you may not administer");
+        .hasMessage("the API a belongs to the realm s, which you may not administer");
     assertThatThrownBy(() -> node.load(2, api("a", "t", "y"), of("r")))
-        .hasMessage("the API a is of the realm t, which you may not administer");
+        .hasMessage("the API a belongs to the realm t, which you may not administer");
     assertThatThrownBy(() -> node.load(2, api("a", "t", "y")))
         .hasMessageContaining("there is no realm t");
 

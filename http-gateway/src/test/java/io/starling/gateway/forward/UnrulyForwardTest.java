@@ -167,7 +167,7 @@ class UnrulyForwardTest {
         .isEqualTo("200 for /own Bearer ours");
 
     assertThat(String.valueOf(loaded))
-        .containsOnlyOnce("the service gets the passwords of users")
+        .containsOnlyOnce("the service receives users' passwords")
         .contains("~1passed/get/action");
   }
 }
