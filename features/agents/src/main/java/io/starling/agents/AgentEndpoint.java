@@ -205,7 +205,7 @@ public final class AgentEndpoint {
   private static ApiError refusal(Throwable refused, @Nullable String header) {
     ApiError error = told(refused, AgentTraffic.OTHER);
     return header == null && (error.status() == 403 || error.status() == 401)
-        ? new ApiError(401, "authentication_required", "say who you are by Bearer")
+        ? new ApiError(401, "authentication_required", "authenticate with a Bearer token")
         : error;
   }
 
@@ -329,12 +329,12 @@ public final class AgentEndpoint {
   private static ApiError told(Throwable failure, String method) {
     return ApiError.of(
         failure,
-        new ApiError(500, "internal_error", "the router failed; its log says why"),
+        new ApiError(500, "internal_error", "an internal error occurred; see the router's log"),
         bug ->
             LOG.atError()
                 .setCause(bug)
                 .addKeyValue("method", AgentTraffic.known(method))
-                .log("a request of an agent failed"));
+                .log("an agent request failed"));
   }
 
   private static RpcMessage read(AgentRequest agentRequest, Body body) {

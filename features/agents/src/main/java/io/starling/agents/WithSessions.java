@@ -141,7 +141,7 @@ final class WithSessions {
     AgentSession session = sessions.find(id);
     if (session == null || !session.owner.isSameUser(AgentSession.Owner.of(agentRequest))) {
       throw new RpcException(
-          RpcException.INVALID_REQUEST, 404, "there is no such session: begin anew", null);
+          RpcException.INVALID_REQUEST, 404, "there is no such session: start a new one", null);
     }
     sessions.use(session);
     return session;
@@ -201,7 +201,7 @@ final class WithSessions {
     EventLog stream = last == null ? session.news : session.streamOf(last);
     if (stream == null || (last != null && !stream.hasAnswerBehind(last))) {
       throw RpcException.malformed( // Not 404, which would end the session.
-          RpcException.INVALID_REQUEST, "the answer behind event " + last + " is forgotten");
+          RpcException.INVALID_REQUEST, "the response after event " + last + " has expired");
     }
     StreamKeepAlive streamKeepAlive =
         new StreamKeepAlive(agentRequest, () -> sessions.use(session));

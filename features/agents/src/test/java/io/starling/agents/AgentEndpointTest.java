@@ -216,7 +216,7 @@ class AgentEndpointTest {
 
     assertThat(call("ann", "com_shop_public_order", Map.of()))
         .asString()
-        .contains("isError=true", "the tool has done its work, but the result");
+        .contains("isError=true", "the tool was executed, but its result");
   }
 
   @Test

@@ -163,7 +163,7 @@ class AgentStrangersTest {
                             default -> text;
                           };
                       assertThat(call("com.other", session, tool, argument))
-                          .containsAnyOf("done", "do not fit");
+                          .containsAnyOf("done", "are invalid");
                     })
             .toList());
   }

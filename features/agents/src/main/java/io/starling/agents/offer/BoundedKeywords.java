@@ -177,7 +177,7 @@ record BoundedKeywords(boolean isForSchemas) implements EvaluatorFactory {
     Set<@Nullable Object> before = new HashSet<>();
     boolean isUnique =
         !node.isArray() || node.asArray().stream().allMatch(item -> before.add(comparable(item)));
-    return isUnique ? Evaluator.Result.success() : Evaluator.Result.failure("has an item twice");
+    return isUnique ? Evaluator.Result.success() : Evaluator.Result.failure("has a duplicate item");
   }
 
   /** Returns a value as an object that equals those of the same meaning. */

@@ -75,7 +75,8 @@ final class Caller {
         throw new RpcException(
             RpcException.INTERNAL_ERROR,
             200,
-            "the session has ended before the answer; the procedure may have done its work",
+            "the session ended before the result arrived; the procedure may have been"
+                + " executed",
             null);
       }
       throw ended; // To ask again would be in vain, or it says when.
@@ -210,7 +211,7 @@ final class Caller {
       throw new RpcException(
           RpcException.MISSING_CAPABILITY,
           400,
-          "the client lacks what this needs: " + String.join(", ", missing.keySet()),
+          "the client lacks a required capability: " + String.join(", ", missing.keySet()),
           Map.of("requiredCapabilities", missing));
     }
     return possible;

@@ -113,7 +113,7 @@ final class Catalog {
    */
   Page page(Kind kind, @Nullable Object cursor, int most) {
     if (cursor != null && !(cursor instanceof String)) {
-      throw RpcException.invalid("cursor: not one of this server");
+      throw RpcException.invalid("cursor: not issued by this server");
     }
     NavigableMap<String, Offer> offers = of(kind);
     List<Map.Entry<String, Offer>> page = new ArrayList<>();

@@ -263,7 +263,7 @@ public final class Catalogs {
       LOG.atWarn()
           .addKeyValue("uri", uri)
           .addKeyValue("faults", String.join("; ", offer.faults))
-          .log("a description is unsound: agents are not offered this");
+          .log("a description is invalid, so it is not offered to agents");
     }
     return offer;
   }

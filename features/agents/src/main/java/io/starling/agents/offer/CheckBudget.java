@@ -60,7 +60,7 @@ final class CheckBudget {
   void enter(int steps) {
     if (++depth > DEPTH_MAX) {
       throw new IllegalArgumentException(
-          "refers to itself without end, or is nested in more than " + DEPTH_MAX + " levels");
+          "is infinitely recursive, or is nested in more than " + DEPTH_MAX + " levels");
     }
     way += steps;
     take(way);

@@ -80,7 +80,10 @@ public final class Checks {
         () ->
             result.completeExceptionally(
                 new RpcException(
-                    RpcException.INTERNAL_ERROR, 503, "too many checks wait; ask again", null)));
+                    RpcException.INTERNAL_ERROR,
+                    503,
+                    "too many checks are waiting; try again",
+                    null)));
     return join(result);
   }
 

@@ -167,7 +167,7 @@ final class PatternReader {
 
   private List<Step> group(@Nullable String look) {
     if (++depth > DEPTH_MAX) {
-      throw unsound("it has more than " + DEPTH_MAX + " groups in each other");
+      throw unsound("it has more than " + DEPTH_MAX + " nested groups");
     }
     List<Step> inside = either();
     if (next(END_OF_GROUP) == null) {

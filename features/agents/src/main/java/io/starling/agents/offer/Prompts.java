@@ -56,7 +56,7 @@ final class Prompts {
         TextArguments.read(prompt, RpcMessage.dict(params.get("arguments")), agent.memory());
     List<String> faults = checks.run(agent.realm(), () -> prompt.argumentFaults(arguments));
     if (!faults.isEmpty()) {
-      throw RpcException.invalid("the arguments do not fit: " + String.join("; ", faults));
+      throw RpcException.invalid("the arguments are invalid: " + String.join("; ", faults));
     }
     if (prompt.description.speaksMcp()) {
       return Caller.resultOf(caller.converse(prompt, arguments, params, agent)).kwargs();

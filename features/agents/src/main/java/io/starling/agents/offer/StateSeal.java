@@ -58,7 +58,7 @@ public final class StateSeal {
     } catch (IllegalArgumentException malformed) {
       // As one that somebody has changed.
     }
-    throw RpcException.invalid("requestState: not one that this request was given lately");
+    throw RpcException.invalid("requestState: expired, or not issued for this request");
   }
 
   private static String whose(Conversation agent, Offer of) {

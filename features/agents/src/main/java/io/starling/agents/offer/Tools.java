@@ -55,7 +55,7 @@ final class Tools {
     Map<String, @Nullable Object> arguments = RpcMessage.dict(given);
     List<String> faults = checks.run(agent.realm(), () -> tool.argumentFaults(arguments));
     if (!faults.isEmpty()) {
-      return error("the arguments do not fit: " + String.join("; ", faults));
+      return error("the arguments are invalid: " + String.join("; ", faults));
     }
     boolean speaksMcp = tool.description.speaksMcp();
     CallOutcome outcome =
@@ -71,7 +71,8 @@ final class Tools {
   private static Map<String, ?> failed(Offer tool, CallOutcome.Failure failure) {
     if (failure.error().equals(WampUris.NO_SUCH_PROCEDURE)
         || failure.error().equals(WampUris.NOT_AUTHORIZED)) {
-      throw RpcException.invalid("Unknown tool: " + tool.uri + " is gone, or not for you any more");
+      throw RpcException.invalid(
+          "Unknown tool: " + tool.uri + " was removed, or you may no longer call it");
     }
     return error(Caller.textOf(failure));
   }
@@ -84,7 +85,7 @@ final class Tools {
     try {
       return checks.run(agent.realm(), () -> tool.resultFaults(result));
     } catch (RpcException busy) {
-      return List.of("it could not be checked, because too many checks wait");
+      return List.of("it could not be checked, because too many checks are waiting");
     }
   }
 
@@ -93,7 +94,7 @@ final class Tools {
     List<String> faults = faults(tool, value, agent);
     if (!faults.isEmpty()) { // Agents that do not know what is done do it again.
       return error(
-          "the tool has done its work, but the result is not what it promises: "
+          "the tool was executed, but its result does not match its schema: "
               + String.join("; ", faults));
     }
     Map<String, @Nullable Object> result = new LinkedHashMap<>();

@@ -51,13 +51,13 @@ final class ValueSchema {
     try {
       List<String> faults = faults(dialect(schema), schema);
       if (!faults.isEmpty()) {
-        throw new IllegalArgumentException("is no JSON Schema: " + String.join("; ", faults));
+        throw new IllegalArgumentException("is not a JSON Schema: " + String.join("; ", faults));
       }
       ValueSchema read = new ValueSchema(schema);
       read.prepared();
       return read;
     } catch (JsonSchemaException unsound) {
-      throw new IllegalArgumentException("is no JSON Schema: " + unsound.getMessage(), unsound);
+      throw new IllegalArgumentException("is not a JSON Schema: " + unsound.getMessage(), unsound);
     }
   }
 
@@ -71,7 +71,7 @@ final class ValueSchema {
               .filter(each -> withoutEnd(each.getId()).equals(withoutEnd(named.toString())))
               .findFirst()
               .orElseThrow(
-                  () -> new IllegalArgumentException("is no JSON Schema: $schema is not known"));
+                  () -> new IllegalArgumentException("is not a JSON Schema: $schema is not known"));
     }
     return DIALECTS.computeIfAbsent(version, ValueSchema::dialect);
   }

@@ -139,7 +139,7 @@ final class Exchange {
       lastEvent = ended.lastEvent();
     }
     if (terms.isStateless() || lastEvent.isEmpty()) {
-      throw lost("the server has ended without an answer");
+      throw lost("the server closed the response without a result");
     }
     Duration pause = Collections.max(List.of(PAUSE_MIN, ended.retry()));
     requests.pause(
@@ -155,7 +155,7 @@ final class Exchange {
     } catch (ServerFailure failed) {
       throw failed.hasDoneNothing() ? lost(failed.text()) : failed;
     }
-    throw lost("the server does not have the answer any more");
+    throw lost("the server no longer has the response");
   }
 
   private static ServerFailure lost(String text) {

@@ -55,7 +55,7 @@ final class HttpRefusals {
     }
     switch (status) {
       case 401 -> throw new ServerFailure.Unauthorized();
-      case 403 -> throw ServerFailure.away("the server does not admit this node (403)");
+      case 403 -> throw ServerFailure.away("the server denies access to this node (403)");
       case 409, 429, 503 ->
           throw new ServerFailure.Busy(
               "the server is busy (" + status + ")",

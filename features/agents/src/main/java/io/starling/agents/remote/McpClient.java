@@ -116,7 +116,7 @@ final class McpClient {
     Map<String, @Nullable Object> result = exchange.result(response);
     String version = String.valueOf(result.get("protocolVersion"));
     if (!Versions.WITH_SESSIONS.contains(version)) {
-      throw ServerFailure.away("the server speaks another version of the protocol: " + version);
+      throw ServerFailure.away("the server uses a different protocol version: " + version);
     }
     Terms agreed = new Terms(version, response.headers().get(Terms.SESSION), tellsOfTools(result));
     Map<String, ?> ready = RpcMessage.notification("notifications/initialized", Map.of());
@@ -175,7 +175,7 @@ final class McpClient {
         WampUris.RUNTIME_ERROR,
         requests.isEmpty()
             ? "the server answers with a result that cannot be used: " + type
-            : "the server asks the user for something, and there is none: "
+            : "the server requests user input, but there is no user: "
                 + String.join(", ", requests.keySet()));
   }
 
@@ -203,7 +203,7 @@ final class McpClient {
 
   private void renew(Terms forgotten, TimeLimit limit) throws InterruptedException {
     if (!agreeing.tryLock(limit.left().toNanos(), TimeUnit.NANOSECONDS)) {
-      throw ServerFailure.away("the server has not begun a new session in time");
+      throw ServerFailure.away("the server did not start a new session in time");
     }
     try {
       if (terms.equals(forgotten)) {

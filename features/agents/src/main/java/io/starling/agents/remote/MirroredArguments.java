@@ -38,7 +38,9 @@ record MirroredArguments(Map<String, List<String>> paths) {
     collect(schema, List.of(), paths);
     if (count(schema) != paths.size()) {
       throw new IllegalArgumentException(
-          KEY + " is for properties that are texts, integers or booleans, each with another name");
+          KEY
+              + " is allowed only for string, integer or boolean properties, each with a"
+              + " distinct name");
     }
     return new MirroredArguments(paths);
   }

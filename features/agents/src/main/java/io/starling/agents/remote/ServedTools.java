@@ -75,7 +75,7 @@ final class ServedTools {
           .addKeyValue("server", server)
           .addKeyValue("uri", uri)
           .addKeyValue("error", why)
-          .log("a tool of an MCP server is no procedure");
+          .log("an MCP server's tool cannot be registered as a procedure");
     }
   }
 }

@@ -41,7 +41,7 @@ class ServerFailure extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     Unauthorized() {
-      super(WampUris.UNAVAILABLE, "the server wants another token (401)");
+      super(WampUris.UNAVAILABLE, "the server rejected the token (401)");
     }
   }
 

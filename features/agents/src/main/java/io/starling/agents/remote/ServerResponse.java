@@ -66,7 +66,7 @@ final class ServerResponse implements AnswerReader {
   static ServerFailure tooLong(int sizeMax) {
     return new ServerFailure(
         WampUris.PAYLOAD_SIZE_EXCEEDED,
-        "the answer is longer than limits.message-size: " + sizeMax + " bytes");
+        "the response is longer than limits.message-size: " + sizeMax + " bytes");
   }
 
   /** There is no memory for an answer. The server may have done what it was asked for. */
@@ -165,7 +165,7 @@ final class ServerResponse implements AnswerReader {
       throw new ServerFailure(
           WampUris.RUNTIME_ERROR, "the server's answer " + unsound.getMessage());
     }
-    throw new ServerFailure(WampUris.RUNTIME_ERROR, "the server's answer is no object");
+    throw new ServerFailure(WampUris.RUNTIME_ERROR, "the server's response is not an object");
   }
 
   /** Returns the message when the answer was no stream of events; else null. */
@@ -222,10 +222,10 @@ final class ServerResponse implements AnswerReader {
     return switch (cause) {
       case ServerFailure known -> known;
       case TimeoutException _ ->
-          new ServerFailure(WampUris.TIMEOUT, "the server has not answered in time");
+          new ServerFailure(WampUris.TIMEOUT, "the server did not respond in time");
       case TooLongFrameException _ -> tooLong(sizeMax);
       case UnknownHostException unknown ->
-          ServerFailure.away("there is no address for the name " + unknown.getMessage());
+          ServerFailure.away("cannot resolve the host name " + unknown.getMessage());
       case ConnectException refused -> ServerFailure.away(String.valueOf(refused.getMessage()));
       case SSLException untrusted -> ServerFailure.away("no TLS: " + untrusted.getMessage());
       case DecoderException wrapped when wrapped.getCause() instanceof SSLException untrusted ->

@@ -35,9 +35,9 @@ record TimeLimit(long end) {
     if (pause.compareTo(left()) >= 0) {
       throw new ServerFailure(
           WampUris.TIMEOUT,
-          "the server wants to be asked again in "
+          "the server asks for a retry in "
               + pause.toSeconds()
-              + " seconds, which is too late");
+              + " seconds, which exceeds the time limit");
     }
     return pause;
   }

@@ -107,8 +107,8 @@ final class ToolCalls {
       Thread.currentThread().interrupt();
       return CallOutcome.Failure.of(WampUris.CANCELED, "the node stops");
     } catch (RuntimeException bug) {
-      LOG.atError().setCause(bug).addKeyValue("uri", tool.uri()).log("a call of a tool failed");
-      return CallOutcome.Failure.of(WampUris.INTERNAL_ERROR, "the node's log says why");
+      LOG.atError().setCause(bug).addKeyValue("uri", tool.uri()).log("a tool call failed");
+      return CallOutcome.Failure.of(WampUris.INTERNAL_ERROR, "see the node's log for the cause");
     }
   }
 

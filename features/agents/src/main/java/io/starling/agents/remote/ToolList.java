@@ -42,7 +42,7 @@ final class ToolList {
       Map<String, @Nullable Object> page =
           client.ask(new Question("tools/list", params, limit.left()));
       if (!(page.get("tools") instanceof List<?> list)) {
-        throw ServerFailure.away("the server's answer has no list of tools");
+        throw ServerFailure.away("the server's response has no list of tools");
       }
       list.forEach(each -> add(found, RpcMessage.dict(each)));
       cursor = page.get("nextCursor");
@@ -73,7 +73,7 @@ final class ToolList {
           .addKeyValue("server", server)
           .addKeyValue("tool", told.get("name"))
           .addKeyValue("error", unsound.getMessage())
-          .log("a tool of an MCP server is left out");
+          .log("an MCP server's tool is skipped");
     }
   }
 }

@@ -164,9 +164,9 @@ final class ToolServer implements Runnable {
       LOG.atWarn()
           .setCause(unfit)
           .addKeyValue("server", name)
-          .log("an MCP server is not understood");
+          .log("an MCP server's response cannot be processed");
       isConnected = false;
-      failed("the server is not understood; the log says why");
+      failed("the server's response cannot be processed; see the log");
       return false;
     }
     if (problem != null) {
@@ -175,7 +175,7 @@ final class ToolServer implements Runnable {
           .addKeyValue("server", name)
           .addKeyValue("realm", settings.realm())
           .addKeyValue("tools", tools.size())
-          .log("the tools of an MCP server are procedures");
+          .log("an MCP server's tools are registered as procedures");
     }
     return true;
   }

@@ -52,7 +52,7 @@ public record RpcMessage(
         || !(id == null || isToken(id))
         || (id == null && message.containsKey("id") && message.containsKey("method"))) {
       throw invalid(
-          "expected jsonrpc 2.0, and an id that is a number, or a text of at most "
+          "expected jsonrpc 2.0, and an id that is a number, or a string of at most "
               + TOKEN_MAX
               + " characters");
     }
@@ -87,7 +87,7 @@ public record RpcMessage(
     Object token = meta.get("progressToken");
     if (token != null && !isToken(token)) {
       throw RpcException.invalid(
-          "progressToken: expected a number, or a text of at most " + TOKEN_MAX + " characters");
+          "progressToken: expected a number, or a string of at most " + TOKEN_MAX + " characters");
     }
     return token;
   }

@@ -65,7 +65,7 @@ class ValueSchemaTest {
             Map.of("$schema", "https://schemas.example/other"))) {
       assertThatThrownBy(() -> faults(unsound, ""))
           .isInstanceOf(IllegalArgumentException.class)
-          .hasMessageContaining("is no JSON Schema");
+          .hasMessageContaining("is not a JSON Schema");
     }
   }
 
@@ -149,7 +149,7 @@ class ValueSchemaTest {
     assertThat(faults(schema.replace('\'', '"'), "{}"))
         .singleElement()
         .asString()
-        .contains("refers to itself without end");
+        .contains("is infinitely recursive");
   }
 
   @Test

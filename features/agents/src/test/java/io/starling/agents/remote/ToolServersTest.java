@@ -191,7 +191,7 @@ class ToolServersTest {
 
     assertThat(SmallNode.outcome(client, "mcp.weather.fail"))
         .contains("wamp.error.runtime_error", "com.weather.storm: no forecast today");
-    assertThat(SmallNode.outcome(client, FORECAST, 42)).contains("the arguments do not fit");
+    assertThat(SmallNode.outcome(client, FORECAST, 42)).contains("the arguments are invalid");
     assertThat(SmallNode.outcome(client, FORECAST, "Oslo", 3))
         .contains("wamp.error.invalid_argument", "[city]");
   }
