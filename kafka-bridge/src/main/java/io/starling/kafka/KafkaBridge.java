@@ -311,9 +311,9 @@ final class KafkaBridge implements BrokerBridge {
       if (writers.isAway(name) || isAwayForReaders(name)) {
         away.put(
             name,
-            "Kafka cannot be reached by kafka.clients."
+            "Kafka is unreachable through kafka.clients."
                 + name
-                + ": events for it wait on disk; look after its brokers and the network");
+                + ": its events are spooled to disk; check the brokers and the network");
       }
     }
     return away;

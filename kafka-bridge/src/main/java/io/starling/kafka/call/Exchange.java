@@ -97,7 +97,7 @@ final class Exchange implements Services.Service, AutoCloseable {
   public void handle(ServiceCall call) {
     if (open.size() >= rule.openMax()) {
       traffic.add(Count.REFUSED, 1);
-      call.error(WampUris.UNAVAILABLE, "too many calls wait for replies from Kafka");
+      call.error(WampUris.UNAVAILABLE, "too many calls are waiting for replies from Kafka");
       return;
     }
     String id = own + called.incrementAndGet();
@@ -236,7 +236,7 @@ final class Exchange implements Services.Service, AutoCloseable {
     replies.close();
     for (Open waiting : List.copyOf(open.values())) {
       waiting.answer.complete(
-          () -> waiting.call.error(WampUris.UNAVAILABLE, "nothing serves the procedure any more"));
+          () -> waiting.call.error(WampUris.UNAVAILABLE, "the procedure is no longer served"));
     }
   }
 }

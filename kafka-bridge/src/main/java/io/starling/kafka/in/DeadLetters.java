@@ -116,7 +116,7 @@ final class DeadLetters implements AutoCloseable {
       LOG.atWarn()
           .addKeyValue("topic", topic)
           .addKeyValue("error", failure.getMessage())
-          .log("dead letters cannot be written; reading of their partitions waits");
+          .log("dead letters cannot be written; reading from their partitions is paused");
     }
     trouble = String.valueOf(failure.getMessage());
     later.execute(() -> write(letter, 0));

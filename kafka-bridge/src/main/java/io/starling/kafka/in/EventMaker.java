@@ -51,7 +51,7 @@ final class EventMaker {
   IngressEvent event(ConsumerRecord<byte[], byte[]> read) {
     Map<String, ?> context = records.context(read);
     if (!(rule.topic().valueIn(context) instanceof String topic) || topic.isEmpty()) {
-      throw new ExpressionException("the topic of the event has to be a text");
+      throw new ExpressionException("the topic of the event has to be a string");
     }
     PublishOptions options = hasOptions ? options(rule.options(), context) : PublishOptions.DEFAULT;
     TraceContext trace = trace(read);
@@ -113,7 +113,8 @@ final class EventMaker {
         list.forEach(one -> texts.add(String.valueOf(one)));
         yield texts;
       }
-      default -> throw new ExpressionException("whom an event is for has to be a list of texts");
+      default ->
+          throw new ExpressionException("the event's receivers have to be a list of strings");
     };
   }
 }

@@ -279,7 +279,9 @@ public final class Reader implements AutoCloseable, ConsumerThread.Work {
       consumer.seekToEnd(one);
       LOG.atWarn()
           .addKeyValue("partition", partition)
-          .log("Kafka has lost records that were read; those that follow come");
+          .log(
+              "Kafka has lost records that were already read; reading continues with the"
+                  + " following records");
     }
   }
 

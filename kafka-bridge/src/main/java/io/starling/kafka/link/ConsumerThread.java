@@ -110,7 +110,7 @@ public final class ConsumerThread implements AutoCloseable {
             .setCause(failure instanceof KafkaException ? null : failure)
             .addKeyValue("thread", thread.getName())
             .addKeyValue("error", reason)
-            .log("reading from Kafka failed; it begins anew");
+            .log("reading from Kafka failed; restarting the consumer");
       }
       Duration lasted = Duration.ofNanos(System.nanoTime() - begun);
       boolean _ = rests(pauses.next(lasted).toMillis());
@@ -130,7 +130,7 @@ public final class ConsumerThread implements AutoCloseable {
       isAway = isAwayNow;
       LOG.atWarn()
           .addKeyValue("thread", thread.getName())
-          .log(isAwayNow ? "Kafka is away; reading waits" : "Kafka is back");
+          .log(isAwayNow ? "Kafka is unreachable; reading is paused" : "Kafka is back");
     }
   }
 

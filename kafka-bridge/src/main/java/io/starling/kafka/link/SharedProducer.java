@@ -73,7 +73,7 @@ final class SharedProducer implements AutoCloseable {
       throw new KafkaException("the bridge ends");
     }
     if (isEnding) {
-      throw new KafkaException("the connection is made anew");
+      throw new KafkaException("the connection is being reopened");
     }
     if (failure != null) {
       throw failure;
@@ -158,7 +158,7 @@ final class SharedProducer implements AutoCloseable {
     try {
       failed.close(Duration.ZERO);
     } catch (KafkaException unclean) {
-      LOG.atWarn().setCause(unclean).log("A producer for Kafka has not ended cleanly");
+      LOG.atWarn().setCause(unclean).log("A Kafka producer did not close cleanly");
     } finally {
       synchronized (this) {
         present = null;

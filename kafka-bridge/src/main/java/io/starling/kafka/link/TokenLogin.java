@@ -114,9 +114,9 @@ public final class TokenLogin implements AuthenticateCallbackHandler {
             scope);
       }
     } catch (IllegalArgumentException malformed) {
-      throw new IOException("its answer is no JSON", malformed);
+      throw new IOException("its response is not valid JSON", malformed);
     }
-    throw new IOException("its answer has no access_token");
+    throw new IOException("its response has no access_token");
   }
 
   @Override

@@ -80,7 +80,7 @@ final class Backlog {
     } catch (IOException e) {
       if (isWritable) {
         isWritable = false;
-        LOG.atError().setCause(e).log("Events that wait for Kafka cannot be written to the disk");
+        LOG.atError().setCause(e).log("Events for Kafka cannot be written to the spool");
       }
       return dropsOldest ? Added.DROPPED : Added.REFUSED;
     }
@@ -113,7 +113,7 @@ final class Backlog {
       tidy();
       return true;
     } catch (IOException e) {
-      LOG.atError().setCause(e).log("Events that wait for Kafka cannot be read");
+      LOG.atError().setCause(e).log("Events for Kafka cannot be read from the spool");
       return false;
     }
   }
@@ -123,7 +123,7 @@ final class Backlog {
     try {
       return handover.give(entry);
     } catch (UncheckedIOException unsound) {
-      LOG.atError().setCause(unsound).log("An event that waited for Kafka is lost");
+      LOG.atError().setCause(unsound).log("A spooled event for Kafka is lost");
       spool.confirm(entry);
       return true;
     }
@@ -139,7 +139,7 @@ final class Backlog {
       isTidy = spool.bytes() == 0;
     } catch (IOException e) {
       isTidy = true;
-      LOG.atWarn().setCause(e).log("A file of the spool cannot be removed");
+      LOG.atWarn().setCause(e).log("A spool file cannot be removed");
     }
     hasRoom = dropsOldest || !spool.isFull();
   }
@@ -151,7 +151,7 @@ final class Backlog {
         handover.keep();
       }
     } catch (IOException e) {
-      LOG.atError().setCause(e).log("Events that wait for Kafka may be lost");
+      LOG.atError().setCause(e).log("Spooled events for Kafka may be lost");
     }
   }
 }

@@ -211,12 +211,14 @@ final class Handover {
         LOG.atWarn()
             .addKeyValue("connection", connection.name())
             .addKeyValue("error", reason)
-            .log("Kafka takes no events now; they wait on disk");
+            .log("Kafka is not accepting events; they are spooled to disk");
       }
     } else if (isAway) {
       isAway = false;
       reasons.clear();
-      LOG.atWarn().addKeyValue("connection", connection.name()).log("Kafka takes events again");
+      LOG.atWarn()
+          .addKeyValue("connection", connection.name())
+          .log("Kafka is accepting events again");
     }
   }
 

@@ -78,7 +78,8 @@ public final class Production {
       answer.put("offset", place.offset());
       return answer;
     } catch (TimeoutException e) {
-      throw new IllegalStateException("Kafka has not answered; it may get the record later", e);
+      throw new IllegalStateException(
+          "Kafka has not responded; the record may still be delivered", e);
     } catch (ExecutionException e) {
       throw new IllegalStateException(String.valueOf(e.getCause()), e);
     } catch (KafkaException e) {
@@ -128,7 +129,7 @@ public final class Production {
       Outgoing rules, String node, Map<String, ?> event) {
     if (!(event.get("realm") instanceof String realm)
         || !(event.get("topic") instanceof String topic)) {
-      throw new IllegalArgumentException("an event has a realm and a topic, which are texts");
+      throw new IllegalArgumentException("an event needs a realm and a topic, both strings");
     }
     Object args = event.get("args");
     Object kwargs = event.get("kwargs");

@@ -94,7 +94,7 @@ public final class RecordMaker {
       RecordTemplate template, String name, Map<String, ?> facts, Payload payload, long time) {
     Context all = Context.of(Map.of(name, facts, "broker", broker));
     if (!(template.topic().valueIn(all) instanceof String topic) || topic.isEmpty()) {
-      throw new ExpressionException("the topic has to be a text");
+      throw new ExpressionException("the topic has to be a string");
     }
     if (topic.length() > TOPIC_MAX) { // The producer would ask for it, and fail, for ever.
       throw new ExpressionException("the topic has more than " + TOPIC_MAX + " characters");

@@ -127,7 +127,7 @@ final class Writer {
         try {
           rest = step();
         } catch (RuntimeException | Error failure) { // Also a bug does not end it for ever.
-          LOG.atError().setCause(failure).log("writing to Kafka failed; it goes on");
+          LOG.atError().setCause(failure).log("writing to Kafka failed; continuing");
           rest = REST_MILLIS;
         }
       }
@@ -246,7 +246,7 @@ final class Writer {
         made.waiting.tellOfDelay();
       } else {
         trafficOf(made.waiting).add(Count.DROPPED, 1);
-        made.waiting.tell("Kafka is away, and the disk does not take the event");
+        made.waiting.tell("Kafka is unreachable, and the event cannot be written to disk");
       }
     }
     return true;
@@ -268,7 +268,7 @@ final class Writer {
     if (!unkept.isEmpty()) {
       LOG.atError()
           .addKeyValue("events", queue.size() + unkept.size())
-          .log("Events for Kafka are lost, since the disk does not take them");
+          .log("Events for Kafka are lost because they cannot be written to disk");
     }
     handover.end();
   }

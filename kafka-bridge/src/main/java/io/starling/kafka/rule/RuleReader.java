@@ -86,7 +86,7 @@ public final class RuleReader {
     List<ProducerRule> producers = new ArrayList<>();
     each(object, "producers", (rule, at) -> producers.add(producer(rule, at)));
     if (outgoing.isEmpty() && incoming.isEmpty() && calls.isEmpty() && producers.isEmpty()) {
-      findings.fault("", "has neither subscriptions nor consumers nor calls nor producers");
+      findings.fault("", "has no subscriptions, consumers, calls or producers");
     }
     return findings.hasFaults()
         ? null
@@ -126,7 +126,8 @@ public final class RuleReader {
     Fields fields = Fields.of(parts.compiler(OF_EVENTS).compile(rule, at), at, findings);
     String bridge = fields.text("bridge", BONDYS_NAME);
     if (!bridge.equals(BONDYS_NAME)) {
-      findings.fault(fields.pointer("bridge"), "has to be " + BONDYS_NAME + ", the only one here");
+      findings.fault(
+          fields.pointer("bridge"), "has to be " + BONDYS_NAME + ", the only supported value");
     }
     fields.ignore("meta");
     Fields match = fields.section("match");
@@ -163,7 +164,7 @@ public final class RuleReader {
     if (options.find("partitioner") != null) {
       findings.warn(
           options.pointer("partitioner"),
-          "has no effect: Kafka chooses the partition by the key, unless partition says it");
+          "has no effect: Kafka chooses the partition by key, unless partition is set");
     }
     for (String name :
         List.of(

@@ -101,7 +101,7 @@ public final class Rules {
     LOG.atWarn()
         .addKeyValue("document", entry.id())
         .addKeyValue("faults", String.join("; ", findings.faults("")))
-        .log("rules that are kept cannot be followed");
+        .log("stored rules cannot be applied");
     return null;
   }
 

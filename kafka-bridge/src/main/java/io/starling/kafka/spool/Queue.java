@@ -151,7 +151,7 @@ final class Queue implements AutoCloseable {
       LOG.atError()
           .addKeyValue("events", reader.skip())
           .setCause(damage)
-          .log("Events that waited for Kafka are lost");
+          .log("Spooled events for Kafka are lost");
     }
   }
 
