@@ -36,7 +36,7 @@ def test_without_any_configuration_one_user_gets_in_and_nobody_else():
         assert node.starling('publish', '--acknowledge', *LOGIN, 'com.example.topic', '1', check=False).returncode == 0
         stranger = node.starling('publish', '--realm', 'realm1', '--acknowledge', 'com.example.topic', '1', check=False)
         assert stranger.returncode == 1 and 'no_matching_auth_method' in stranger.stderr
-        assert '"message":"somebody has logged in' not in told
+        assert '"message":"a client has logged in' not in told
 
         podman('restart', node.name)
         node.await_ready()

@@ -129,7 +129,7 @@ def test_a_clock_that_is_set_is_followed_and_sessions_go_on(tmp_path):
 
         wait_for(lambda: metric(node, 'starling_clock_jumps_total') == 1)
         session.alive()
-        assert 'the clock of this machine was set' in node.logs()
+        assert 'the system clock was changed' in node.logs()
 
 
 def test_short_memory_refuses_sessions_then_slows_publishers_then_closes_the_heaviest():

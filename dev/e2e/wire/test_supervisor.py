@@ -136,4 +136,4 @@ def test_levels_change_while_a_node_runs(node):
     assert 'debug' in administer(node, 'log', 'set', 'io.example=debug')
     assert 'io.example' not in administer(node, 'log', 'set', 'io.example')
     refused = run_command('log', 'set', 'io.example=loud', '--url', f"ws://{node.ready['listeners']['http']}/ws", '--data-dir', node.data)
-    assert refused.returncode == 1 and "'loud' is no level" in refused.stderr
+    assert refused.returncode == 1 and "'loud' is not a log level" in refused.stderr

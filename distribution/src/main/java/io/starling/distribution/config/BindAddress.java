@@ -42,7 +42,7 @@ public sealed interface BindAddress {
     /** Refuses ports out of range with an {@link IllegalArgumentException}. */
     public HostPort {
       if (port < 0 || port > 65_535) {
-        throw new IllegalArgumentException("has a port that is not in 0 to 65535");
+        throw new IllegalArgumentException("has a port outside the range 0 to 65535");
       }
     }
 

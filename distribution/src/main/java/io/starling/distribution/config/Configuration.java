@@ -84,7 +84,7 @@ public record Configuration(
       if (other != null) {
         throw ConfigException.of(
             "listeners." + name + ".bind[" + i + "]",
-            address + " is taken by the listener " + other);
+            address + " is already used by the listener " + other);
       }
     }
   }
@@ -95,8 +95,7 @@ public record Configuration(
         (name, listener) -> {
           if (listener.type() == ListenerSettings.Type.CLUSTER && !name.equals(CLUSTER)) {
             throw ConfigException.of(
-                "listeners." + name + ".type",
-                "is only for the listener that is called " + CLUSTER);
+                "listeners." + name + ".type", "is allowed only for the listener named " + CLUSTER);
           }
         });
     boolean isOpen = clusterListener(listeners) != null;

@@ -114,8 +114,8 @@ public final class EffectiveConfiguration {
                 origin(key),
                 key,
                 realm.uri()
-                    + " has no sources, so no client can join; add sources, or security_enabled:"
-                    + " false to let everybody do everything"));
+                    + " has no sources, so no client can join; add sources, or set"
+                    + " security_enabled: false to allow everything"));
       }
     }
   }

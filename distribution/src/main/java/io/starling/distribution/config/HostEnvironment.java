@@ -31,7 +31,7 @@ enum HostEnvironment {
       default ->
           throw ConfigException.of(
               VARIABLE,
-              "'" + profile + "' is no profile; allowed: " + IN_CONTAINER + " or nothing");
+              "'" + profile + "' is not a profile; allowed: " + IN_CONTAINER + " or nothing");
     };
   }
 

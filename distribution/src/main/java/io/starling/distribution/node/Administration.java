@@ -401,7 +401,7 @@ final class Administration implements AutoCloseable {
   private static void close(@Nullable AuditLog audit, @Nullable Store store) {
     try (store;
         audit) {
-      LOG.debug("what is kept is closed");
+      LOG.debug("the store is closed");
     } catch (IOException e) {
       LOG.atWarn().setCause(e).log("the data directory could not be closed");
     }

@@ -34,7 +34,7 @@ record AlarmNews(Router router, Uri masterRealm, String node) implements Alarms.
     LOG.atInfo()
         .addKeyValue("alarm", alarm.condition().name())
         .addKeyValue("subject", alarm.subject())
-        .log("an alarm is over");
+        .log("an alarm has cleared");
     publish(CLEARED, alarm);
   }
 

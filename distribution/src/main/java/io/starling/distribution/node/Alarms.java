@@ -124,7 +124,7 @@ final class Alarms implements AutoCloseable {
     try {
       return condition.wrong().get();
     } catch (RuntimeException bug) {
-      LOG.atError().addKeyValue("alarm", condition.name()).setCause(bug).log("cannot be looked at");
+      LOG.atError().addKeyValue("alarm", condition.name()).setCause(bug).log("cannot be checked");
       return Map.of();
     }
   }

@@ -105,7 +105,7 @@ public final class Banner {
       return List.of("To administer it, be " + who + "; the password is in", "  " + file);
     }
     return List.of(
-        "Nobody can administer this node yet. Until somebody in the group administrators of the",
+        "This node has no administrator yet. Until a user in the group administrators of the",
         "realm "
             + realm
             + " has a password or key, "
@@ -122,11 +122,11 @@ public final class Banner {
     }
     String open = names(realms.stream().filter(RealmEntry::isOpen).toList());
     if (!open.isEmpty()) {
-      lines.add("Whoever can connect may join the " + open + " and do anything there.");
+      lines.add("Any client that can connect may join the " + open + " without restrictions.");
     }
     String closed = names(realms.stream().filter(realm -> !realm.isOpen()).toList());
     if (!closed.isEmpty()) {
-      lines.add("Clients have to say who they are in the " + closed + ".");
+      lines.add("Clients must authenticate in the " + closed + ".");
     }
     return lines;
   }

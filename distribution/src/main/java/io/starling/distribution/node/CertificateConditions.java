@@ -30,7 +30,7 @@ record CertificateConditions(
 
   private Map<String, String> ended() {
     Instant now = clock.instant();
-    return endingBetween(Instant.MIN, now, "has ended, so that others refuse it");
+    return endingBetween(Instant.MIN, now, "has expired, so peers reject it");
   }
 
   private Map<String, String> endsSoon() {

@@ -61,9 +61,7 @@ final class ClockWatch {
     if (Math.abs(jump) > JUMP_MILLIS) {
       jumps.incrementAndGet();
       set(millis, nanos);
-      LOG.atWarn()
-          .addKeyValue("by", Duration.ofMillis(jump))
-          .log("the clock of this machine was set");
+      LOG.atWarn().addKeyValue("by", Duration.ofMillis(jump)).log("the system clock was changed");
     }
   }
 }

@@ -59,7 +59,7 @@ final class ClusterConditions {
         down.put(
             name,
             name
-                + " is down: start it, or remove it for good with: starling cluster forget "
+                + " is down: start it, or remove it permanently with: starling cluster forget "
                 + name);
       }
     }

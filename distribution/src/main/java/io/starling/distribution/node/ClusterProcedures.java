@@ -75,11 +75,11 @@ final class ClusterProcedures {
     List<ClusterMember> down = meant.stream().filter(Predicate.not(ClusterMember::up)).toList();
     if (down.isEmpty()) {
       throw AdminException.invalid(
-          name + " is up; to remove it, have it leave: starling cluster leave");
+          name + " is up; to remove it, run on that node: starling cluster leave");
     }
     if (down.size() > 1) {
       throw AdminException.invalid(
-          "several members have this name; name the id: "
+          "several members have this name; specify the id: "
               + String.join(", ", down.stream().map(member -> member.id().toString()).toList()));
     }
     return remove(call, down.getFirst());
@@ -104,7 +104,7 @@ final class ClusterProcedures {
 
   private ClusterNode joined() {
     if (cluster == null) {
-      throw AdminException.invalid("this node is in no cluster");
+      throw AdminException.invalid("this node is not in a cluster");
     }
     return cluster;
   }

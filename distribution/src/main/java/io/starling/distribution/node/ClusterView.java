@@ -33,7 +33,7 @@ final class ClusterView {
   /** Returns the answer of a node that is in no cluster. */
   static Map<String, @Nullable Object> alone() {
     return view(
-        null, List.of(), List.of("this node is in no cluster: its configuration names none"));
+        null, List.of(), List.of("this node is not in a cluster: no cluster is configured"));
   }
 
   private static Map<String, @Nullable Object> view(

@@ -38,7 +38,8 @@ public final class FirstPassword {
       }
       String password = Files.readString(file).strip();
       if (password.isEmpty()) {
-        throw new NodeException(file + " is empty; remove it, and the node makes another password");
+        throw new NodeException(
+            file + " is empty; remove it, and the node generates a new password");
       }
       return new FirstUser(password);
     } catch (IOException e) {

@@ -9,11 +9,11 @@ import io.starling.transport.http.HttpRoutes.FrontPage;
 /** What people see who open a listener in a browser: what it is, and how to go on from there. */
 final class FrontPages {
   private static final String MORE =
-      "<p>To read on: <code>starling help</code>, the pages in the folder <code>docs</code> of the"
+      "<p>Learn more: <code>starling help</code>, the <code>docs</code> folder of the"
           + " source, and <a href=\"https://wamp-proto.org\">wamp-proto.org</a>.</p>\n";
 
   private static final String CONSOLE =
-      "<p>People see and steer this node in <a href=\"console/\">the console</a>.</p>\n";
+      "<p>Monitor and manage this node in <a href=\"console/\">the console</a>.</p>\n";
 
   private FrontPages() {}
 

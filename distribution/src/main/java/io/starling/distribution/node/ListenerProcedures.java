@@ -51,7 +51,7 @@ record ListenerProcedures(OpenListeners listeners) {
                           name,
                           "the listener "
                               + name
-                              + " takes no new clients until 'starling listener resume'"));
+                              + " accepts no new clients until 'starling listener resume'"));
           return texts;
         });
   }
@@ -81,7 +81,7 @@ record ListenerProcedures(OpenListeners listeners) {
     String name = call.text(0);
     if (!all.contains(name)) {
       throw AdminException.invalid(
-          "clients use no listener '" + name + "', but " + String.join(", ", all));
+          "unknown client listener '" + name + "'; choose from " + String.join(", ", all));
     }
     return List.of(name);
   }

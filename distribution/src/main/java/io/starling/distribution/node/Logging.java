@@ -106,7 +106,10 @@ public final class Logging extends ContextAwareBase implements Configurator {
       }
     }
     throw new IllegalArgumentException(
-        name + ": '" + text + "' is no level; there are off, error, warn, info, debug and trace");
+        name
+            + ": '"
+            + text
+            + "' is not a log level; choose off, error, warn, info, debug or trace");
   }
 
   private static void apply(LoggerContext context, LogSettings settings) {

@@ -62,7 +62,7 @@ final class MemberFile implements MemberMemory {
       } catch (IOException e) {
         LOG.atWarn()
             .addKeyValue("error", FileTrouble.withFile(e))
-            .log("the list of members was not kept, and is tried again");
+            .log("the member list could not be saved; retrying");
         writeLater();
       }
     }

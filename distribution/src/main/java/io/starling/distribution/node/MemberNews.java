@@ -47,8 +47,8 @@ final class MemberNews implements MemberListener {
         .addKeyValue("id", member.id())
         .log(
             switch (change) {
-              case UP -> "a member of the cluster is up";
-              case DOWN -> "a member of the cluster is down";
+              case UP -> "a cluster member is up";
+              case DOWN -> "a cluster member is down";
               case GONE -> "a member has left the cluster";
             });
     Router present = router.getNow(null);

@@ -27,27 +27,27 @@ record NodeConditions(
             "store_failed",
             data.toString(),
             this::hasFailed,
-            () -> "the store takes no changes: the log of the node says why"),
+            () -> "the store rejects changes: see the node's log for the cause"),
         critical(
             "disk_full",
             data.toString(),
             () -> administration.isDiskFull() == 1 && !hasFailed(),
-            () -> "the disk is full: changes are refused until there is room"),
+            () -> "the disk is full: changes are refused until space is freed"),
         new Condition("disk_nearly_full", Severity.WARNING, this::nearlyFull),
         critical(
             "changes_unwritten",
             data.toString(),
             () -> administration.unwritten() > 0,
             () ->
-                "changes of other nodes are in force, but not on the disk: "
+                "changes from other nodes are applied, but not saved to disk: "
                     + administration.unwritten()),
         critical(
             "memory_short",
             node,
             () -> resourceMonitor.shortage() > 0,
             () ->
-                "memory is short, and new sessions are refused: -Xmx in STARLING_JAVA_OPTS makes"
-                    + " the heap larger"));
+                "memory is low, and new sessions are refused: raise -Xmx in"
+                    + " STARLING_JAVA_OPTS"));
   }
 
   private boolean hasFailed() {
@@ -60,7 +60,7 @@ record NodeConditions(
     return isLittle(left, folder.getTotalSpace()) && administration.isDiskFull() == 0
         ? Map.of(
             data.toString(),
-            "the disk is nearly full: " + (left >> 20) + " MiB are left; make room in time")
+            "the disk is nearly full: " + (left >> 20) + " MiB are left; free some space")
         : Map.of();
   }
 

@@ -86,10 +86,10 @@ final class NodeStatus {
     List<String> warnings = new ArrayList<>();
     alarms.now().forEach(alarm -> warnings.add(alarm.text()));
     if (administration.auditFailures() > 0) {
-      warnings.add("acts are missing in the audit log: " + administration.auditFailures());
+      warnings.add("actions are missing from the audit log: " + administration.auditFailures());
     }
     if (administration.bootstrap().token() != null) {
-      warnings.add("nobody but the bootstrap user can administer this node");
+      warnings.add("only the bootstrap user can administer this node");
     }
     for (Quota quota : Quota.values()) {
       long reached = sum(loop -> router.loop(loop).counters().get(quota));

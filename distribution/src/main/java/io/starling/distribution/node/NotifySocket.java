@@ -40,7 +40,7 @@ final class NotifySocket {
   NotifySocket(String address) throws IOException {
     path = address.getBytes(StandardCharsets.UTF_8);
     if (path.length == 0 || path.length > PATH_MAX) {
-      throw new IOException("no address of a Unix socket: " + address);
+      throw new IOException("not a Unix socket address: " + address);
     }
     if (path[0] == '@') {
       path[0] = 0;
@@ -61,7 +61,7 @@ final class NotifySocket {
       throw new IllegalStateException("socket cannot be called", e);
     }
     if (descriptor < 0) {
-      throw new IOException("the system gives no Unix socket");
+      throw new IOException("the system cannot create a Unix socket");
     }
   }
 

@@ -165,7 +165,7 @@ final class OpenListeners {
       transport.suspend(name);
       suspended.put(name, Instant.now().truncatedTo(ChronoUnit.SECONDS));
       addresses.remove(name);
-      LOG.atInfo().addKeyValue("listener", name).log("a listener takes no new clients");
+      LOG.atInfo().addKeyValue("listener", name).log("a listener has stopped accepting clients");
     }
   }
 
@@ -178,7 +178,7 @@ final class OpenListeners {
     if (suspended.containsKey(name) && !isStopping) {
       opened(name, transport.resume(name));
       suspended.remove(name);
-      LOG.atInfo().addKeyValue("listener", name).log("a listener takes clients again");
+      LOG.atInfo().addKeyValue("listener", name).log("a listener accepts clients again");
     }
   }
 

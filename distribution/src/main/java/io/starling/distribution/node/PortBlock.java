@@ -61,7 +61,7 @@ public final class PortBlock implements AutoCloseable {
         block.close();
       }
     }
-    throw new NodeException("there are no free ports for one more node on this machine");
+    throw new NodeException("there are no free ports for another node on this machine");
   }
 
   private static Set<Integer> localPorts(List<String> places) {
@@ -97,7 +97,7 @@ public final class PortBlock implements AutoCloseable {
     try {
       lock.close();
     } catch (IOException e) {
-      throw new NodeException("the lock of the ports cannot be let go: " + e, e);
+      throw new NodeException("the port lock cannot be released: " + e, e);
     }
   }
 }

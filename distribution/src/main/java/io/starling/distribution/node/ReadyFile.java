@@ -92,7 +92,7 @@ public final class ReadyFile implements AutoCloseable {
     LOG.atWarn()
         .addKeyValue("file", target)
         .addKeyValue("error", FileTrouble.reason(trouble))
-        .log("the ready file cannot be written, and is tried again");
+        .log("the ready file cannot be written; retrying");
     CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS)
         .execute(
             () -> {
@@ -112,7 +112,7 @@ public final class ReadyFile implements AutoCloseable {
   public static Map<String, List<String>> read(Path file) throws IOException {
     if (!(Json.read(Files.readString(file)) instanceof Map<?, ?> content)
         || !(content.get("listeners") instanceof Map<?, ?> addresses)) {
-      throw new IOException(file + " is no ready file");
+      throw new IOException(file + " is not a ready file");
     }
     Map<String, List<String>> listeners = new LinkedHashMap<>();
     addresses.forEach(

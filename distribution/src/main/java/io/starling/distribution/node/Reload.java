@@ -86,11 +86,11 @@ final class Reload {
             .filter(key -> !key.startsWith(LOG_SECTION + "."))
             .toList();
     if (restart.isEmpty()) {
-      LOG.atInfo().log("the configuration was read again");
+      LOG.atInfo().log("the configuration was reloaded");
     } else {
       LOG.atWarn()
           .addKeyValue("keys", restart)
-          .log("the configuration was read again; some keys wait for a restart");
+          .log("the configuration was reloaded; some keys require a restart");
     }
     return Map.of("restart", restart);
   }

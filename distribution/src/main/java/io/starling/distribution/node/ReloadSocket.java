@@ -85,7 +85,7 @@ public final class ReloadSocket implements AutoCloseable {
       if (!text.isEmpty() && Json.read(text) instanceof Map<?, ?> told) {
         return told;
       }
-      throw new IOException("it gives no answer; its log may tell why");
+      throw new IOException("it does not respond; check its log");
     }
   }
 
@@ -99,7 +99,7 @@ public final class ReloadSocket implements AutoCloseable {
       } catch (AsynchronousCloseException _) {
         return;
       } catch (IOException | RuntimeException e) {
-        LOG.atWarn().setCause(e).log("nobody was told how a reload has ended");
+        LOG.atWarn().setCause(e).log("the result of a reload could not be reported");
         LockSupport.parkNanos(PAUSE.toNanos()); // Without a free file it would fail again at once.
       }
     }

@@ -49,7 +49,7 @@ public final class ServiceNotifier {
               ? null
               : Duration.ofNanos(TimeUnit.MICROSECONDS.toNanos(Long.parseLong(micros))));
     } catch (IOException | NumberFormatException e) {
-      throw new NodeException("the supervisor cannot be told that the node is ready: " + e, e);
+      throw new NodeException("the supervisor cannot be notified that the node is ready: " + e, e);
     }
   }
 
@@ -105,7 +105,7 @@ public final class ServiceNotifier {
 
   private void tell(String state) {
     if (socket != null && !socket.send(state)) {
-      LOG.atWarn().addKeyValue("state", state).log("the supervisor does not listen");
+      LOG.atWarn().addKeyValue("state", state).log("the supervisor is not listening");
     }
   }
 
@@ -115,7 +115,7 @@ public final class ServiceNotifier {
         if (node.isResponsive(pause)) {
           tell("WATCHDOG=1");
         } else {
-          LOG.atError().log("an event loop does not turn; the supervisor may restart this node");
+          LOG.atError().log("an event loop is stalled; the supervisor may restart this node");
         }
       }
     } catch (InterruptedException _) {

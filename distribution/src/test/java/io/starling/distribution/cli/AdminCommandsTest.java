@@ -293,7 +293,7 @@ class AdminCommandsTest extends NodeCommands {
   @Test
   void aNodeThatIsAloneSaysSo() {
     assertThat(done("cluster", "status"))
-        .isEqualTo("this node is in no cluster: its configuration names none\n");
+        .isEqualTo("this node is not in a cluster: no cluster is configured\n");
     assertThat(done("cluster", "status", "--json")).startsWith("{\"cluster\":null,\"nodes\":[]");
   }
 
@@ -433,8 +433,7 @@ class AdminCommandsTest extends NodeCommands {
 
     assertThat(granted.code()).isEqualTo(ExitCode.DONE);
     assertThat(granted.err())
-        .startsWith(
-            "starling: warning: uri: 'com.keys.*': a * inside a URI is taken word for word");
+        .startsWith("starling: warning: uri: 'com.keys.*': a * inside a URI is matched literally");
     assertThat(run("doctor").out()).contains("a grant for all opens nothing: 'com.keys.*'");
     denial.set(1, "revoke");
     done(denial.toArray(String[]::new));
@@ -450,7 +449,7 @@ class AdminCommandsTest extends NodeCommands {
         .contains("status   whole", "com.shop, com.yard, realm1, starling.master");
     assertThat(done("backup", "create", "yard", "--realm", "com.yard")).contains("yard");
     assertThat(done("backup", "list").lines()).hasSize(3);
-    failed("../x' is no name of a backup", "backup", "create", "../x");
+    failed("../x' is not a valid backup name", "backup", "create", "../x");
     failed("already", "backup", "create", "all");
 
     done("user", "delete", "com.shop", "ann");
@@ -549,7 +548,7 @@ class AdminCommandsTest extends NodeCommands {
     failed("name a ticket", "ticket", "revoke", "com.shop");
     done(and(asAnn, "ticket", "issue", "--device", "phone"));
     done("ticket", "revoke", "com.shop", id);
-    failed("the ticket is not good", "ticket", "verify", "com.shop", "" + ticket);
+    failed("the ticket is invalid", "ticket", "verify", "com.shop", "" + ticket);
     assertThat(done("ticket", "revoke-all", "com.shop", "ann")).isEqualTo("1\n");
     assertThat(done("ticket", "list", "com.shop", "ann").lines()).hasSize(1);
     failed("no_such_key", "key", "revoke", "com.shop", "none");
@@ -576,7 +575,7 @@ class AdminCommandsTest extends NodeCommands {
 
     CommandRun run = CommandRun.of("audit", "verify", "--data-dir", data);
     assertThat(run.code()).isEqualTo(ExitCode.FAILED);
-    assertThat(run.err()).contains(":2: does not have the hash");
+    assertThat(run.err()).contains(":2: has a hash that does not match");
   }
 
   @Test

@@ -16,7 +16,7 @@ class StatusCommandTest {
          "listeners": {"http": ["ws://10.0.0.1:18080/ws"]}, "realms": 3, "connections": 12050,
          "sessions": 12041, "messages_received": %d, "messages_sent": 5, "calls": 100,
          "publications": 0, "events": 0, "heap_used_bytes": 125829120,
-         "heap_max_bytes": 536870912, "warnings": ["the store takes no changes"]}
+         "heap_max_bytes": 536870912, "warnings": ["the store rejects changes"]}
         """;
 
     assertThat(
@@ -38,7 +38,7 @@ class StatusCommandTest {
             published    0/s
             events       0/s
             heap         120 of 512 MiB
-            warning: the store takes no changes\
+            warning: the store rejects changes\
             """);
   }
 

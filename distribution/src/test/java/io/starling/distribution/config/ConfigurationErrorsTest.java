@@ -40,7 +40,7 @@ class ConfigurationErrorsTest {
           {transport: {io: io_urinq}}                | c:1:18: transport.io: 'io_urinq' is not allowed; did you mean 'io_uring'?
           {log: {levels: {io.netty: loud}}}          | c:1:27: log.levels."io.netty": 'loud' is not allowed; allowed: off, error, warn, info, debug, trace
           {listeners: {http: {bind: 18080}}}         | c:1:27: listeners.http.bind[0]: '18080' is not an address; write host:port like 127.0.0.1:18080 or [::1]:18080, or a path with a slash for a Unix socket
-          {listeners: {http: {bind: "1.2.3.4:99999"}}} | c:1:27: listeners.http.bind[0]: '1.2.3.4:99999' has a port that is not in 0 to 65535
+          {listeners: {http: {bind: "1.2.3.4:99999"}}} | c:1:27: listeners.http.bind[0]: '1.2.3.4:99999' has a port outside the range 0 to 65535
           {listeners: {http: {bind: "1.2.3.456:80"}}} | c:1:27: listeners.http.bind[0]: '1.2.3.456:80' has a host that is not an IP address
           {listeners: {http: {bind: ./x.sock}}}      | c:1:27: listeners.http.bind[0]: './x.sock' is not host:port
           {listeners: {http: {bind: []}}}            | c:1:27: listeners.http.bind: missing; write host:port
@@ -67,9 +67,9 @@ class ConfigurationErrorsTest {
           {listeners: {my: {bind: "h:1"}}}           | c:1:18: listeners.my.type: missing; Protocol: HTTP with WebSocket, HTTP administration, raw sockets, or cluster links.
           {listeners: {my: {type: http}}}            | c:1:18: listeners.my.bind: missing; write host:port
           {listeners: {My: {type: http, bind: "h:1"}}} | c:1:18: listeners.My: is not a name; allowed: lower-case letters, digits and dashes
-          {listeners: {raw-tcp: {bind: "127.0.0.1:18080"}}} | c:1:30: listeners.raw-tcp.bind[0]: 127.0.0.1:18080 is taken by the listener http
+          {listeners: {raw-tcp: {bind: "127.0.0.1:18080"}}} | c:1:30: listeners.raw-tcp.bind[0]: 127.0.0.1:18080 is already used by the listener http
           {listeners: {cluster: {bind: "h:1"}}}      | c:1:23: listeners.cluster: is for other nodes of a cluster; set cluster.name and cluster.secret
-          {listeners: {peers: {type: cluster, bind: "h:1"}}} | c:1:28: listeners.peers.type: is only for the listener that is called cluster
+          {listeners: {peers: {type: cluster, bind: "h:1"}}} | c:1:28: listeners.peers.type: is allowed only for the listener named cluster
           {cluster: {name: c}}                       | c:1:11: cluster.secret: missing; the nodes of a cluster share a secret, or have certificates in tls
           {cluster: {secret: 0123456789abcdef}}      | c:1:11: cluster.name: missing; all nodes of a cluster have its name
           {cluster: {join: localhost}}               | c:1:11: cluster.name: missing; all nodes of a cluster have its name
@@ -77,7 +77,7 @@ class ConfigurationErrorsTest {
           {cluster: {name: c, secret: short}}        | c:1:29: cluster.secret: is too short; at least 16 characters, as openssl rand -hex 32 prints
           {cluster: {name: c, secret: 0123456789abcdef, join: [a, "b:x"]}} | c:1:57: cluster.join[1]: 'b:x' is not HOST[:PORT]; write it like node-1.example.com or [::1]:18086
           {cluster: {name: c, secret: 0123456789abcdef, advertise: "ws://a"}} | c:1:58: cluster.advertise: 'ws://a' is not HOST[:PORT]; write it like node-1.example.com or [::1]:18086
-          {cluster: {name: c, tls: {certificate: c, key: k}}} | c:1:26: cluster.tls.ca: missing; PEM file with the authority that issues the certificates of all nodes. Any holder of such a certificate may join, unless `secret` is set as well.
+          {cluster: {name: c, tls: {certificate: c, key: k}}} | c:1:26: cluster.tls.ca: missing; PEM file with the authority that issues all nodes' certificates. Any holder of such a certificate can join, unless `secret` is also set.
           {cluster: {name: c, secret: 0123456789abcdef}, listeners: {cluster: {enabled: false}}} | c:1:18: cluster.name: needs the listener cluster, which is switched off or has another type
           {cluster: {name: c, secret: 0123456789abcdef}, listeners: {cluster: {path: /x}}} | c:1:76: listeners.cluster.path: has no meaning for type cluster; only for http
           {realms: [{description: x}]}               | c:1:11: realms[0].uri: missing; The realm's URI, which clients send in HELLO.
@@ -86,7 +86,7 @@ class ConfigurationErrorsTest {
           {realms: [{uri: a, relay_custom_attributes: [_id, foo]}]} | c:1:46: realms[0].relay_custom_attributes[0]: '_id' is not a custom option; write it like _name or x_name
           {realms: [{uri: a, disclosure: no}]}       | c:1:32: realms[0].disclosure: 'no' is not allowed; allowed: negotiated, always, never
           {realms: [{uri: a, event_history: [{uri: a..b}]}]} | c:1:42: realms[0].event_history[0].uri: 'a..b' has an empty component, which needs match: wildcard
-          {realms: [{uri: a, event_history: [{uri: wamp.session, match: prefix}]}]} | c:1:42: realms[0].event_history[0].uri: 'wamp.session' is the router's own; only what clients publish is remembered
+          {realms: [{uri: a, event_history: [{uri: wamp.session, match: prefix}]}]} | c:1:42: realms[0].event_history[0].uri: 'wamp.session' is reserved for the router; only events that clients publish are stored
           {realms: [{uri: a, event_history: [{uri: b}, {uri: b}]}]} | c:1:52: realms[0].event_history[1].uri: 'b' is there twice
           {realms: [{uri: a, event_history: [{uri: b, event: 3}]}]} | c:1:45: realms[0].event_history[0].event: unknown key; did you mean 'events'?
           {realms: [{uri: a, users: [{username: u, groups: [x]}]}]} | c:1:51: realms[0].users[0].groups[0]: no group 'x'
@@ -97,10 +97,10 @@ class ConfigurationErrorsTest {
           {realms: [{uri: a, users: [{username: u, enable: false}]}]} | c:1:50: realms[0].users[0].enable: unknown key; did you mean 'enabled'?
           {realms: [{uri: a, sources: [{usernames: all, authmethod: trust, network: 10.0.0.0/8}]}]} | c:1:75: realms[0].sources[0].network: unknown key; did you mean 'cidr'?
           {realms: [{uri: a, grants: [{permissions: wamp.call, roles: all, uri: b, deny: true}]}]} | c:1:80: realms[0].grants[0].deny: unknown key; did you mean 'effect: deny'?
-          {realms: [{uri: a, grants: [{permissions: wamp.call, roles: all, uri: b.*, effect: deny}]}]} | c:1:71: realms[0].grants[0].uri: 'b.*': a * inside a URI is taken word for word; write match: prefix, uri: b.
-          {realms: [{uri: a, grants: [{permissions: call, roles: all, uri: b, effect: deny}]}]} | c:1:43: realms[0].grants[0].permissions: 'call' is no permission; did you mean 'wamp.call'?
-          {realms: [{uri: a, users: [{username: u, password: "${PW}"}]}]} | c:1:52: realms[0].users[0].password: '${PW}' is no variable here, but the secret itself
-          {cluster: {name: c, secret: "${CLUSTER_SECRET}"}} | c:1:29: cluster.secret: '${CLUSTER_SECRET}' is no variable here, but the secret itself
+          {realms: [{uri: a, grants: [{permissions: wamp.call, roles: all, uri: b.*, effect: deny}]}]} | c:1:71: realms[0].grants[0].uri: 'b.*': a * inside a URI is matched literally; write match: prefix, uri: b.
+          {realms: [{uri: a, grants: [{permissions: call, roles: all, uri: b, effect: deny}]}]} | c:1:43: realms[0].grants[0].permissions: 'call' is not a permission; did you mean 'wamp.call'?
+          {realms: [{uri: a, users: [{username: u, password: "${PW}"}]}]} | c:1:52: realms[0].users[0].password: '${PW}' is not expanded as a variable here; it is used as the secret itself
+          {cluster: {name: c, secret: "${CLUSTER_SECRET}"}} | c:1:29: cluster.secret: '${CLUSTER_SECRET}' is not expanded as a variable here; it is used as the secret itself
           {realms: [{uri: a, users: [{username: u, enabled: }]}]} | c:1:42: realms[0].users[0].enabled: has no value; write true or false, or null for the default
           {realms: [{uri: a, sources: [{usernames: all, authmethod: trust, cidr: }]}]} | c:1:66: realms[0].sources[0].cidr: has no value; write addresses such as 10.0.0.0/8, or null for the default
           {realms: [{uri: a, grants: [{permissions: wamp.call, roles: all, uri: b, effect: }]}]} | c:1:74: realms[0].grants[0].effect: has no value; write allow or deny, or null for the default
@@ -166,7 +166,7 @@ class ConfigurationErrorsTest {
             environment STARLING____NAME: has an empty level; write it like STARLING__LIMITS__NESTING
             --set nonsense: has no value; write it like key.path=value
             --set a..b: 'a..b' is not a key; write it like limits.nesting
-            --set realms[0].uri: realms[0].uri: an item cannot be set alone; set the whole list: key=[a, b]
+            --set realms[0].uri: realms[0].uri: a single list item cannot be set; set the whole list: key=[a, b]
             environment STARLING__LIMIT__NESTING: limit: unknown key; did you mean 'limits'?
             --set node.nam: node.nam: unknown key; did you mean 'name'?
             environment STARLING__LIMITS__NESTING: limits.nesting: 'x' is not a whole number of at most 2147483647
@@ -181,10 +181,10 @@ class ConfigurationErrorsTest {
       textBlock =
           """
           `// mine\\nlimits: {nesting: 9}`     | c:2:7: cannot be read: mapping values are not allowed here; line 1 has a comment that does not begin with #
-          `limits:\\n  nesting:\u00a09\\n  x: 1` | c:3:4: cannot be read: mapping values are not allowed here; line 2 has a no-break space where a space is meant
+          `limits:\\n  nesting:\u00a09\\n  x: 1` | c:3:4: cannot be read: mapping values are not allowed here; line 2 has a no-break space instead of a space
           `limits:\\n\u00a0\u00a0nesting: 9` | c:2:1: \u00a0\u00a0nesting: unknown key
-          `limits: {nesting: 9}\\n---\\na: b` | c:3:1: a second document begins here, behind ---; expected one
-          `log: {level: "info\u00a0"}`       | c:1:14: log.level: 'info\u00a0' is not allowed; did you mean 'info'?; there is a no-break space in it
+          `limits: {nesting: 9}\\n---\\na: b` | c:3:1: a second YAML document begins here, after ---; expected only one
+          `log: {level: "info\u00a0"}`       | c:1:14: log.level: 'info\u00a0' is not allowed; did you mean 'info'?; it contains a no-break space
           """)
   void whatLooksRightAndIsNotIsExplained(String yaml, String message) {
     assertThatThrownBy(() -> Configurations.parse("c", yaml.replace("\\n", "\n")))

@@ -63,8 +63,8 @@ class ConfigurationsTest {
     assertThat(effective.warnings())
         .extracting(ConfigProblem::toString)
         .containsExactly(
-            "c:2:5: realms[0]: closed has no sources, so no client can join; add sources, or"
-                + " security_enabled: false to let everybody do everything");
+            "c:2:5: realms[0]: closed has no sources, so no client can join; add"
+                + " sources, or set security_enabled: false to allow everything");
   }
 
   @Test
@@ -173,10 +173,10 @@ class ConfigurationsTest {
     assertThat(loaded.warnings())
         .extracting(ConfigProblem::toString)
         .containsExactlyInAnyOrder(
-            "c:4:3: realms[0].x-owner: unknown key, taken for a remark",
-            "c:5:36: realms[0].users[0].comment: unknown key, taken for a remark",
-            "c:7:47: realms[0].grants[0].uri: 'com.shop.*': a * inside a URI is taken word for"
-                + " word; write match: prefix, uri: com.shop.",
+            "c:4:3: realms[0].x-owner: unknown key, treated as a comment",
+            "c:5:36: realms[0].users[0].comment: unknown key, treated as a comment",
+            "c:7:47: realms[0].grants[0].uri: 'com.shop.*': a * inside a URI is matched"
+                + " literally; write match: prefix, uri: com.shop.",
             "c:8:47: realms[0].grants[1].uri: 'com.keys.' means URIs with as many components;"
                 + " write match: prefix for all that begin so, or match: wildcard");
   }

@@ -65,6 +65,6 @@ class ContainerTest {
                 Configurations.load(
                     ConfigurationSources.none()
                         .withEnvironment(Map.of("STARLING_PROFILE", "contaner"))))
-        .hasMessage("STARLING_PROFILE: 'contaner' is no profile; allowed: container or nothing");
+        .hasMessage("STARLING_PROFILE: 'contaner' is not a profile; allowed: container or nothing");
   }
 }

@@ -205,7 +205,7 @@ class AdministrationTest {
     Path obstacle = Files.createDirectories(file.resolve("obstacle"));
 
     assertThatThrownBy(() -> join(MASTER, "bootstrap", token))
-        .hasMessageContaining("this token stays good");
+        .hasMessageContaining("this token stays valid");
     assertThat(node.bootstrapToken()).isEqualTo(token);
 
     Files.delete(obstacle);

@@ -48,13 +48,13 @@ class AlarmsTest {
   @Test
   void whatIsWrongIsListedOnceForEachSubjectTheMostSevereFirst() {
     nodesDown.put("b", "start b");
-    disksFull.put("/data", "make room");
+    disksFull.put("/data", "free some space");
 
     look(2);
 
     assertThat(alarms.now())
         .extracting(Alarm::subject, Alarm::text)
-        .containsExactly(tuple("/data", "make room"), tuple("b", "start b"));
+        .containsExactly(tuple("/data", "free some space"), tuple("b", "start b"));
     assertThat(told).containsExactly("raised b", "raised /data");
   }
 
@@ -118,7 +118,7 @@ class AlarmsTest {
   @Test
   void whoIsToldOfAnAlarmFindsItInTheList() {
     nodesDown.put("b", "start b");
-    disksFull.put("/data", "make room");
+    disksFull.put("/data", "free some space");
 
     look(1);
 

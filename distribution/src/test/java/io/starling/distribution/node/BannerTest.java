@@ -38,7 +38,7 @@ class BannerTest {
             "  raw-tcp     rs://[::1]:18082",
             "  data        /srv/data",
             "",
-            "Whoever can connect may join the realm realm1 and do anything there.",
+            "Any client that can connect may join the realm realm1 without restrictions.",
             "Ready. Stop with Ctrl-C.");
   }
 
@@ -53,8 +53,8 @@ class BannerTest {
     assertThat(Banner.lines(configuration, Map.of(), Path.of("/srv/data"), null, "1.0"))
         .contains(
             "Starling 1.0, node n1",
-            "Whoever can connect may join the realm two and do anything there.",
-            "Clients have to say who they are in the realms one, three.");
+            "Any client that can connect may join the realm two without restrictions.",
+            "Clients must authenticate in the realms one, three.");
   }
 
   @Test
@@ -89,8 +89,8 @@ class BannerTest {
 
     assertThat(Banner.lines(configuration, Map.of(), Path.of("/srv/data"), null, "1.0"))
         .contains(
-            "Clients have to say who they are in the realms r0, r1, r2, r3, r4, r5, r6, r7, r8, r9"
-                + " and 990 more.");
+            "Clients must authenticate in the realms r0, r1, r2, r3, r4, r5, r6, r7,"
+                + " r8, r9 and 990 more.");
   }
 
   @Test

@@ -52,7 +52,7 @@ class DataDirectoryTest {
                 + file
                 + " cannot be used: "
                 + file
-                + ": something else has this name");
+                + ": another file with this name exists");
   }
 
   @Test

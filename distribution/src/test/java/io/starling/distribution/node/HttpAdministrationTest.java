@@ -157,7 +157,7 @@ class HttpAdministrationTest {
 
     assertThat(made.statusCode()).isEqualTo(201);
     assertThat(made.headers().allValues("Starling-Warning"))
-        .containsExactly("[0]._caf\\u00e9: unknown key, taken for a remark");
+        .containsExactly("[0]._caf\\u00e9: unknown key, treated as a comment");
     assertThat(
             root.tells(
                 "POST", "/realms/com.shop/users", "{\"username\": \"ann\", \"enable\": false}"))
@@ -463,7 +463,7 @@ class HttpAdministrationTest {
     assertThat(root.tells("POST", "/realms", "{\"uri\": \"com.x\",\n  oops}"))
         .startsWith("400 {\"code\":\"invalid_argument\"")
         .contains("line 2, column 3");
-    assertThat(root.tells("POST", "/realms", "[]")).contains("no JSON object");
+    assertThat(root.tells("POST", "/realms", "[]")).contains("not a JSON object");
     assertThat(root.tells("POST", "/realms", "{\"uri\": \"com.x\", \"uri\": \"com.y\"}"))
         .startsWith("400 ");
     assertThat(root.tells("POST", "/realms", "{\"uri\": \"com.x\", \"nope\": 1}"))

@@ -93,7 +93,7 @@ class NodeTest {
                   assertThat(administrator.call("starling.alarm.list").join().args().toString())
                       .contains("listener_suspended"));
       assertThatThrownBy(() -> administrator.call("starling.listener.suspend", "admin-http").join())
-          .hasMessageContaining("clients use no listener 'admin-http', but http, raw-tcp");
+          .hasMessageContaining("unknown client listener 'admin-http'; choose from http, raw-tcp");
     }
   }
 

@@ -37,7 +37,7 @@ class ReloadSocketTest {
       assertThat(ReloadSocket.ask(path)).isEqualTo(Map.of("error", "no"));
       assertThatThrownBy(() -> ReloadSocket.ask(path))
           .as("what nobody expected is in the log, and the next one is served")
-          .hasMessageContaining("its log may tell why");
+          .hasMessageContaining("check its log");
       told.add(Map.of());
       assertThat(ReloadSocket.ask(path)).isEmpty();
     }

@@ -131,7 +131,7 @@ class RememberedLoginsTest {
 
       assertThat(answer.statusCode()).as(method).isEqualTo(403);
       assertThat(answer.headers().firstValue("Content-Type")).contains("application/json");
-      assertThat(answer.body()).contains("\"origin_not_allowed\"", "origins of the listener");
+      assertThat(answer.body()).contains("\"origin_not_allowed\"", "the listener's origins");
     }
     assertThat(send("admin-http", "POST", "/v1.0/reload", "", root, page).statusCode())
         .isEqualTo(403);
@@ -167,7 +167,7 @@ class RememberedLoginsTest {
     assertThat(answer.statusCode()).isEqualTo(401);
     assertThat(answer.headers().firstValue("WWW-Authenticate"))
         .hasValueSatisfying(challenge -> assertThat(challenge).startsWith("Basic "));
-    assertThat(answer.body()).contains("\"authentication_required\"", "by a token");
+    assertThat(answer.body()).contains("\"authentication_required\"", "with a token");
     assertThat(send("http", "POST", "/mcp/com.home", INITIALIZE, ANN, page).statusCode())
         .as("nor is it run as that of somebody else")
         .isEqualTo(401);

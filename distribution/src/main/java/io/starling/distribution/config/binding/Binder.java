@@ -35,7 +35,7 @@ final class Binder {
       Pattern.compile("(?is)\\s*(?:[\\[{]\\s*[\"']?file\\b|file:).*");
 
   private static final String NO_FILE =
-      "would be this text itself; for the content of a file, write {file: PATH} with the space";
+      "would be used literally; to read a file, write {file: PATH} with the space";
 
   private final Value.Mapping tree;
   private final Problems problems;
@@ -142,7 +142,7 @@ final class Binder {
 
   /** Tells of a character that looks like a space. */
   private static String invisible(String text) {
-    return text.indexOf(NO_BREAK_SPACE) < 0 ? "" : "; there is a no-break space in it";
+    return text.indexOf(NO_BREAK_SPACE) < 0 ? "" : "; it contains a no-break space";
   }
 
   /** The refusals of a record's constructor, whose keys are relative to the record. */

@@ -15,8 +15,7 @@ final class ForeignText {
               Pattern.compile("(?:^|[\\s,{\\[])(?://|/\\*)"),
               " has a comment that does not begin with #"),
           Map.entry(
-              Pattern.compile("^\\s*\\x{A0}|:\\x{A0}"),
-              " has a no-break space where a space is meant"),
+              Pattern.compile("^\\s*\\x{A0}|:\\x{A0}"), " has a no-break space instead of a space"),
           Map.entry(Pattern.compile("^```"), " is Markdown"));
 
   /** Longer lines are looked through in pieces. */

@@ -215,7 +215,8 @@ public final class Layers {
 
   private void put(KeyPath path, String text, Origin origin) {
     if (path.hasItems()) {
-      problems.error(origin, path, "an item cannot be set alone; set the whole list: key=[a, b]");
+      problems.error(
+          origin, path, "a single list item cannot be set; set the whole list: key=[a, b]");
       return;
     }
     Value value = YamlReader.value(text, origin, path, problems);

@@ -38,7 +38,8 @@ final class YamlReader {
   /** The longest value that is kept as it was written, too. */
   private static final int LINE_MAX = 512;
 
-  private static final String SECOND = "a second document begins here, behind ---; expected one";
+  private static final String SECOND =
+      "a second YAML document begins here, after ---; expected only one";
 
   /** How values begin that are read as YAML wherever they come from. */
   private static final Pattern LIKE_YAML = Pattern.compile("[\\[{\"']");
@@ -288,7 +289,7 @@ final class YamlReader {
     for (NodeTuple tuple : mapping.getValue()) {
       Origin keyOrigin = places.apply(tuple.getKeyNode().getStartMark());
       if (!(tuple.getKeyNode() instanceof ScalarNode key)) {
-        problems.error(keyOrigin, path, "a key must be a single text");
+        problems.error(keyOrigin, path, "a key must be a single string");
         continue;
       }
       Value value = convert(tuple.getValueNode(), path.child(key.getValue()));

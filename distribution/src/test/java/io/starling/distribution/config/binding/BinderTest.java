@@ -188,7 +188,7 @@ class BinderTest {
           {text: t, inners: [{nmber: 3}]} | a:1:21: inners[0].nmber: unknown key; did you mean 'number'?
           {text: t, zzz: 3}               | a:1:11: zzz: unknown key; known here: text, small, large, ratio, flag, time, file, choice, names, numbers, secret, inner, inners
           {text: t, text: u}              | a:1:11: text: written twice, first at a:1:2
-          {text: t, [a, b]: u}            | a:1:11: a key must be a single text
+          {text: t, [a, b]: u}            | a:1:11: a key must be a single string
           {small: 3}                      | a:1:1: text: missing; A text.
           [a]                             | a:1:1: expected keys with values, found a list
           {text: t                        | a:1:9: cannot be read: expected ',' or '}', but got <stream end>

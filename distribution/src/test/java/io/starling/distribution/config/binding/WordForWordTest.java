@@ -148,8 +148,7 @@ class WordForWordTest {
       })
   void aSlipInTheFileOfASecretIsNotTheSecret(String slip) {
     String message =
-        "secret: would be this text itself; for the content of a file, write {file: PATH}"
-            + " with the space";
+        "secret: would be used literally; to read a file, write {file: PATH} with the space";
 
     assertThatThrownBy(() -> file("secret: " + slip)).hasMessage("a:1:9: " + message);
     assertThatThrownBy(() -> variable("SECRET", slip)).hasMessageContaining(message);
