@@ -252,6 +252,22 @@ class BridgeBacklogTest {
   }
 
   @Test
+  void aNewEntryKeepsItsStartWhenANarrowerHistoryIsAddedBeforeItConnects() {
+    publish(plant, "com.ok.moved", List.of(-1));
+    String disabled =
+        document("moved", "{'uri': 'com.ok.moved', 'durable': true}")
+            .replace("\"urls\"", "\"enabled\": false, \"urls\"");
+    root.call("starling.bridge.load", disabled).join();
+    publish(plant, "com.ok.moved", numbers(3));
+
+    root.call("starling.history.set", "shop", Map.of("uri", "com.ok.moved", "durable", true))
+        .join();
+    root.call("starling.bridge.resume", "moved").join();
+
+    assertArrives(centre, "com.ok.moved", numbers(3));
+  }
+
+  @Test
   void aLiveEntryOnADurableHistoryGetsAWarning() {
     String implicit = document("live", "{'uri': 'com.ok.live'}");
     String explicit = document("live", "{'uri': 'com.ok.live', 'durable': false}");

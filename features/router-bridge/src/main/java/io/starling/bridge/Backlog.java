@@ -57,6 +57,18 @@ record Backlog(History history, Start start) {
         start == null ? new Start.Earliest() : start);
   }
 
+  /** Finds the position after the events that are stored now; empty if there is no answer. */
+  static CompletableFuture<Optional<String>> end(Router router, Uri realm, DurableEntry entry) {
+    Search search = new Search(_ -> true, 0);
+    Following reading =
+        router.follow(realm, entry.match(), Uri.of(entry.uri()), new Start.Now(), search);
+    return search
+        .beginning
+        .thenApply(place -> Optional.of(place.text()))
+        .completeOnTimeout(Optional.empty(), PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
+        .whenComplete((_, _) -> reading.close());
+  }
+
   /** Finds when the oldest event was published; empty if none is waiting. */
   CompletableFuture<Optional<String>> since(Duration patience) {
     return search(new Search(_ -> true, 1), patience)
@@ -83,6 +95,7 @@ record Backlog(History history, Start start) {
 
   private static final class Search implements EventReader {
 
+    final CompletableFuture<Place> beginning = new CompletableFuture<>();
     final CompletableFuture<Boolean> hasReachedEnd = new CompletableFuture<>();
     private final Predicate<Uri> topics;
     private final long enough;
@@ -118,7 +131,9 @@ record Backlog(History history, Start start) {
     }
 
     @Override
-    public void begins(Place place) {}
+    public void begins(Place place) {
+      beginning.complete(place);
+    }
 
     @Override
     public void missed(long events) {}

@@ -197,10 +197,21 @@ final class BridgeLoader {
       bridges.setPaused(bridge.name(), isPaused);
       return;
     }
-    Instant now = Instant.now();
     Map<String, Map<String, String>> starts = new TreeMap<>();
-    edits.forEach((realm, edit) -> starts.put(realm.text(), edit.starts(now)));
+    edits.forEach(
+        (realm, edit) -> starts.put(realm.text(), edit.starts(entry -> end(realm, entry))));
     starts.values().removeIf(Map::isEmpty);
     bridges.put(new StoredBridge(bridge, isPaused, starts));
+  }
+
+  /**
+   * Returns where a new outgoing entry starts. A position is independent of the nodes' clocks; the
+   * time is used only if the history is missing or does not answer.
+   */
+  private String end(Uri realm, DurableEntry entry) {
+    String now = Instant.now().toString();
+    return LocalHistories.isDurable(node.directory().realm(realm), entry.match(), entry.uri())
+        ? Backlog.end(router.get(), realm, entry).join().orElse(now)
+        : now;
   }
 }

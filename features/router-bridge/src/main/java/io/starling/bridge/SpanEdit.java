@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * What an edit means for the durable entries of one realm. A new entry that is wider or narrower
@@ -21,10 +22,10 @@ record SpanEdit(
   /**
    * Returns where the entries start after the edit, by {@link DurableEntry#key}.
    *
-   * @param now for an outgoing entry without a predecessor. An incoming one is left out, because it
-   *     starts by the remote clock
+   * @param now gives the start of an outgoing entry without a predecessor. An incoming one is left
+   *     out, because it starts by the remote clock
    */
-  Map<String, String> starts(Instant now) {
+  Map<String, String> starts(Function<DurableEntry, String> now) {
     Map<String, String> starts = new TreeMap<>();
     for (DurableEntry entry : after) {
       before.stream()
@@ -34,7 +35,7 @@ record SpanEdit(
           .reduce(SpanEdit::earlier)
           .ifPresent(position -> starts.put(entry.key(), position));
       if (entry.direction() == Direction.OUT) {
-        starts.putIfAbsent(entry.key(), now.toString());
+        starts.computeIfAbsent(entry.key(), _ -> now.apply(entry));
       }
     }
     return starts;
