@@ -54,7 +54,3 @@ class Node(Daemon):
     def arguments(self):
         arguments = [str(COMMAND), 'start', '--node', self.name, '--ready-file', str(self.ready_file)]
         return arguments + self.further + (['--join', self.join] if self.join else [])
-
-    @property
-    def url(self):
-        return f"ws://{self.ready['listeners']['http']}/ws"

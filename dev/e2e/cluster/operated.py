@@ -51,10 +51,6 @@ def cluster(names, **settings):
 
 class OperatedNode(Daemon):
 
-    @property
-    def url(self):
-        return f"ws://{self.ready['listeners']['http']}/ws"
-
     def join(self, realm, user, password=PASSWORD, **connection):
         session = Session(RawSocket(self.address('raw-tcp'), **connection), join=False)
         session.send(HELLO, realm, {'roles': ROLES, 'authid': user, 'authmethods': ['password']})

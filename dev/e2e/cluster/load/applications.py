@@ -6,10 +6,9 @@ import socket
 import threading
 from typing import Any
 
-from wire import ERROR, EVENT, INVOCATION, PUBLISH, PUBLISHED, REGISTER, REGISTERED, SUBSCRIBE, SUBSCRIBED, YIELD, Closed
-
 from load.cluster import Cluster, RefusedError, expect
 from load.ledger import Account, Ledger
+from wire import ERROR, EVENT, INVOCATION, PUBLISH, PUBLISHED, REGISTER, REGISTERED, SUBSCRIBE, SUBSCRIBED, YIELD, Closed
 
 REALM, USER = 'shop', 'app'
 ORDERS = 'com.shop.orders'

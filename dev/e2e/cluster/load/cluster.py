@@ -7,13 +7,12 @@ import os
 import random
 import shutil
 import signal
-import time
 from typing import Any
 
-from daemon import Daemon
+from node import Node, await_converged
 from wire import CALL, HELLO, RESULT, WELCOME, Session, WebSocket
 
-FAKETIME = next(iter(glob.glob('/usr/lib/*/faketime/libfaketimeMT.so.1')), None)
+FAKETIME = next(iter(glob.glob('/usr/lib/*/faketime/libfaketimeMT.so.1')), '')
 DEADLINE = 120  # seconds; generous, since the machine may be busy
 
 ROLES = {
@@ -41,49 +40,49 @@ class Host:
 
     def __init__(self, name: str, **settings: str) -> None:
         self.name = name
-        self.daemon = Daemon(node__name=name, realms=json.dumps([MASTER_REALM]), **settings)
-        self._snapshot = self.daemon.directory / 'snapshot'
+        self.node = Node(config=None, data=None, node__name=name, realms=json.dumps([MASTER_REALM]), **settings)
+        self._snapshot = self.node.directory / 'snapshot'
 
     def is_up(self) -> bool:
-        return self.daemon.process is not None and self.daemon.process.poll() is None
+        return self.node.is_running()
 
     def start(self) -> None:
         if not self.is_up():
-            for listener, address in self.daemon.start().ready['listeners'].items():
-                self.daemon.settings[f'listeners.{listener}.bind'] = address
+            for listener, address in self.node.start().ready['listeners'].items():
+                self.node.settings[f'listeners.{listener}.bind'] = address
 
     def kill(self) -> None:
-        self.daemon.kill()
+        self.node.kill()
 
     def stop(self) -> None:
         """Stops the node in an orderly way."""
-        self.daemon.terminate()
-        self.daemon.wait(DEADLINE)
+        self.node.terminate()
+        self.node.wait(DEADLINE)
 
     def restart_with_clock(self, offset: str | None) -> None:
         """Restarts the node with an offset in libfaketime's notation, such as `+8d`, or with the true time."""
         if self.is_up():
             self.stop()
-        skewed = {'LD_PRELOAD': FAKETIME, 'FAKETIME': offset, 'FAKETIME_DONT_FAKE_MONOTONIC': '1', 'FAKETIME_FORCE_MONOTONIC_FIX': '0'}
-        self.daemon.environment = {**os.environ, **skewed} if offset else None
+        faketime = {'LD_PRELOAD': FAKETIME, 'FAKETIME_DONT_FAKE_MONOTONIC': '1', 'FAKETIME_FORCE_MONOTONIC_FIX': '0'}
+        self.node.environment = {**os.environ, **faketime, 'FAKETIME': offset} if offset else None
         self.start()
 
     def take_snapshot(self) -> None:
         """Copies the data directory while the process is frozen, as a volume snapshot would see it."""
-        self.daemon.process.send_signal(signal.SIGSTOP)
+        self.node.send_signal(signal.SIGSTOP)
         try:
-            os.waitid(os.P_PID, self.daemon.process.pid, os.WSTOPPED)
-            shutil.copytree(self.daemon.data, self._snapshot, ignore=shutil.ignore_patterns('*.sock'))
+            os.waitid(os.P_PID, self.node.pid, os.WSTOPPED)
+            shutil.copytree(self.node.data, self._snapshot, ignore=shutil.ignore_patterns('*.sock'))
         finally:
-            self.daemon.process.send_signal(signal.SIGCONT)
+            self.node.send_signal(signal.SIGCONT)
 
     def restore_snapshot(self) -> None:
-        shutil.rmtree(self.daemon.data)
-        self._snapshot.rename(self.daemon.data)
+        shutil.rmtree(self.node.data)
+        self._snapshot.rename(self.node.data)
 
     def join(self, realm: str, user: str) -> Any:
         """Returns a `wire.Session`."""
-        session = Session(WebSocket(self.daemon.address('http')), join=False)
+        session = Session(WebSocket(self.node.address('http')), join=False)
         try:
             session.send(HELLO, realm, {'roles': ROLES, 'authmethods': ['trust'], 'authid': user})
             expect(session, WELCOME)
@@ -121,7 +120,7 @@ class Cluster:
         first, *others = self.hosts
         first.start()
         for host in others:
-            host.daemon.settings['cluster.join'] = first.daemon.ready['listeners']['cluster']
+            host.node.settings['cluster.join'] = first.node.ready['listeners']['cluster']
         with concurrent.futures.ThreadPoolExecutor() as pool:
             list(pool.map(Host.start, others))
 
@@ -142,8 +141,8 @@ class Cluster:
             if 'force' not in str(refusal):
                 raise
             host.call(procedure, *args, force=True)
-        if len(self.running()) > 2:
-            time.sleep(1)  # A change is acknowledged when two nodes have it. The others follow.
+        if len(self.running()) > 2:  # A change is acknowledged when two nodes have it. The others follow.
+            await_converged(lambda: host.call('cluster.status'), [each.name for each in self.running()])
 
     def rows(self, procedure: str) -> list[dict[str, Any]]:
         """Calls an administrative procedure on every running node, and returns all rows."""
@@ -151,4 +150,4 @@ class Cluster:
 
     def remove(self) -> None:
         for host in self.hosts:
-            host.daemon.__exit__()
+            host.node.remove()

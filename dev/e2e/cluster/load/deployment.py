@@ -97,6 +97,6 @@ class Deployment:
         self.ledger.open(self.bridged)
 
     def load_bridge(self, uri: str, match: str) -> None:
-        url = f"ws://{self.centre.hosts[0].daemon.ready['listeners']['http']}/ws"
+        url = self.centre.hosts[0].node.url
         realm = {'uri': REALM, 'authid': BRIDGE_USER, 'password': BRIDGE_PASSWORD, 'topics': [{'uri': uri, 'match': match, 'durable': True}]}
         self.site.change('bridge.load', {'name': BRIDGE, 'urls': [url], 'realms': [realm]})

@@ -7,11 +7,10 @@ import re
 import time
 from collections.abc import Iterator
 
-from wire import EVENT, SUBSCRIBE, SUBSCRIBED
-
 from load.applications import ORDERS, REALM, USER
 from load.cluster import DEADLINE, expect
 from load.deployment import BRIDGE, CONSUMER, Deployment
+from wire import EVENT, SUBSCRIBE, SUBSCRIBED
 
 POLL_SECONDS = 0.2
 

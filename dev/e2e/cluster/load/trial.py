@@ -38,8 +38,8 @@ def run(seed: int, site_size: int, names: Sequence[str], passes: int = 1) -> int
         return len(deployment.ledger.acknowledged)
     except Exception:
         for host in deployment.site.hosts + deployment.centre.hosts:
-            if host.daemon.process:
-                print(f'--- log of {host.name}\n{host.daemon.log()}')
+            if host.node.process:
+                print(f'--- log of {host.name}\n{host.node.log()}')
         raise
     finally:
         deployment.remove()

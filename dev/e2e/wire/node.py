@@ -1,0 +1,164 @@
+"""A packaged node in its own process. All new Python tests and tools start their nodes with `Node`."""
+
+import contextlib
+import json
+import os
+import pathlib
+import shutil
+import signal
+import subprocess
+import tempfile
+import time
+from collections.abc import Callable, Collection, Mapping
+from typing import Any, Self
+
+SHUTDOWN_DEADLINE = 30
+CONVERGENCE_DEADLINE = 120
+POLL_SECONDS = 0.05
+
+_repository = pathlib.Path(__file__).resolve().parents[3]
+COMMAND = pathlib.Path(os.environ.get('STARLING_HOME', _repository / 'distribution/target/starling')) / 'bin/starling'
+
+
+class Node:
+    """As a context manager, starts the node on entry, and kills it and removes its files on exit.
+
+    `config` is a format string for the configuration file, in which `{directory}` is the node's temporary directory. Without it, the
+    node listens on free loopback ports. Each of the `settings` becomes a `--set` option: `limits__trace_rate=5` sets `limits.trace-rate`.
+    """
+
+    startup_deadline = 180
+    ready: dict[str, Any]
+    """The contents of the ready file, once the node has started."""
+
+    def __init__(self, config: str | None = None, data: pathlib.Path | None = None, **settings: object) -> None:
+        # The path must be short, because the address of a Unix socket is limited to 107 bytes.
+        self.directory = pathlib.Path(tempfile.mkdtemp(prefix='starling-'))
+        self.data = data or self.directory / 'data'
+        self.ready_file = self.directory / 'ready.json'
+        self.log_file = self.directory / 'log.txt'
+        self.settings: dict[str, object] = {
+            'listeners.http.bind': '127.0.0.1:0',
+            'listeners.admin-http.bind': '127.0.0.1:0',
+            'listeners.raw-tcp.bind': '127.0.0.1:0',
+            'listeners.raw-unix.bind': str(self.directory / 'raw.sock'),
+        } if config is None else {}
+        self.settings.update({key.replace('__', '.').replace('_', '-'): value for key, value in settings.items()})
+        self.options: list[str] = []
+        self.config_file: pathlib.Path | None = None
+        if config is not None:
+            self.config_file = self.directory / 'starling.yaml'
+            self.config_file.write_text(config.format(directory=self.directory), encoding='utf-8')
+        # The working directory and the environment are inherited unless they are set before the start.
+        self.home: pathlib.Path | None = None
+        self.environment: Mapping[str, str] | None = None
+        self.process: subprocess.Popen[bytes] | None = None
+
+    def arguments(self) -> list[str]:
+        arguments = [str(COMMAND), 'start', '--data-dir', str(self.data), '--ready-file', str(self.ready_file)]
+        if self.config_file:
+            arguments += ['--config', str(self.config_file)]
+        for key, value in self.settings.items():
+            arguments += ['--set', f'{key}={value}']
+        return arguments + self.options
+
+    def start(self) -> Self:
+        """Starts the node, or restarts it with its data, and waits until it is ready."""
+        self.ready_file.unlink(missing_ok=True)
+        environment = {'STARLING_JAVA_OPTS': os.environ.get('STARLING_E2E_NODE_OPTS', ''), **(self.environment or os.environ)}
+        with open(self.log_file, 'ab') as log:
+            self.process = subprocess.Popen(
+                self.arguments(), cwd=self.home, env=environment, stdin=subprocess.DEVNULL, stdout=log, stderr=subprocess.STDOUT)
+        deadline = time.monotonic() + self.startup_deadline
+        while not self._is_ready():
+            if self.process.poll() is not None:
+                raise AssertionError(f'the daemon ended with {self.process.returncode}:\n{self.log()}')
+            if time.monotonic() > deadline:
+                self.kill()
+                raise AssertionError(f'no ready-file within {self.startup_deadline} s:\n{self.log()}')
+            with contextlib.suppress(subprocess.TimeoutExpired):
+                self.process.wait(POLL_SECONDS)
+        return self
+
+    def _is_ready(self) -> bool:
+        try:
+            self.ready = json.loads(self.ready_file.read_text(encoding='utf-8'))
+        except (FileNotFoundError, json.JSONDecodeError):
+            return False
+        return True
+
+    def is_running(self) -> bool:
+        return self.process is not None and self.process.poll() is None
+
+    def log(self) -> str:
+        """Returns the end of the log."""
+        return self.log_file.read_text(encoding='utf-8', errors='replace')[-4000:]
+
+    def address(self, listener: str) -> tuple[str, int] | str:
+        """Returns a listener's host and port, or the path of its Unix socket."""
+        found: str = self.ready['listeners'][listener]
+        if found.startswith('/'):
+            return found
+        host, port = found.rsplit(':', 1)
+        return host, int(port)
+
+    @property
+    def url(self) -> str:
+        """The WebSocket URL of the listener `http`."""
+        return f"ws://{self.ready['listeners']['http']}/ws"
+
+    @property
+    def pid(self) -> int:
+        return self._started().pid
+
+    def send_signal(self, number: signal.Signals) -> None:
+        self._started().send_signal(number)
+
+    def terminate(self) -> None:
+        self.send_signal(signal.SIGTERM)
+
+    def wait(self, deadline: float = SHUTDOWN_DEADLINE) -> int:
+        """Waits until the node exits, and returns its exit code."""
+        return self._started().wait(deadline)
+
+    def kill(self) -> None:
+        self.send_signal(signal.SIGKILL)
+        self._started().wait(SHUTDOWN_DEADLINE)
+
+    def remove(self) -> None:
+        """Kills the node if it is running, and deletes its temporary directory."""
+        if self.is_running():
+            self.kill()
+        shutil.rmtree(self.directory, ignore_errors=True)
+
+    def _started(self) -> subprocess.Popen[bytes]:
+        assert self.process, 'the node has not been started'
+        return self.process
+
+    def __enter__(self) -> Self:
+        return self.start()
+
+    def __exit__(self, *_: object) -> None:
+        self.remove()
+
+
+def run_command(*arguments: object, deadline: float = 60, **options: Any) -> subprocess.CompletedProcess[str]:
+    """Runs `starling ARGUMENTS`, and returns the finished process with its output. The `options` are passed to `subprocess.run`."""
+    return subprocess.run(
+        [str(COMMAND), *map(str, arguments)], stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=deadline, **options)
+
+
+def await_converged(status: Callable[[], Mapping[str, Any]], names: Collection[str], deadline: float = CONVERGENCE_DEADLINE) -> None:
+    """Waits until the named nodes have stored all administrative changes of one node.
+
+    `status` calls `starling.cluster.status` on the node that made the changes.
+    """
+    end = time.monotonic() + deadline
+    while True:
+        nodes = status()['nodes']
+        lagging = set(names) - {node['name'] for node in nodes if node['self'] or node['behind'] == 0}
+        if not lagging:
+            return
+        if time.monotonic() > end:
+            raise AssertionError(f'{", ".join(sorted(lagging))} did not receive all changes within {deadline} s: {nodes}')
+        time.sleep(POLL_SECONDS)
