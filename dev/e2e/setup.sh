@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Installs what the end-to-end suites need: Debian packages (as root, where apt is) and the npm packages of js/ and of the console.
+# Installs what the linters and the end-to-end suites need: Debian packages (as root, where apt is), tools from conda-forge, and the npm packages of js/ and of the console.
 # `setup.sh engines` brings Docker and Kubernetes, too. Safe to run again. What cannot be installed is said here, and the suites that need it say so again when they run.
 set -euo pipefail
 cd "$(dirname "$0")"
@@ -72,6 +72,7 @@ from_conda_forge() {
 command -v helm >/dev/null || from_conda_forge helm "the chart cannot be tested" kubernetes-helm
 node -e 'process.exit(parseInt(process.versions.node) < 24 ? 1 : 0)' 2>/dev/null ||
   from_conda_forge node24 "the programs of the manual and what agents are served cannot be tried" nodejs=24
+from_conda_forge linters "dev/scripts/lint and lint-packaged skip these linters" ruff=0.16 mypy=2.3 vale=3.13 python=3.11
 
 if [[ ${1:-} == engines ]]; then
   from_conda_forge docker-compose "docker/compose.yaml is not tried with Docker" docker-compose
