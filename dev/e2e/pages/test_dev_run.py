@@ -1,0 +1,92 @@
+"""dev/run lists every benchmark and trial, and starts it."""
+
+import os
+import re
+import runpy
+import shutil
+import subprocess
+
+import pytest
+
+from snippets import ROOT
+
+RUN = ROOT / 'dev/run'
+TOOLS = runpy.run_path(RUN)['TOOLS']
+
+# Only other scripts use these files.
+SUPPORTING = {
+    'bench': {
+        'README.md', 'pom.xml', 'allocations.py', 'cluster_table.py', 'flags_table.py', 'http2-sessions.mjs', 'jmh_table.py', 'node.sh',
+        'plots.py', 'run.sh', 'sessions_table.py', 'table.py'},
+    'scripts': {
+        'AgentLoad.java', 'BrokerAndNodes.java', 'ConsumerTrial.java', 'KafkaTrial.java', 'SteadyLoad.java', 'Strangers.java', 'Tenants.java',
+        'limited-node.sh', 'linters.sh'},
+}
+
+
+def run(*arguments, program=RUN, **options):
+    return subprocess.run([program, *arguments], capture_output=True, text=True, timeout=120, **options)
+
+
+def write_script(path, body):
+    path.parent.mkdir(parents=True, exist_ok=True)
+    path.write_text(f'#!/bin/sh\n{body}\n', encoding='utf-8')
+    path.chmod(0o755)
+
+
+@pytest.fixture
+def copy(tmp_path):
+    """A copy of dev/run in an otherwise empty repository."""
+    (tmp_path / 'dev').mkdir()
+    return shutil.copy(RUN, tmp_path / 'dev')
+
+
+def test_every_script_is_listed():
+    scripts = {
+        f'{folder}/{path.name}' for folder, supporting in SUPPORTING.items() for path in (ROOT / 'dev' / folder).glob('[!.]*')
+        if path.is_file() and path.name not in supporting}
+    assert {tool.file for tool in TOOLS.values()} == scripts, 'add each new script to dev/run, or to SUPPORTING'
+    assert re.findall(r'^  (\S+) +\S', run().stdout, re.MULTILINE) == list(TOOLS)
+
+
+def test_every_script_can_be_started():
+    assert [name for name, tool in TOOLS.items() if tool.path.suffix != '.py' and not os.access(tool.path, os.X_OK)] == []
+
+
+@pytest.mark.parametrize('page', ['CONTRIBUTING.md', 'dev/bench/README.md'])
+def test_pages_use_existing_names(page):
+    names = set(re.findall(r'dev/run ([a-z][a-z-]*)', (ROOT / page).read_text(encoding='utf-8')))
+    assert names
+    assert names <= TOOLS.keys()
+
+
+@pytest.mark.parametrize('name,suggestion', [('durabilty', 'durability'), ('kafka', 'kafka-trial')])
+def test_an_unknown_name_gets_a_suggestion(name, suggestion):
+    refused = run(name)
+    assert refused.returncode == 2
+    assert f"unknown name '{name}'. Did you mean {suggestion}?" in refused.stderr
+
+
+@pytest.mark.parametrize('name,usage', [('kill-daemon', 'dev/scripts/kill-daemon ['), ('start', '[RUNS [JVM_OPTIONS...]]')])
+def test_help_describes_a_script(name, usage):
+    assert usage in run(name, '--help').stdout
+
+
+def test_a_script_gets_the_arguments_and_directory_and_returns_its_exit_code(copy, tmp_path):
+    write_script(tmp_path / 'dev/scripts/jmh', 'printf "%s\\n" "$(pwd -P)" "$@"; exit 7')
+    finished = run('jmh', 'two words', '-f', program=copy, cwd=tmp_path / 'dev')
+    assert finished.stdout.splitlines() == [str((tmp_path / 'dev').resolve()), 'two words', '-f']
+    assert finished.returncode == 7
+
+
+def test_a_script_that_needs_a_jdk_gets_one(copy, tmp_path):
+    write_script(tmp_path / '.mvn/find-jdk.sh', 'echo /opt/jdk')
+    write_script(tmp_path / 'dev/scripts/strangers', 'echo "$JAVA_HOME" "${PATH%%:*}"')
+    assert run('strangers', program=copy).stdout == '/opt/jdk /opt/jdk/bin\n'
+
+
+def test_a_missing_jdk_is_reported(copy, tmp_path):
+    write_script(tmp_path / '.mvn/find-jdk.sh', 'true')
+    refused = run('strangers', program=copy)
+    assert refused.returncode == 2
+    assert 'strangers needs a JDK 25' in refused.stderr
