@@ -10,7 +10,9 @@ import io.starling.settings.UnknownKey;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import io.starling.wamp.uri.UriRule;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -89,6 +91,9 @@ public record ConsumerDocument(
   private static final int WINDOW_WITH_KEY = 100;
   private static final int ATTEMPTS = 10;
 
+  /** The limit for all settings together, in bytes. Every node keeps them in memory. */
+  private static final int SIZE_MAX = 2048;
+
   /** Puts in what is usual. */
   public ConsumerDocument {
     window = window == 0 ? key == null ? 1 : WINDOW_WITH_KEY : window;
@@ -120,7 +125,10 @@ public record ConsumerDocument(
    * there is none. New documents with a mistake are refused. Stored ones run and raise an alarm.
    */
   @Nullable String mistake() {
-    String mistake = mistake("topic", match, topic);
+    String mistake = excessSize();
+    if (mistake == null) {
+      mistake = mistake("topic", match, topic);
+    }
     if (mistake == null) {
       mistake = mistake("procedure", MatchPolicy.EXACT, procedure);
     }
@@ -146,6 +154,26 @@ public record ConsumerDocument(
     return field.equals("topic")
         ? field + ": " + mistake
         : field + ": '" + uri + "' must be one URI, without '*'";
+  }
+
+  /** Returns an error that names the longest setting if the document is too large, or null. */
+  @Nullable String excessSize() {
+    Map<String, Integer> sizes = new LinkedHashMap<>();
+    write().forEach((field, value) -> sizes.put(field, sizeOf(value)));
+    int total = sizes.values().stream().mapToInt(Integer::intValue).sum();
+    if (total <= SIZE_MAX) {
+      return null;
+    }
+    String longest = Collections.max(sizes.entrySet(), Map.Entry.comparingByValue()).getKey();
+    return longest
+        + ": too long; the consumer's settings have "
+        + total
+        + " bytes, and the limit is "
+        + SIZE_MAX;
+  }
+
+  private static int sizeOf(@Nullable Object value) {
+    return value == null ? 0 : value.toString().getBytes(StandardCharsets.UTF_8).length;
   }
 
   /** Returns the parsed {@code start}. */

@@ -261,7 +261,12 @@ final class ConsumerProcedures {
       throw AdminException.invalid("start: " + Start.FORMS);
     }
     Map<String, @Nullable Object> start = Map.of("start", requested);
-    Place position = resolveStart(call.realm(), operable(call).document().with(start));
+    ConsumerDocument document = operable(call).document().with(start);
+    String excess = document.excessSize();
+    if (excess != null) {
+      throw AdminException.invalid(excess);
+    }
+    Place position = resolveStart(call.realm(), document);
     Definition moved =
         change(
             call,
