@@ -2,6 +2,9 @@ package io.starling.router.memory;
 
 import io.starling.router.loop.Stamps;
 import io.starling.router.port.EventLimits;
+import io.starling.router.port.MemoryAccount;
+import io.starling.router.port.MemoryHolder;
+import io.starling.router.port.Reservation;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
@@ -23,12 +26,18 @@ import org.jspecify.annotations.Nullable;
  * <p>In a cluster, what is cleared leaves a mark for a week. Otherwise a node that was away would
  * bring the event back. When there are too many marks, the oldest go.
  *
+ * <p>Events and marks are charged to the memory budget. If it refuses, the oldest marks give way to
+ * events; without such marks, a new event is not retained.
+ *
  * <p>Threads: safe for all; searches take no lock.
  */
 public final class RetainedInMemory implements RetainedEvents {
 
   /** How many marks there may be where few events are retained. */
   private static final int MARKS_MIN = 1_000;
+
+  /** The approximate memory of a mark, without its topic. */
+  private static final int MARK_BYTES = 256;
 
   /** What a part of the answer to another node has at most, but for its last event. */
   private static final int PART_BYTES = 256 << 10;
@@ -50,6 +59,8 @@ public final class RetainedInMemory implements RetainedEvents {
   private volatile long position;
   private volatile int size;
   private volatile long bytes;
+  private long markBytes;
+  private Reservation memory = MemoryAccount.unlimited(MemoryHolder.RETAINED_EVENTS).open();
 
   /** Begins without events, in a realm whose name has not been used before. */
   public RetainedInMemory(EventLimits limits, Stamps stamps) {
@@ -78,6 +89,25 @@ public final class RetainedInMemory implements RetainedEvents {
     listener = other;
   }
 
+  /**
+   * Charges the events to an account from now on. Those that were restored from disk are all kept,
+   * even if they overdraw it.
+   */
+  public void chargeTo(MemoryAccount account) {
+    synchronized (writing) {
+      memory.close();
+      memory = account.open();
+      memory.resize(bytes + markBytes);
+    }
+  }
+
+  /** Returns the memory to the budget, because the realm was deleted. */
+  public void release() {
+    synchronized (writing) {
+      memory.close();
+    }
+  }
+
   @Override
   public long stamp(long unixMillis) {
     return stamps.next(unixMillis);
@@ -94,6 +124,7 @@ public final class RetainedInMemory implements RetainedEvents {
       RetainedEntry entry = RetainedEntry.of(change, position + 1, now);
       List<RetainedEntry> next = RetainedEntry.with(entry, present, stamps.areShared());
       if (!next.contains(entry)) {
+        settleMemory();
         return next.getLast().position();
       }
       boolean fits = hasRoom(present, next);
@@ -104,15 +135,17 @@ public final class RetainedInMemory implements RetainedEvents {
       }
       // Last: who reads the position finds the event.
       position = entry.position();
-      forgetOldestMarks();
+      settleMemory();
       listener.accept(change.topic());
       return fits ? entry.position() : 0;
     }
   }
 
   private boolean hasRoom(List<RetainedEntry> present, List<RetainedEntry> next) {
+    long needed = bytes - bytes(present) + bytes(next);
     return size - events(present) + events(next) <= limits.retained()
-        && bytes - bytes(present) + bytes(next) <= limits.retainedBytes();
+        && needed <= limits.retainedBytes()
+        && (needed <= memory.bytes() || memory.tryResize(needed));
   }
 
   private static int events(List<RetainedEntry> entries) {
@@ -132,9 +165,15 @@ public final class RetainedInMemory implements RetainedEvents {
     return stamps.areShared() ? List.of(RetainedEntry.of(mark, last.position(), now)) : List.of();
   }
 
-  private void forgetOldestMarks() {
+  /** Reserves what is in use now, and forgets the oldest marks if there is no room for them. */
+  private void settleMemory() {
     while (marks.size() > Math.max(MARKS_MIN, limits.retained())) {
       forget(marks.first());
+    }
+    if (bytes + markBytes != memory.bytes() && !memory.tryResize(bytes + markBytes)) {
+      while (marks.size() > MARKS_MIN && bytes + markBytes > memory.bytes()) {
+        forget(marks.first());
+      }
     }
   }
 
@@ -172,6 +211,7 @@ public final class RetainedInMemory implements RetainedEvents {
   private void account(RetainedEntry entry, int number) {
     digest.toggle(entry);
     if (entry.event() == null) {
+      markBytes += (long) number * (MARK_BYTES + entry.topic().byteLength());
       if (number > 0) {
         marks.add(entry);
       } else {
@@ -197,7 +237,7 @@ public final class RetainedInMemory implements RetainedEvents {
       for (List<RetainedEntry> present : matching(match, uri)) {
         cleared += clear(present, stamp, now) ? 1 : 0;
       }
-      forgetOldestMarks();
+      settleMemory();
       return cleared;
     }
   }
@@ -267,6 +307,7 @@ public final class RetainedInMemory implements RetainedEvents {
   public long[] digest(long now) {
     synchronized (writing) {
       forgetOver(now);
+      settleMemory();
       return digest.copy();
     }
   }

@@ -6,7 +6,7 @@ import java.util.Locale;
  * What memory of the {@link MemoryBudget} is used for.
  *
  * <p>Each holder is limited to a percentage of its realm's share. Long-lived holders never wait:
- * they evict their oldest entries when they are refused.
+ * when they are refused, they evict their oldest entries or do not store the new one.
  */
 public enum MemoryHolder {
   /** Parsed HTTP requests and administrative calls; see {@link ValueMemory}. */
@@ -23,6 +23,8 @@ public enum MemoryHolder {
   TRACES(25),
   /** Events in histories that are not durable. */
   HISTORIES(70),
+  /** Retained events, and the markers that tell other nodes about removed ones. */
+  RETAINED_EVENTS(45),
   /** The deduplication ids ({@code x_id}) of recent publications. */
   DEDUPLICATION_IDS(30);
 
@@ -39,7 +41,7 @@ public enum MemoryHolder {
 
   /** Returns whether the holder keeps its memory indefinitely, not just while it works. */
   boolean isLongLived() {
-    return this == HISTORIES || this == DEDUPLICATION_IDS;
+    return this == HISTORIES || this == RETAINED_EVENTS || this == DEDUPLICATION_IDS;
   }
 
   /** Returns how many bytes of a realm's share this holder may use. */

@@ -40,7 +40,7 @@ public final class Realm {
   private final RoutingIds ids;
   private final Topics topics;
   private final Procedures procedures;
-  private final RetainedEvents retained;
+  private final RetainedInMemory retained;
   private final Histories histories;
   private final NamedPublications named;
   private final DetachedSessions detached;
@@ -54,7 +54,7 @@ public final class Realm {
    *
    * @param nodes the other nodes
    * @param storage keeps the events that outlive the node
-   * @param budget is charged with in-memory histories and deduplication ids
+   * @param budget is charged with in-memory histories, retained events and deduplication ids
    * @param key makes the ids of subscriptions and registrations; asked for at the first one
    * @param loops the number of loops
    * @param now the present time
@@ -89,6 +89,7 @@ public final class Realm {
         new RetainedInMemory(
             limits.events(), stamps, storage.retained().incarnation(settings.uri()));
     events.tell(storage.retained().open(settings.uri(), events, now));
+    events.chargeTo(budget.account(settings.uri(), MemoryHolder.RETAINED_EVENTS));
     this.retained = events;
     this.detached = new DetachedSessions(limits.resume());
     this.quota = new RealmQuota(loops, now);
@@ -100,6 +101,7 @@ public final class Realm {
   /** Returns the realm's memory to the budget, because the realm was deleted. */
   public void release() {
     histories.release();
+    retained.release();
     named.close();
   }
 

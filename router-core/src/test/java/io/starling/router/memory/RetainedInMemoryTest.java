@@ -7,6 +7,8 @@ import io.starling.router.loop.Stamps;
 import io.starling.router.memory.RetainedEvents.Change;
 import io.starling.router.memory.RetainedEvents.Part;
 import io.starling.router.port.EventLimits;
+import io.starling.router.port.MemoryBudget;
+import io.starling.router.port.MemoryHolder;
 import io.starling.router.port.RemoteNode;
 import io.starling.router.port.RemoteRoutes;
 import io.starling.router.port.Route;
@@ -222,6 +224,58 @@ class RetainedInMemoryTest {
     assertThat(node.changes(Uri.of("com.t1999"), 3_000)).isEmpty();
     assertThat(node.changes(Uri.of("com.t2000"), 3_000)).hasSize(1);
     assertThat(node.changes(Uri.of("com.t2999"), 3_000)).hasSize(1);
+  }
+
+  private static void fill(RetainedInMemory realm, int topics) {
+    for (int i = 0; i < topics; i++) {
+      realm.put(event(Uri.of("com.t" + i), realm.stamp(0), Receivers.ALL), 0);
+    }
+  }
+
+  private static RetainedInMemory charged(MemoryBudget budget, String realm) {
+    RetainedInMemory events = node(1, EventLimits.DEFAULT);
+    events.chargeTo(budget.account(Uri.of(realm), MemoryHolder.RETAINED_EVENTS));
+    return events;
+  }
+
+  @Test
+  void realmsTogetherStayWithinTheBudgetAndEachGetsAShare() {
+    MemoryBudget budget = new MemoryBudget(1 << 20, 1 << 20);
+    long held = 0;
+    for (int i = 0; i < 5; i++) {
+      RetainedInMemory realm = charged(budget, "realm" + i);
+      fill(realm, 3_000);
+      assertThat(realm.size()).isBetween(1, 2_999);
+      held += realm.bytes();
+    }
+
+    assertThat(budget.used()).isBetween(held, budget.size() / 4 * 3);
+  }
+
+  @Test
+  void marksOfRefusedEventsAreBoundedByTheBudget() {
+    RetainedInMemory realm = charged(new MemoryBudget(1 << 20, 1 << 20), "shop");
+
+    fill(realm, 4_000);
+
+    assertThat(realm.missing(new long[0], null, 0).changes())
+        .filteredOn(change -> change.event() == null)
+        .hasSize(1_000);
+  }
+
+  @Test
+  void restoredEventsAboveTheShareAreKeptAndCanBeUpdated() {
+    MemoryBudget budget = new MemoryBudget(1 << 20, 1 << 20);
+    RetainedInMemory realm = node(1, EventLimits.DEFAULT);
+    fill(realm, 3_000);
+
+    realm.chargeTo(budget.account(Uri.of("shop"), MemoryHolder.RETAINED_EVENTS));
+    fill(realm, 3_001);
+
+    assertThat(realm.size()).isEqualTo(3_000);
+    realm.clear(MatchPolicy.PREFIX, ALL, realm.stamp(0), 0);
+    realm.release();
+    assertThat(budget.used()).isZero();
   }
 
   /** A node that knows its tag and nobody else. */

@@ -48,6 +48,20 @@ class MemoryBudgetScenarioTest extends ScenarioTest {
   }
 
   @Test
+  void retainedEventsAreChargedUntilTheirRealmIsDeleted() {
+    play("A joins history\nA -> [16, 1, {'retain': true}, 'com.temperature', [21]]");
+    assertThat(used()).isPositive();
+
+    scenario().removeRealm(HISTORY);
+    GoodbyeNotice notice = GoodbyeNotice.of(WampUris.CLOSE_REALM, "deleted");
+    scenario().cluster().forEachRouter(router -> router.closeRealm(HISTORY, notice));
+    scenario().cluster().run();
+
+    play("A <- [6, ...]");
+    assertThat(used()).isZero();
+  }
+
+  @Test
   void aDeletedRealmReturnsItsMemory() {
     play("A joins history as ann/user\nA -> [16, 1, {'x_id': 1}, 'com.log', ['event']]");
     assertThat(scenario().values().budget().usage()).hasSize(2);
