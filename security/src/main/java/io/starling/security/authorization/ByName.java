@@ -42,8 +42,13 @@ public final class ByName {
 
   /** Returns whether a grant that names a procedure, and no other one, lets somebody call it. */
   public static boolean isCallGranted(Realm realm, Rights rights, Uri procedure) {
-    Policy.Subject subject = Subjects.of(realm, exactly(realm, procedure), rights);
-    return subject != null && subject.allows(Permission.CALL, procedure, MatchPolicy.EXACT);
+    return isGranted(realm, rights, Permission.CALL, procedure);
+  }
+
+  /** Returns whether a grant on exactly this URI gives the permission. */
+  public static boolean isGranted(Realm realm, Rights rights, String permission, Uri uri) {
+    Policy.Subject subject = Subjects.of(realm, exactly(realm, uri), rights);
+    return subject != null && subject.allows(permission, uri, MatchPolicy.EXACT);
   }
 
   /**

@@ -202,7 +202,7 @@ final class ConsumerProcedures {
           procedure
               + " is not protected against forged events, because "
               + saved.creator().name()
-              + " may not register it");
+              + " has no grant of wamp.register on exactly that URI");
     }
   }
 

@@ -8,6 +8,7 @@ import io.starling.security.authentication.Roles;
 import io.starling.security.authorization.ByName;
 import io.starling.security.directory.Realm;
 import io.starling.security.directory.SecurityDirectory;
+import io.starling.security.model.Permission;
 import io.starling.security.model.User;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
@@ -74,13 +75,22 @@ final class CreatorRights {
 
   /**
    * Returns whether the consumer may keep others from calling its procedure. A user's consumer may
-   * only if the user could provide the procedure, and no other creator has protected it.
+   * only if the procedure is the user's to protect, and no other creator has protected it.
    */
   boolean mayProtect() {
     return definition.creator().kind() == Definition.Creator.Kind.ADMINISTRATOR
-        || (definitions.rivalOf(definition) == null
-            && missing(Action.REGISTER, definition.document().procedure(), MatchPolicy.EXACT)
-                == null);
+        || (definitions.rivalOf(definition) == null && ownsProcedure());
+  }
+
+  /** A pattern grant is not enough, because it can also cover other services' procedures. */
+  private boolean ownsProcedure() {
+    Uri procedure = definition.document().procedure();
+    Realm realm = directory.realm(definition.realm());
+    return realm != null
+        && grants.allow(rights, Action.REGISTER, procedure, MatchPolicy.EXACT)
+        && (grants.allowEverything()
+            || grants.isAdministrator(rights)
+            || ByName.isGranted(realm, rights, Permission.REGISTER, procedure));
   }
 
   private Decision decision() {

@@ -39,6 +39,7 @@ final class ConsumerNode implements AutoCloseable {
           grants:
             - {permissions: [wamp.subscribe, wamp.call, wamp.publish], uri: com., match: prefix, roles: all}
             - {permissions: [wamp.register], uri: com., match: prefix, roles: [ann, anonymous]}
+            - {permissions: [wamp.register], uri: com.billing.on_sold, roles: [ann]}
             - {permissions: [wamp.call], uri: starling.consumer., match: prefix, roles: [ann, eve]}
           sources: [{usernames: all, authmethod: anonymous, cidr: 0.0.0.0/0}, {usernames: all, authmethod: wampcra, cidr: 0.0.0.0/0}]
       """;

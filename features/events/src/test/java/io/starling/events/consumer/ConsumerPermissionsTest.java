@@ -99,7 +99,27 @@ class ConsumerPermissionsTest {
 
     assertThat(SmallNode.outcome(shop.join(), PROCEDURE)).startsWith("done");
     assertThat(shop.get("billing")).containsEntry("protected", false);
-    assertThat(created.kwargs().get("warnings").toString()).contains("eve may not register it");
+    assertThat(created.kwargs().get("warnings").toString())
+        .contains("eve has no grant of wamp.register on exactly that URI");
+  }
+
+  @Test
+  void aWideRegisterGrantDoesNotLockCallersOutOfAnotherServicesProcedure() {
+    shop.join().register("com.payments.charge", _ -> null).join();
+
+    call(shop.joinAs("ann"), "create", billing("procedure", "com.payments.charge"));
+
+    assertThat(SmallNode.outcome(shop.join(), "com.payments.charge")).startsWith("done");
+    assertThat(shop.get("billing")).containsEntry("protected", false);
+  }
+
+  @Test
+  void aRealmsAdministratorProtectsAProcedureWithoutAnExactGrant() {
+    grantCall("ann", "starling.user.update");
+
+    shop.create("procedure", "com.payments.charge");
+
+    assertThat(shop.get("billing")).containsEntry("protected", true);
   }
 
   @Test
