@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -104,6 +105,19 @@ class SavedPositionsTest {
 
     assertReceives(afterReading, 9, 15);
     assertReceives(withoutReading, 9, 15);
+  }
+
+  @Test
+  void aReaderThatSavedATimeSkipsNothingWhenANarrowerHistoryIsAdded() throws IOException {
+    String saved = Instant.now().minusSeconds(60).toString();
+    start("live", WIDE);
+    publish(1, 3);
+    stop();
+
+    start("live", WIDE, NARROW);
+    publish(4, 5);
+
+    assertReceives(saved, 1, 5);
   }
 
   @Test

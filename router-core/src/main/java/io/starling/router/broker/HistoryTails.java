@@ -8,6 +8,8 @@ import io.starling.router.meta.MetaProcedures;
 import io.starling.router.meta.Refusal;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -16,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -93,6 +96,13 @@ final class HistoryTails {
             then.accept(of(history), identified.hasHistory() ? new Start.After(identified) : start);
           }
         };
+    Place time = timeOf(start);
+    List<HistoryPages> covering = time == null ? List.of() : covering(match, uri);
+    if (time != null && covering.size() > 1) {
+      Predicate<Uri> isWanted = topic -> TopicMatch.matches(match, uri, topic);
+      new EarliestHistory(time, isWanted, covering, choose, otherwise).choose();
+      return;
+    }
     boolean isAmbiguous = !place.hasHistory() && !place.numbers().isEmpty();
     List<History> candidates = isAmbiguous ? overlapping(match, uri) : List.of();
     if (candidates.size() > 1) {
@@ -100,6 +110,30 @@ final class HistoryTails {
     } else {
       choose.accept(place);
     }
+  }
+
+  /** Returns a start that is only a time as a position; null for any other start. */
+  private static @Nullable Place timeOf(Start start) {
+    return switch (start) {
+      case Start.Since(Instant time) -> Place.at(time.toEpochMilli());
+      case Start.After(Place place)
+          when !place.hasHistory() && place.numbers().isEmpty() && place.since() > 0 ->
+          place;
+      default -> null;
+    };
+  }
+
+  /** Returns the histories that cover a subscription, the closest first. */
+  private List<HistoryPages> covering(MatchPolicy match, Uri uri) {
+    List<History> left = new ArrayList<>(isClosed ? List.of() : histories.numbered());
+    List<HistoryPages> covering = new ArrayList<>();
+    History next = TopicMatch.closest(left, match, uri);
+    while (next != null) {
+      covering.add(of(next).pages());
+      left.remove(next);
+      next = TopicMatch.closest(left, match, uri);
+    }
+    return covering;
   }
 
   /** Returns the histories that cover a subscription or are covered by it, the narrowest first. */
