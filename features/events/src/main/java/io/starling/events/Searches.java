@@ -71,6 +71,11 @@ record Searches(EventFiles files, HistorySettings bounds) {
     if (mark == null || isLaggingReplica || log.number(mark.publication()) != 0) {
       return place;
     }
+    Mark present = mark(log, place.of(log.sequence()));
+    if (present != null && present.unixMillis() < mark.unixMillis()) {
+      // The clock was set back too, so no time separates the new events from the restored ones.
+      return place.with(log.sequence(), log.oldest() - 1);
+    }
     long later = log.behind(Place.at(mark.unixMillis() + 1), false, 1, 0).from();
     boolean isPassed = later <= Math.min(place.of(log.sequence()), log.latest());
     return isPassed ? place.with(log.sequence(), later - 1) : place;

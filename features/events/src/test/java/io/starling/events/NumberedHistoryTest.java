@@ -248,4 +248,15 @@ class NumberedHistoryTest {
     return EventLog.open(
         FileDisk.open(files), Uri.of("realm1"), bounds, JournalKeys.NONE, EventLog.Numbers.OWN);
   }
+
+  @Test
+  void aRestoredLogIsDetectedEvenIfTheClockWasSetBackToo() {
+    one.add(1, 5);
+    EventPage page = next(Place.START, true, one.history);
+    long sequence = page.events().getFirst().sequence();
+    // Before the restore, number 4 was another event, published after all that are here now.
+    Place saved = page.start().with(sequence, 4, new Place.Mark(99, START + 99));
+
+    assertThat(read(saved, one.history)).containsExactly(1L, 2L, 3L, 4L, 5L);
+  }
 }
