@@ -104,7 +104,8 @@ public record EventPage(Place start, List<PlacedEvent> events, long missed) {
     void add(List<EventRun> logs) {
       EventRun next = logs.stream().min(BEST).orElseThrow();
       long sequence = next.sequence();
-      long gap = start.has(sequence) ? next.from() - start.of(sequence) - 1 : 0;
+      boolean isOwed = start.has(sequence) || start.scope().isComplete();
+      long gap = isOwed ? next.from() - start.of(sequence) - 1 : 0;
       if (gap > 0 && !isWhole && logs.stream().noneMatch(EventRun::isOwn)) {
         return; // Who has written them is away, and may have them.
       }

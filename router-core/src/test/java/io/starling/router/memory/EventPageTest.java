@@ -134,4 +134,12 @@ class EventPageTest {
     assertThat(page.start().of(ANN)).isEqualTo(2);
     assertThat(page.missed()).isEqualTo(2);
   }
+
+  @Test
+  void expiredEventsOfANodeThatJoinedAfterTheReaderBeganAreMissed() {
+    List<EventRun> runs = List.of(own(ANN, 4, 4, 40L));
+
+    assertThat(EventPage.of(Place.START.completed(), runs, true).missed()).isEqualTo(3);
+    assertThat(EventPage.of(Place.START, runs, true).missed()).isZero();
+  }
 }
