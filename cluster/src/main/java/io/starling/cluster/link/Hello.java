@@ -86,6 +86,11 @@ record Hello(
       return max >= KNOWS_HISTORY_GENERATIONS;
     }
 
+    /** Returns whether a node that speaks these reads the realm incarnation of retained events. */
+    boolean checkIncarnations() {
+      return max >= KNOWS_HISTORY_GENERATIONS;
+    }
+
     /** Returns whether a node that speaks these exchanges replacements for damaged events. */
     boolean replaceDamagedEvents() {
       return max >= REPLACES_DAMAGED_EVENTS;

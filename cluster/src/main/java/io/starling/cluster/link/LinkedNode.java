@@ -5,11 +5,14 @@ import io.starling.cluster.port.ClusterCounter;
 import io.starling.router.port.NodeMessage;
 import io.starling.router.port.NodeMessage.Published;
 import io.starling.router.port.RemoteNode;
+import io.starling.router.port.Retained;
 import io.starling.transport.link.Flushable;
 import io.starling.transport.link.NettyLoop;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Another node, as the router sees it: for as long as one link to it works.
@@ -162,9 +165,9 @@ final class LinkedNode implements RemoteNode {
 
   /** Returns an event without what a node with an older program does not understand. */
   private Published understood(Published event) {
-    boolean isRetained = event.retained() != null && versions.keepEvents();
+    Retained retained = event.retained() == null ? null : understood(event.retained());
     boolean isAwaited = event.awaited() != null && versions.awaitSubscribers();
-    return isRetained == (event.retained() != null) && isAwaited == (event.awaited() != null)
+    return Objects.equals(retained, event.retained()) && isAwaited == (event.awaited() != null)
         ? event
         : new Published(
             event.realm(),
@@ -172,9 +175,16 @@ final class LinkedNode implements RemoteNode {
             event.topic(),
             event.receivers(),
             event.told(),
-            isRetained ? event.retained() : null,
+            retained,
             isAwaited ? event.awaited() : null,
             event.payload());
+  }
+
+  private @Nullable Retained understood(Retained retained) {
+    if (!versions.keepEvents()) {
+      return null;
+    }
+    return versions.checkIncarnations() ? retained : retained.withIncarnation(Retained.UNKNOWN);
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.starling.cluster.wire;
 
 import static io.starling.cluster.wire.Frames.AWAITED;
 import static io.starling.cluster.wire.Frames.ERROR;
+import static io.starling.cluster.wire.Frames.INCARNATION;
 import static io.starling.cluster.wire.Frames.INTERRUPT;
 import static io.starling.cluster.wire.Frames.MORE;
 import static io.starling.cluster.wire.Frames.NEWS;
@@ -196,10 +197,14 @@ public final class LaneWriter {
       ToldCodec.write(m.told(), frame);
     }
     if (retained != null) {
-      frame.octet(flag(NEWS, retained.isNews()));
+      boolean hasIncarnation = retained.incarnation() != Retained.UNKNOWN;
+      frame.octet(flag(NEWS, retained.isNews()) | flag(INCARNATION, hasIncarnation));
       frame.id(retained.stamp());
       frame.varint(retained.millis());
       frame.varint(retained.publisher());
+      if (hasIncarnation) {
+        frame.varint(retained.incarnation());
+      }
     }
     if (ingressWait != null) {
       frame.varint(ingressWait.intake());

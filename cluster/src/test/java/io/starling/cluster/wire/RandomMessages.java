@@ -61,7 +61,14 @@ final class RandomMessages {
               uri(),
               receivers(),
               told(),
-              maybe(() -> new Retained(number(), number(), id(), random.nextBoolean())),
+              maybe(
+                  () ->
+                      new Retained(
+                          number(),
+                          number(),
+                          id(),
+                          random.nextBoolean(),
+                          random.nextInt(Retained.UNKNOWN, 300))),
               maybe(() -> new IngressWait(number(), number())),
               payload());
       case 1 ->

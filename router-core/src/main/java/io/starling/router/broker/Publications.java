@@ -325,6 +325,9 @@ final class Publications implements MetaEvents {
       deliveries.receive(publication, 0, false);
       return;
     }
+    if (!how.mayBelongTo(retained.incarnation())) {
+      return; // The event belongs to another realm of this name, which has no receivers here.
+    }
     long before = retained.position();
     long millis = Retention.millis(how, limits.events().retainedTime());
     long position = retain(publication.kept(), how, millis);
@@ -408,7 +411,8 @@ final class Publications implements MetaEvents {
         retained.stamp(loop.unixMillis()),
         Retention.millis(options.attributes(), limits.events().retainedTime()),
         excluded,
-        true);
+        true,
+        retained.incarnation());
   }
 
   // ---------------------------------------------------------------- events of the router's own

@@ -229,13 +229,13 @@ final class MemoryExchange {
     }
     List<Object> arguments = loop.nodeArguments(asked.payload());
     if (isOfAnotherIncarnation(arguments, realm)) {
-      tell(from, asked.realm(), new Part(List.of(), null), asked.question());
+      tell(from, realm, new Part(List.of(), null), asked.question());
       return true;
     }
     long[] digest = ((List<?>) arguments.get(0)).stream().mapToLong(part -> (Long) part).toArray();
     String after = (String) arguments.get(1);
     Part part = realm.retained().missing(digest, after == null ? null : Uri.of(after), loop.now());
-    tell(from, asked.realm(), part, asked.question());
+    tell(from, realm, part, asked.question());
     return true;
   }
 
@@ -258,14 +258,16 @@ final class MemoryExchange {
     return Payload.of(summaries, Map.of());
   }
 
-  private void tell(RemoteNode to, Uri realm, Part part, long question) {
+  private void tell(RemoteNode to, LocalRealm realm, Part part, long question) {
+    Uri name = realm.settings().uri();
+    int incarnation = realm.retained().incarnation();
     List<List<Object>> marks = new ArrayList<>();
     for (Change change : part.changes()) {
       KeptEvent event = change.event();
       if (event == null) {
         marks.add(List.of(change.topic(), change.stamp(), millis(change)));
       } else {
-        to.send(loop.index(), event.toNodes(realm, change.stamp(), millis(change)));
+        to.send(loop.index(), event.toNodes(name, incarnation, change.stamp(), millis(change)));
       }
     }
     to.send(loop.index(), new Replied(question, null, Payload.of(marks, part.next())));

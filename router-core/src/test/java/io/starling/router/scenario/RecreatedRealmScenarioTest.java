@@ -106,4 +106,33 @@ class RecreatedRealmScenarioTest extends ScriptedTest {
         E <- [50, 1, {}, [['com.new']]]
         """);
   }
+
+  @Test
+  void aNodeThatStillHasTheDeletedRealmCannotChangeTheRetainedEventsOfTheNewOne() {
+    int nodes = scenario().cluster().nodes();
+    for (int node = 0; node < nodes; node++) {
+      storages.add(new Storage());
+      scenario().cluster().router(node).router().keepHistories(storages.getLast());
+    }
+    play(
+        """
+        A joins
+        B joins
+        """);
+    recreateOn(1);
+    play(
+        """
+        A <- [6, *, 'wamp.close.close_realm']
+        D connects to node 1
+        D joins
+        D -> [16, 1, {'retain': true}, 'com.new', ['mine']]
+        B -> [16, 1, {'retain': true}, 'com.old', ['secret']]
+        D -> [48, 2, {}, 'starling.retained.list', ['com.', {'match': 'prefix'}]]
+        D <- [50, 2, {}, [['com.new']]]
+        B -> [48, 2, {}, 'starling.retained.clear', ['com.', {'match': 'prefix'}]]
+        B <- [50, 2, {}, [1]]
+        D -> [48, 3, {}, 'starling.retained.list', ['com.', {'match': 'prefix'}]]
+        D <- [50, 3, {}, [['com.new']]]
+        """);
+  }
 }
