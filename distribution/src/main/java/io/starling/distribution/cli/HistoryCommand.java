@@ -117,8 +117,15 @@ final class HistoryCommand {
   }
 
   @Command(name = "delete", description = "Deletes a history with its events.")
-  int delete(@Mixin AdminOptions admin, @Mixin Said history) {
-    return admin.run("history.delete", history.name());
+  int delete(
+      @Mixin AdminOptions admin,
+      @Mixin Said history,
+      @Option(
+              names = "--force",
+              description = "Deletes it even if consumers or bridges lose unread events.")
+          boolean force) {
+    return admin.run(
+        "history.delete", history.name(), AdminOptions.given("force", force ? true : null));
   }
 
   @Command(

@@ -2,7 +2,9 @@ package io.starling.distribution.node;
 
 import io.starling.administration.AdminProcedure;
 import io.starling.administration.feature.Condition;
+import io.starling.administration.feature.DurableLoss;
 import io.starling.administration.feature.Feature;
+import io.starling.administration.feature.HistoryReader;
 import io.starling.administration.feature.ProtectedProcedures;
 import io.starling.router.Router;
 import io.starling.router.memory.HistoryStorage;
@@ -76,6 +78,16 @@ final class Features implements Feature {
     return all.stream()
         .map(Feature::protectedProcedures)
         .reduce(ProtectedProcedures.NONE, ProtectedProcedures::and);
+  }
+
+  @Override
+  public List<HistoryReader> historyReaders(Uri realm) {
+    return all.stream().flatMap(feature -> feature.historyReaders(realm).stream()).toList();
+  }
+
+  @Override
+  public List<DurableLoss> durableLosses() {
+    return all.stream().flatMap(feature -> feature.durableLosses().stream()).toList();
   }
 
   @Override

@@ -115,4 +115,32 @@ class HistoryLifecycleTest {
       assertThat(root.call(forced).join().args()).singleElement().extracting("name").isEqualTo("a");
     }
   }
+
+  @Test
+  void eventsThatANodeAcknowledgesBeforeItLearnsOfTheDeletionAreReported() throws IOException {
+    try (TestNode one = TestNode.start(first, REALMS, TestNode.clustered("a"))) {
+      setHistory(root(one), 1);
+      try (TestNode other = TestNode.start(second, REALMS, TestNode.joining("b", one))) {
+        publish(other, "before");
+      }
+      root(one).call("starling.history.delete", "shop", TOPIC).join();
+    }
+    try (TestNode alone = TestNode.start(second, REALMS, TestNode.clustered("b"))) {
+      publish(alone, "after");
+    }
+
+    try (TestNode one = TestNode.start(first, REALMS, TestNode.clustered("a"));
+        TestNode other = TestNode.start(second, REALMS, TestNode.joining("b", one))) {
+      WampClient root = root(other);
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .untilAsserted(
+              () -> {
+                assertThat(root.call("starling.alarm.list").join().value().toString())
+                    .contains("events_deleted_late", "(1 lost)");
+                assertThat(root.call("starling.why.dropped").join().value().toString())
+                    .contains("node=b", "cause=history_deleted", "number=1");
+              });
+    }
+  }
 }

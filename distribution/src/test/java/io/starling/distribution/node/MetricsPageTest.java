@@ -66,6 +66,7 @@ class MetricsPageTest {
         new TreeSet<>(
             List.of(
                 "starling_alarm name, subject",
+                "starling_events_deleted_late realm",
                 "starling_events_queued_bytes",
                 "starling_consumer_done realm",
                 "starling_consumer_failed realm",

@@ -2,6 +2,7 @@ package io.starling.events;
 
 import io.starling.administration.feature.Condition;
 import io.starling.administration.feature.Condition.Severity;
+import io.starling.administration.feature.DurableLoss;
 import io.starling.administration.feature.Feature;
 import io.starling.administration.feature.FeatureContext;
 import io.starling.events.EventStorage.Name;
@@ -35,6 +36,7 @@ public final class EventFeature implements Feature {
   private final EventStorage storage;
   private final String folder;
   private final HistoryChecks checks;
+  private final LateEvents late;
 
   /**
    * Makes the feature of a node, and reads the retained events.
@@ -44,6 +46,7 @@ public final class EventFeature implements Feature {
   public EventFeature(
       EventSettings settings, FeatureContext node, Function<Name, List<Place>> readers) {
     this.directory = node.directory();
+    this.late = new LateEvents(node.name(), node.secrets());
     this.storage =
         new EventStorage(
             node.data().resolve(FOLDER),
@@ -59,6 +62,11 @@ public final class EventFeature implements Feature {
               @Override
               public List<Place> readers(Name history) {
                 return readers.apply(history);
+              }
+
+              @Override
+              public void deletedLate(Name history, long events) {
+                late.add(history, events);
               }
             });
     this.folder = node.data().resolve(FOLDER).toString();
@@ -120,6 +128,7 @@ public final class EventFeature implements Feature {
     return List.of(
         new Condition("events_unwritten", Severity.CRITICAL, storage::troubles),
         new Condition("event_copies_missing", Severity.WARNING, storage::copiesMissing),
+        new Condition("events_deleted_late", Severity.WARNING, late::recent),
         new Condition("history_full", Severity.CRITICAL, storage::full),
         new Condition(
             "events_without_room",
@@ -135,7 +144,14 @@ public final class EventFeature implements Feature {
 
   @Override
   public List<Measure> measures() {
-    return List.of(new Measure("starling.events.queued.bytes", Map.of(), storage.queued()));
+    List<Measure> all = new ArrayList<>(late.measures());
+    all.add(new Measure("starling.events.queued.bytes", Map.of(), storage.queued()));
+    return all;
+  }
+
+  @Override
+  public List<DurableLoss> durableLosses() {
+    return late.losses();
   }
 
   @Override

@@ -42,6 +42,7 @@ final class EventFiles {
   private final Uri realm;
   private final JournalKeys keys;
   private final Supplier<List<Place>> readers;
+  private final Generations.Inspection deleted;
   private final OwnSequence ownSequence;
 
   /** Several nodes may send the same events at once. Taken before the lock of this. */
@@ -62,6 +63,7 @@ final class EventFiles {
    *
    * @param generation of the history
    * @param readers see {@link HistoryContext#readers}
+   * @param deleted is shown the events of older generations
    */
   EventFiles(
       Path folder,
@@ -69,7 +71,9 @@ final class EventFiles {
       Uri realm,
       JournalKeys keys,
       long generation,
-      Supplier<List<Place>> readers) {
+      Supplier<List<Place>> readers,
+      Generations.Inspection deleted) {
+    this.deleted = deleted;
     this.readers = readers;
     this.folder = folder;
     this.work = work;
@@ -99,7 +103,7 @@ final class EventFiles {
     if (!isPrepared || next != generation) {
       requireGoingOn();
       close();
-      work.generations().enter(folder, next);
+      work.generations().enter(folder, next, deleted);
       generation = next;
       isPrepared = true;
     }

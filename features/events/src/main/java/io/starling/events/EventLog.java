@@ -298,6 +298,11 @@ final class EventLog implements Closeable {
     return place.has(sequence) ? place.of(sequence) + 1 : journal.since(place.newSequencesSince());
   }
 
+  /** Returns how many events were published at or after a time. */
+  long countSince(long unixMillis) throws IOException {
+    return latest() + 1 - journal.since(unixMillis);
+  }
+
   /** Returns how many events are held for readers. */
   long unread() {
     return Math.max(0, journal.last() - Math.max(held, journal.first()) + 1);

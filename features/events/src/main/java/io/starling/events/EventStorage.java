@@ -1,10 +1,12 @@
 package io.starling.events;
 
+import io.starling.events.EventLog.Numbers;
 import io.starling.router.loop.Stamps;
 import io.starling.router.memory.EventHistory;
 import io.starling.router.memory.HistoryStorage;
 import io.starling.router.memory.RetainedStorage;
 import io.starling.router.port.HistorySettings;
+import io.starling.router.port.HistorySettings.MissingCopies;
 import io.starling.router.port.RemoteNode;
 import io.starling.security.durable.HistoryGeneration;
 import io.starling.store.log.JournalKeys;
@@ -124,7 +126,8 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
                   realm,
                   keys,
                   generations.getOrDefault(name, 0L),
-                  () -> context.readers(name));
+                  () -> context.readers(name),
+                  lateEventsOf(name));
           Incarnation incarnation =
               new Incarnation(context.incarnation(realm), files::generation, this::hasOlderPeer);
           OtherNodes others = new OtherNodes(name, incarnation, files);
@@ -361,13 +364,34 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
 
   private void deleteOlder(Name history, long generation) {
     try {
-      work.generations().deleteOlder(folders.of(history), generation);
+      work.generations().deleteOlder(folders.of(history), generation, lateEventsOf(history));
     } catch (IOException failure) { // Opening the history tries again.
       LOG.atWarn()
           .addKeyValue("history", history)
           .addKeyValue("error", failure)
           .log("the events of a deleted history cannot be deleted yet");
     }
+  }
+
+  /** A generation's number is the time of the deletion. Replicas are counted by their owners. */
+  private Generations.Inspection lateEventsOf(Name history) {
+    HistorySettings bounds =
+        new HistorySettings(
+            history.match, history.uri, 0, 0, Duration.ZERO, true, 1, MissingCopies.ACCEPT);
+    return (folder, generation) -> {
+      try (EventLog log =
+          EventLog.open(work.openFiles().open(folder), history.realm, bounds, keys, Numbers.OWN)) {
+        long late = log.countSince(generation);
+        if (late > 0) {
+          work.read(() -> context.deletedLate(history, late));
+        }
+      } catch (IOException unreadable) {
+        LOG.atError()
+            .addKeyValue("history", history)
+            .addKeyValue("error", unreadable)
+            .log("the events of a deleted history cannot be counted");
+      }
+    };
   }
 
   /** Deletes the events of a realm that is gone, soon: another one of its name inherits nothing. */

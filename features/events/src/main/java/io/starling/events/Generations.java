@@ -26,14 +26,26 @@ final class Generations {
   private final HistoryFolders folders;
   private final Executor background;
 
+  /** Looks at the events of a deleted history before their files are deleted. */
+  @FunctionalInterface
+  interface Inspection {
+
+    /**
+     * Inspects a folder that nothing else uses.
+     *
+     * @param generation the one that replaces the events
+     */
+    void inspect(Path folder, long generation);
+  }
+
   Generations(HistoryFolders folders, Executor background) {
     this.folders = folders;
     this.background = background;
   }
 
   /** Prepares a folder, none of whose logs is open, for the events of a generation. */
-  synchronized void enter(Path history, long generation) throws IOException {
-    deleteOlder(history, generation);
+  synchronized void enter(Path history, long generation, Inspection deleted) throws IOException {
+    deleteOlder(history, generation, deleted);
     try {
       if (recorded(history).isEmpty()) {
         FileDisk.make(history.resolve(PREFIX + generation));
@@ -46,9 +58,11 @@ final class Generations {
   }
 
   /** Deletes a folder, none of whose logs is open, if its events are of an older generation. */
-  synchronized void deleteOlder(Path history, long generation) throws IOException {
+  synchronized void deleteOlder(Path history, long generation, Inspection deleted)
+      throws IOException {
     if (generation > 0 && Files.isDirectory(history) && isOlder(history, generation)) {
       Path aside = folders.setAside(history);
+      deleted.inspect(aside, generation);
       background.execute(() -> HistoryFolders.delete(aside));
       LOG.atInfo().addKeyValue("folder", history).log("deleted the events of a deleted history");
     }

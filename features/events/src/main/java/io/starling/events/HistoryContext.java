@@ -24,4 +24,10 @@ public interface HistoryContext {
   default List<Place> readers(Name history) {
     return List.of();
   }
+
+  /**
+   * Counts events that this node acknowledged after their history was deleted, and has now deleted
+   * too. Unlike the other methods, it may wait.
+   */
+  default void deletedLate(Name history, long events) {}
 }

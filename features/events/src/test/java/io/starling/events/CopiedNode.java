@@ -38,6 +38,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
@@ -52,6 +53,7 @@ final class CopiedNode implements RemoteNode, RemoteRoutes, HistoryContext, Auto
   private final HistorySettings settings;
   private final AtomicInteger sent = new AtomicInteger();
   private final AtomicInteger starts = new AtomicInteger();
+  private final AtomicLong lateEvents = new AtomicLong();
   private volatile EventStorage storage;
   private EventHistory history;
   private NamedPublications named;
@@ -181,6 +183,15 @@ final class CopiedNode implements RemoteNode, RemoteRoutes, HistoryContext, Auto
   @Override
   public int incarnation(Uri realm) {
     return incarnation;
+  }
+
+  @Override
+  public void deletedLate(EventStorage.Name history, long events) {
+    lateEvents.addAndGet(events);
+  }
+
+  long lateEvents() {
+    return lateEvents.get();
   }
 
   void readersAreAt(Place... places) {

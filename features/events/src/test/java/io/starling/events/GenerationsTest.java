@@ -148,4 +148,18 @@ class GenerationsTest {
           node.learnOfGeneration(unixMillis);
         });
   }
+
+  @Test
+  void eventsThatANodeAcknowledgedAfterTheDeletionAreCounted() {
+    other.leave();
+    long deletion = System.currentTimeMillis() + 1_000;
+    other.publish(10, 10, deletion - 1);
+    other.publish(11, 12, deletion + 1);
+    assertThat(other.published()).isEmpty();
+
+    other.learnOfGeneration(deletion);
+
+    await().until(() -> other.lateEvents() == 2);
+    assertThat(other.ids()).isEmpty();
+  }
 }

@@ -2,13 +2,16 @@ package io.starling.bridge;
 
 import io.starling.administration.AdminProcedure;
 import io.starling.administration.feature.Condition;
+import io.starling.administration.feature.DurableLoss;
 import io.starling.administration.feature.Feature;
 import io.starling.administration.feature.FeatureContext;
 import io.starling.administration.feature.FeatureException;
+import io.starling.administration.feature.HistoryReader;
 import io.starling.documents.Findings;
 import io.starling.router.Router;
 import io.starling.settings.ConfigException;
 import io.starling.settings.FileTrouble;
+import io.starling.wamp.uri.Uri;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -130,6 +133,32 @@ public final class BridgeFeature implements Feature {
       all.add(
           new Measure("starling.bridge.losses", withCause, lost.getOrDefault(cause.label(), 0L)));
     }
+  }
+
+  @Override
+  public List<HistoryReader> historyReaders(Uri realm) {
+    return EntryPosition.allIn(realm, bridges, started::join);
+  }
+
+  @Override
+  public List<DurableLoss> durableLosses() {
+    List<DurableLoss> all = new ArrayList<>();
+    bridges
+        .durableLosses()
+        .forEach(
+            (span, total) ->
+                all.add(
+                    new DurableLoss(
+                        Uri.of(span.realm()),
+                        null,
+                        null,
+                        "bridge " + span.bridge(),
+                        "not_bridged",
+                        "durable events did not cross; the last loss was " + total.last(),
+                        "see the causes in starling bridge status",
+                        total.at().toEpochMilli(),
+                        total.events())));
+    return all;
   }
 
   @Override

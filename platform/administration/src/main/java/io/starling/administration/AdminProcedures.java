@@ -5,6 +5,8 @@ import static io.starling.administration.AdminProcedure.ofRealm;
 
 import io.starling.administration.AdminProcedure.Scope;
 import io.starling.administration.backup.Backups;
+import io.starling.administration.feature.Feature;
+import io.starling.administration.feature.HistoryReader;
 import io.starling.administration.feature.ProtectedProcedures;
 import io.starling.router.port.MemoryBudget;
 import io.starling.router.port.Quotas;
@@ -76,6 +78,7 @@ public final class AdminProcedures implements Services {
   private final List<AdminProcedure> declared = new ArrayList<>();
   private final Map<Uri, Named> procedures = new HashMap<>();
   private volatile ProtectedProcedures protection = ProtectedProcedures.NONE;
+  private volatile Feature features = new Feature() {};
   private volatile BooleanSupplier awaitHolders = () -> true;
   private volatile Supplier<List<String>> absentNodes = List::of;
   private @Nullable TraceProcedures traces;
@@ -96,7 +99,7 @@ public final class AdminProcedures implements Services {
     with(
         List.of(
             ofRealm("ping", _ -> "pong"), ofMaster("doctor", _ -> findings()).at("GET /doctor")));
-    with(new RealmProcedures(context, masterRealm).all());
+    with(new RealmProcedures(context, masterRealm, this::readersIn).all());
     with(users.all());
     with(new OAuthProcedures(context, users).all());
     with(new GroupProcedures(context).all());
@@ -114,6 +117,15 @@ public final class AdminProcedures implements Services {
     protection = protectedProcedures;
   }
 
+  /** Makes {@code history.*} and {@code why.dropped} include these readers and losses. */
+  public void consult(Feature all) {
+    features = all;
+  }
+
+  private List<HistoryReader> readersIn(Uri realm) {
+    return features.historyReaders(realm);
+  }
+
   private List<String> findings() {
     List<String> all = new ArrayList<>(Findings.of(directory));
     all.addAll(context.changes().overruled());
@@ -123,7 +135,7 @@ public final class AdminProcedures implements Services {
   /** Adds the procedures of sessions, registrations, subscriptions and histories. */
   public AdminProcedures with(MetaApi meta) {
     return with(new MetaApiProcedures(context, ofAllNodes(meta), masterRealm).all())
-        .with(new HistoryProcedures(context, meta).all());
+        .with(new HistoryProcedures(context, meta, this::readersIn).all());
   }
 
   /**
@@ -137,7 +149,9 @@ public final class AdminProcedures implements Services {
       MetaApi meta, String node, TraceSettings settings, Quotas quotas, MemoryBudget budget) {
     MetaApi all = ofAllNodes(meta);
     RightsProcedures rights = rightsProcedures();
-    TraceProcedures added = new TraceProcedures(context, all, masterRealm, node, settings, budget);
+    TraceProcedures added =
+        new TraceProcedures(
+            context, all, masterRealm, node, settings, budget, () -> features.durableLosses());
     traces = added;
     return with(new WhyProcedures(all, rights, quotas).all()).with(added.all());
   }

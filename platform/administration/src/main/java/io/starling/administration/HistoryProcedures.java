@@ -1,12 +1,16 @@
 package io.starling.administration;
 
 import static io.starling.administration.AdminProcedure.ofRealm;
+import static io.starling.administration.Argument.flag;
 import static io.starling.administration.Argument.object;
 import static io.starling.administration.Argument.text;
 
+import io.starling.administration.HistoryDependents.Effect;
+import io.starling.administration.feature.HistoryReader;
 import io.starling.router.port.CallOutcome;
 import io.starling.router.port.HistorySettings;
 import io.starling.security.directory.Realm;
+import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.document.DocumentProblem;
 import io.starling.security.document.ObjectForms;
 import io.starling.security.model.Histories;
@@ -18,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,13 +31,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class HistoryProcedures {
 
+  private static final String FORCE = "force";
   private static final Uri CONTENTS = Uri.of("starling.nodes.history_contents");
   private static final Uri CLEAR = Uri.of("starling.nodes.clear_history");
 
   private final AdminContext context;
   private final MetaApi meta;
+  private final Function<Uri, List<HistoryReader>> readers;
 
-  HistoryProcedures(AdminContext context, MetaApi meta) {
+  HistoryProcedures(
+      AdminContext context, MetaApi meta, Function<Uri, List<HistoryReader>> readers) {
+    this.readers = readers;
     this.context = context;
     this.meta = meta;
   }
@@ -49,6 +58,7 @@ final class HistoryProcedures {
         ofRealm("history.list", this::list).inPages().at("GET " + histories),
         ofRealm("history.get", this::get, name).at("GET " + history + "?match"),
         ofRealm("history.delete", this::delete, name)
+            .keywords(flag(FORCE))
             .tells("history.deleted")
             .at("DELETE " + history + "?match"),
         ofRealm("history.clear", this::clear, name)
@@ -58,21 +68,34 @@ final class HistoryProcedures {
 
   /** Adds a history, or changes what the document says of one that is there. */
   private Object set(AdminCall call) {
-    return ObjectForms.history(
-        context
-            .changes()
-            .call(
-                draft -> {
-                  Realm in = call.realm(draft);
-                  HistorySettings history = context.documents(call, in).history(call.dict(0));
-                  Map<String, HistorySettings> all = Histories.byName(in.definition().histories());
-                  all.put(Histories.name(history.match(), history.uri()), history);
-                  draft.define(in.definition().withHistories(List.copyOf(all.values())));
-                  return history;
-                }));
+    dependents(call)
+        .checkEdit(
+            () -> {
+              SecurityDirectory draft = context.directory().draft();
+              set(new AdminCall(call.call(), call.realm(), List.of(call.dict(0))), draft);
+              return call.realm(draft);
+            });
+    HistorySettings saved = context.changes().call(draft -> set(call, draft));
+    dependents(call).warnOfUnprotected(call, saved);
+    return ObjectForms.history(saved);
+  }
+
+  private HistorySettings set(AdminCall call, SecurityDirectory draft) {
+    Realm in = call.realm(draft);
+    HistorySettings history = context.documents(call, in).history(call.dict(0));
+    Map<String, HistorySettings> all = Histories.byName(in.definition().histories());
+    all.put(Histories.name(history.match(), history.uri()), history);
+    draft.define(in.definition().withHistories(List.copyOf(all.values())));
+    return history;
+  }
+
+  private HistoryDependents dependents(AdminCall call) {
+    return new HistoryDependents(call.realm(), readers.apply(call.realm().uri()));
   }
 
   private @Nullable Object delete(AdminCall call) {
+    String name = named(call, Histories.byName(call.realm().definition().histories()));
+    List<Effect> effects = dependents(call).ofDeleting(name, call.flagKeyword(FORCE));
     context
         .changes()
         .run(
@@ -83,6 +106,7 @@ final class HistoryProcedures {
               context.changes().deleteEvents(in.uri(), deleted.match(), deleted.uri());
               draft.define(in.definition().withHistories(List.copyOf(all.values())));
             });
+    effects.forEach(effect -> effect.report(call));
     return null;
   }
 

@@ -8,6 +8,7 @@ import static io.starling.administration.Argument.number;
 import static io.starling.administration.Argument.object;
 import static io.starling.administration.Argument.text;
 
+import io.starling.administration.feature.HistoryReader;
 import io.starling.security.directory.Findings;
 import io.starling.security.directory.Realm;
 import io.starling.security.directory.SecurityDirectory;
@@ -25,6 +26,7 @@ import io.starling.security.password.MadePasswords;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -36,8 +38,11 @@ final class RealmProcedures {
 
   private final AdminContext context;
   private final Uri masterRealm;
+  private final Function<Uri, List<HistoryReader>> readers;
 
-  RealmProcedures(AdminContext context, Uri masterRealm) {
+  RealmProcedures(
+      AdminContext context, Uri masterRealm, Function<Uri, List<HistoryReader>> readers) {
+    this.readers = readers;
     this.context = context;
     this.masterRealm = masterRealm;
   }
@@ -146,9 +151,24 @@ final class RealmProcedures {
                 directory::realm,
                 passwords);
     // Passwords take long to make, and nobody else can change anything meanwhile.
-    var _ = wanted.apply(context.directory());
+    RealmContent content = wanted.apply(context.directory());
+    checkHistories(uri, draft -> draft.merge(content));
     context.changes().run(draft -> draft.merge(wanted.apply(draft)));
     return view(uri);
+  }
+
+  /** Refuses an edit that would take unread events from the realm's consumers or bridges. */
+  private void checkHistories(Uri uri, Consumer<SecurityDirectory> edit) {
+    Realm present = context.directory().realm(uri);
+    if (present != null) {
+      new HistoryDependents(present, readers.apply(uri))
+          .checkEdit(
+              () -> {
+                SecurityDirectory draft = context.directory().draft();
+                edit.accept(draft);
+                return draft.realm(uri);
+              });
+    }
   }
 
   /** Reads a realm with all that the document says of its objects. */
@@ -259,7 +279,9 @@ final class RealmProcedures {
     Map<String, @Nullable Object> document = uploaded(call);
     PasswordMaker passwords = new MadePasswords(known(context.maker()));
     // Passwords take long to make, and nobody else can change anything meanwhile.
-    wanted(context.directory(), call, document, passwords);
+    Uri uri = wanted(context.directory(), call, document, passwords).definition().uri();
+    AdminCall aside = new AdminCall(call.call(), call.realm(), List.of());
+    checkHistories(uri, draft -> apply(draft, aside, document, passwords));
     return told(call, context.changes().call(draft -> apply(draft, call, document, passwords)));
   }
 

@@ -5,6 +5,7 @@ import static io.starling.administration.Argument.flag;
 import static io.starling.administration.Argument.number;
 import static io.starling.administration.Argument.text;
 
+import io.starling.administration.feature.DurableLoss;
 import io.starling.router.memory.ValueSize;
 import io.starling.router.port.CallOutcome;
 import io.starling.router.port.MemoryBudget;
@@ -26,6 +27,8 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,6 +68,7 @@ final class TraceProcedures {
   private final TraceSettings settings;
   private final TraceSlots slots;
   private final MemoryBudget budget;
+  private final Supplier<List<DurableLoss>> durableLosses;
 
   /** Is open for each session that has had a trace. */
   private final Map<Long, CountDownLatch> sessions = new ConcurrentHashMap<>();
@@ -80,7 +84,9 @@ final class TraceProcedures {
       Uri masterRealm,
       String node,
       TraceSettings settings,
-      MemoryBudget budget) {
+      MemoryBudget budget,
+      Supplier<List<DurableLoss>> durableLosses) {
+    this.durableLosses = durableLosses;
     this.context = context;
     this.meta = meta;
     this.masterRealm = masterRealm;
@@ -104,10 +110,10 @@ final class TraceProcedures {
                 number("seconds"))
             .at("GET /trace" + filters)
             .at("GET /realms/{realm}/trace" + filters),
-        ofRealm("why.dropped", call -> latest(call, LOSSES))
+        ofRealm("why.dropped", call -> latest(call, LOSSES, durableLosses.get()))
             .at("GET /dropped")
             .at("GET /realms/{realm}/dropped"),
-        ofRealm("why.login", call -> latest(call, LOGINS))
+        ofRealm("why.login", call -> latest(call, LOGINS, List.of()))
             .at("GET /refused_logins")
             .at("GET /realms/{realm}/refused_logins"));
   }
@@ -277,10 +283,12 @@ final class TraceProcedures {
   // -------------------------------------------------------------------------------- losses
 
   /** Returns what all nodes remember of the realms that a call is about, the latest first. */
-  private Object latest(AdminCall call, Uri remembered) {
+  private Object latest(AdminCall call, Uri remembered, List<DurableLoss> stored) {
     String realm = realm(call);
-    return ask(call, remembered, Map.of()).stream()
-        .flatMap(part -> named(part.node, part.values).stream())
+    Stream<Map<String, @Nullable Object>> recent =
+        ask(call, remembered, Map.of()).stream()
+            .flatMap(part -> named(part.node, part.values).stream());
+    return Stream.concat(recent, stored.stream().map(DurableLoss::view))
         .filter(loss -> realm == null || realm.equals(loss.get("realm")))
         .sorted(Comparator.comparingLong(TraceProcedures::time).reversed())
         .toList();

@@ -26,8 +26,7 @@ final class ConsumerAlarms {
   List<Condition> conditions() {
     return List.of(
         new Condition("consumer_behind", Severity.WARNING, () -> find(this::behind)),
-        new Condition(
-            "consumer_missed_events", Severity.CRITICAL, () -> find((_, state) -> missed(state))),
+        new Condition("consumer_missed_events", Severity.CRITICAL, this::missed),
         new Condition("consumer_misconfigured", Severity.WARNING, this::misconfigured));
   }
 
@@ -72,17 +71,35 @@ final class ConsumerAlarms {
             + "; fix the worker, or set dead_letter";
   }
 
-  private static @Nullable String missed(State state) {
-    Missed missed = state.missed();
-    if (!missed.isRecent(System.currentTimeMillis())) {
-      return null;
+  /** A deletion is counted in the definition, even if no node runs the consumer. */
+  private Map<String, String> missed() {
+    long now = System.currentTimeMillis();
+    Map<String, String> found = new TreeMap<>();
+    for (DurableConsumer consumer : consumers.busy()) {
+      Definition definition = consumer.definition();
+      if (definition == null) {
+        continue;
+      }
+      Report latest = consumer.latest();
+      boolean isOurs = latest != null && latest.node().equals(node);
+      Missed missed = isOurs ? consumer.missed(definition) : definition.missed();
+      if (missed.isRecent(now)) {
+        found.put(consumer.id().toString(), describe(missed));
+      }
     }
-    return missed.byCause().entrySet().stream()
-        .map(count -> count.getValue() + " " + count.getKey())
-        .collect(
-            Collectors.joining(
-                ", ",
-                "the consumer has missed events (",
-                "); raise the history's limits, or set full: refuse"));
+    return found;
+  }
+
+  private static String describe(Missed missed) {
+    String counts =
+        missed.byCause().entrySet().stream()
+            .map(count -> count.getValue() + " " + count.getKey())
+            .collect(Collectors.joining(", "));
+    String remedies =
+        missed.byCause().keySet().stream()
+            .map(Missed::remedy)
+            .distinct()
+            .collect(Collectors.joining("; "));
+    return "the consumer has missed events (" + counts + "); " + remedies;
   }
 }

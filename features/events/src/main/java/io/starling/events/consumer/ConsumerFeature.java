@@ -2,8 +2,10 @@ package io.starling.events.consumer;
 
 import io.starling.administration.AdminProcedure;
 import io.starling.administration.feature.Condition;
+import io.starling.administration.feature.DurableLoss;
 import io.starling.administration.feature.Feature;
 import io.starling.administration.feature.FeatureContext;
+import io.starling.administration.feature.HistoryReader;
 import io.starling.administration.feature.ProtectedProcedures;
 import io.starling.events.EventStorage.Name;
 import io.starling.router.Router;
@@ -51,6 +53,16 @@ public final class ConsumerFeature implements Feature {
   @Override
   public ProtectedProcedures protectedProcedures() {
     return guard;
+  }
+
+  @Override
+  public List<HistoryReader> historyReaders(Uri realm) {
+    return ConsumerPosition.allIn(realm, consumers, node.secrets());
+  }
+
+  @Override
+  public List<DurableLoss> durableLosses() {
+    return consumers.losses();
   }
 
   @Override

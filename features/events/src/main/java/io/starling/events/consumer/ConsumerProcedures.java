@@ -128,7 +128,8 @@ final class ConsumerProcedures {
                 false,
                 drawMade(),
                 null,
-                false)
+                false,
+                Missed.NONE)
             : edited(call, before, fields);
     next =
         switch (paused) {
@@ -270,7 +271,10 @@ final class ConsumerProcedures {
     Definition moved =
         change(
             call,
-            old -> old.withDocument(old.document().with(start)).restartedAt(position, drawMade()));
+            old ->
+                old.withMissed(consumers.missed(old))
+                    .withDocument(old.document().with(start))
+                    .restartedAt(position, drawMade()));
     consumers.awaitBegin(moved);
     return view(call, moved);
   }
@@ -338,8 +342,9 @@ final class ConsumerProcedures {
     view.put(
         "behind_since",
         state.behindSince() == 0 ? null : Instant.ofEpochMilli(state.behindSince()).toString());
-    view.put("missed", state.missed().total());
-    view.put("missed_by_cause", state.missed().byCause());
+    Missed missed = consumers.missed(definition);
+    view.put("missed", missed.total());
+    view.put("missed_by_cause", missed.byCause());
     view.put("waits", definition.isPaused() ? "until it is resumed" : state.waits());
     view.put(
         "last_error",

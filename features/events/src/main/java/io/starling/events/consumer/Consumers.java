@@ -1,5 +1,6 @@
 package io.starling.events.consumer;
 
+import io.starling.administration.feature.DurableLoss;
 import io.starling.administration.feature.FeatureContext;
 import io.starling.events.consumer.Definition.Creator;
 import io.starling.events.consumer.DurableConsumer.FullName;
@@ -181,7 +182,9 @@ final class Consumers implements Surroundings, AutoCloseable {
 
   private void noteIfBusy(DurableConsumer consumer) {
     Report ours = consumer.reports().get(node);
-    if (ours == null || ours.state().isResting()) {
+    Definition said = consumer.definition();
+    boolean hasLost = said != null && said.missed().isRecent(System.currentTimeMillis());
+    if (!hasLost && (ours == null || ours.state().isResting())) {
       busy.remove(consumer);
     } else {
       busy.add(consumer);
@@ -239,6 +242,17 @@ final class Consumers implements Surroundings, AutoCloseable {
   @Nullable DurableConsumer find(Uri realm, String name) {
     DurableConsumer found = all.get(new FullName(realm, name));
     return found == null || found.definition() == null ? null : found;
+  }
+
+  /** Returns the losses that are saved for a consumer. */
+  Missed missed(Definition definition) {
+    DurableConsumer consumer = find(definition.realm(), definition.name());
+    return consumer == null ? definition.missed() : consumer.missed(definition);
+  }
+
+  /** Returns the losses of all consumers, one for each cause. */
+  List<DurableLoss> losses() {
+    return all.values().stream().flatMap(consumer -> consumer.losses().stream()).toList();
   }
 
   Unread unread() {

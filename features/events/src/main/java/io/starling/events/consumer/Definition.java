@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param made changes with each seek; progress that was saved under another number is ignored
  * @param position what the document's {@code start} meant when it was set; null if not resolved
  * @param isPaused whether it waits to be resumed
+ * @param missed its losses up to the last seek or history deletion; reports continue from these
+ *     counts
  */
 record Definition(
     Uri realm,
@@ -30,7 +32,8 @@ record Definition(
     boolean protects,
     long made,
     @Nullable Place position,
-    boolean isPaused) {
+    boolean isPaused,
+    Missed missed) {
 
   static final String KIND = "consumer";
   static final String ALL_ROLES = "all";
@@ -64,24 +67,31 @@ record Definition(
   }
 
   Definition withPaused(boolean paused) {
-    return new Definition(realm, document, creator, role, protects, made, position, paused);
+    return new Definition(realm, document, creator, role, protects, made, position, paused, missed);
+  }
+
+  Definition withMissed(Missed counts) {
+    return new Definition(
+        realm, document, creator, role, protects, made, position, isPaused, counts);
   }
 
   Definition withDocument(ConsumerDocument other) {
-    return new Definition(realm, other, creator, role, protects, made, position, isPaused);
+    return new Definition(realm, other, creator, role, protects, made, position, isPaused, missed);
   }
 
   Definition withCreator(Creator other, String otherRole) {
-    return new Definition(realm, document, other, otherRole, protects, made, position, isPaused);
+    return new Definition(
+        realm, document, other, otherRole, protects, made, position, isPaused, missed);
   }
 
   Definition withProtection(boolean isOn) {
-    return new Definition(realm, document, creator, role, isOn, made, position, isPaused);
+    return new Definition(realm, document, creator, role, isOn, made, position, isPaused, missed);
   }
 
   /** Returns the consumer at a new position, without its earlier progress. */
   Definition restartedAt(Place other, long otherMade) {
-    return new Definition(realm, document, creator, role, protects, otherMade, other, isPaused);
+    return new Definition(
+        realm, document, creator, role, protects, otherMade, other, isPaused, missed);
   }
 
   /** Returns the same, when its creator is removed. */
@@ -92,7 +102,7 @@ record Definition(
   /** The position is stored as the document's {@code start}, where older nodes look for it. */
   Entry entry() {
     Map<String, @Nullable Object> written = document.write();
-    Map<String, Object> form = new LinkedHashMap<>();
+    Map<String, @Nullable Object> form = new LinkedHashMap<>();
     if (position != null) {
       written.put("start", position.text());
       form.put("requested_start", document.start());
@@ -104,6 +114,7 @@ record Definition(
     form.put("protects", protects);
     form.put("made", made);
     form.put("paused", isPaused);
+    missed.writeTo(form);
     return new Entry(realm, KIND, name(), Json.write(form), null);
   }
 
@@ -132,6 +143,7 @@ record Definition(
         !Boolean.FALSE.equals(kept.get("protects")),
         (Long) Objects.requireNonNull(kept.get("made")),
         position,
-        Boolean.TRUE.equals(kept.get("paused")));
+        Boolean.TRUE.equals(kept.get("paused")),
+        Missed.read(kept));
   }
 }

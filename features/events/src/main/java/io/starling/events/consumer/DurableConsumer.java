@@ -1,5 +1,6 @@
 package io.starling.events.consumer;
 
+import io.starling.administration.feature.DurableLoss;
 import io.starling.events.consumer.Report.State;
 import io.starling.wamp.uri.Uri;
 import java.util.Comparator;
@@ -139,6 +140,7 @@ final class DurableConsumer {
       }
     }
     merged.retainAll(reports.values());
+    state = state.withMissed(state.missed().merged(said.missed()));
     Dispatch begun = new Dispatch(said, done, state, surroundings, listener);
     dispatch = begun;
     return begun;
@@ -189,6 +191,52 @@ final class DurableConsumer {
         .map(Report::acknowledged)
         .reduce(Acknowledged::merged)
         .orElse(null);
+  }
+
+  /** Like {@link #reported}, with the progress that this node has not saved yet. */
+  @Nullable Acknowledged processed(Definition said) {
+    Dispatch present = dispatch;
+    Acknowledged saved = reported(said);
+    Acknowledged latest =
+        present == null || present.definition().made() != said.made()
+            ? null
+            : present.acknowledged();
+    if (saved == null || latest == null) {
+      return saved == null ? latest : saved;
+    }
+    return saved.merged(latest);
+  }
+
+  /** Returns the losses that are saved. From any thread. */
+  Missed missed(Definition said) {
+    return reports.values().stream()
+        .filter(report -> report.made() == said.made())
+        .map(report -> report.state().missed())
+        .reduce(said.missed(), Missed::merged);
+  }
+
+  /** Returns the saved losses, one for each cause. From any thread. */
+  List<DurableLoss> losses() {
+    Definition said = definition;
+    if (said == null) {
+      return List.of();
+    }
+    Report latest = latest();
+    Missed missed = missed(said);
+    return missed.byCause().entrySet().stream()
+        .map(
+            count ->
+                new DurableLoss(
+                    id.realm(),
+                    said.document().topic(),
+                    latest == null ? null : latest.node(),
+                    "consumer " + id.name(),
+                    count.getKey(),
+                    Missed.text(count.getKey()),
+                    Missed.remedy(count.getKey()),
+                    missed.latestMillis(),
+                    count.getValue()))
+        .toList();
   }
 
   /** Returns whether it is known where a consumer begins. */

@@ -90,9 +90,7 @@ record Report(
     form.put("open", open);
     form.put("retries", writeRetries(acknowledged.retries()));
     form.put("behind_since", state.behindSince);
-    form.put("missed", state.missed.total());
-    form.put("missed_by_cause", state.missed.byCause());
-    form.put("missed_at", state.missed.latestMillis());
+    state.missed.writeTo(form);
     form.put("waits", state.waits);
     form.put("last_error", state.lastError);
     return new Entry(realm, KIND, id(consumer, node), Json.write(form), null);
@@ -124,7 +122,7 @@ record Report(
         new Acknowledged(read, open, readRetries(form.get("retries"))),
         new State(
             number(form, "behind_since"),
-            readMissed(form),
+            Missed.read(form),
             (String) form.get("waits"),
             (String) form.get("last_error")));
   }
@@ -153,17 +151,6 @@ record Report(
           new Retry(((Long) row.get(2)).intValue(), (Long) row.get(3), (Boolean) row.get(4)));
     }
     return retries;
-  }
-
-  /** Older nodes write only the total, and count only expired events. */
-  private static Missed readMissed(Map<?, ?> form) {
-    if (form.get("missed_by_cause") instanceof Map<?, ?> written) {
-      TreeMap<String, Long> byCause = new TreeMap<>();
-      written.forEach((cause, events) -> byCause.put((String) cause, (Long) events));
-      return new Missed(byCause, number(form, "missed_at"));
-    }
-    long total = number(form, "missed");
-    return total == 0 ? Missed.NONE : Missed.NONE.plus(Missed.EXPIRED, total, 0);
   }
 
   private static long number(Map<?, ?> form, String name) {

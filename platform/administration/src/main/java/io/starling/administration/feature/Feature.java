@@ -79,6 +79,16 @@ public interface Feature extends AutoCloseable {
     return ProtectedProcedures.NONE;
   }
 
+  /** Returns what reads a realm's durable histories from a saved position. */
+  default List<HistoryReader> historyReaders(Uri realm) {
+    return List.of();
+  }
+
+  /** Returns the durable events that were lost, in the whole cluster. */
+  default List<DurableLoss> durableLosses() {
+    return List.of();
+  }
+
   /** Returns what administrators have written of procedures and topics. */
   default Descriptions descriptions() {
     return Descriptions.NONE;

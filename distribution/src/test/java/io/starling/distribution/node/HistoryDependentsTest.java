@@ -1,0 +1,184 @@
+package io.starling.distribution.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.starling.client.CallRequest;
+import io.starling.client.CallResult;
+import io.starling.client.PublishRequest;
+import io.starling.client.WampClient;
+import io.starling.client.auth.Authentication;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What consumers and bridges lose when their history changes, and how the loss is reported. */
+@Timeout(120)
+class HistoryDependentsTest {
+
+  private static final String TOPIC = "com.shop.sold";
+  private static final String REALMS = "realms: [{uri: shop, security_enabled: false}]\n";
+
+  private TestNode node;
+  private WampClient root;
+  private WampClient client;
+
+  @BeforeEach
+  void start(@TempDir Path directory) throws IOException {
+    node = TestNode.start(directory, REALMS);
+    root =
+        node.join(
+            "starling.master", Authentication.wampCra("bootstrap", node.node().bootstrapToken()));
+    client = node.join("shop", Authentication.anonymous());
+  }
+
+  @AfterEach
+  void stop() {
+    node.close();
+  }
+
+  private CallResult admin(String procedure, Object... args) {
+    return root.call("starling." + procedure, args).join();
+  }
+
+  private void addWideHistory(int events) {
+    admin(
+        "history.set",
+        "shop",
+        Map.of("uri", "com.shop.", "match", "prefix", "durable", true, "events", events));
+  }
+
+  private CallResult addNarrowHistory() {
+    return admin("history.set", "shop", Map.of("uri", TOPIC, "durable", true, "full", "refuse"));
+  }
+
+  private void addPausedConsumer() {
+    admin(
+        "consumer.create",
+        "shop",
+        Map.of("name", "billing", "topic", TOPIC, "procedure", "com.bill", "paused", true));
+  }
+
+  /** The bridge is disabled, so it never connects. */
+  private void addPausedBridge() {
+    List<?> topics = List.of(Map.of("uri", TOPIC, "durable", true));
+    admin(
+        "bridge.load",
+        Map.of(
+            "name",
+            "centre",
+            "enabled",
+            false,
+            "urls",
+            List.of("ws://127.0.0.1:1/ws"),
+            "realms",
+            List.of(Map.of("uri", "shop", "topics", topics))));
+  }
+
+  private void publish(int events) {
+    for (int i = 0; i < events; i++) {
+      client.publish(PublishRequest.to(TOPIC).withArgs(i).withAcknowledge()).join();
+    }
+  }
+
+  private Object missed() {
+    return ((Map<?, ?>) admin("consumer.get", "shop", "billing").value()).get("missed_by_cause");
+  }
+
+  private void awaitAlarms(String... names) {
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .untilAsserted(() -> assertThat(admin("alarm.list").value().toString()).contains(names));
+  }
+
+  @Test
+  void aDeletionThatLosesUnreadEventsNeedsForceAndCountsThem() {
+    addNarrowHistory();
+    addPausedConsumer();
+    addPausedBridge();
+    publish(3);
+    addWideHistory(100);
+    publish(2);
+
+    assertThatThrownBy(() -> admin("history.delete", "shop", TOPIC))
+        .hasMessageContainingAll(
+            "3 unread events of consumer billing", "3 unread events of bridge centre", "force");
+    assertThat(missed()).isEqualTo(Map.of());
+
+    root.call(
+            CallRequest.to("starling.history.delete")
+                .withArgs("shop", TOPIC)
+                .withKwargs(Map.of("force", true)))
+        .join();
+
+    assertThat(missed()).isEqualTo(Map.of("history_deleted", 3L));
+    awaitAlarms("consumer_missed_events", "bridge_events_lost");
+    assertThat(admin("why.dropped", "shop").value().toString())
+        .contains("consumer billing", "cause=history_deleted", "number=3");
+
+    admin("consumer.seek", "shop", "billing", "now");
+    assertThat(missed()).isEqualTo(Map.of("history_deleted", 3L));
+  }
+
+  @Test
+  void aDeletionThatLosesNothingSucceedsAndNamesTheReaders() {
+    addNarrowHistory();
+    addWideHistory(100);
+    addPausedConsumer();
+    publish(3);
+
+    assertThat(admin("history.delete", "shop", TOPIC).kwargs().toString())
+        .contains("consumer billing", "prefix com.shop.");
+    assertThat(missed()).isEqualTo(Map.of());
+  }
+
+  @Test
+  void aConsumerThatANarrowerHistoryDoesNotProtectIsNamedAndCountsItsLosses() {
+    addWideHistory(2);
+    addPausedConsumer();
+
+    assertThat(addNarrowHistory().kwargs().toString())
+        .contains("does not protect consumer billing");
+    publish(5);
+    client.register("com.bill", _ -> null).join();
+    admin("consumer.resume", "shop", "billing");
+
+    awaitAlarms("consumer_missed_events");
+    assertThat(missed()).isEqualTo(Map.of("expired", 3L));
+    assertThat(admin("why.dropped").value().toString()).contains("cause=expired", "number=3");
+
+    admin("consumer.seek", "shop", "billing", "now");
+    assertThat(missed()).isEqualTo(Map.of("expired", 3L));
+  }
+
+  @Test
+  void otherEditsThatRemoveAHistoryWithUnreadEventsAreRefused() {
+    addNarrowHistory();
+    addPausedConsumer();
+    publish(3);
+    addWideHistory(100);
+    Map<String, ?> wide = Map.of("uri", "com.shop.", "match", "prefix", "durable", true);
+    Map<String, ?> realm =
+        Map.of("uri", "shop", "security_enabled", false, "event_history", List.of(wide));
+    CallRequest apply =
+        CallRequest.to("starling.realm.apply").withArgs(realm).withKwargs(Map.of("prune", true));
+    Map<String, ?> inMemory = Map.of("uri", TOPIC, "durable", false, "full", "drop_oldest");
+    String loss = "3 unread events of consumer billing";
+
+    assertThatThrownBy(() -> admin("history.set", "shop", inMemory)).hasMessageContaining(loss);
+    assertThatThrownBy(() -> admin("realm.update", "shop", realm)).hasMessageContaining(loss);
+    assertThatThrownBy(() -> root.call(apply).join()).hasMessageContaining(loss);
+
+    admin("consumer.seek", "shop", "billing", "now");
+    root.call(apply).join();
+    assertThat((List<?>) admin("history.list", "shop").value()).hasSize(1);
+  }
+}

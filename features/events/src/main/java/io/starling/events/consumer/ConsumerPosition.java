@@ -1,0 +1,86 @@
+package io.starling.events.consumer;
+
+import io.starling.administration.feature.HistoryReader;
+import io.starling.router.memory.EventReader;
+import io.starling.router.memory.Following;
+import io.starling.router.memory.PlacedEvent;
+import io.starling.router.memory.Start;
+import io.starling.security.token.SecretStore;
+import io.starling.wamp.uri.MatchPolicy;
+import io.starling.wamp.uri.Uri;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A consumer as a reader of its history.
+ *
+ * @param done its progress; null if it has not begun
+ */
+record ConsumerPosition(
+    Consumers consumers, SecretStore store, Definition definition, @Nullable Acknowledged done)
+    implements HistoryReader {
+
+  /** Returns the consumers of a realm. */
+  static List<HistoryReader> allIn(Uri realm, Consumers consumers, SecretStore store) {
+    List<HistoryReader> all = new ArrayList<>();
+    for (Definition definition : consumers.definitions().in(realm)) {
+      DurableConsumer consumer = consumers.find(realm, definition.name());
+      if (consumer != null) {
+        all.add(new ConsumerPosition(consumers, store, definition, consumer.processed(definition)));
+      }
+    }
+    return all;
+  }
+
+  @Override
+  public String name() {
+    return "consumer " + definition.name();
+  }
+
+  @Override
+  public MatchPolicy match() {
+    return definition.document().match();
+  }
+
+  @Override
+  public Uri topic() {
+    return definition.document().topic();
+  }
+
+  @Override
+  public Start start() {
+    return done == null ? definition.start() : new Start.After(done.place());
+  }
+
+  @Override
+  public boolean hasProcessed(PlacedEvent event) {
+    return done != null && done.isDone(event.sequence(), event.number());
+  }
+
+  @Override
+  public boolean isAwaited() {
+    return true;
+  }
+
+  @Override
+  public Following follow(Start from, EventReader reader) {
+    return consumers.source().follow(definition.realm(), match(), topic(), from, reader);
+  }
+
+  @Override
+  public void countDeleted(long events) {
+    consumers.trafficIn(definition.realm()).missed(Missed.HISTORY_DELETED, events);
+    store.change(
+        writing -> {
+          DurableConsumer consumer = consumers.find(definition.realm(), definition.name());
+          Definition current = consumer == null ? null : consumer.definition();
+          if (current != null) {
+            long now = System.currentTimeMillis();
+            Missed missed = consumers.missed(current).plus(Missed.HISTORY_DELETED, events, now);
+            writing.put(current.withMissed(missed).entry());
+          }
+          return true;
+        });
+  }
+}

@@ -1,0 +1,167 @@
+package io.starling.administration;
+
+import io.starling.administration.feature.HistoryReader;
+import io.starling.router.memory.Place;
+import io.starling.router.memory.Start;
+import io.starling.router.memory.TopicMatch;
+import io.starling.router.port.HistorySettings;
+import io.starling.router.port.HistorySettings.Full;
+import io.starling.security.directory.Realm;
+import io.starling.security.model.Histories;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** What a change of a realm's durable histories means for its consumers and bridges. */
+final class HistoryDependents {
+
+  private static final Duration COUNTING_TIME = Duration.ofSeconds(8);
+
+  /**
+   * What a deletion does to one reader.
+   *
+   * @param successor the history in which the reader continues, if any
+   */
+  record Effect(HistoryReader reader, @Nullable HistorySettings successor, UnreadEvents lost) {
+
+    private String loss() {
+      return lost + " of " + reader.name();
+    }
+
+    /** Counts the loss and names the reader, once the history is deleted. */
+    void report(AdminCall call) {
+      if (lost.count() > 0) {
+        reader.countDeleted(lost.count());
+      }
+      if (!lost.isNone()) {
+        call.warn("discarded " + loss());
+      }
+      call.warn(
+          successor == null
+              ? reader.name() + " waits until " + reader.topic() + " has a durable history again"
+              : reader.name() + " continues in the history " + name(successor));
+    }
+  }
+
+  private final List<HistorySettings> durable;
+  private final List<HistoryReader> readers;
+
+  HistoryDependents(Realm realm, List<HistoryReader> readers) {
+    this.durable = durableIn(realm);
+    this.readers = readers;
+  }
+
+  /**
+   * Returns what deleting a history would do; waits for the disks.
+   *
+   * @throws AdminException if unread events would be lost and the deletion is not forced
+   */
+  List<Effect> ofDeleting(String history, boolean isForced) {
+    List<Effect> effects =
+        effectsOfKeeping(durable.stream().filter(one -> !name(one).equals(history)).toList());
+    if (!isForced) {
+      requireNoLoss(effects, "deleting the history " + history, "set force");
+    }
+    return effects;
+  }
+
+  /**
+   * Refuses an edit that removes durable histories, or makes them non-durable, while readers need
+   * their events; waits for the disks.
+   *
+   * @param edited computes the realm after the edit, which is needed only if there are readers
+   */
+  void checkEdit(Supplier<@Nullable Realm> edited) {
+    Realm after = readers.isEmpty() ? null : edited.get();
+    if (after != null) {
+      requireNoLoss(
+          effectsOfKeeping(durableIn(after)),
+          "this edit removes a durable history and",
+          "use history delete --force first");
+    }
+  }
+
+  private List<Effect> effectsOfKeeping(List<HistorySettings> left) {
+    Set<String> kept = Histories.byName(left).keySet();
+    long deadline = System.nanoTime() + COUNTING_TIME.toNanos();
+    List<HistorySettings> removed =
+        durable.stream().filter(one -> !kept.contains(name(one))).toList();
+    List<Effect> effects = new ArrayList<>();
+    for (HistoryReader reader : readers) {
+      if (removed.stream().anyMatch(one -> reads(reader, one))) {
+        HistorySettings successor = TopicMatch.closest(left, reader.match(), reader.topic());
+        // A history that the same edit adds has no events yet.
+        HistorySettings existing =
+            successor != null && Histories.byName(durable).containsKey(name(successor))
+                ? successor
+                : null;
+        effects.add(new Effect(reader, successor, UnreadEvents.of(reader, existing, deadline)));
+      }
+    }
+    return effects;
+  }
+
+  private static void requireNoLoss(List<Effect> effects, String change, String remedy) {
+    List<String> losses =
+        effects.stream().filter(effect -> !effect.lost.isNone()).map(Effect::loss).toList();
+    if (!losses.isEmpty()) {
+      throw AdminException.invalid(
+          change
+              + " would discard "
+              + String.join(" and ", losses)
+              + "; wait until they are read, or "
+              + remedy);
+    }
+  }
+
+  private static List<HistorySettings> durableIn(Realm realm) {
+    return realm.effectiveRouting().histories().stream().filter(HistorySettings::durable).toList();
+  }
+
+  /**
+   * Warns of the consumers that a history with {@code full: refuse} covers but does not protect.
+   */
+  void warnOfUnprotected(AdminCall call, HistorySettings history) {
+    if (history.full() != Full.REFUSE) {
+      return;
+    }
+    for (HistoryReader reader : readers) {
+      HistorySettings own = position(reader).historyAmong(durable, reader.match(), reader.topic());
+      if (reader.isAwaited()
+          && covers(history, reader)
+          && own != null
+          && own.full() != Full.REFUSE
+          && !name(own).equals(name(history))) {
+        call.warn(
+            "full: refuse does not protect "
+                + reader.name()
+                + ", which reads the history "
+                + name(own)
+                + "; set full: refuse there too, or move the consumer with consumer seek");
+      }
+    }
+  }
+
+  /** A position that names no existing history may be read from any that covers the topic. */
+  private boolean reads(HistoryReader reader, HistorySettings history) {
+    Place position = position(reader);
+    return durable.stream().anyMatch(one -> position.belongsTo(one) && covers(one, reader))
+        ? position.belongsTo(history)
+        : position.belongsTo(history) || covers(history, reader);
+  }
+
+  private static Place position(HistoryReader reader) {
+    return reader.start() instanceof Start.After(Place place) ? place : Place.START;
+  }
+
+  private static boolean covers(HistorySettings history, HistoryReader reader) {
+    return TopicMatch.covers(history.match(), history.uri(), reader.match(), reader.topic());
+  }
+
+  private static String name(HistorySettings history) {
+    return Histories.name(history.match(), history.uri());
+  }
+}

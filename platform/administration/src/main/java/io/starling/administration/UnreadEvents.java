@@ -1,0 +1,162 @@
+package io.starling.administration;
+
+import io.starling.administration.feature.HistoryReader;
+import io.starling.router.memory.EventReader;
+import io.starling.router.memory.Following;
+import io.starling.router.memory.Place;
+import io.starling.router.memory.PlacedEvent;
+import io.starling.router.memory.Start;
+import io.starling.router.port.HistorySettings;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The unread events that a reader would lose with its history.
+ *
+ * @param isExact false if counting was cut short, so there may be more
+ */
+record UnreadEvents(long count, boolean isExact) {
+
+  /** Bounds the memory for comparing two histories. */
+  private static final int COMPARED_MAX = 50_000;
+
+  /**
+   * Counts them; waits for the disks.
+   *
+   * @param successor the history in which the reader would continue, if any
+   * @param deadline by {@link System#nanoTime}
+   */
+  static UnreadEvents of(HistoryReader reader, @Nullable HistorySettings successor, long deadline) {
+    Backlog backlog = new Backlog(reader, successor != null);
+    boolean isComplete = backlog.run(reader, reader.start(), deadline);
+    if (successor == null || backlog.count == 0) {
+      return new UnreadEvents(backlog.count, isComplete);
+    }
+    Start start = new Start.After(Place.at(backlog.oldestMillis).in(successor));
+    boolean isCompared = new Subtraction(backlog.publications).run(reader, start, deadline);
+    int lost = backlog.publications.size();
+    if (lost > 0 && !isCompared) {
+      return new UnreadEvents(0, false);
+    }
+    // A history that has one of the events also has all later ones.
+    return new UnreadEvents(lost, isComplete || lost < backlog.count);
+  }
+
+  boolean isNone() {
+    return count == 0 && isExact;
+  }
+
+  @Override
+  public String toString() {
+    if (count == 0 && !isExact) {
+      return "an unknown number of unread events";
+    }
+    return (isExact ? "" : "at least ") + count + " unread events";
+  }
+
+  /** Reads a history once. Its results may be used when {@link #run} has returned. */
+  private abstract static class Scan implements EventReader {
+
+    private final CompletableFuture<Boolean> hasReachedEnd = new CompletableFuture<>();
+    private boolean isOver;
+
+    /** Takes an event, and returns whether more are wanted. */
+    abstract boolean accept(PlacedEvent event);
+
+    /** Returns whether the end of the history was reached. */
+    boolean run(HistoryReader reader, Start start, long deadline) {
+      try (Following _ = reader.follow(start, this)) {
+        long left = deadline - System.nanoTime();
+        return hasReachedEnd.completeOnTimeout(false, left, TimeUnit.NANOSECONDS).join();
+      } finally {
+        synchronized (this) {
+          isOver = true;
+        }
+      }
+    }
+
+    @Override
+    public synchronized void take(List<PlacedEvent> events, Runnable proceed) {
+      for (PlacedEvent event : events) {
+        if (isOver || !accept(event)) {
+          hasReachedEnd.complete(false);
+          return;
+        }
+      }
+      proceed.run();
+    }
+
+    @Override
+    public void caughtUp() {
+      hasReachedEnd.complete(true);
+    }
+
+    @Override
+    public void begins(Place place) {
+      // Only the events matter.
+    }
+
+    @Override
+    public void missed(long events) {
+      // They expired before the deletion.
+    }
+
+    @Override
+    public void waits(String reason) {
+      // The router retries until the deadline.
+    }
+  }
+
+  /** Finds the events that a reader has not processed. */
+  private static final class Backlog extends Scan {
+
+    private final HistoryReader reader;
+    private final boolean collects;
+    private final Set<Long> publications = new HashSet<>();
+    private long count;
+    private long oldestMillis = Long.MAX_VALUE;
+    private boolean hasMoved;
+
+    Backlog(HistoryReader reader, boolean collects) {
+      this.reader = reader;
+      this.collects = collects;
+    }
+
+    @Override
+    boolean accept(PlacedEvent event) {
+      if (hasMoved || !reader.hasProcessed(event)) {
+        count++;
+        oldestMillis = Math.min(oldestMillis, event.unixMillis());
+        if (collects) {
+          publications.add(event.event().id());
+        }
+      }
+      return publications.size() < COMPARED_MAX;
+    }
+
+    @Override
+    public synchronized void moved(Place place) {
+      hasMoved = true; // The reader's numbers belong to its old position.
+    }
+  }
+
+  /** Removes the publications that a history has from a set. */
+  private static final class Subtraction extends Scan {
+
+    private final Set<Long> publications;
+
+    Subtraction(Set<Long> publications) {
+      this.publications = publications;
+    }
+
+    @Override
+    boolean accept(PlacedEvent event) {
+      publications.remove(event.event().id());
+      return !publications.isEmpty();
+    }
+  }
+}

@@ -1,0 +1,46 @@
+package io.starling.administration.feature;
+
+import io.starling.wamp.uri.Uri;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Acknowledged durable events that were lost for one cause.
+ *
+ * @param topic the topic or pattern; null if there are several
+ * @param node the node that counted them; null if unknown
+ * @param loser what has lost them, such as {@code consumer billing}
+ * @param cause a label for programs
+ * @param text the cause in words
+ * @param remedy what prevents further losses
+ * @param unixMillis the time of the loser's latest loss
+ */
+public record DurableLoss(
+    Uri realm,
+    @Nullable Uri topic,
+    @Nullable String node,
+    String loser,
+    String cause,
+    String text,
+    String remedy,
+    long unixMillis,
+    long events) {
+
+  /** Returns it as an entry of {@code why.dropped}. */
+  public Map<String, @Nullable Object> view() {
+    Map<String, @Nullable Object> view = new LinkedHashMap<>();
+    view.put("time", unixMillis);
+    view.put("node", node);
+    view.put("realm", realm.text());
+    view.put("type", "EVENT");
+    view.put("uri", topic == null ? null : topic.text());
+    view.put("from", null);
+    view.put("to", loser);
+    view.put("cause", cause);
+    view.put("text", text);
+    view.put("remedy", remedy);
+    view.put("number", events);
+    return view;
+  }
+}
