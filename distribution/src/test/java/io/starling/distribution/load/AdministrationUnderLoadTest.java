@@ -30,6 +30,7 @@ class AdministrationUnderLoadTest {
   private static final Logger LOG = LoggerFactory.getLogger(AdministrationUnderLoadTest.class);
   private static final ClassLoader SIMULATED = new SimulatingClassLoader();
   private static final int SEEDS = 16;
+  private static final int SEEDS_PER_REPORT = 100;
 
   /** What a seed has led to; {@code failure} is null if the invariant holds. */
   private record Outcome(List<String> log, int acknowledged, Throwable failure) {}
@@ -54,8 +55,12 @@ class AdministrationUnderLoadTest {
         failures.add("-Dseed=" + seed + ", " + outcome.log.getFirst() + ": " + outcome.failure);
         LOG.error(failures.getLast(), seeds == 1 ? outcome.failure : null);
       }
+      long done = seed - first + 1;
+      if (done == seeds || done % SEEDS_PER_REPORT == 0) {
+        LOG.warn(
+            "{} seeds, {} failed, {} acknowledged events", done, failures.size(), acknowledged);
+      }
     }
-    LOG.warn("{} seeds, {} failed, {} acknowledged events", seeds, failures.size(), acknowledged);
     assertThat(run(first).log).as("replay of the first seed").isEqualTo(ofFirst.log);
     assertThat(failures).as("seeds to replay").isEmpty();
     assertThat(acknowledged).as("acknowledged events").isGreaterThan(seeds);

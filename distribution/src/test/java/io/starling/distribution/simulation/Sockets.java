@@ -1,6 +1,6 @@
 package io.starling.distribution.simulation;
 
-import io.netty.bootstrap.AbstractBootstrap;
+import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.buffer.UnpooledHeapByteBuf;
@@ -63,11 +63,11 @@ public final class Sockets {
     return new SimulatedChannel(null, Simulation.current().process());
   }
 
-  @Replaces(AbstractBootstrap.class)
-  public static AbstractBootstrap<?, Channel> channel(
-      AbstractBootstrap<?, Channel> bootstrap, Class<?> unused) {
+  /** Disables the resolver too: Netty's static cache of resolvers would keep every event loop. */
+  @Replaces(Bootstrap.class)
+  public static Bootstrap channel(Bootstrap bootstrap, Class<?> unused) {
     ChannelFactory<Channel> channels = Sockets::newChannel;
-    return bootstrap.channelFactory(channels);
+    return bootstrap.disableResolver().channelFactory(channels);
   }
 
   /** TLS uses the JDK, because a killed process does not free native memory. */
