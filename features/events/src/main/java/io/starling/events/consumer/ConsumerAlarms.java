@@ -68,7 +68,9 @@ final class ConsumerAlarms {
         ? "events arrive faster than they are processed; start more workers, or set window or key"
         : "an event keeps failing with "
             + ErrorText.withoutMessage(error)
-            + "; fix the worker, or set dead_letter";
+            + (definition.document().deadLetter() == null
+                ? "; fix the worker, or set dead_letter"
+                : "; see last_error in starling consumer get");
   }
 
   /** A deletion is counted in the definition, even if no node runs the consumer. */

@@ -6,12 +6,14 @@ import io.starling.events.consumer.Definition.Creator;
 import io.starling.events.consumer.DurableConsumer.FullName;
 import io.starling.events.consumer.ProgressWriter.Update;
 import io.starling.router.Router;
+import io.starling.router.memory.TopicMatch;
 import io.starling.router.port.Authorizer;
 import io.starling.router.port.MemoryAccount;
 import io.starling.router.port.MemoryBudget;
 import io.starling.router.port.MemoryHolder;
 import io.starling.security.authorization.DirectoryAuthorizer;
 import io.starling.security.directory.Change;
+import io.starling.security.directory.Realm;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.token.SecretStore;
 import io.starling.security.token.SecretStore.Kept;
@@ -431,6 +433,15 @@ final class Consumers implements Surroundings, AutoCloseable {
   @Override
   public boolean keepsUnread(Definition definition) {
     return unread.isKeptFor(definition);
+  }
+
+  @Override
+  public boolean isDurable(Uri realm, Uri topic) {
+    Realm found = directory.realm(realm);
+    return found != null
+        && found.effectiveRouting().histories().stream()
+            .anyMatch(
+                each -> each.durable() && TopicMatch.matches(each.match(), each.uri(), topic));
   }
 
   @Override

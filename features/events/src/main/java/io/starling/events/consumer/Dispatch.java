@@ -393,11 +393,32 @@ final class Dispatch {
     int left = limit == 0 ? Integer.MAX_VALUE : allowed - attempts;
     boolean hasCrashed = isWorkerLost(failure);
     if (left > 0 || (hasCrashed && !present.isAlone(delivery))) {
-      Pauses backoff = new Pauses(BACKOFF_FIRST, BACKOFF_MAX, ThreadLocalRandom.current());
-      present.failed(delivery, now() + backoff.after(attempts).toMillis(), hasCrashed && left <= 1);
+      present.failed(delivery, nextAttempt(delivery), hasCrashed && left <= 1);
     } else {
-      handler.giveUp(delivery, failure, refused -> givenUp(delivery, refused));
+      giveUp(present, delivery, failure);
     }
+  }
+
+  /** Returns when an event is retried whose current attempt has failed. */
+  private long nextAttempt(Delivery delivery) {
+    Pauses backoff = new Pauses(BACKOFF_FIRST, BACKOFF_MAX, ThreadLocalRandom.current());
+    return now() + backoff.after(delivery.attempts() + 1).toMillis();
+  }
+
+  /** A topic without a durable history would acknowledge the dead letter and not store it. */
+  private void giveUp(Window present, Delivery delivery, Failure failure) {
+    Uri topic = Objects.requireNonNull(definition.document().deadLetter());
+    if (surroundings.isDurable(definition.realm(), topic)) {
+      handler.giveUp(delivery, failure, refused -> givenUp(delivery, refused));
+      return;
+    }
+    state =
+        state.failed(
+            "starling.error.no_such_history: the dead-letter topic "
+                + topic
+                + " has no durable history, so the event is retried after "
+                + failure.text());
+    present.failed(delivery, nextAttempt(delivery), isWorkerLost(failure));
   }
 
   /** Returns whether the worker or its node disappeared during the call. */
@@ -414,7 +435,7 @@ final class Dispatch {
         finish(present, delivery);
       } else {
         state = state.failed(refused);
-        present.failed(delivery, now() + BACKOFF_MAX.toMillis());
+        present.failed(delivery, nextAttempt(delivery));
       }
     }
     listener.progressed();

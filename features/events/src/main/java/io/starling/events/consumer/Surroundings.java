@@ -32,6 +32,9 @@ interface Surroundings {
   /** Returns whether the history of a consumer keeps the events that it has yet to do. */
   boolean keepsUnread(Definition definition);
 
+  /** Returns whether a durable history stores the events of a topic. */
+  boolean isDurable(Uri realm, Uri topic);
+
   Traffic trafficIn(Uri realm);
 
   MemoryAccount memoryIn(Uri realm);
