@@ -6,6 +6,7 @@ import io.starling.router.memory.Following;
 import io.starling.router.memory.Place;
 import io.starling.router.memory.PlacedEvent;
 import io.starling.router.memory.Start;
+import io.starling.security.directory.Realm;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
 import java.time.Instant;
@@ -55,6 +56,31 @@ record Backlog(History history, Start start) {
     return new Backlog(
         (from, reader) -> router.follow(realm, entry.match(), Uri.of(entry.uri()), from, reader),
         start == null ? new Start.Earliest() : start);
+  }
+
+  /**
+   * Returns the backlog of an outgoing entry; empty if no history stores it. An entry that was
+   * widened beyond every history cannot be read as a whole, but the history of its position still
+   * has its waiting events.
+   */
+  static Optional<Backlog> ifStored(
+      Router router, @Nullable Realm realm, DurableEntry entry, String position) {
+    if (realm == null) {
+      return Optional.empty();
+    }
+    if (LocalHistories.isDurable(realm, entry.match(), entry.uri())) {
+      return Optional.of(of(router, realm.uri(), entry, position));
+    }
+    if (!(Start.of(position) instanceof Start.After start)) {
+      return Optional.empty();
+    }
+    return LocalHistories.of(realm, start.place())
+        .map(
+            old ->
+                new Backlog(
+                    (from, reader) ->
+                        router.follow(realm.uri(), old.match(), old.uri(), from, reader),
+                    start));
   }
 
   /** Finds the position after the events that are stored now; empty if there is no answer. */

@@ -1,8 +1,10 @@
 package io.starling.bridge;
 
+import io.starling.router.memory.TopicMatch;
 import io.starling.security.directory.Realm;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.wamp.uri.MatchPolicy;
+import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -14,6 +16,7 @@ final class BridgeAdvice {
   static List<String> about(BridgeDocument bridge, SecurityDirectory directory) {
     List<String> warnings = new ArrayList<>();
     for (SpanDocument shared : bridge.realms()) {
+      addForOverlaps(shared.topics(), warnings);
       Realm realm = directory.realm(shared.realm());
       if (realm != null) {
         shared.topics().forEach(share -> addForTopic(realm, share, warnings));
@@ -24,6 +27,33 @@ final class BridgeAdvice {
       }
     }
     return warnings;
+  }
+
+  private static void addForOverlaps(List<Share> topics, List<String> warnings) {
+    for (Share narrow : topics) {
+      for (Share wide : topics) {
+        if (!wide.equals(narrow) && repeats(wide, narrow)) {
+          warnings.add(
+              narrow.names().from()
+                  + " is also covered by the entry "
+                  + wide.names().from()
+                  + ", so its events can arrive twice; remove one of the two entries");
+        }
+      }
+    }
+  }
+
+  /** Returns whether one entry forwards all events of another one, under the same names. */
+  private static boolean repeats(Share wide, Share narrow) {
+    Names outer = wide.names();
+    Names inner = narrow.names();
+    boolean isSameWay =
+        (wide.direction().isOut() && narrow.direction().isOut())
+            || (wide.direction().isIn() && narrow.direction().isIn());
+    return isSameWay
+        && TopicMatch.covers(
+            outer.match(), Uri.of(outer.from()), inner.match(), Uri.of(inner.from()))
+        && outer.rename(inner.from()).equals(inner.to());
   }
 
   private static void addForTopic(Realm realm, Share share, List<String> warnings) {

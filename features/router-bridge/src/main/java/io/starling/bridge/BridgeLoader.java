@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -165,15 +166,15 @@ final class BridgeLoader {
       Span span = bridges.span(id);
       return span != null && span.state().kind() == SpanState.Kind.OPEN ? NONE : UNKNOWN;
     }
-    Uri realm = Uri.of(id.realm());
     String position = edit.positions().get(entry.key());
-    if (position == null
-        || !LocalHistories.isDurable(node.directory().realm(realm), entry.match(), entry.uri())) {
+    if (position == null) {
       return NONE;
     }
-    return Backlog.of(router.get(), realm, entry, position)
-        .count(topic -> edit.discards(entry, topic), Backlog.PATIENCE)
-        .join();
+    Predicate<Uri> discarded = topic -> entry.matches(topic) && edit.discards(entry, topic);
+    return Backlog.ifStored(
+            router.get(), node.directory().realm(Uri.of(id.realm())), entry, position)
+        .map(backlog -> backlog.count(discarded, Backlog.PATIENCE).join())
+        .orElse(NONE);
   }
 
   private void count(Discard discard) {

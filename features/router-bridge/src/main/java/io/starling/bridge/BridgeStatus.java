@@ -56,10 +56,9 @@ final class BridgeStatus {
     Map<String, String> positions = span.places();
     for (DurableEntry entry : span.durableEntries()) {
       String position = positions.get(entry.key());
-      if (entry.direction() == Direction.OUT
-          && position != null
-          && LocalHistories.isDurable(directory.realm(realm), entry.match(), entry.uri())) {
-        oldest.put(entry.uri(), Backlog.of(router, realm, entry, position).since(Backlog.PATIENCE));
+      if (entry.direction() == Direction.OUT && position != null) {
+        Backlog.ifStored(router, directory.realm(realm), entry, position)
+            .ifPresent(backlog -> oldest.put(entry.uri(), backlog.since(Backlog.PATIENCE)));
       }
     }
     return oldest;

@@ -1,10 +1,12 @@
 package io.starling.bridge;
 
+import io.starling.router.memory.Place;
 import io.starling.router.memory.TopicMatch;
 import io.starling.router.port.HistorySettings;
 import io.starling.security.directory.Realm;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Looks up the event histories of a local realm. */
@@ -18,5 +20,12 @@ final class LocalHistories {
         && realm.effectiveRouting().routing().eventHistory().stream()
             .filter(HistorySettings::durable)
             .anyMatch(each -> TopicMatch.covers(each.match(), each.uri(), match, Uri.of(uri)));
+  }
+
+  /** Returns the durable history that a position belongs to, if it still exists. */
+  static Optional<HistorySettings> of(Realm realm, Place position) {
+    return realm.effectiveRouting().routing().eventHistory().stream()
+        .filter(each -> each.durable() && position.belongsTo(each))
+        .findFirst();
   }
 }
