@@ -3,8 +3,8 @@ package io.starling.bridge;
 import io.starling.client.Registration;
 import io.starling.client.SessionListener;
 import io.starling.client.Subscription;
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -13,6 +13,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Threads: one thread adds, begins and closes; the rest is safe for all.
  */
 final class Crossings implements AutoCloseable {
+
+  /** How long {@link #begin} waits for answers before it reports them as missing. */
+  private static final Duration ANSWER_WAIT = Duration.ofSeconds(5);
 
   private static final class Entry {
 
@@ -35,6 +40,9 @@ final class Crossings implements AutoCloseable {
     volatile @Nullable Object handle;
 
     volatile @Nullable String refusal;
+
+    /** The router's answer to the latest request, until {@link #begin} has taken it. */
+    @Nullable CompletableFuture<?> answer;
 
     Entry(String label, boolean isDurable, Supplier<Crossing> factory) {
       this.label = label;
@@ -76,9 +84,11 @@ final class Crossings implements AutoCloseable {
     entries.add(new Entry(label, isDurable, factory));
   }
 
-  /** Begins every entry that is not active, and waits for the routers' answers. */
+  /**
+   * Begins every entry that is not active, and waits for the routers' answers. A request without an
+   * answer is not repeated, because a slow connection may still deliver it.
+   */
   void begin() throws InterruptedException {
-    Map<Entry, CompletableFuture<?>> answers = new HashMap<>();
     for (Entry entry : entries) {
       Object handle = entry.handle;
       String revocation = handle == null ? null : revoked.get(handle);
@@ -87,21 +97,33 @@ final class Crossings implements AutoCloseable {
         entry.handle = null;
         revoked.remove(handle);
       }
-      if (entry.handle == null) {
+      if (entry.handle == null && entry.answer == null) {
         entry.close();
         Crossing crossing = entry.factory.get();
         entry.crossing = crossing;
-        answers.put(entry, crossing.begin());
+        entry.answer = crossing.begin();
       }
     }
-    for (Map.Entry<Entry, CompletableFuture<?>> answer : answers.entrySet()) {
-      Entry entry = answer.getKey();
-      try {
-        entry.handle = answer.getValue().get();
-        entry.refusal = null;
-      } catch (ExecutionException failed) {
-        entry.refusal = Span.reason(failed);
-      }
+    long deadline = System.nanoTime() + ANSWER_WAIT.toNanos();
+    for (Entry entry : entries) {
+      awaitAnswer(entry, deadline);
+    }
+  }
+
+  private static void awaitAnswer(Entry entry, long deadline) throws InterruptedException {
+    CompletableFuture<?> answer = entry.answer;
+    if (answer == null) {
+      return;
+    }
+    try {
+      entry.handle = answer.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+      entry.refusal = null;
+      entry.answer = null;
+    } catch (ExecutionException failed) {
+      entry.refusal = Span.reason(failed);
+      entry.answer = null;
+    } catch (TimeoutException _) {
+      entry.refusal = "the router has not answered";
     }
   }
 

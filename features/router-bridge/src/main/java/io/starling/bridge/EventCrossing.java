@@ -27,7 +27,7 @@ final class EventCrossing implements Crossing, EventHandler {
   private final @Nullable RetainedMirror mirror;
   private final @Nullable Progress progress;
   private final @Nullable DeadLetters deadLetters;
-  private final Outbox outbox = new Outbox(Outbox.Timer.REAL);
+  private final Outbox outbox = new Outbox(Outbox.Timer.REAL, System::nanoTime);
 
   private EventCrossing(
       Way way,

@@ -11,6 +11,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,6 +75,10 @@ final class Outbox {
   private static final int FIRST_WINDOW = 8;
 
   private static final Duration SHORTEST_PAUSE = Duration.ofMillis(20);
+
+  /** Events in flight that get no answer for this long are reported as a blockage. */
+  private static final Duration SILENCE_MAX = Duration.ofMinutes(1);
+
   private static final AtomicLong CHAINS = new AtomicLong();
 
   private static final class Slot {
@@ -92,6 +97,7 @@ final class Outbox {
   }
 
   private final Timer timer;
+  private final LongSupplier nanoTime;
   private final Semaphore room = new Semaphore(CAPACITY);
   private final NavigableMap<Long, Slot> waiting = new TreeMap<>();
   private final Pauses pauses =
@@ -104,14 +110,18 @@ final class Outbox {
   private boolean hasProgressed;
   private boolean isClosed;
 
+  /** When the last answer arrived, or an event was sent while none was in flight. */
+  private long silentSince;
+
   /** How long to pause when all answers have arrived; null unless an event was refused. */
   private @Nullable Duration pause;
 
   /** The oldest event that was refused for another reason than backpressure. */
   private @Nullable Slot blocker;
 
-  Outbox(Timer timer) {
+  Outbox(Timer timer, LongSupplier nanoTime) {
     this.timer = timer;
+    this.nanoTime = nanoTime;
   }
 
   /** Queues an event; blocks while the outbox is full. */
@@ -136,7 +146,9 @@ final class Outbox {
         return;
       }
       waiting.remove(slot.number);
-      inFlight++;
+      if (inFlight++ == 0) {
+        silentSince = nanoTime.getAsLong();
+      }
       isAloneInFlight = slot.item.travelsAlone();
       CompletableFuture<?> _ =
           slot.item.publish(chain).whenComplete((_, failure) -> answered(slot, failure));
@@ -145,6 +157,7 @@ final class Outbox {
 
   private synchronized void answered(Slot slot, @Nullable Throwable failure) {
     inFlight--;
+    silentSince = nanoTime.getAsLong();
     isAloneInFlight = false;
     if (failure == null) {
       hasProgressed = true;
@@ -221,6 +234,10 @@ final class Outbox {
 
   /** Returns which event holds up the others and why; null if events flow. */
   synchronized @Nullable String blockage() {
+    if (inFlight > 0 && nanoTime.getAsLong() - silentSince > SILENCE_MAX.toNanos()) {
+      return "the receiving router has not acknowledged any event for more than a minute;"
+          + " pause and resume the bridge to reconnect";
+    }
     return blocker == null || blocker.refusal == null
         ? null
         : blocker.item.describe() + " is refused: " + blocker.refusal.text();

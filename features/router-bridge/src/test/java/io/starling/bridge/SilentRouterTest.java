@@ -1,0 +1,132 @@
+package io.starling.bridge;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.starling.client.WampClient;
+import io.starling.gateway.testing.SmallNode;
+import io.starling.wamp.message.Subscribe;
+import io.starling.wamp.message.Subscribed;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** The status shows when a connected router leaves requests unanswered. */
+@Timeout(90)
+class SilentRouterTest {
+
+  private static final String INCOMING =
+      """
+      {"name": "b", "urls": ["wss://x"],
+       "realms": [{"uri": "realm1", "topics": [{"uri": "com.t", "direction": "in"}]}]}
+      """;
+
+  private final AtomicLong now = new AtomicLong();
+  private final Outbox outbox = new Outbox(Outbox.Timer.REAL, now::get);
+
+  @Test
+  void anUnansweredSubscriptionIsReportedUntilItsAnswerArrives() throws Exception {
+    BlockingQueue<Runnable> answers = new LinkedBlockingQueue<>();
+    try (SmallNode node =
+            SmallNode.start(
+                "{realms: [{uri: realm1, security_enabled: false}]}", BridgeTest::feature);
+        StrangeRouter other =
+            new StrangeRouter(
+                (message, answer) -> {
+                  if (message instanceof Subscribe subscribe) {
+                    answers.add(() -> answer.accept(new Subscribed(subscribe.request(), 1)));
+                  }
+                })) {
+      WampClient root = node.joinAsRoot();
+      root.call("starling.bridge.load", INCOMING.replace("wss://x", other.url())).join();
+      await()
+          .atMost(Duration.ofSeconds(30))
+          .until(() -> "open".equals(BridgeTest.status(root).get("state")));
+      assertThat(BridgeTest.status(root).get("refused").toString()).contains("has not answered");
+
+      answers.take().run();
+
+      await().until(() -> Map.of().equals(BridgeTest.status(root).get("refused")));
+      assertThat(answers).isEmpty();
+    }
+  }
+
+  @Test
+  void eventsThatStayUnacknowledgedBlockTheEntry() throws Exception {
+    CompletableFuture<?> first = send();
+    CompletableFuture<?> second = send();
+    pass(Duration.ofSeconds(59));
+    assertThat(outbox.blockage()).isNull();
+
+    pass(Duration.ofSeconds(2));
+    assertThat(outbox.blockage()).contains("has not acknowledged");
+
+    first.complete(null);
+    assertThat(outbox.blockage()).isNull();
+    second.complete(null);
+  }
+
+  @Test
+  void idleTimeIsNotSilence() throws Exception {
+    send().complete(null);
+    pass(Duration.ofHours(1));
+    assertThat(outbox.blockage()).isNull();
+
+    CompletableFuture<?> _ = send();
+
+    assertThat(outbox.blockage()).isNull();
+  }
+
+  private void pass(Duration time) {
+    now.addAndGet(time.toNanos());
+  }
+
+  /** Sends an event, and returns the future by which the test acknowledges it. */
+  private CompletableFuture<?> send() throws InterruptedException {
+    Sent event = new Sent(new CompletableFuture<>());
+    outbox.add(event);
+    return event.answer();
+  }
+
+  private record Sent(CompletableFuture<?> answer) implements Outbox.Item {
+
+    @Override
+    public CompletableFuture<?> publish(long chain) {
+      return answer;
+    }
+
+    @Override
+    public int size() {
+      return 1;
+    }
+
+    @Override
+    public boolean travelsAlone() {
+      return false;
+    }
+
+    @Override
+    public void accepted() {}
+
+    @Override
+    public boolean retries(Refusal refusal) {
+      return true;
+    }
+
+    @Override
+    public void skipped(Refusal refusal) {}
+
+    @Override
+    public void abandoned() {}
+
+    @Override
+    public String describe() {
+      return "an event";
+    }
+  }
+}
