@@ -1,11 +1,11 @@
 package io.starling.distribution.node;
 
 import io.starling.administration.AdminProcedure;
+import io.starling.administration.DurableLoss;
+import io.starling.administration.HistoryReader;
+import io.starling.administration.ProtectedProcedures;
 import io.starling.administration.feature.Condition;
-import io.starling.administration.feature.DurableLoss;
 import io.starling.administration.feature.Feature;
-import io.starling.administration.feature.HistoryReader;
-import io.starling.administration.feature.ProtectedProcedures;
 import io.starling.router.Router;
 import io.starling.router.memory.HistoryStorage;
 import io.starling.router.port.Authorizer;

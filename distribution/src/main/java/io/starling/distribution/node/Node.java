@@ -124,7 +124,7 @@ public final class Node {
     this.features = Wiring.features(effective, context);
     administration.procedures().with(features.procedures());
     administration.procedures().explain(features.protectedProcedures());
-    administration.procedures().consult(features);
+    administration.procedures().consult(features::historyReaders, features::durableLosses);
     administration.onOtherCredentials(features::credentialsChanged);
     administration.onRealmRemoved(features::realmRemoved);
     this.news = new MemberNews(administration.masterRealm());

@@ -1,8 +1,8 @@
 package io.starling.events;
 
+import io.starling.administration.DurableLoss;
 import io.starling.administration.feature.Condition;
 import io.starling.administration.feature.Condition.Severity;
-import io.starling.administration.feature.DurableLoss;
 import io.starling.administration.feature.Feature;
 import io.starling.administration.feature.FeatureContext;
 import io.starling.events.EventStorage.Name;

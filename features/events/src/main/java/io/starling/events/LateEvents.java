@@ -1,6 +1,6 @@
 package io.starling.events;
 
-import io.starling.administration.feature.DurableLoss;
+import io.starling.administration.DurableLoss;
 import io.starling.administration.feature.Feature.Measure;
 import io.starling.events.EventStorage.Name;
 import io.starling.security.token.SecretStore;

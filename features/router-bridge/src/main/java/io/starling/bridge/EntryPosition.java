@@ -1,6 +1,6 @@
 package io.starling.bridge;
 
-import io.starling.administration.feature.HistoryReader;
+import io.starling.administration.HistoryReader;
 import io.starling.router.Router;
 import io.starling.router.memory.EventReader;
 import io.starling.router.memory.Following;

@@ -5,9 +5,6 @@ import static io.starling.administration.AdminProcedure.ofRealm;
 
 import io.starling.administration.AdminProcedure.Scope;
 import io.starling.administration.backup.Backups;
-import io.starling.administration.feature.Feature;
-import io.starling.administration.feature.HistoryReader;
-import io.starling.administration.feature.ProtectedProcedures;
 import io.starling.router.port.MemoryBudget;
 import io.starling.router.port.Quotas;
 import io.starling.router.port.ServiceCall;
@@ -33,6 +30,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -78,7 +76,8 @@ public final class AdminProcedures implements Services {
   private final List<AdminProcedure> declared = new ArrayList<>();
   private final Map<Uri, Named> procedures = new HashMap<>();
   private volatile ProtectedProcedures protection = ProtectedProcedures.NONE;
-  private volatile Feature features = new Feature() {};
+  private volatile Function<Uri, List<HistoryReader>> historyReaders = _ -> List.of();
+  private volatile Supplier<List<DurableLoss>> durableLosses = List::of;
   private volatile BooleanSupplier awaitHolders = () -> true;
   private volatile Supplier<List<String>> absentNodes = List::of;
   private @Nullable TraceProcedures traces;
@@ -118,12 +117,14 @@ public final class AdminProcedures implements Services {
   }
 
   /** Makes {@code history.*} and {@code why.dropped} include these readers and losses. */
-  public void consult(Feature all) {
-    features = all;
+  public void consult(
+      Function<Uri, List<HistoryReader>> readers, Supplier<List<DurableLoss>> losses) {
+    historyReaders = readers;
+    durableLosses = losses;
   }
 
   private List<HistoryReader> readersIn(Uri realm) {
-    return features.historyReaders(realm);
+    return historyReaders.apply(realm);
   }
 
   private List<String> findings() {
@@ -151,7 +152,7 @@ public final class AdminProcedures implements Services {
     RightsProcedures rights = rightsProcedures();
     TraceProcedures added =
         new TraceProcedures(
-            context, all, masterRealm, node, settings, budget, () -> features.durableLosses());
+            context, all, masterRealm, node, settings, budget, () -> durableLosses.get());
     traces = added;
     return with(new WhyProcedures(all, rights, quotas).all()).with(added.all());
   }

@@ -1,6 +1,5 @@
 package io.starling.administration;
 
-import io.starling.administration.feature.HistoryReader;
 import io.starling.router.memory.Place;
 import io.starling.router.memory.Start;
 import io.starling.router.memory.TopicMatch;

@@ -6,7 +6,6 @@ import static io.starling.administration.Argument.object;
 import static io.starling.administration.Argument.text;
 
 import io.starling.administration.HistoryDependents.Effect;
-import io.starling.administration.feature.HistoryReader;
 import io.starling.router.port.CallOutcome;
 import io.starling.router.port.HistorySettings;
 import io.starling.security.directory.Realm;

@@ -8,7 +8,6 @@ import static io.starling.administration.Argument.number;
 import static io.starling.administration.Argument.object;
 import static io.starling.administration.Argument.text;
 
-import io.starling.administration.feature.HistoryReader;
 import io.starling.security.directory.Findings;
 import io.starling.security.directory.Realm;
 import io.starling.security.directory.SecurityDirectory;

@@ -4,7 +4,6 @@ import static io.starling.administration.AdminProcedure.ofRealm;
 import static io.starling.administration.Argument.object;
 import static io.starling.administration.Argument.text;
 
-import io.starling.administration.feature.ProtectedProcedures;
 import io.starling.router.port.Principal.Rights;
 import io.starling.security.authorization.ByName;
 import io.starling.security.authorization.Explanation;

@@ -5,7 +5,6 @@ import static io.starling.administration.Argument.flag;
 import static io.starling.administration.Argument.number;
 import static io.starling.administration.Argument.text;
 
-import io.starling.administration.feature.DurableLoss;
 import io.starling.router.memory.ValueSize;
 import io.starling.router.port.CallOutcome;
 import io.starling.router.port.MemoryBudget;

@@ -1,6 +1,5 @@
 package io.starling.administration;
 
-import io.starling.administration.feature.HistoryReader;
 import io.starling.router.memory.EventReader;
 import io.starling.router.memory.Following;
 import io.starling.router.memory.Place;

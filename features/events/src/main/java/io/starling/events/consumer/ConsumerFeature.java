@@ -1,12 +1,12 @@
 package io.starling.events.consumer;
 
 import io.starling.administration.AdminProcedure;
+import io.starling.administration.DurableLoss;
+import io.starling.administration.HistoryReader;
+import io.starling.administration.ProtectedProcedures;
 import io.starling.administration.feature.Condition;
-import io.starling.administration.feature.DurableLoss;
 import io.starling.administration.feature.Feature;
 import io.starling.administration.feature.FeatureContext;
-import io.starling.administration.feature.HistoryReader;
-import io.starling.administration.feature.ProtectedProcedures;
 import io.starling.events.EventStorage.Name;
 import io.starling.router.Router;
 import io.starling.router.memory.Place;

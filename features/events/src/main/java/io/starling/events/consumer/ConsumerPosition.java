@@ -1,6 +1,6 @@
 package io.starling.events.consumer;
 
-import io.starling.administration.feature.HistoryReader;
+import io.starling.administration.HistoryReader;
 import io.starling.router.memory.EventReader;
 import io.starling.router.memory.Following;
 import io.starling.router.memory.PlacedEvent;

@@ -1,6 +1,6 @@
 package io.starling.events.consumer;
 
-import io.starling.administration.feature.DurableLoss;
+import io.starling.administration.DurableLoss;
 import io.starling.administration.feature.FeatureContext;
 import io.starling.events.consumer.Definition.Creator;
 import io.starling.events.consumer.DurableConsumer.FullName;

@@ -1,6 +1,6 @@
 package io.starling.events.consumer;
 
-import io.starling.administration.feature.DurableLoss;
+import io.starling.administration.DurableLoss;
 import io.starling.events.consumer.Report.State;
 import io.starling.wamp.uri.Uri;
 import java.util.Comparator;

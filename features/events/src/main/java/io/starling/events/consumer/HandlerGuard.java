@@ -1,6 +1,6 @@
 package io.starling.events.consumer;
 
-import io.starling.administration.feature.ProtectedProcedures;
+import io.starling.administration.ProtectedProcedures;
 import io.starling.router.port.Authorizer;
 import io.starling.router.port.Authorizer.Action;
 import io.starling.router.port.DynamicAuthorizer;

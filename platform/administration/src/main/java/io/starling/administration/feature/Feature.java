@@ -1,6 +1,9 @@
 package io.starling.administration.feature;
 
 import io.starling.administration.AdminProcedure;
+import io.starling.administration.DurableLoss;
+import io.starling.administration.HistoryReader;
+import io.starling.administration.ProtectedProcedures;
 import io.starling.router.Router;
 import io.starling.router.memory.HistoryStorage;
 import io.starling.router.port.Authorizer;

@@ -1,4 +1,4 @@
-package io.starling.administration.feature;
+package io.starling.administration;
 
 import io.starling.router.memory.EventReader;
 import io.starling.router.memory.Following;

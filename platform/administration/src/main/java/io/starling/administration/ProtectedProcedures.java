@@ -1,4 +1,4 @@
-package io.starling.administration.feature;
+package io.starling.administration;
 
 import io.starling.wamp.uri.Uri;
 import org.jspecify.annotations.Nullable;
