@@ -12,12 +12,18 @@
 
   <artifactId>starling-settings</artifactId>
   <name>Starling :: settings</name>
-  <description>How a module says what can be set of it: key, default, bounds and meaning, once</description>
+  <description>Declares configuration keys, and binds YAML documents to them</description>
 
   <dependencies>
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
+    </dependency>
+    <dependency>
+      <!-- Only the binder needs it, so programs that embed a router do not get it. -->
+      <groupId>org.snakeyaml</groupId>
+      <artifactId>snakeyaml-engine</artifactId>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>

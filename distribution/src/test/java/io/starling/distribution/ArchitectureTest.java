@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ArchitectureTest {
   private static final String WAMP = "io.starling.wamp..";
   private static final String ROUTER = "io.starling.router..";
+  private static final String DISTRIBUTION = "io.starling.distribution..";
 
   /** What each module may import of ours. The distribution is not listed: it may import all. */
   private static final Map<String, Set<String>> MAY_IMPORT =
@@ -281,19 +282,28 @@ class ArchitectureTest {
 
   @Test
   void onlyTheDistributionKnowsItsLibraries() {
+    checkUsedOnlyIn("ch.qos.logback..", DISTRIBUTION);
+    checkUsedOnlyIn("io.micrometer..", DISTRIBUTION);
+    checkUsedOnlyIn("picocli..", DISTRIBUTION);
+  }
+
+  @Test
+  void yamlStaysOutOfTheNodesModules() {
+    checkUsedOnlyIn("org.snakeyaml..", "io.starling.settings.binding..", DISTRIBUTION);
+    checkUsedOnlyIn(
+        "io.starling.settings.binding..", "io.starling.settings.binding..", DISTRIBUTION);
+  }
+
+  private static void checkUsedOnlyIn(String library, String... users) {
     check(
         noClasses()
             .that()
             .resideInAPackage("io.starling..")
             .and()
-            .resideOutsideOfPackage("io.starling.distribution..")
+            .resideOutsideOfPackages(users)
             .should()
-            .dependOnClassesThat(
-                resideInAnyPackage(
-                    "ch.qos.logback..", "picocli..", "org.snakeyaml..", "io.micrometer.."))
-            .because(
-                "logging backend, command line, configuration and metrics are for the outermost"
-                    + " module to choose"));
+            .dependOnClassesThat(resideInAnyPackage(library))
+            .because("a program that embeds a router must not need this library"));
   }
 
   private static DescribedPredicate<JavaClass> threads() {

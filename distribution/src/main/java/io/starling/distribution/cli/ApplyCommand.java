@@ -1,6 +1,6 @@
 package io.starling.distribution.cli;
 
-import io.starling.distribution.config.binding.RealmFile;
+import io.starling.settings.binding.RealmFile;
 import io.starling.wamp.message.WampUris;
 import java.io.IOException;
 import java.nio.file.Path;

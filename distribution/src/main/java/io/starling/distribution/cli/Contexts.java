@@ -1,9 +1,9 @@
 package io.starling.distribution.cli;
 
-import io.starling.distribution.config.binding.TextFile;
 import io.starling.distribution.node.UserFolder;
 import io.starling.documents.json.Json;
 import io.starling.settings.FileTrouble;
+import io.starling.settings.binding.TextFile;
 import io.starling.store.disk.OwnerOnly;
 import io.starling.store.disk.SmallFile;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package io.starling.distribution.cli;
 
-import io.starling.distribution.config.binding.RealmFile;
-import io.starling.distribution.config.binding.TextFile;
 import io.starling.settings.ConfigException;
 import io.starling.settings.FileTrouble;
+import io.starling.settings.binding.RealmFile;
+import io.starling.settings.binding.TextFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.starling.distribution.cli;
 
-import io.starling.distribution.config.binding.RealmFile;
+import io.starling.settings.binding.RealmFile;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;

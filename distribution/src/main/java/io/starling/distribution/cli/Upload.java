@@ -1,7 +1,7 @@
 package io.starling.distribution.cli;
 
-import io.starling.distribution.config.binding.RealmFile;
 import io.starling.documents.json.Json;
+import io.starling.settings.binding.RealmFile;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

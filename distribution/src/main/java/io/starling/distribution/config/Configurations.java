@@ -1,8 +1,8 @@
 package io.starling.distribution.config;
 
-import io.starling.distribution.config.binding.Layers;
 import io.starling.settings.ConfigException;
 import io.starling.settings.HomePath;
+import io.starling.settings.binding.Layers;
 import java.nio.file.Path;
 
 /**

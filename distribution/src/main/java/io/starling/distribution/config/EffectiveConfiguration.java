@@ -1,8 +1,8 @@
 package io.starling.distribution.config;
 
-import io.starling.distribution.config.binding.Bound;
 import io.starling.settings.ConfigProblem;
 import io.starling.settings.Origin;
+import io.starling.settings.binding.Bound;
 import io.starling.transport.ProxySettings.Header;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.starling.distribution.config;
 
-import io.starling.distribution.config.binding.Layers;
+import io.starling.settings.binding.Layers;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.client.WampClient;
 import io.starling.distribution.cli.CommandListing;
-import io.starling.distribution.config.binding.KeyListing;
+import io.starling.distribution.config.KeyListing;
 import io.starling.distribution.node.NodeListing;
 import io.starling.testkit.EmbeddedRouter;
 import java.io.IOException;

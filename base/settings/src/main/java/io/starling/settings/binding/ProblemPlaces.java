@@ -1,6 +1,6 @@
-package io.starling.distribution.config.binding;
+package io.starling.settings.binding;
 
-import io.starling.distribution.config.binding.Value.Entry;
+import io.starling.settings.binding.Value.Entry;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;

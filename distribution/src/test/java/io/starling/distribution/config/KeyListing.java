@@ -1,6 +1,5 @@
-package io.starling.distribution.config.binding;
+package io.starling.distribution.config;
 
-import io.starling.distribution.config.Configuration;
 import io.starling.distribution.released.Promises;
 import io.starling.settings.Key;
 import io.starling.settings.KeySpec;

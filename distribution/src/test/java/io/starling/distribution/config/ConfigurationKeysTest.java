@@ -1,13 +1,13 @@
-package io.starling.distribution.config.binding;
+package io.starling.distribution.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.starling.distribution.config.Configuration;
 import io.starling.settings.ConfigException;
 import io.starling.settings.ConfigProblem;
 import io.starling.settings.KeySpec;
+import io.starling.settings.binding.Layers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,12 +57,11 @@ class ConfigurationKeysTest {
   @MethodSource("valuesOutOfBounds")
   void everyBoundIsCheckedUnderTheNameOfItsKey(KeyListing.Row row, String value) {
     KeySpec spec = row.spec();
-    Problems problems = new Problems(false);
-    Value.Mapping mapping = YamlReader.document("test.yaml", spec.name() + ": " + value, problems);
+    Layers layers = new Layers(false).document("test.yaml", spec.name() + ": " + value);
 
-    new Binder(mapping, problems).bind(row.section());
-
-    assertThat(catchThrowableOfType(ConfigException.class, problems::throwIfAny).problems())
+    assertThat(
+            catchThrowableOfType(ConfigException.class, () -> layers.bind(row.section()))
+                .problems())
         .extracting(ConfigProblem::key, ConfigProblem::message)
         .contains(tuple(spec.name(), value + " is not allowed; allowed: " + spec.allowed()));
   }

@@ -6,13 +6,13 @@
  * Layers of {@code Value} trees are merged, the result is bound record by record, and all problems
  * are collected before one {@link io.starling.settings.ConfigException} names them.
  *
- * <p>Start here: {@link io.starling.settings.Key}, {@link
- * io.starling.distribution.config.binding.Layers}, {@code Binder}.
+ * <p>Start here: {@link io.starling.settings.Key}, {@link io.starling.settings.binding.Layers},
+ * {@code Binder}.
  *
  * <p>Threads: everything is used by one thread while the daemon starts; the records that come out
  * are immutable.
  */
 @NullMarked
-package io.starling.distribution.config.binding;
+package io.starling.settings.binding;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,8 @@
-package io.starling.distribution.config.binding;
+package io.starling.distribution.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.starling.distribution.config.Configuration;
-import io.starling.distribution.config.Configurations;
+import io.starling.settings.binding.Differences;
 import org.junit.jupiter.api.Test;
 
 class DifferencesTest {

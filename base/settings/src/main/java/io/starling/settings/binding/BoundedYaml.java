@@ -1,4 +1,4 @@
-package io.starling.distribution.config.binding;
+package io.starling.settings.binding;
 
 import java.io.Reader;
 import java.util.Iterator;

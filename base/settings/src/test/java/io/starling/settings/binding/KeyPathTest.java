@@ -1,4 +1,4 @@
-package io.starling.distribution.config.binding;
+package io.starling.settings.binding;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

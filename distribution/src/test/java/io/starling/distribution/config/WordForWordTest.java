@@ -1,12 +1,12 @@
-package io.starling.distribution.config.binding;
+package io.starling.distribution.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.starling.distribution.config.BindAddress;
 import io.starling.settings.ConfigException;
 import io.starling.settings.Key;
 import io.starling.settings.Secret;
+import io.starling.settings.binding.Layers;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -1,4 +1,4 @@
-package io.starling.distribution.config.binding;
+package io.starling.settings.binding;
 
 import io.starling.settings.Origin;
 import java.io.Reader;
