@@ -38,6 +38,7 @@
     <module>features/router-bridge</module>
     <module>features/telemetry</module>
     <module>testkit</module>
+    <module>platform/cli</module>
     <module>distribution</module>
     <module>dev/bench</module>
   </modules>
@@ -243,6 +244,11 @@
       <dependency>
         <groupId>io.starling</groupId>
         <artifactId>starling-administration</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.starling</groupId>
+        <artifactId>starling-cli</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -83,6 +83,10 @@
     </dependency>
     <dependency>
       <groupId>io.starling</groupId>
+      <artifactId>starling-cli</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.starling</groupId>
       <artifactId>starling-administration</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
@@ -155,10 +159,6 @@
       <artifactId>picocli</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.snakeyaml</groupId>
-      <artifactId>snakeyaml-engine</artifactId>
-    </dependency>
-    <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-core</artifactId>
     </dependency>
@@ -173,10 +173,6 @@
     <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.hdrhistogram</groupId>
-      <artifactId>HdrHistogram</artifactId>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
@@ -227,16 +223,6 @@
       </resource>
       <resource>
         <directory>src/main/resources</directory>
-        <filtering>true</filtering>
-        <includes>
-          <include>**/version.properties</include>
-        </includes>
-      </resource>
-      <resource>
-        <directory>src/main/resources</directory>
-        <excludes>
-          <exclude>**/version.properties</exclude>
-        </excludes>
       </resource>
     </resources>
     <plugins>

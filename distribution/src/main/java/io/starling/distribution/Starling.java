@@ -1,7 +1,8 @@
 package io.starling.distribution;
 
-import io.starling.distribution.cli.CommandLines;
-import io.starling.distribution.cli.Terminal;
+import io.starling.cli.CommandLines;
+import io.starling.cli.Terminal;
+import io.starling.distribution.cli.AllCommands;
 import java.util.Arrays;
 
 /** The {@code starling} command. */
@@ -15,6 +16,6 @@ public final class Starling {
   public static void main(String[] arguments) {
     String[] line =
         Boolean.getBoolean(SCRIPT) ? Arrays.copyOfRange(arguments, 1, arguments.length) : arguments;
-    System.exit(CommandLines.run(Terminal.ofProcess(), line));
+    System.exit(CommandLines.run(AllCommands.SET, Terminal.ofProcess(), line));
   }
 }

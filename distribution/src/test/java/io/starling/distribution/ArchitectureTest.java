@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ArchitectureTest {
   private static final String WAMP = "io.starling.wamp..";
   private static final String ROUTER = "io.starling.router..";
+  private static final String CLI = "io.starling.cli..";
   private static final String DISTRIBUTION = "io.starling.distribution..";
 
   /** What each module may import of ours. The distribution is not listed: it may import all. */
@@ -96,6 +97,9 @@ class ArchitectureTest {
                       "transport",
                       "client")),
               entry("telemetry", Set.of("settings", "wamp", "router", "administration")),
+              entry(
+                  "cli",
+                  Set.of("settings", "wamp", "documents", "store", "administration", "client")),
               entry("client", Set.of("wamp")),
               entry("testkit", Set.of("wamp", "router", "transport", "client"))));
 
@@ -284,14 +288,18 @@ class ArchitectureTest {
   void onlyTheDistributionKnowsItsLibraries() {
     checkUsedOnlyIn("ch.qos.logback..", DISTRIBUTION);
     checkUsedOnlyIn("io.micrometer..", DISTRIBUTION);
-    checkUsedOnlyIn("picocli..", DISTRIBUTION);
+  }
+
+  @Test
+  void onlyCommandsKnowPicocli() {
+    checkUsedOnlyIn("picocli..", CLI, "io.starling.distribution.cli..");
   }
 
   @Test
   void yamlStaysOutOfTheNodesModules() {
-    checkUsedOnlyIn("org.snakeyaml..", "io.starling.settings.binding..", DISTRIBUTION);
+    checkUsedOnlyIn("org.snakeyaml..", "io.starling.settings.binding..", CLI);
     checkUsedOnlyIn(
-        "io.starling.settings.binding..", "io.starling.settings.binding..", DISTRIBUTION);
+        "io.starling.settings.binding..", "io.starling.settings.binding..", CLI, DISTRIBUTION);
   }
 
   private static void checkUsedOnlyIn(String library, String... users) {

@@ -16,6 +16,11 @@ public final class HomePath {
     return Path.of(home.isEmpty() ? System.getProperty("user.home") : home);
   }
 
+  /** Returns the folder {@code .starling}, which the user's commands and nodes share. */
+  public static Path userFolder() {
+    return home().resolve(".starling");
+  }
+
   /** Returns a path, which is taken word for word where there is such a file or folder. */
   public static Path of(String text) {
     return of(text, Files::exists);

@@ -2,6 +2,12 @@ package io.starling.distribution.cli;
 
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
+import io.starling.cli.AdminOptions;
+import io.starling.cli.CommandFailure;
+import io.starling.cli.DocumentCheck;
+import io.starling.cli.Documents;
+import io.starling.cli.ExitCode;
+import io.starling.cli.Terminal;
 import io.starling.documents.json.Json;
 import io.starling.gateway.api.DryRun;
 import java.nio.file.Path;

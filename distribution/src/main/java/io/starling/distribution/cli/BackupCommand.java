@@ -1,6 +1,11 @@
 package io.starling.distribution.cli;
 
 import io.starling.administration.backup.Backup;
+import io.starling.cli.AdminOptions;
+import io.starling.cli.CommandFailure;
+import io.starling.cli.ExitCode;
+import io.starling.cli.Rows;
+import io.starling.cli.Terminal;
 import io.starling.distribution.config.EffectiveConfiguration;
 import io.starling.distribution.config.StorageSettings;
 import io.starling.events.EventFeature;

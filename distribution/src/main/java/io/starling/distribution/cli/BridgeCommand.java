@@ -1,6 +1,10 @@
 package io.starling.distribution.cli;
 
 import io.starling.bridge.BridgeFeature;
+import io.starling.cli.AdminOptions;
+import io.starling.cli.DocumentCheck;
+import io.starling.cli.Documents;
+import io.starling.cli.Terminal;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,10 @@
 package io.starling.distribution.cli;
 
 import io.starling.bridge.BridgeFeature;
+import io.starling.cli.AdminOptions;
+import io.starling.cli.CommandFailure;
+import io.starling.cli.ExitCode;
+import io.starling.cli.Terminal;
 import io.starling.distribution.config.ConfigurationSources;
 import io.starling.distribution.config.Configurations;
 import io.starling.distribution.config.EffectiveConfiguration;

@@ -2,6 +2,9 @@ package io.starling.distribution.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.starling.cli.CommandFailure;
+import io.starling.cli.ExitCode;
+import io.starling.cli.Terminal;
 import io.starling.distribution.node.ReadyFile;
 import java.io.IOException;
 import java.io.InputStream;

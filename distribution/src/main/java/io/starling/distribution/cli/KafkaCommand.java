@@ -1,5 +1,10 @@
 package io.starling.distribution.cli;
 
+import io.starling.cli.AdminOptions;
+import io.starling.cli.DocumentCheck;
+import io.starling.cli.Documents;
+import io.starling.cli.PayloadOptions;
+import io.starling.cli.Terminal;
 import io.starling.distribution.feature.KafkaLibrary;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;

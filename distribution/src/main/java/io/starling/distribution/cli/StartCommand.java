@@ -1,5 +1,9 @@
 package io.starling.distribution.cli;
 
+import io.starling.cli.CommandFailure;
+import io.starling.cli.ExitCode;
+import io.starling.cli.Terminal;
+import io.starling.cli.Version;
 import io.starling.distribution.config.EffectiveConfiguration;
 import io.starling.distribution.node.Banner;
 import io.starling.distribution.node.Logging;

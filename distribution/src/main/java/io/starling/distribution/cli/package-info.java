@@ -1,12 +1,8 @@
 /**
- * The subcommands of {@code starling}: what is read from the command line, and what is printed.
+ * The subcommands that need a node's own code: they start a node, read its configuration or its
+ * files, or run a feature's checks offline. All others are in {@link io.starling.cli}.
  *
- * <p>Start here: {@link io.starling.distribution.cli.CommandLines}. Each subcommand is a class of
- * its own. Commands print through {@link io.starling.distribution.cli.Terminal} and end with one of
- * the codes of {@link io.starling.distribution.cli.ExitCode}.
- *
- * <p>Threads: a command runs in the thread that called it; handlers of events and calls run in
- * those of the client.
+ * <p>Start here: {@link io.starling.distribution.cli.AllCommands}.
  */
 @NullMarked
 package io.starling.distribution.cli;

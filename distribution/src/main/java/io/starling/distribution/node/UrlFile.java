@@ -1,5 +1,6 @@
 package io.starling.distribution.node;
 
+import io.starling.cli.NodeUrl;
 import io.starling.distribution.config.EffectiveConfiguration;
 import io.starling.distribution.config.ListenerSettings;
 import io.starling.settings.FileTrouble;
@@ -10,12 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/**
- * The file {@value #NAME} in the data directory of a node in development mode: where clients
- * connect. Its ports are not always the same, and this is how commands find it by its name.
- */
+/** Writes the {@link NodeUrl} of a node in development mode. */
 public final class UrlFile {
-  private static final String NAME = "url";
 
   private UrlFile() {}
 
@@ -31,7 +28,7 @@ public final class UrlFile {
     for (Map.Entry<String, List<String>> listener : listeners.entrySet()) {
       ListenerSettings found = Objects.requireNonNull(settings.get(listener.getKey()));
       if (found.type() == ListenerSettings.Type.HTTP) {
-        write(dataDirectory.resolve(NAME), Banner.url(found, listener.getValue().getFirst()));
+        write(NodeUrl.file(dataDirectory), Banner.url(found, listener.getValue().getFirst()));
         return;
       }
     }
@@ -44,10 +41,5 @@ public final class UrlFile {
       throw new NodeException(
           "the file " + file + " cannot be written: " + FileTrouble.reason(e), e);
     }
-  }
-
-  /** Reads the URL that a node wrote when it was started last. */
-  public static String read(Path dataDirectory) throws IOException {
-    return Files.readString(dataDirectory.resolve(NAME)).strip();
   }
 }

@@ -35,12 +35,7 @@ public final class UserFolder {
 
   /** Returns the folder {@code .starling} in the home of the user who runs this process. */
   public static UserFolder ofThisUser() {
-    return new UserFolder(HomePath.home().resolve(".starling"));
-  }
-
-  /** Returns where a file of this folder is, or would be. */
-  public Path file(String name) {
-    return path.resolve(name);
+    return new UserFolder(HomePath.userFolder());
   }
 
   /**

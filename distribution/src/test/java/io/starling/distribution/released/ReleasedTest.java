@@ -2,8 +2,8 @@ package io.starling.distribution.released;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.starling.cli.CommandListing;
 import io.starling.client.WampClient;
-import io.starling.distribution.cli.CommandListing;
 import io.starling.distribution.config.KeyListing;
 import io.starling.distribution.node.NodeListing;
 import io.starling.testkit.EmbeddedRouter;

@@ -1,0 +1,224 @@
+package io.starling.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.starling.distribution.cli.AllCommands;
+import java.io.IOException;
+import java.lang.reflect.AnnotatedElement;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+
+/**
+ * Compares the tables of {@code docs/cli.md} with the help of the commands. After a wanted change,
+ * {@code -Dpage=write} writes them.
+ */
+class CliPageTest {
+  private static final Path PAGE = Path.of("../docs/cli.md");
+  private static final String HEAD = "| command | purpose |\n|---|---|\n";
+
+  /** Commands that call procedures of administration, but for {@code config reload}. */
+  private static final Set<String> ADMINISTRATION =
+      new LinkedHashSet<>(
+          List.of(
+              "status",
+              "top",
+              "alarm",
+              "why",
+              "trace",
+              "listener",
+              "realm",
+              "user",
+              "group",
+              "grant",
+              "source",
+              "history",
+              "consumer",
+              "ticket",
+              "key",
+              "api",
+              "tool",
+              "kafka",
+              "bridge",
+              "session",
+              "registration",
+              "subscription",
+              "apply",
+              "diff",
+              "export",
+              "cluster",
+              "doctor",
+              "log",
+              "audit",
+              "backup"));
+
+  private static final String RELOAD = "config reload";
+  private static final Set<String> WITHOUT_A_NODE =
+      Set.of("api check", "api test", "audit verify", "backup load", "kafka check", "bridge check");
+
+  /** A row of the page about administration, with the command in its third cell. */
+  private static final Pattern PROCEDURE =
+      Pattern.compile(
+          "^\\| `starling\\.[^|]*\\| .* \\| (`[a-z -]+`(?:, `[a-z -]+`)*) \\| .*\\|$",
+          Pattern.MULTILINE);
+
+  private final Map<String, CommandSpec> commands = commands();
+
+  @Test
+  void theTablesAreTheHelpOfTheCommands() throws IOException {
+    String page = Files.readString(PAGE);
+    Set<String> connection = names(spec("subscribe"));
+    connection.retainAll(names(spec("bench connect")));
+    String wanted = with(page, "connection", options(spec("subscribe"), connection));
+    wanted = with(wanted, "commands", rows(false));
+    wanted = with(wanted, "administration", rows(true));
+    Set<String> administrators = names(spec("grant list"));
+    administrators.removeAll(connection);
+    administrators.remove("--help");
+    wanted = with(wanted, "administrators", options(spec("grant list"), administrators));
+
+    if ("write".equals(System.getProperty("page"))) {
+      Files.writeString(PAGE, wanted);
+    }
+
+    assertThat(page).isEqualTo(wanted);
+  }
+
+  @Test
+  void everyCommandStandsBesideItsProcedure() throws IOException {
+    Set<String> beside =
+        PROCEDURE
+            .matcher(Files.readString(Path.of("../docs/administration.md")))
+            .results()
+            .flatMap(row -> Stream.of(row.group(1).split(", ")))
+            .map(command -> command.replace("`", ""))
+            .collect(Collectors.toCollection(TreeSet::new));
+    Set<String> wanted = new TreeSet<>(commands.keySet());
+    wanted.removeIf(command -> !isAdministration(command) || WITHOUT_A_NODE.contains(command));
+
+    assertThat(beside).isEqualTo(wanted);
+  }
+
+  private static String with(String page, String region, String table) {
+    String begin = "<!-- begin: " + region + " -->\n";
+    return page.substring(0, page.indexOf(begin) + begin.length())
+        + table
+        + page.substring(page.indexOf("<!-- end: " + region + " -->"));
+  }
+
+  private static String options(CommandSpec command, Set<String> wanted) {
+    StringBuilder table = new StringBuilder("| option | meaning |\n|---|---|\n");
+    for (OptionSpec option : command.options()) {
+      if (wanted.contains(option.longestName())) {
+        table.append("| `").append(named(option)).append("` | ").append(meaning(option));
+        table.append(" |\n");
+      }
+    }
+    return table.toString();
+  }
+
+  private String rows(boolean administration) {
+    StringBuilder table = new StringBuilder(HEAD);
+    commands.forEach(
+        (name, command) -> {
+          if (administration == isAdministration(name)) {
+            table.append(row(name, command));
+          }
+        });
+    return table.toString();
+  }
+
+  private static boolean isAdministration(String command) {
+    return command.equals(RELOAD) || ADMINISTRATION.contains(command.split(" ")[0]);
+  }
+
+  private static String row(String name, CommandSpec command) {
+    StringBuilder row = new StringBuilder("| `starling ").append(name);
+    command
+        .positionalParameters()
+        .forEach(
+            parameter ->
+                row.append(
+                    parameter.arity().min() == 0
+                        ? " [" + parameter.paramLabel() + "]"
+                        : " " + parameter.paramLabel()));
+    row.append("` | ").append(cell(String.join(" ", command.usageMessage().description())));
+    return row.append(" |\n").toString();
+  }
+
+  private static String named(OptionSpec option) {
+    return option.longestName()
+        + (option.arity().max() > 0 ? " " + option.paramLabel().replace("|", "\\|") : "");
+  }
+
+  private static String meaning(OptionSpec option) {
+    String text = String.join(" ", option.description());
+    if (option.completionCandidates() != null) {
+      text =
+          text.replace(
+              "${COMPLETION-CANDIDATES}", String.join(", ", option.completionCandidates()));
+    }
+    return cell(text.replace("${DEFAULT-VALUE}", String.valueOf(defaultOf(option))));
+  }
+
+  /** As it is written, whatever the environment says. */
+  private static @Nullable String defaultOf(OptionSpec option) {
+    String written =
+        option.userObject() instanceof AnnotatedElement declared
+            ? Objects.requireNonNull(declared.getAnnotation(CommandLine.Option.class))
+                .defaultValue()
+            : option.defaultValue();
+    String otherwise = written == null ? null : Defaults.withoutVariable(written);
+    return otherwise == null ? written : otherwise;
+  }
+
+  private static String cell(String text) {
+    return text.replaceAll("%n|\\s+", " ").replace("|", "\\|").replace("<", "&lt;");
+  }
+
+  private static Set<String> names(CommandSpec command) {
+    return command.options().stream()
+        .map(OptionSpec::longestName)
+        .collect(Collectors.toCollection(LinkedHashSet::new));
+  }
+
+  private CommandSpec spec(String command) {
+    return Objects.requireNonNull(commands.get(command));
+  }
+
+  /** All that do something, by their names. */
+  private static Map<String, CommandSpec> commands() {
+    Map<String, CommandSpec> found = new LinkedHashMap<>();
+    collect(
+        "",
+        CommandLines.of(AllCommands.SET, Terminal.ofProcess()).getSubcommands().values(),
+        found);
+    return found;
+  }
+
+  private static void collect(
+      String parent, Collection<CommandLine> commands, Map<String, CommandSpec> found) {
+    for (CommandLine command : commands) {
+      String name = parent + command.getCommandName();
+      if (command.getSubcommands().isEmpty()) {
+        found.put(name, command.getCommandSpec());
+      }
+      collect(name + " ", command.getSubcommands().values(), found);
+    }
+  }
+}

@@ -1,0 +1,35 @@
+package io.starling.cli;
+
+import io.starling.distribution.cli.AllCommands;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+
+/**
+ * What a command line did in this process.
+ *
+ * @param code the exit code
+ */
+record CommandRun(int code, String out, String err) {
+  /** None, whatever the user who runs the tests has saved. */
+  static final Contexts NO_CONTEXTS = new Contexts(Path.of("no-such-folder/contexts.json"));
+
+  static CommandRun of(String... arguments) {
+    return of(NO_CONTEXTS, arguments);
+  }
+
+  static CommandRun of(Contexts contexts, String... arguments) {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    ByteArrayOutputStream err = new ByteArrayOutputStream();
+    int code =
+        CommandLines.run(
+            AllCommands.SET, new Terminal(printer(out), printer(err), false), contexts, arguments);
+    return new CommandRun(
+        code, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
+  }
+
+  private static PrintStream printer(ByteArrayOutputStream bytes) {
+    return new PrintStream(bytes, true, StandardCharsets.UTF_8);
+  }
+}

@@ -1,0 +1,377 @@
+package io.starling.cli;
+
+import io.starling.client.CallRequest;
+import io.starling.client.CallResult;
+import io.starling.client.ClientConfig;
+import io.starling.client.ConnectionException;
+import io.starling.client.WampClient;
+import io.starling.client.WampException;
+import io.starling.client.auth.Authentication;
+import io.starling.documents.json.Json;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/**
+ * What the commands of administration share: the router, the administrator, and how results are
+ * printed. Without a word of who the user is, it is the bootstrap user of a node on this machine,
+ * as long as that has no administrator.
+ */
+public final class AdminOptions {
+  private static final String BOOTSTRAP_USER = "bootstrap";
+  private static final String BOOTSTRAP_FILE = "bootstrap-token";
+
+  private final Terminal terminal;
+
+  @Mixin private ConnectionOptions connection = new ConnectionOptions();
+
+  @Option(
+      names = "--as-realm",
+      paramLabel = "URI",
+      defaultValue = "${env:STARLING_ADMIN_REALM:-starling.master}",
+      description =
+          "The realm to log in to: the master realm, or your own realm if you administer"
+              + " only that one. Default: STARLING_ADMIN_REALM, or ${DEFAULT-VALUE}.")
+  private String realm = "";
+
+  @Option(
+      names = "--data-dir",
+      paramLabel = "DIR",
+      defaultValue = "data",
+      description =
+          "The data directory of a local node. Without --authid, the command logs in with"
+              + " that node's bootstrap token. Default: ${DEFAULT-VALUE}.")
+  private Path data = Path.of("");
+
+  @Option(
+      names = "--node",
+      paramLabel = "NAME",
+      description =
+          "Uses the address and data directory of the local node that was started with"
+              + " this --node name.")
+  private @Nullable String node;
+
+  @Option(names = "--json", description = "Prints results as JSON, for scripts.")
+  private boolean json;
+
+  public AdminOptions(Terminal terminal) {
+    this.terminal = terminal;
+  }
+
+  private ClientConfig.Builder builder() {
+    Path folder = node == null ? data : data.resolve(node);
+    if (node != null && !connection.saysWhere()) {
+      connection.connectTo(url(node, folder));
+    }
+    connection.reachSuspended();
+    if (connection.saysWho()) {
+      return connection.builder(realm);
+    }
+    Path file = folder.resolve(BOOTSTRAP_FILE);
+    try {
+      String token = Files.readString(file).strip();
+      return connection.builder(realm, Authentication.wampCra(BOOTSTRAP_USER, token));
+    } catch (IOException e) {
+      requireRouter();
+      throw connection.wrong(
+          "say who you are with --authid and --secret-file; without them the bootstrap token of a"
+              + " node without administrators would be used, and "
+              + file
+              + " cannot be read; --data-dir names the folder of the node's data");
+    }
+  }
+
+  private String url(String name, Path folder) {
+    try {
+      return NodeUrl.read(folder);
+    } catch (IOException e) {
+      throw connection.wrong(
+          "--node " + name + ": no node was started by this name here; " + folder + " has no url");
+    }
+  }
+
+  /** Fails when there is no router, which is a simpler reason than that nobody can log in. */
+  private void requireRouter() {
+    try {
+      connection.connecting(connection.builder(realm, Authentication.anonymous())).join().close();
+    } catch (CompletionException e) {
+      if (e.getCause() instanceof ConnectionException) {
+        throw failure(e, text -> text);
+      }
+    }
+  }
+
+  /** Returns the value of {@code --timeout}; null if it was not given. */
+  @Nullable Duration timeout() {
+    return connection.timeout();
+  }
+
+  /** Calls procedures of one session. */
+  public Session session() {
+    try {
+      return new Session(connection.connecting(builder()).join());
+    } catch (CompletionException e) {
+      throw failure(e, text -> text);
+    }
+  }
+
+  /** Returns a failure for scripts, or with an explanation for people. */
+  private CommandFailure failure(CompletionException failed, UnaryOperator<String> explanation) {
+    return switch (failed.getCause()) {
+      case WampException error when !json -> {
+        String text = error.args().isEmpty() ? "" : String.valueOf(error.args().getFirst());
+        yield new CommandFailure("starling: " + explanation.apply(text) + " (" + error.uri() + ")");
+      }
+      case ConnectionException lost when !json ->
+          new CommandFailure(
+              connection.isDefault()
+                  ? "starling: no node runs here: "
+                      + lost.getMessage()
+                      + "; start one with 'starling start', or name another one with --url"
+                  : "starling: " + lost.getMessage());
+      case null -> Replies.failure(failed);
+      case Throwable cause -> Replies.failure(cause);
+    };
+  }
+
+  /** A session that calls procedures. */
+  public final class Session implements AutoCloseable {
+    private final WampClient client;
+    private final Progress progress = new Progress(terminal);
+    private final Set<String> told = new HashSet<>();
+    private @Nullable String task;
+
+    private Session(WampClient client) {
+      this.client = client;
+    }
+
+    /** Names the next calls for who watches them; without it they have the procedure's name. */
+    void says(String text) {
+      task = text;
+    }
+
+    /** Logs what is under way, where nobody watches. */
+    void logs() {
+      progress.log();
+    }
+
+    /** Calls a procedure, and returns its first value, or null. */
+    public @Nullable Object call(String procedure, List<?> args, Map<String, ?> kwargs) {
+      return call(procedure, args, kwargs, text -> text);
+    }
+
+    /**
+     * Calls a procedure, and returns its first value, or null.
+     *
+     * @param explanation makes what people are told of the text of an error
+     */
+    @Nullable Object call(
+        String procedure, List<?> args, Map<String, ?> kwargs, UnaryOperator<String> explanation) {
+      Object value = step(procedure, args, kwargs, explanation);
+      progress.clear();
+      return value;
+    }
+
+    /** Returns the same, when more calls follow before anything is printed. */
+    @Nullable Object step(
+        String procedure, List<?> args, Map<String, ?> kwargs, UnaryOperator<String> explanation) {
+      CallRequest request =
+          CallRequest.to("starling." + procedure).withArgs(args).withKwargs(kwargs);
+      try {
+        CallResult result = progress.await(client.call(request), task == null ? procedure : task);
+        if (result.kwargs().containsKey("durability")) {
+          progress.clear();
+          terminal.complain(
+              "starling: this is done, but so far only on the node that was asked: too few others"
+                  + " can be reached");
+        }
+        warn(result, explanation);
+        List<?> values = result.args();
+        return values.isEmpty() ? null : values.getFirst();
+      } catch (CompletionException e) {
+        throw failure(e, explanation);
+      }
+    }
+
+    private void warn(CallResult result, UnaryOperator<String> explanation) {
+      if (result.kwargs().get("warnings") instanceof List<?> warnings) {
+        progress.clear();
+        warnings.stream()
+            .map(warning -> explanation.apply(String.valueOf(warning)))
+            .filter(told::add)
+            .forEach(warning -> terminal.complain("starling: warning: " + warning));
+      }
+    }
+
+    /** Calls a procedure that tells what happens, until it ends or nobody reads that. */
+    void follow(
+        String procedure,
+        List<?> args,
+        Map<String, ?> kwargs,
+        Consumer<@Nullable Object> listener) {
+      CompletableFuture<@Nullable Object> end =
+          client
+              .call(
+                  CallRequest.to("starling." + procedure)
+                      .withArgs(args)
+                      .withKwargs(kwargs)
+                      .withProgress(told -> told.args().forEach(listener)))
+              .thenApply(
+                  result -> {
+                    warn(result, text -> text);
+                    return null;
+                  });
+      terminal.onUnread(() -> end.complete(null));
+      try {
+        end.join();
+      } catch (CompletionException e) {
+        throw failure(e, text -> text);
+      }
+    }
+
+    /**
+     * Calls a procedure that changes realms, or would, and tells what is different, part by part.
+     */
+    public void differences(
+        String procedure,
+        List<?> args,
+        Map<String, ?> kwargs,
+        UnaryOperator<String> explanation,
+        Consumer<List<?>> listener) {
+      Map<String, Object> limited = new LinkedHashMap<>(kwargs);
+      limited.put("limit", Listing.PART);
+      Object part = call(procedure, args, limited, explanation);
+      while (part instanceof List<?> some && !some.isEmpty()) {
+        listener.accept(some);
+        part =
+            some.size() < Listing.PART
+                ? null
+                : call("realm.differences", List.of(), Map.of("limit", Listing.PART));
+      }
+    }
+
+    /** Returns the objects that a procedure lists, part by part. */
+    Listing list(String procedure, List<?> args, Map<String, ?> kwargs, @Nullable String name) {
+      return new Listing(
+          (limit, after) ->
+              call(procedure, args, given("limit", limit, "after", after)) instanceof List<?> part
+                  ? part
+                  : List.of(),
+          name,
+          kwargs.get("limit") instanceof Number limit ? limit.longValue() : Long.MAX_VALUE,
+          kwargs.get("after"));
+    }
+
+    /** Returns the names of all realms. */
+    List<String> realms() {
+      List<String> all = new ArrayList<>();
+      list("realm.list", List.of(), Map.of(), "uri")
+          .forEachRemaining(
+              part ->
+                  part.forEach(realm -> all.add(String.valueOf(((Map<?, ?>) realm).get("uri")))));
+      return all;
+    }
+
+    @Override
+    public void close() {
+      progress.clear();
+      client.close();
+    }
+  }
+
+  /**
+   * Calls a procedure and prints what it answers: a list as a table, an object as lines, nothing as
+   * nothing.
+   *
+   * @param columns of a table; without any those of its rows
+   */
+  public int run(String procedure, List<?> args, Map<String, ?> kwargs, String... columns) {
+    try (Session session = session()) {
+      print(session.call(procedure, args, kwargs), columns);
+    }
+    return ExitCode.DONE;
+  }
+
+  /** Does the same without keyword arguments. */
+  public int run(String procedure, List<?> args, String... columns) {
+    return run(procedure, args, Map.of(), columns);
+  }
+
+  /**
+   * Calls a procedure that lists objects for as many parts as there are, and prints each as it
+   * comes.
+   *
+   * @param kwargs which part of the list is asked for
+   * @param name the key of an object's name; null when it has none
+   */
+  int list(
+      String procedure,
+      List<?> args,
+      Map<String, ?> kwargs,
+      @Nullable String name,
+      String... columns) {
+    try (Session session = session()) {
+      Rows rows = rows(columns);
+      session.list(procedure, args, kwargs, name).printOn(terminal, rows::add);
+      rows.end();
+    }
+    return ExitCode.DONE;
+  }
+
+  /** Prints objects as they come. */
+  public Rows rows(String... columns) {
+    return new Rows(terminal, json, columns);
+  }
+
+  /** Prints a result. */
+  public void print(@Nullable Object result, String... columns) {
+    if (json) {
+      terminal.print(Json.write(result));
+    } else if (result instanceof List<?> rows && rows.stream().allMatch(Map.class::isInstance)) {
+      Table.of(terminal.width(), rows, columns).forEach(terminal::print);
+    } else if (result instanceof List<?> values) {
+      values.forEach(value -> terminal.print(Table.text(value)));
+    } else if (result instanceof Map<?, ?> object) {
+      Table.of(terminal.width(), object).forEach(terminal::print);
+    } else if (result != null) {
+      terminal.print(Table.text(result));
+    }
+  }
+
+  /** Returns whether a script reads. */
+  public boolean isJson() {
+    return json;
+  }
+
+  /** Returns the first line of a file, or of standard input for {@code -}. */
+  String secretIn(Path file) {
+    return connection.secretIn(file);
+  }
+
+  /** Returns a dict without the entries that were not given. */
+  public static Map<String, Object> given(@Nullable Object... namesAndValues) {
+    Map<String, Object> given = new LinkedHashMap<>();
+    for (int i = 0; i < namesAndValues.length; i += 2) {
+      Object value = namesAndValues[i + 1];
+      boolean isEmpty = value instanceof List<?> list && list.isEmpty();
+      if (value != null && !isEmpty) {
+        given.put(String.valueOf(namesAndValues[i]), value);
+      }
+    }
+    return given;
+  }
+}

@@ -1,0 +1,17 @@
+package io.starling.cli;
+
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code starling alarm}. */
+@Command(name = "alarm", description = "Lists a node's active alarms.")
+final class AlarmCommand {
+
+  @Command(
+      name = "list",
+      description = "Lists a node's active alarms, with when each was raised and what to do.")
+  int list(@Mixin AdminOptions admin) {
+    return admin.run("alarm.list", List.of(), "name", "subject", "severity", "raised_at", "text");
+  }
+}

@@ -1,0 +1,329 @@
+package io.starling.cli;
+
+import io.starling.client.ClientConfig;
+import io.starling.client.TlsTrust;
+import io.starling.client.WampClient;
+import io.starling.client.auth.Authentication;
+import io.starling.settings.FileTrouble;
+import io.starling.settings.binding.TextFile;
+import io.starling.wamp.message.SerializerFormat;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** The router that a command connects to, and who it says it is. */
+final class ConnectionOptions {
+  /** Paths may have commas, too. */
+  private static final String BETWEEN_URLS = ",(?=[a-z+]+://)";
+
+  private static final String DEFAULT = "ws://127.0.0.1:18080/ws";
+
+  /** Where administrators also get in while the listeners for clients are suspended. */
+  private static final String ADMINISTRATION = "ws://127.0.0.1:18081/ws";
+
+  private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
+
+  @Spec(Spec.Target.MIXEE)
+  private CommandSpec spec = CommandSpec.create();
+
+  @Option(
+      names = "--url",
+      defaultValue = "${env:STARLING_URL:-" + DEFAULT + "}",
+      paramLabel = "URL",
+      split = BETWEEN_URLS,
+      splitSynopsisLabel = ",",
+      description =
+          "The router's URL: ws://host:port/path, wss://..., rs://host:port (raw socket),"
+              + " rss://..., rs+unix:///path or ws+unix:///path. For failover, repeat the"
+              + " option or separate URLs with commas; they are tried in order. Default:"
+              + " STARLING_URL, or ${DEFAULT-VALUE}.")
+  private List<String> urls = List.of();
+
+  @Option(
+      names = "--serializer",
+      paramLabel = "FORMAT",
+      completionCandidates = Names.Serializers.class,
+      description = "One of ${COMPLETION-CANDIDATES}. By default, the router chooses.")
+  private @Nullable SerializerFormat serializer;
+
+  @Option(
+      names = "--authmethod",
+      paramLabel = "METHOD",
+      defaultValue = "${env:STARLING_AUTHMETHOD}",
+      completionCandidates = Names.AuthMethods.class,
+      description =
+          "One of ${COMPLETION-CANDIDATES}. Default: STARLING_AUTHMETHOD, or wampcra if"
+              + " --authid is set, or else anonymous.")
+  private @Nullable AuthMethod method;
+
+  @Option(
+      names = "--authid",
+      defaultValue = "${env:STARLING_AUTHID}",
+      description = "Your user name. Optional with cryptosign. Default: STARLING_AUTHID.")
+  private @Nullable String authid;
+
+  @Option(
+      names = "--secret",
+      description =
+          "The ticket, the password (wampcra, wamp-scram), or the hexadecimal private key"
+              + " (cryptosign). Other users of this machine can see command lines, so"
+              + " prefer --secret-file.")
+  private @Nullable String secret;
+
+  @Option(
+      names = "--secret-file",
+      paramLabel = "FILE",
+      defaultValue = "${env:STARLING_SECRET_FILE}",
+      description =
+          "A file whose first line is the secret. Default: STARLING_SECRET_FILE. Without"
+              + " a secret, the command prompts for one.")
+  private @Nullable Path secretFile;
+
+  @Option(
+      names = "--channel-binding",
+      paramLabel = "TYPE",
+      completionCandidates = Names.ChannelBindings.class,
+      description =
+          "Binds a wamp-scram or cryptosign login to the TLS connection, so that a man in"
+              + " the middle cannot reuse it. One of ${COMPLETION-CANDIDATES}. cryptosign"
+              + " supports only tls-exporter.")
+  private @Nullable String channelBinding;
+
+  @Option(
+      names = "--ca",
+      paramLabel = "FILE",
+      description = "A PEM file with the certificate authorities to trust.")
+  private @Nullable Path authorities;
+
+  @Option(
+      names = "--insecure",
+      fallbackValue = "true", // Otherwise a flag is the opposite of what a context says.
+      description = "Skips verification of the router's certificate. Use it only for local tests.")
+  private boolean insecure;
+
+  @Option(
+      names = "--timeout",
+      paramLabel = "DURATION",
+      description =
+          "The connect timeout, such as 500ms, 10s or 2m. Default: 10s. For 'call', it"
+              + " also limits the wait for the result, which is unlimited by default."
+              + " For 'consumer create', it also sets the time limit for one call.")
+  private @Nullable Duration timeout;
+
+  @Option(
+      names = "--context",
+      paramLabel = "NAME",
+      defaultValue = "${env:STARLING_CONTEXT}",
+      description =
+          "Takes any options that you omit from this saved context. Default:"
+              + " STARLING_CONTEXT, or the context selected with 'starling context use'."
+              + " The default is ignored if --url, --node or STARLING_URL is set.")
+  @SuppressWarnings("UnusedVariable") // Defaults reads it.
+  private @Nullable String context;
+
+  ConnectionOptions() {}
+
+  /**
+   * Returns all options that the command line has, as a context keeps them: files by their whole
+   * path.
+   */
+  Map<String, String> given() {
+    Map<String, String> given = new LinkedHashMap<>();
+    for (OptionSpec option : spec.commandLine().getParseResult().matchedOptions()) {
+      given.put(
+          option.longestName(),
+          option.getValue() instanceof Path file
+              ? file.toAbsolutePath().normalize().toString()
+              : String.join(",", option.originalStringValues()));
+    }
+    given.remove("--context");
+    if (secretFile != null && secretFile.equals(TextFile.STANDARD_INPUT)) {
+      given.remove("--secret-file");
+      given.put("--secret", secretIn(secretFile));
+    }
+    return given;
+  }
+
+  /** Returns the time limit, or null when none was given. */
+  @Nullable Duration timeout() {
+    return timeout;
+  }
+
+  /** Returns the routers. */
+  List<String> urls() {
+    return urls.stream().map(ConnectionOptions::router).toList();
+  }
+
+  /** Returns what is meant by the URL of a web page, or by a host and port alone. */
+  private static String router(String url) {
+    String page = url.contains("://") ? url : "http://" + url;
+    if (!page.startsWith("http")) {
+      return url;
+    }
+    String router = "ws" + page.substring("http".length());
+    int path = router.indexOf('/', router.indexOf("://") + "://".length());
+    return path < 0 ? router + "/ws" : path == router.length() - 1 ? router + "ws" : router;
+  }
+
+  /** Returns whether it is said on the command line where the router is. */
+  boolean saysWhere() {
+    return spec.commandLine().getParseResult().hasMatchedOption("--url");
+  }
+
+  /** Returns whether it is the node that 'starling start' starts on this machine. */
+  boolean isDefault() {
+    return urls.getFirst().equals(DEFAULT);
+  }
+
+  /** Has an administrator get in also when the node on this machine takes no clients. */
+  void reachSuspended() {
+    if (urls.equals(List.of(DEFAULT))) { // Others that are named come next as they are.
+      urls = List.of(DEFAULT, ADMINISTRATION);
+    }
+  }
+
+  /** Connects there instead. */
+  void connectTo(String url) {
+    urls = List.of(url);
+  }
+
+  /** Returns whether it is said who the user is. */
+  boolean saysWho() {
+    return authid != null || method != null;
+  }
+
+  /** Connects and joins the realm. */
+  WampClient connect(ClientConfig.Builder builder) {
+    return Replies.await(connecting(builder));
+  }
+
+  /** Begins to connect and to join the realm. */
+  CompletableFuture<WampClient> connecting(ClientConfig.Builder builder) {
+    try {
+      return WampClient.connect(builder.build());
+    } catch (IllegalArgumentException e) {
+      throw wrong(e.getMessage());
+    }
+  }
+
+  /** Returns the serializer asked for, or null when the router chooses. */
+  @Nullable SerializerFormat serializer() {
+    return serializer;
+  }
+
+  /** Returns where and as whom to connect. */
+  ClientConfig.Builder builder(String realm) {
+    return builder(urls(), realm, authentication());
+  }
+
+  /** Returns the same for the session of a number, so that sessions take the routers in turn. */
+  ClientConfig.Builder builder(String realm, int session) {
+    return builder(List.of(urls().get(session % urls.size())), realm, authentication());
+  }
+
+  /** Returns where and as whom to connect, whatever is said of who the user is. */
+  ClientConfig.Builder builder(String realm, Authentication authentication) {
+    return builder(urls(), realm, authentication);
+  }
+
+  private ClientConfig.Builder builder(
+      List<String> routers, String realm, Authentication authentication) {
+    try {
+      ClientConfig.Builder builder =
+          ClientConfig.builder(routers, realm)
+              .authentication(authentication)
+              .agent("starling-cli")
+              .trust(trust())
+              .timing(timing());
+      if (channelBinding != null) {
+        builder.channelBinding(channelBinding);
+      }
+      return serializer == null ? builder : builder.serializers(serializer);
+    } catch (IllegalArgumentException e) {
+      throw wrong(e.getMessage());
+    }
+  }
+
+  private ClientConfig.Timing timing() {
+    ClientConfig.Timing usual = ClientConfig.Timing.DEFAULT;
+    return new ClientConfig.Timing(
+        timeout == null ? usual.connect() : timeout, usual.ping(), CLOSE_TIMEOUT);
+  }
+
+  private TlsTrust trust() {
+    if (insecure) {
+      return TlsTrust.insecure();
+    }
+    return authorities == null ? TlsTrust.system() : TlsTrust.authorities(authorities);
+  }
+
+  private Authentication authentication() {
+    AuthMethod usual = authid == null ? AuthMethod.ANONYMOUS : AuthMethod.WAMPCRA;
+    return switch (method == null ? usual : method) {
+      case ANONYMOUS -> Authentication.anonymous();
+      case TICKET -> Authentication.ticket(authid(), secret());
+      case WAMPCRA -> Authentication.wampCra(authid(), secret());
+      case WAMP_SCRAM -> scram();
+      case CRYPTOSIGN ->
+          authid == null
+              ? Authentication.cryptosign(secret())
+              : Authentication.cryptosign(authid, secret());
+    };
+  }
+
+  private Authentication scram() {
+    try {
+      return Authentication.scram(authid(), secret());
+    } catch (IllegalArgumentException e) {
+      throw wrong(e.getMessage());
+    }
+  }
+
+  private String authid() {
+    if (authid == null) {
+      throw wrong("this --authmethod needs --authid");
+    }
+    return authid;
+  }
+
+  private String secret() {
+    if (secret != null) {
+      return secret;
+    }
+    if (secretFile == null) {
+      String typed = Prompt.secret(authid == null ? "the key" : authid);
+      if (typed == null) {
+        throw wrong("this --authmethod needs --secret-file or --secret");
+      }
+      return typed;
+    }
+    return secretIn(secretFile);
+  }
+
+  /** Returns the first line of a file, or of standard input for {@code -}. */
+  String secretIn(Path file) {
+    try {
+      String secret = Documents.text(file).lines().findFirst().orElse("");
+      if (secret.isBlank()) {
+        throw wrong("there is no secret in the first line of " + file);
+      }
+      return secret;
+    } catch (IOException e) {
+      throw wrong("cannot read the secret from " + file + ": " + FileTrouble.reason(e));
+    }
+  }
+
+  ParameterException wrong(@Nullable String text) {
+    return new ParameterException(spec.commandLine(), String.valueOf(text));
+  }
+}

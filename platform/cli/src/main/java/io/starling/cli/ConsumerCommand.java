@@ -1,0 +1,152 @@
+package io.starling.cli;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code starling consumer}. */
+@Command(
+    name = "consumer",
+    description = "Manages consumers, which call a procedure for each event of a durable topic.")
+final class ConsumerCommand {
+
+  private static final String[] COLUMNS = {
+    "name", "topic", "procedure", "node", "behind_since", "missed", "waits", "last_error"
+  };
+
+  @Command(
+      name = "create",
+      description =
+          "Creates a consumer, or changes the given settings of an existing one and keeps its"
+              + " position. An empty value removes --key, --dead-letter or --details-arg.")
+  int create(
+      @Mixin AdminOptions admin,
+      @Mixin Named consumer,
+      @Parameters(
+              index = "2",
+              arity = "0..1",
+              paramLabel = "TOPIC",
+              description = "A topic or pattern. Required for a new consumer.")
+          @Nullable String topic,
+      @Parameters(
+              index = "3",
+              arity = "0..1",
+              paramLabel = "PROCEDURE",
+              description = "The procedure to call. Required for a new consumer.")
+          @Nullable String procedure,
+      @Option(
+              names = "--match",
+              paramLabel = "exact|prefix|wildcard",
+              description = "How TOPIC is matched; default exact.")
+          @Nullable String match,
+      @Option(
+              names = "--start",
+              paramLabel = "START",
+              description =
+                  "Where a new consumer starts: now (the default), earliest, after a publication"
+                      + " id, or at a time.")
+          @Nullable String start,
+      @Option(
+              names = "--key",
+              paramLabel = "EXPRESSION",
+              description =
+                  "Events with the same value are processed in order, others concurrently. Example:"
+                      + " {{event.kwargs.customer}}.")
+          @Nullable String key,
+      @Option(
+              names = "--window",
+              paramLabel = "NUMBER",
+              description = "Maximum number of events in flight; default 1, or 100 with --key.")
+          @Nullable Integer window,
+      @Option(
+              names = "--call-timeout",
+              paramLabel = "TIME",
+              description = "Time limit for one call; default 30s. --timeout also sets it.")
+          @Nullable String callTimeout,
+      @Option(
+              names = "--dead-letter",
+              paramLabel = "TOPIC",
+              description = "Topic for events that have used all their attempts.")
+          @Nullable String deadLetter,
+      @Option(
+              names = "--attempts",
+              paramLabel = "NUMBER",
+              description = "Attempts before an event goes to --dead-letter; default 10.")
+          @Nullable Integer attempts,
+      @Option(
+              names = "--details-arg",
+              paramLabel = "NAME",
+              description = "Keyword argument in which the procedure receives the event's details.")
+          @Nullable String detailsArg,
+      @Option(
+              names = "--take-over",
+              description =
+                  "Runs an existing consumer with your permissions instead of its creator's.")
+          boolean takeOver,
+      @Option(
+              names = "--force",
+              description = "Changes the topic even if that discards unprocessed events.")
+          boolean force) {
+    Duration shared = admin.timeout();
+    String timeout = callTimeout == null && shared != null ? shared.toMillis() + "ms" : callTimeout;
+    return admin.run(
+        "consumer.create",
+        List.of(
+            consumer.realm(),
+            AdminOptions.given(
+                "name", consumer.name(),
+                "topic", topic,
+                "procedure", procedure,
+                "match", match,
+                "start", start,
+                "key", key,
+                "window", window,
+                "timeout", timeout,
+                "dead_letter", deadLetter,
+                "attempts", attempts,
+                "details_arg", detailsArg)),
+        AdminOptions.given("take_over", takeOver ? true : null, "force", force ? true : null));
+  }
+
+  @Command(name = "list", description = "Lists a realm's consumers and their status.")
+  int list(@Mixin AdminOptions admin, @Parameters(paramLabel = "REALM") String realm) {
+    return admin.list("consumer.list", List.of(realm), Map.of(), "name", COLUMNS);
+  }
+
+  @Command(name = "get", description = "Shows a consumer's settings and status.")
+  int get(@Mixin AdminOptions admin, @Mixin Named consumer) {
+    return admin.run("consumer.get", consumer.args());
+  }
+
+  @Command(name = "pause", description = "Pauses a consumer.")
+  int pause(@Mixin AdminOptions admin, @Mixin Named consumer) {
+    return admin.run("consumer.pause", consumer.args());
+  }
+
+  @Command(name = "resume", description = "Resumes a paused consumer.")
+  int resume(@Mixin AdminOptions admin, @Mixin Named consumer) {
+    return admin.run("consumer.resume", consumer.args());
+  }
+
+  @Command(name = "seek", description = "Moves a consumer's position back or forward.")
+  int seek(
+      @Mixin AdminOptions admin,
+      @Mixin Named consumer,
+      @Parameters(
+              index = "2",
+              paramLabel = "START",
+              description = "now, earliest, a publication id, or a time like 2026-11-20T10:30:00Z.")
+          String start) {
+    return admin.run("consumer.seek", consumer.and(start));
+  }
+
+  @Command(name = "delete", description = "Deletes a consumer. Its events stay in the history.")
+  int delete(@Mixin AdminOptions admin, @Mixin Named consumer) {
+    return admin.run("consumer.delete", consumer.args());
+  }
+}

@@ -1,0 +1,137 @@
+package io.starling.cli;
+
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Field;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.IDefaultValueProvider;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
+
+/**
+ * What holds for options that a command line does not have: what a context says, else a variable,
+ * else the default.
+ *
+ * <p>The context is the one that {@code --context} names. Without it, a login is for its own router
+ * only: the chosen context counts where nothing else says which router is meant.
+ */
+final class Defaults implements IDefaultValueProvider {
+  private static final Pattern VARIABLE = Pattern.compile("\\$\\{env:\\w+(?::-(.*))?}");
+
+  /** Options that a context has, but not those of other commands by the same names. */
+  private static final Set<Class<?>> SAVED =
+      Set.of(ConnectionOptions.class, ClientOptions.class, AdminOptions.class);
+
+  private static final String CONTEXT = "--context";
+  private static final Set<String> PLACES = Set.of("--url", "--node", "--data-dir");
+  private static final Set<String> WHO = Set.of("--authid", "--authmethod");
+  private static final Set<String> SECRETS = Set.of("--secret", "--secret-file");
+
+  /** Beside one of these, the secret of the context is another one than is meant. */
+  private static final Set<String> LOGIN = Set.of("--authid", "--secret", "--secret-file");
+
+  private final Contexts contexts;
+  private final Map<String, String> environment;
+  private Contexts.@Nullable Saved file;
+
+  Defaults(Contexts contexts, Map<String, String> environment) {
+    this.contexts = contexts;
+    this.environment = environment;
+  }
+
+  @Override
+  public @Nullable String defaultValue(ArgSpec argument) {
+    if (argument instanceof OptionSpec option
+        && option.userObject() instanceof Field field
+        && SAVED.contains(field.getDeclaringClass())) {
+      String saved = saved(option);
+      if (saved != null) {
+        return saved.replace("$", "$$"); // Picocli looks for variables in it.
+      }
+    }
+    return withoutReturn(argument);
+  }
+
+  /**
+   * Returns what the context says, with what has been read of the line: Picocli asks for the
+   * default of a flag when it comes to it, and again for those of all others at the end.
+   */
+  private @Nullable String saved(OptionSpec option) {
+    CommandSpec command = option.command();
+    String name = option.longestName();
+    try {
+      Map<String, String> context = context(command);
+      boolean isLogin = WHO.stream().anyMatch(context::containsKey);
+      return isLogin && SECRETS.contains(name) && !context.containsKey(name)
+          ? CommandLine.Option.NULL_VALUE // That of a variable is for another login.
+          : context.get(name);
+    } catch (CommandFailure e) { // Picocli would wrap it.
+      if (option.arity().max() == 0) {
+        return null; // The rest of the line may name another context.
+      }
+      String reason = String.valueOf(e.getMessage()).replaceFirst("^starling: ", "");
+      throw new ParameterException(command.commandLine(), reason);
+    }
+  }
+
+  private Map<String, String> context(CommandSpec command) {
+    ParseResult line = command.commandLine().getParseResult();
+    String name = line.matchedOptionValue(CONTEXT, command.root().findOption(CONTEXT).getValue());
+    if (name == null && !isPlaceGiven(line)) {
+      String variable = environment.getOrDefault("STARLING_CONTEXT", "").strip();
+      name = variable.isEmpty() ? file().chosen() : variable;
+    }
+    if (name == null) {
+      return Map.of();
+    }
+    Map<String, String> options = new HashMap<>(file().named(name));
+    if (LOGIN.stream().anyMatch(line::hasMatchedOption)) {
+      options.keySet().removeAll(SECRETS);
+    }
+    return options;
+  }
+
+  private Contexts.Saved file() {
+    if (file == null) {
+      file = contexts.read();
+    }
+    return file;
+  }
+
+  private boolean isPlaceGiven(ParseResult line) {
+    return PLACES.stream().anyMatch(line::hasMatchedOption)
+        || !environment.getOrDefault("STARLING_URL", "").isBlank();
+  }
+
+  /** Defaults come from variables, at whose end a file that was written on Windows leaves one. */
+  static @Nullable String withoutReturn(ArgSpec argument) {
+    String value = argument.defaultValue();
+    if (value == null) {
+      return null;
+    }
+    String said = value.endsWith("\r") ? value.substring(0, value.length() - 1) : value;
+    if (said.isEmpty() && argument.userObject() instanceof AnnotatedElement declared) {
+      CommandLine.Option option = declared.getAnnotation(CommandLine.Option.class);
+      return option == null ? null : withoutVariable(option.defaultValue());
+    }
+    return said.equals(value) ? null : said;
+  }
+
+  /** Returns what a default would be if its variable were not set; null when it has none. */
+  static @Nullable String withoutVariable(String written) {
+    Matcher variable = VARIABLE.matcher(written);
+    if (!variable.matches()) {
+      return null;
+    }
+    String otherwise = variable.group(1);
+    return otherwise == null ? CommandLine.Option.NULL_VALUE : otherwise;
+  }
+}

@@ -1,0 +1,87 @@
+package io.starling.cli;
+
+import io.starling.settings.ConfigException;
+import io.starling.settings.FileTrouble;
+import io.starling.settings.binding.RealmFile;
+import io.starling.settings.binding.TextFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.snakeyaml.engine.v2.api.Dump;
+import org.snakeyaml.engine.v2.api.DumpSettings;
+import org.snakeyaml.engine.v2.common.FlowStyle;
+
+/** Documents of realms and their objects in files, as YAML or JSON. */
+public final class Documents {
+  private Documents() {}
+
+  /** Returns the text of a file, or of standard input for {@code -}. */
+  static String text(Path file) throws IOException {
+    return file.equals(TextFile.STANDARD_INPUT) ? TextFile.read(System.in) : TextFile.read(file);
+  }
+
+  /**
+   * Returns the text of a file that a command is about.
+   *
+   * @throws CommandFailure when it cannot be read
+   */
+  public static String read(Path file) {
+    try {
+      return text(file);
+    } catch (IOException e) {
+      throw new CommandFailure("starling: " + file + " cannot be read: " + FileTrouble.reason(e));
+    }
+  }
+
+  /** What is done with the realms of a file. */
+  @FunctionalInterface
+  interface Use<T> {
+    T of(RealmFile realms) throws IOException;
+  }
+
+  /**
+   * Uses the realms of a file, of which there is at least one.
+   *
+   * @throws CommandFailure when it cannot be read
+   */
+  static <T> T with(Path file, Use<T> use) {
+    try (RealmFile realms = RealmFile.open(file)) {
+      if (realms.realms().isEmpty()) {
+        throw new CommandFailure("starling: " + file + " has no document: it is empty");
+      }
+      return use.of(realms);
+    } catch (IOException e) {
+      throw new CommandFailure("starling: " + file + " cannot be read: " + FileTrouble.reason(e));
+    } catch (ConfigException e) {
+      throw new CommandFailure("starling: " + e.getMessage());
+    }
+  }
+
+  /**
+   * Returns the one document of a file, as a whole.
+   *
+   * @throws CommandFailure when it cannot be read
+   */
+  static Map<String, @Nullable Object> one(Path file) {
+    return with(
+        file,
+        documents -> {
+          if (documents.realms().size() != 1) {
+            throw new CommandFailure(
+                "starling: " + file + " has " + documents.realms().size() + " documents, not one");
+          }
+          List<Map<String, @Nullable Object>> whole = new ArrayList<>();
+          documents.read(_ -> true, new Upload(Integer.MAX_VALUE, (part, _) -> whole.add(part)));
+          return whole.getFirst();
+        });
+  }
+
+  /** Returns a value as YAML, of several lines. */
+  static String yaml(@Nullable Object value) {
+    return new Dump(DumpSettings.builder().setDefaultFlowStyle(FlowStyle.BLOCK).build())
+        .dumpToString(value);
+  }
+}

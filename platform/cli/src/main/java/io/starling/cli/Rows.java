@@ -1,0 +1,68 @@
+package io.starling.cli;
+
+import io.starling.documents.json.Json;
+import io.starling.settings.VisibleText;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Prints objects as they come, as one table or one list of JSON, and keeps only a few. */
+public final class Rows {
+
+  private final Terminal terminal;
+  private final boolean isJson;
+  private final Table table;
+  private final List<Object> waiting = new ArrayList<>();
+  private boolean hasPrinted;
+  private long count;
+
+  /**
+   * Makes a list without objects.
+   *
+   * @param columns of the table; without any those of its first rows
+   */
+  Rows(Terminal terminal, boolean isJson, String... columns) {
+    this.terminal = terminal;
+    this.isJson = isJson;
+    this.table = new Table(terminal.width(), columns);
+  }
+
+  public void add(List<?> rows) {
+    waiting.addAll(rows);
+    count += rows.size();
+    if (waiting.size() >= Listing.PART) {
+      print();
+    }
+  }
+
+  /** Returns whether there was no object so far. */
+  boolean isEmpty() {
+    return count == 0;
+  }
+
+  /** Returns the number of objects so far. */
+  long count() {
+    return count;
+  }
+
+  /** Prints the rest; nothing may be added any more. */
+  public void end() {
+    if (!waiting.isEmpty() || !(isJson || hasPrinted)) {
+      print();
+    }
+    if (isJson) {
+      terminal.print(hasPrinted ? "]" : "[]");
+    }
+  }
+
+  private void print() {
+    if (isJson) {
+      String text = Json.write(waiting);
+      terminal.append(
+          VisibleText.line((hasPrinted ? "," : "[") + text.substring(1, text.length() - 1)));
+    } else {
+      table.add(waiting).forEach(terminal::print);
+    }
+    hasPrinted = true;
+    waiting.clear();
+  }
+}

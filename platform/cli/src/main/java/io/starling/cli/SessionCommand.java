@@ -1,0 +1,114 @@
+package io.starling.cli;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code starling session}. */
+@Command(name = "session", description = "Lists and closes a realm's sessions.")
+final class SessionCommand {
+  private static final String REALM = "REALM";
+
+  private final Terminal terminal;
+
+  SessionCommand(Terminal terminal) {
+    this.terminal = terminal;
+  }
+
+  @Command(name = "list", description = "Lists the sessions of a realm, or of all realms.")
+  int list(
+      @Mixin AdminOptions admin,
+      @Mixin PageOptions page,
+      @Parameters(paramLabel = REALM, arity = "0..1") @Nullable String realm) {
+    if (realm == null) {
+      return listAll(admin, page);
+    }
+    return admin.list(
+        "session.list",
+        List.of(realm),
+        page.idKwargs(),
+        "session",
+        "session",
+        "authid",
+        "authrole",
+        "authmethod",
+        "transport");
+  }
+
+  private int listAll(AdminOptions admin, PageOptions page) {
+    Rows rows = admin.rows("realm", "session", "authid", "authrole", "authmethod");
+    try (AdminOptions.Session session = admin.session()) {
+      for (String realm : session.realms()) {
+        long left = page.limit() - rows.count();
+        if (left > 0) {
+          Map<String, Object> kwargs = page.idKwargs();
+          kwargs.put("limit", left);
+          session
+              .list("session.list", List.of(realm), kwargs, "session")
+              .printOn(terminal, sessions -> rows.add(named(realm, sessions)));
+        }
+      }
+    }
+    rows.end();
+    return ExitCode.DONE;
+  }
+
+  private static List<Map<String, Object>> named(String realm, List<?> sessions) {
+    List<Map<String, Object>> named = new ArrayList<>();
+    for (Object session : sessions) {
+      Map<String, Object> row = new LinkedHashMap<>();
+      row.put("realm", realm);
+      ((Map<?, ?>) session).forEach((key, value) -> row.put(String.valueOf(key), value));
+      named.add(row);
+    }
+    return named;
+  }
+
+  @Command(name = "count", description = "Counts the sessions of a realm.")
+  int count(@Mixin AdminOptions admin, @Parameters(paramLabel = REALM) String realm) {
+    return admin.run("session.count", List.of(realm));
+  }
+
+  @Command(name = "get", description = "Shows a session.")
+  int get(
+      @Mixin AdminOptions admin,
+      @Parameters(paramLabel = REALM) String realm,
+      @Parameters(paramLabel = "SESSION") long session) {
+    return admin.run("session.get", List.of(realm, session));
+  }
+
+  @Command(name = "kill", description = "Closes a session, or all of a user's sessions.")
+  int kill(
+      @Mixin AdminOptions admin,
+      @Option(
+              names = "--user",
+              paramLabel = "NAME",
+              description = "Closes all of this user's sessions.")
+          @Nullable String user,
+      @Option(
+              names = "--reason",
+              paramLabel = "URI",
+              description = "The reason to send in GOODBYE. Default: wamp.close.killed.")
+          @Nullable String reason,
+      @Option(
+              names = "--message",
+              paramLabel = "TEXT",
+              description = "A human-readable message to send in GOODBYE.")
+          @Nullable String message,
+      @Parameters(paramLabel = REALM) String realm,
+      @Parameters(paramLabel = "SESSION", arity = "0..1") @Nullable Long session) {
+    if ((user == null) == (session == null)) {
+      throw new CommandFailure("starling: name a session, or a user with --user");
+    }
+    return admin.run(
+        user == null ? "session.kill" : "session.kill_by_authid",
+        List.of(realm, user == null ? session : user),
+        AdminOptions.given("reason", reason, "message", message));
+  }
+}

@@ -1,0 +1,181 @@
+package io.starling.cli;
+
+import io.starling.documents.json.Json;
+import io.starling.settings.VisibleText;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Objects as text for people: a table that grows, and what else is aligned. */
+final class Table {
+
+  private static final Set<String> RESOURCE = Set.of("match", "uri");
+
+  /** Spaces between columns. */
+  private static final int GAP = 2;
+
+  private static final int COLUMN_MIN = 8;
+
+  private final int width;
+  private final List<String> keys;
+  private int[] widths = new int[0];
+
+  /**
+   * Makes a table without rows.
+   *
+   * @param width the most that a line may have
+   * @param columns the keys that are shown; without any those of the first rows
+   */
+  Table(int width, String... columns) {
+    this.width = width;
+    this.keys = new ArrayList<>(Arrays.asList(columns));
+  }
+
+  /** Returns the lines of a table: a heading, and one for each row. */
+  static List<String> of(int width, List<?> rows, String... columns) {
+    return new Table(width, columns).add(rows);
+  }
+
+  /** Returns the lines for further rows, with a heading above the first; columns only get wider. */
+  List<String> add(List<?> rows) {
+    if (keys.isEmpty()) {
+      LinkedHashSet<String> all = new LinkedHashSet<>();
+      rows.forEach(row -> ((Map<?, ?>) row).keySet().forEach(key -> all.add(String.valueOf(key))));
+      keys.addAll(all);
+    }
+    if (keys.isEmpty()) {
+      return List.of();
+    }
+    List<List<String>> cells = new ArrayList<>();
+    if (widths.length == 0) {
+      cells.add(keys.stream().map(key -> key.toUpperCase(Locale.ROOT).replace('_', ' ')).toList());
+      widths = new int[keys.size()];
+    }
+    for (Object row : rows) {
+      cells.add(keys.stream().map(key -> text(key, ((Map<?, ?>) row).get(key))).toList());
+    }
+    widen(widths, cells, width);
+    return lines(cells, widths);
+  }
+
+  /**
+   * Returns a line for each key of an object, but for those that tell what kind of object it is.
+   */
+  static List<String> of(int width, Map<?, ?> object) {
+    return aligned(
+        object.entrySet().stream()
+            .filter(entry -> !entry.getKey().equals("type") && !entry.getKey().equals("version"))
+            .map(
+                entry ->
+                    List.of(
+                        String.valueOf(entry.getKey()).replace('_', ' '),
+                        text(String.valueOf(entry.getKey()), entry.getValue())))
+            .toList(),
+        width);
+  }
+
+  /** Rows of cells as lines with columns. */
+  static List<String> aligned(List<List<String>> cells) {
+    return aligned(cells, Integer.MAX_VALUE);
+  }
+
+  /** Returns the same in a width: what is too long for its column goes on below. */
+  static List<String> aligned(List<List<String>> cells, int width) {
+    int[] widths = new int[cells.isEmpty() ? 0 : cells.getFirst().size()];
+    widen(widths, cells, width);
+    return lines(cells, widths);
+  }
+
+  private static void widen(int[] widths, List<List<String>> cells, int width) {
+    for (List<String> row : cells) {
+      for (int i = 0; i < widths.length; i++) {
+        widths[i] = Math.max(widths[i], row.get(i).length());
+      }
+    }
+    if (widths.length > 0) {
+      narrow(widths, width - GAP * (widths.length - 1));
+    }
+  }
+
+  private static List<String> lines(List<List<String>> cells, int[] widths) {
+    List<String> lines = new ArrayList<>();
+    for (List<String> row : cells) {
+      List<Deque<String>> parts = new ArrayList<>();
+      for (int i = 0; i < widths.length; i++) {
+        parts.add(broken(row.get(i), widths[i]));
+      }
+      do {
+        StringBuilder line = new StringBuilder();
+        for (int i = 0; i < widths.length; i++) {
+          String part = parts.get(i).isEmpty() ? "" : parts.get(i).removeFirst();
+          line.append(part).repeat(" ", widths[i] - part.length() + GAP);
+        }
+        lines.add(line.toString().stripTrailing());
+      } while (parts.stream().anyMatch(rest -> !rest.isEmpty()));
+    }
+    return lines;
+  }
+
+  /** Takes from the widest column until all fit, but leaves each a few letters. */
+  private static void narrow(int[] widths, int most) {
+    while (IntStream.of(widths).asLongStream().sum() > most) {
+      int widest = 0;
+      for (int i = 1; i < widths.length; i++) {
+        widest = widths[i] > widths[widest] ? i : widest;
+      }
+      if (widths[widest] <= COLUMN_MIN) {
+        return;
+      }
+      widths[widest]--;
+    }
+  }
+
+  /** Breaks a text behind spaces where there are some. */
+  private static Deque<String> broken(String text, int width) {
+    Deque<String> parts = new ArrayDeque<>();
+    String rest = text;
+    while (rest.length() > width) {
+      int space = rest.lastIndexOf(' ', width);
+      int end = space > 0 ? space : width;
+      parts.add(rest.substring(0, end));
+      rest = rest.substring(end).stripLeading();
+    }
+    parts.add(rest);
+    return parts;
+  }
+
+  /** Returns the value of a key on one line: what is called a time is told as one. */
+  private static String text(String key, @Nullable Object value) {
+    return key.endsWith("_at") && value instanceof Long seconds
+        ? Instant.ofEpochSecond(seconds).toString()
+        : text(value);
+  }
+
+  /** Returns a value on one line. */
+  static String text(@Nullable Object value) {
+    return switch (value) {
+      case null -> "-";
+      case String text -> text.isEmpty() ? "-" : VisibleText.line(text);
+      case Boolean flag -> flag ? "yes" : "no";
+      case Collection<?> values ->
+          values.isEmpty()
+              ? "-"
+              : values.stream().map(Table::text).collect(Collectors.joining(", "));
+      case Map<?, ?> resource when resource.keySet().equals(RESOURCE) ->
+          resource.get("match") + " " + text(resource.get("uri"));
+      case Map<?, ?> object -> object.isEmpty() ? "-" : Json.write(object);
+      default -> String.valueOf(value);
+    };
+  }
+}
