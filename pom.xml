@@ -34,6 +34,7 @@
     <module>client</module>
     <module>http-gateway</module>
     <module>features/agents</module>
+    <module>features/kafka</module>
     <module>kafka-bridge</module>
     <module>features/router-bridge</module>
     <module>features/telemetry</module>
@@ -244,6 +245,11 @@
       <dependency>
         <groupId>io.starling</groupId>
         <artifactId>starling-administration</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.starling</groupId>
+        <artifactId>starling-kafka</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

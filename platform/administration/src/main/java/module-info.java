@@ -18,6 +18,5 @@ module io.starling.administration {
   exports io.starling.administration.audit;
   exports io.starling.administration.backup;
   exports io.starling.administration.bootstrap;
-  exports io.starling.administration.bridge;
   exports io.starling.administration.feature;
 }

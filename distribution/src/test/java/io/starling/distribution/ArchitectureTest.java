@@ -83,8 +83,18 @@ class ArchitectureTest {
                       "security",
                       "cluster")),
               entry(
+                  "kafka.feature",
+                  Set.of("settings", "wamp", "router", "administration", "security", "store")),
+              entry(
                   "kafka",
-                  Set.of("wamp", "documents", "router", "administration", "security", "store")),
+                  Set.of(
+                      "settings",
+                      "wamp",
+                      "documents",
+                      "router",
+                      "administration",
+                      "security",
+                      "store")),
               entry(
                   "bridge",
                   Set.of(
@@ -300,6 +310,19 @@ class ArchitectureTest {
     checkUsedOnlyIn("org.snakeyaml..", "io.starling.settings.binding..", CLI);
     checkUsedOnlyIn(
         "io.starling.settings.binding..", "io.starling.settings.binding..", CLI, DISTRIBUTION);
+  }
+
+  @Test
+  void nodesWithoutKafkaNeedNoneOfItsLibraries() {
+    check(
+        noClasses()
+            .that()
+            .resideInAnyPackage("io.starling.kafka.feature..", DISTRIBUTION)
+            .should()
+            .dependOnClassesThat(
+                resideInAnyPackage("org.apache.kafka..", "io.starling.kafka..")
+                    .and(resideOutsideOfPackages("io.starling.kafka.feature..")))
+            .because("lib/kafka is not on the class path"));
   }
 
   private static void checkUsedOnlyIn(String library, String... users) {

@@ -1,9 +1,9 @@
 package io.starling.kafka;
 
-import io.starling.administration.bridge.BrokerBridge;
 import io.starling.administration.feature.Condition;
 import io.starling.administration.feature.Feature.Measure;
 import io.starling.kafka.call.Calls;
+import io.starling.kafka.feature.BrokerBridge;
 import io.starling.kafka.in.Reader;
 import io.starling.kafka.link.Connection;
 import io.starling.kafka.link.Traffic;

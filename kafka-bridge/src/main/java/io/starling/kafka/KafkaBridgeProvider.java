@@ -1,6 +1,6 @@
 package io.starling.kafka;
 
-import io.starling.administration.bridge.BrokerBridge;
+import io.starling.kafka.feature.BrokerBridge;
 import io.starling.kafka.rule.Rules;
 import java.util.List;
 

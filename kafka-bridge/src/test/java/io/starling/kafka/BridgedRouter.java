@@ -1,12 +1,12 @@
 package io.starling.kafka;
 
-import io.starling.administration.bridge.BrokerBridge;
-import io.starling.administration.bridge.SpoolSettings;
-import io.starling.administration.bridge.SpoolSettings.Full;
 import io.starling.client.CallRequest;
 import io.starling.client.PublishRequest;
 import io.starling.client.SubscribeRequest;
 import io.starling.client.WampClient;
+import io.starling.kafka.feature.BrokerBridge;
+import io.starling.kafka.feature.SpoolSettings;
+import io.starling.kafka.feature.SpoolSettings.Full;
 import io.starling.router.port.Outlet;
 import io.starling.router.port.Ports;
 import io.starling.router.port.RealmDirectory;

@@ -2,7 +2,7 @@ package io.starling.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.starling.administration.bridge.BrokerBridge;
+import io.starling.kafka.feature.BrokerBridge;
 import java.util.ServiceLoader;
 import org.junit.jupiter.api.Test;
 

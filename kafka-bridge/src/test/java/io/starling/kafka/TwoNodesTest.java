@@ -3,8 +3,8 @@ package io.starling.kafka;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 
-import io.starling.administration.bridge.BrokerBridge;
-import io.starling.administration.bridge.SpoolSettings;
+import io.starling.kafka.feature.BrokerBridge;
+import io.starling.kafka.feature.SpoolSettings;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.token.MemorySecrets;
 import java.nio.file.Path;

@@ -12,6 +12,8 @@ import io.starling.events.consumer.ConsumerFeature;
 import io.starling.events.consumer.ConsumerSettings;
 import io.starling.gateway.api.GatewayFeature;
 import io.starling.gateway.api.GatewaySettings;
+import io.starling.kafka.feature.KafkaFeature;
+import io.starling.kafka.feature.KafkaSettings;
 import io.starling.security.model.Cidr;
 import io.starling.settings.Key;
 import java.util.Collection;
@@ -44,7 +46,7 @@ public record FeatureSettings(
         readers,
         new GatewayFeature(reaching, node, taken, traces.tracer()),
         new AgentFeature(agents, node, reaching.door(node), traces.tracer()),
-        new KafkaFeature(kafka, node, traces.tracer()),
+        new KafkaFeature(kafka, node, traces.tracer(), KafkaLibrary::provider),
         new BridgeFeature(bridges, node));
   }
 }

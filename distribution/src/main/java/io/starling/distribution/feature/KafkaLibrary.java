@@ -1,7 +1,7 @@
 package io.starling.distribution.feature;
 
-import io.starling.administration.bridge.BrokerBridge;
 import io.starling.administration.feature.FeatureException;
+import io.starling.kafka.feature.BrokerBridge;
 
 /** Loads the module of the bridge to Kafka. */
 public final class KafkaLibrary {

@@ -2,8 +2,8 @@
  * The features of a node. Start here: {@link io.starling.distribution.feature.FeatureSettings} has
  * them all, and a new one plugs in there.
  *
- * <p>Those with a module of their own bring their settings along. The bridge to Kafka is loaded
- * only when it is configured, so what a node needs before that is here.
+ * <p>Each feature's module declares its settings. The exception is trace export, whose module is
+ * loaded only when it is configured.
  */
 @NullMarked
 package io.starling.distribution.feature;

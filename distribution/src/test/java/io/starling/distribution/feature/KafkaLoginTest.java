@@ -6,9 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
-import io.starling.administration.bridge.BrokerBridge;
 import io.starling.distribution.config.Configurations;
 import io.starling.kafka.TestBroker;
+import io.starling.kafka.feature.BrokerBridge;
+import io.starling.kafka.feature.KafkaSettings;
 import io.starling.router.port.Tracer;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.token.MemorySecrets;

@@ -1,7 +1,7 @@
 package io.starling.kafka.out;
 
-import io.starling.administration.bridge.BrokerBridge.Client;
-import io.starling.administration.bridge.SpoolSettings;
+import io.starling.kafka.feature.BrokerBridge.Client;
+import io.starling.kafka.feature.SpoolSettings;
 import io.starling.kafka.link.Connection;
 import io.starling.kafka.link.Traffic;
 import io.starling.kafka.rule.OutgoingRule;

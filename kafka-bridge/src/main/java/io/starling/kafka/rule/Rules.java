@@ -1,9 +1,9 @@
 package io.starling.kafka.rule;
 
-import io.starling.administration.bridge.BrokerBridge.Loaded;
 import io.starling.documents.Findings;
 import io.starling.documents.Packed;
 import io.starling.documents.json.Json;
+import io.starling.kafka.feature.BrokerBridge.Loaded;
 import io.starling.kafka.rule.RuleReader.Surroundings;
 import io.starling.security.token.SecretStore;
 import io.starling.wamp.uri.Uri;

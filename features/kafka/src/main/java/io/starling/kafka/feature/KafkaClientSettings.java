@@ -1,7 +1,5 @@
-package io.starling.distribution.feature;
+package io.starling.kafka.feature;
 
-import io.starling.administration.bridge.BrokerBridge;
-import io.starling.administration.bridge.SpoolSettings;
 import io.starling.settings.ConfigException;
 import io.starling.settings.Key;
 import java.util.HashMap;

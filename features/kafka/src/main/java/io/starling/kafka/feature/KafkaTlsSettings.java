@@ -1,4 +1,4 @@
-package io.starling.distribution.feature;
+package io.starling.kafka.feature;
 
 import io.starling.settings.ConfigException;
 import io.starling.settings.Key;

@@ -1,6 +1,5 @@
-package io.starling.distribution.feature;
+package io.starling.kafka.feature;
 
-import io.starling.administration.bridge.BrokerBridge;
 import io.starling.settings.Key;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;

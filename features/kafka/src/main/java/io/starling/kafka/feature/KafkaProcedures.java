@@ -1,4 +1,4 @@
-package io.starling.distribution.feature;
+package io.starling.kafka.feature;
 
 import static io.starling.administration.AdminProcedure.ofMaster;
 import static io.starling.administration.AdminProcedure.ofRealm;
@@ -11,7 +11,6 @@ import io.starling.administration.AdminCall;
 import io.starling.administration.AdminException;
 import io.starling.administration.AdminProcedure;
 import io.starling.administration.Pages;
-import io.starling.administration.bridge.BrokerBridge;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

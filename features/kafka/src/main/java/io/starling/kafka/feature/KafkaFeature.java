@@ -1,7 +1,6 @@
-package io.starling.distribution.feature;
+package io.starling.kafka.feature;
 
 import io.starling.administration.AdminProcedure;
-import io.starling.administration.bridge.BrokerBridge;
 import io.starling.administration.feature.Condition;
 import io.starling.administration.feature.Feature;
 import io.starling.administration.feature.FeatureContext;
@@ -15,12 +14,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The bridge to Kafka, which is loaded when a connection is configured. */
-final class KafkaFeature implements Feature {
+public final class KafkaFeature implements Feature {
 
   private static final Logger LOG = LoggerFactory.getLogger(KafkaFeature.class);
   private static final String FOLDER = "kafka";
@@ -35,16 +35,22 @@ final class KafkaFeature implements Feature {
    * Makes it.
    *
    * @param tracer records what goes to and from Kafka
+   * @param library loads the bridge; called only when a connection is configured
    * @throws FeatureException when a connection is configured, and the bridge is not installed or
    *     cannot read what has waited on disk
    */
-  KafkaFeature(KafkaSettings settings, FeatureContext node, Tracer tracer) {
+  public KafkaFeature(
+      KafkaSettings settings,
+      FeatureContext node,
+      Tracer tracer,
+      Supplier<BrokerBridge.Provider> library) {
     this.settings = settings;
-    this.bridge = settings.clients().isEmpty() ? null : open(settings, node, tracer);
+    this.bridge = settings.clients().isEmpty() ? null : open(settings, node, tracer, library.get());
     this.present = bridge == null ? new Feature() {} : bridge;
   }
 
-  private static BrokerBridge open(KafkaSettings settings, FeatureContext node, Tracer tracer) {
+  private static BrokerBridge open(
+      KafkaSettings settings, FeatureContext node, Tracer tracer, BrokerBridge.Provider provider) {
     BrokerBridge.Surroundings surroundings =
         new BrokerBridge.Surroundings(
             node.name(),
@@ -57,7 +63,7 @@ final class KafkaFeature implements Feature {
             node.journalKeys(),
             tracer);
     try {
-      return KafkaLibrary.provider().open(surroundings);
+      return provider.open(surroundings);
     } catch (IllegalArgumentException e) {
       throw new FeatureException("kafka.clients: " + e.getMessage(), e);
     }

@@ -1,4 +1,4 @@
-package io.starling.administration.bridge;
+package io.starling.kafka.feature;
 
 import io.starling.settings.Key;
 import io.starling.settings.Schema;

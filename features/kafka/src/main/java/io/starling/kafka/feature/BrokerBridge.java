@@ -1,4 +1,4 @@
-package io.starling.administration.bridge;
+package io.starling.kafka.feature;
 
 import io.starling.administration.feature.Feature;
 import io.starling.router.port.Tracer;

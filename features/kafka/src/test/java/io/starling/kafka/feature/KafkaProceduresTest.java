@@ -1,4 +1,4 @@
-package io.starling.distribution.feature;
+package io.starling.kafka.feature;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,7 +7,6 @@ import io.starling.administration.AdminContext;
 import io.starling.administration.AdminProcedures;
 import io.starling.administration.TestCall;
 import io.starling.administration.Uploads;
-import io.starling.administration.bridge.BrokerBridge;
 import io.starling.router.port.RealmSettings;
 import io.starling.security.directory.Changes;
 import io.starling.security.directory.SecurityDirectory;
