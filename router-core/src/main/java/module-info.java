@@ -12,6 +12,8 @@ module io.starling.router {
   requires org.slf4j;
 
   exports io.starling.router;
+  exports io.starling.router.diagnostics.traffic;
+  exports io.starling.router.history.api;
   exports io.starling.router.loop;
   exports io.starling.router.memory;
   exports io.starling.router.port;

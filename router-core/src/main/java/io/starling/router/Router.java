@@ -1,13 +1,13 @@
 package io.starling.router;
 
+import io.starling.router.diagnostics.traffic.SlowCalls;
+import io.starling.router.history.api.EventReader;
+import io.starling.router.history.api.Following;
+import io.starling.router.history.api.HistoryStorage;
+import io.starling.router.history.api.Start;
 import io.starling.router.loop.Observers;
 import io.starling.router.loop.RoutingMemory;
-import io.starling.router.loop.SlowCalls;
 import io.starling.router.loop.WallClock;
-import io.starling.router.memory.EventReader;
-import io.starling.router.memory.Following;
-import io.starling.router.memory.HistoryStorage;
-import io.starling.router.memory.Start;
 import io.starling.router.node.OtherNodes;
 import io.starling.router.port.Authorizer;
 import io.starling.router.port.CallOutcome;

@@ -1,13 +1,13 @@
 package io.starling.router;
 
 import io.starling.router.broker.IngressBatch;
+import io.starling.router.history.api.EventReader;
+import io.starling.router.history.api.Following;
+import io.starling.router.history.api.Start;
 import io.starling.router.loop.Loop;
 import io.starling.router.loop.Mail;
 import io.starling.router.loop.RoutingShare;
 import io.starling.router.loop.TimerWheel;
-import io.starling.router.memory.EventReader;
-import io.starling.router.memory.Following;
-import io.starling.router.memory.Start;
 import io.starling.router.node.NodeInbox;
 import io.starling.router.port.CallOutcome;
 import io.starling.router.port.Counter;

@@ -9,7 +9,7 @@ import io.starling.administration.AdminException;
 import io.starling.administration.AdminProcedure;
 import io.starling.cluster.ClusterNode;
 import io.starling.cluster.port.ClusterMember;
-import io.starling.router.memory.HistoryStorage;
+import io.starling.router.history.api.HistoryStorage;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -7,7 +7,7 @@ import io.starling.administration.ProtectedProcedures;
 import io.starling.administration.feature.Condition;
 import io.starling.administration.feature.Feature;
 import io.starling.router.Router;
-import io.starling.router.memory.HistoryStorage;
+import io.starling.router.history.api.HistoryStorage;
 import io.starling.router.port.Authorizer;
 import io.starling.router.port.Descriptions;
 import io.starling.router.port.Outlet;

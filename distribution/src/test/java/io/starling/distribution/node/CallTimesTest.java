@@ -10,7 +10,7 @@ import io.starling.client.WampClient;
 import io.starling.client.WampException;
 import io.starling.client.auth.Authentication;
 import io.starling.gateway.testing.HttpAdmin;
-import io.starling.router.loop.SlowCalls;
+import io.starling.router.diagnostics.traffic.SlowCalls;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.starling.events;
 
-import io.starling.router.memory.EventHistory.Entry;
+import io.starling.router.history.api.EventHistory.Entry;
 import io.starling.store.log.JournalEntry;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

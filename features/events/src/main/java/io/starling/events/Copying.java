@@ -1,6 +1,6 @@
 package io.starling.events;
 
-import io.starling.router.memory.HistoryStorage;
+import io.starling.router.history.api.HistoryStorage;
 import io.starling.router.port.RemoteNode;
 import io.starling.store.log.JournalEntry;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.starling.events;
 
-import io.starling.router.memory.EventHistory.Entry;
-import io.starling.router.memory.EventRun;
-import io.starling.router.memory.Place.Mark;
+import io.starling.router.history.api.EventHistory.Entry;
+import io.starling.router.history.api.EventRun;
+import io.starling.router.history.api.Place.Mark;
 import io.starling.store.log.JournalEntry;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

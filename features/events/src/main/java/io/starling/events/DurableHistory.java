@@ -1,11 +1,11 @@
 package io.starling.events;
 
+import io.starling.router.history.api.EventPage;
+import io.starling.router.history.api.NumberedHistory;
+import io.starling.router.history.api.Place;
 import io.starling.router.loop.Stamps;
-import io.starling.router.memory.EventPage;
 import io.starling.router.memory.KeptEvent;
 import io.starling.router.memory.NamedPublications;
-import io.starling.router.memory.NumberedHistory;
-import io.starling.router.memory.Place;
 import io.starling.router.port.HistorySettings;
 import io.starling.router.port.Outlet.Failure;
 import io.starling.router.port.Outlet.Taken;

@@ -1,7 +1,7 @@
 package io.starling.events;
 
-import io.starling.router.memory.EventHistory.Entry;
-import io.starling.router.memory.Place;
+import io.starling.router.history.api.EventHistory.Entry;
+import io.starling.router.history.api.Place;
 import io.starling.router.port.HistorySettings;
 import io.starling.store.disk.DamagedException;
 import io.starling.store.disk.Disk;

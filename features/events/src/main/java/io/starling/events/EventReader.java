@@ -2,10 +2,10 @@ package io.starling.events;
 
 import io.netty.buffer.Unpooled;
 import io.starling.cluster.wire.LaneReader;
-import io.starling.router.memory.EventHistory.Entry;
+import io.starling.router.history.api.EventHistory.Entry;
+import io.starling.router.history.api.Place;
 import io.starling.router.memory.KeptEvent;
 import io.starling.router.memory.NamedPublications.Name;
-import io.starling.router.memory.Place;
 import io.starling.router.port.NodeMessage.Published;
 import io.starling.store.log.JournalEntry;
 import io.starling.wamp.uri.Uri;

@@ -1,7 +1,7 @@
 package io.starling.events;
 
 import io.starling.events.EventStorage.Name;
-import io.starling.router.memory.Place;
+import io.starling.router.history.api.Place;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
 

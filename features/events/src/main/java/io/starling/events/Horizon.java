@@ -1,6 +1,6 @@
 package io.starling.events;
 
-import io.starling.router.memory.Place;
+import io.starling.router.history.api.Place;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.SortedMap;

@@ -1,10 +1,10 @@
 package io.starling.events;
 
 import io.starling.events.Copying.Batch;
+import io.starling.router.history.api.EventHistory.Entry;
+import io.starling.router.history.api.Place;
 import io.starling.router.loop.Stamps;
-import io.starling.router.memory.EventHistory.Entry;
 import io.starling.router.memory.KeptEvent;
-import io.starling.router.memory.Place;
 import io.starling.router.port.HistorySettings;
 import io.starling.router.port.HistorySettings.Full;
 import io.starling.router.port.HistorySettings.MissingCopies;

@@ -1,7 +1,7 @@
 package io.starling.events;
 
 import io.starling.events.Repair.Stretch;
-import io.starling.router.memory.HistoryStorage;
+import io.starling.router.history.api.HistoryStorage;
 import io.starling.router.port.RemoteNode;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,8 +1,8 @@
 package io.starling.events;
 
-import io.starling.router.memory.EventHistory.Entry;
-import io.starling.router.memory.Place;
-import io.starling.router.memory.Place.Mark;
+import io.starling.router.history.api.EventHistory.Entry;
+import io.starling.router.history.api.Place;
+import io.starling.router.history.api.Place.Mark;
 import io.starling.router.port.HistorySettings;
 import io.starling.store.log.JournalEntry;
 import java.io.IOException;

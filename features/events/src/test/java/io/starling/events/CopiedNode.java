@@ -2,17 +2,17 @@ package io.starling.events;
 
 import static org.awaitility.Awaitility.await;
 
+import io.starling.router.history.api.EventHistory;
+import io.starling.router.history.api.EventHistory.Entry;
+import io.starling.router.history.api.EventPage;
+import io.starling.router.history.api.HistoryStorage;
+import io.starling.router.history.api.HistoryStorage.Copy;
+import io.starling.router.history.api.NumberedHistory;
+import io.starling.router.history.api.Place;
+import io.starling.router.history.api.PlacedEvent;
 import io.starling.router.loop.Stamps;
-import io.starling.router.memory.EventHistory;
-import io.starling.router.memory.EventHistory.Entry;
-import io.starling.router.memory.EventPage;
-import io.starling.router.memory.HistoryStorage;
-import io.starling.router.memory.HistoryStorage.Copy;
 import io.starling.router.memory.KeptEvent;
 import io.starling.router.memory.NamedPublications;
-import io.starling.router.memory.NumberedHistory;
-import io.starling.router.memory.Place;
-import io.starling.router.memory.PlacedEvent;
 import io.starling.router.port.EventLimits;
 import io.starling.router.port.HistorySettings;
 import io.starling.router.port.MemoryAccount;

@@ -3,9 +3,9 @@ package io.starling.events;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.starling.router.memory.EventPage;
-import io.starling.router.memory.NumberedHistory;
-import io.starling.router.memory.Place;
+import io.starling.router.history.api.EventPage;
+import io.starling.router.history.api.NumberedHistory;
+import io.starling.router.history.api.Place;
 import io.starling.router.port.HistorySettings;
 import io.starling.router.port.HistorySettings.MissingCopies;
 import io.starling.wamp.uri.MatchPolicy;

@@ -2,10 +2,10 @@ package io.starling.events;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.starling.router.memory.EventPage;
-import io.starling.router.memory.NumberedHistory;
-import io.starling.router.memory.Place;
-import io.starling.router.memory.PlacedEvent;
+import io.starling.router.history.api.EventPage;
+import io.starling.router.history.api.NumberedHistory;
+import io.starling.router.history.api.Place;
+import io.starling.router.history.api.PlacedEvent;
 import io.starling.router.port.HistorySettings;
 import io.starling.router.port.HistorySettings.MissingCopies;
 import io.starling.wamp.uri.MatchPolicy;

@@ -3,8 +3,8 @@ package io.starling.events;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.starling.router.history.api.EventHistory;
 import io.starling.router.loop.Stamps;
-import io.starling.router.memory.EventHistory;
 import io.starling.router.memory.KeptEvent;
 import io.starling.router.port.HistorySettings;
 import io.starling.router.port.HistorySettings.MissingCopies;

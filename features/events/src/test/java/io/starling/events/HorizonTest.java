@@ -2,7 +2,7 @@ package io.starling.events;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.starling.router.memory.Place;
+import io.starling.router.history.api.Place;
 import org.junit.jupiter.api.Test;
 
 class HorizonTest {

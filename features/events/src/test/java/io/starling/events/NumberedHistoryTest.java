@@ -2,13 +2,13 @@ package io.starling.events;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.starling.router.history.api.EventHistory.Entry;
+import io.starling.router.history.api.EventPage;
+import io.starling.router.history.api.NumberedHistory;
+import io.starling.router.history.api.Place;
+import io.starling.router.history.api.PlacedEvent;
 import io.starling.router.loop.Stamps;
-import io.starling.router.memory.EventHistory.Entry;
-import io.starling.router.memory.EventPage;
 import io.starling.router.memory.KeptEvent;
-import io.starling.router.memory.NumberedHistory;
-import io.starling.router.memory.Place;
-import io.starling.router.memory.PlacedEvent;
 import io.starling.router.port.HistorySettings;
 import io.starling.router.port.HistorySettings.MissingCopies;
 import io.starling.router.port.RemoteRoutes;

@@ -3,7 +3,7 @@ package io.starling.events;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.events.EventLog.Numbers;
-import io.starling.router.memory.EventHistory.Entry;
+import io.starling.router.history.api.EventHistory.Entry;
 import io.starling.router.memory.KeptEvent;
 import io.starling.router.port.HistorySettings;
 import io.starling.router.port.HistorySettings.MissingCopies;

@@ -2,9 +2,9 @@ package io.starling.bridge;
 
 import io.starling.administration.HistoryReader;
 import io.starling.router.Router;
-import io.starling.router.memory.EventReader;
-import io.starling.router.memory.Following;
-import io.starling.router.memory.Start;
+import io.starling.router.history.api.EventReader;
+import io.starling.router.history.api.Following;
+import io.starling.router.history.api.Start;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.starling.bridge;
 
-import io.starling.router.memory.Place;
+import io.starling.router.history.api.Place;
 import io.starling.router.memory.TopicMatch;
 import io.starling.router.port.HistorySettings;
 import io.starling.security.directory.Realm;

@@ -1,7 +1,7 @@
 package io.starling.bridge;
 
-import io.starling.router.memory.Place;
-import io.starling.router.memory.Start;
+import io.starling.router.history.api.Place;
+import io.starling.router.history.api.Start;
 import io.starling.wamp.uri.Uri;
 import java.time.Instant;
 import java.util.List;

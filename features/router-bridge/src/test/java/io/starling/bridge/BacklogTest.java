@@ -2,7 +2,7 @@ package io.starling.bridge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.starling.router.memory.Start;
+import io.starling.router.history.api.Start;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;

@@ -1,7 +1,7 @@
 package io.starling.administration;
 
-import io.starling.router.memory.Place;
-import io.starling.router.memory.Start;
+import io.starling.router.history.api.Place;
+import io.starling.router.history.api.Start;
 import io.starling.router.memory.TopicMatch;
 import io.starling.router.port.HistorySettings;
 import io.starling.router.port.HistorySettings.Full;

@@ -1,10 +1,10 @@
 package io.starling.administration;
 
-import io.starling.router.memory.EventReader;
-import io.starling.router.memory.Following;
-import io.starling.router.memory.Place;
-import io.starling.router.memory.PlacedEvent;
-import io.starling.router.memory.Start;
+import io.starling.router.history.api.EventReader;
+import io.starling.router.history.api.Following;
+import io.starling.router.history.api.Place;
+import io.starling.router.history.api.PlacedEvent;
+import io.starling.router.history.api.Start;
 import io.starling.router.port.HistorySettings;
 import java.util.HashSet;
 import java.util.List;

@@ -1,12 +1,16 @@
 package io.starling.router.broker;
 
+import io.starling.router.history.Histories;
+import io.starling.router.history.HistoryMeta;
+import io.starling.router.history.HistoryTails;
+import io.starling.router.history.HistoryUpkeep;
+import io.starling.router.history.api.EventReader;
+import io.starling.router.history.api.Start;
 import io.starling.router.loop.LongMap;
 import io.starling.router.loop.Loop;
 import io.starling.router.loop.Peer;
-import io.starling.router.memory.EventReader;
 import io.starling.router.memory.NamedPublications;
 import io.starling.router.memory.RetainedEvents;
-import io.starling.router.memory.Start;
 import io.starling.router.meta.MetaEvents;
 import io.starling.router.meta.MetaProcedures;
 import io.starling.router.port.Descriptions;
@@ -83,7 +87,8 @@ public final class Broker implements MetaEvents {
     publications.addTo(procedures);
     tails.addTo(procedures);
     new SubscriptionMeta(rules, topics, histories, siblings).addTo(procedures);
-    new HistoryMeta(rules, topics, histories, tails, retained.incarnation()).addTo(procedures);
+    new HistoryMeta(rules, topics::subscribed, histories, tails, retained.incarnation())
+        .addTo(procedures);
     new HistoryUpkeep(histories).addTo(procedures);
     new RetentionMeta(rules, retained).addTo(procedures);
     new TopicMeta(rules, retained, written).addTo(procedures);

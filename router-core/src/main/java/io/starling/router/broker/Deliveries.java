@@ -1,10 +1,11 @@
 package io.starling.router.broker;
 
+import io.starling.router.diagnostics.traffic.Traffic.Measure;
+import io.starling.router.history.Follower;
 import io.starling.router.loop.LongMap;
 import io.starling.router.loop.Loop;
 import io.starling.router.loop.Mail;
 import io.starling.router.loop.Peer;
-import io.starling.router.loop.Traffic.Measure;
 import io.starling.router.memory.ValueSize;
 import io.starling.router.port.Counter;
 import io.starling.router.port.Fate;

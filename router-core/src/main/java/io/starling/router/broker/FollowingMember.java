@@ -1,10 +1,14 @@
 package io.starling.router.broker;
 
 import io.starling.router.broker.Members.Membership;
+import io.starling.router.history.Follower;
+import io.starling.router.history.HistoryTail;
+import io.starling.router.history.HistoryTails;
+import io.starling.router.history.NextEvent;
+import io.starling.router.history.api.EventPage;
+import io.starling.router.history.api.Place;
 import io.starling.router.loop.Loop;
 import io.starling.router.loop.Peer;
-import io.starling.router.memory.EventPage;
-import io.starling.router.memory.Place;
 import io.starling.router.port.Authorizer.Action;
 import io.starling.router.realm.Rules;
 
@@ -39,7 +43,7 @@ final class FollowingMember extends Follower {
   }
 
   @Override
-  void proceed() {
+  protected void proceed() {
     if (hasRoom()) {
       delay = DELAY_NANOS_MIN;
       tail.read(this);
@@ -55,7 +59,7 @@ final class FollowingMember extends Follower {
 
   /** Other subscriptions of the client may have filled its queue meanwhile. */
   @Override
-  boolean begin(EventPage page) {
+  protected boolean begin(EventPage page) {
     boolean takesIt = hasRoom();
     if (takesIt) {
       missed += page.missed();
@@ -66,7 +70,7 @@ final class FollowingMember extends Follower {
   }
 
   @Override
-  void take(NextEvent next) {
+  protected void take(NextEvent next) {
     if (isAllowed && next.placed.event().isFor(peer.id(), peer.principal())) {
       peer.send(next.message(membership.members.id, membership.members.match, missed));
       missed = 0;
@@ -75,7 +79,7 @@ final class FollowingMember extends Follower {
 
   /** Continues in another history that covers the subscription, or else with live events. */
   @Override
-  void ended() {
+  protected void ended() {
     HistoryTail next = tails.of(match, uri);
     membership.follow(
         next == null ? null : new FollowingMember(tails, next, membership, place(), rules));

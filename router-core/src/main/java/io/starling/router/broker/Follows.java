@@ -1,12 +1,19 @@
 package io.starling.router.broker;
 
 import io.starling.router.broker.Members.Membership;
+import io.starling.router.history.Follower;
+import io.starling.router.history.HistoryPages;
+import io.starling.router.history.HistoryTail;
+import io.starling.router.history.HistoryTails;
+import io.starling.router.history.HistoryView;
+import io.starling.router.history.InsideFollower;
+import io.starling.router.history.ReadMemory;
+import io.starling.router.history.api.EventReader;
+import io.starling.router.history.api.Place;
+import io.starling.router.history.api.Start;
 import io.starling.router.loop.Loop;
 import io.starling.router.loop.Peer;
-import io.starling.router.memory.EventReader;
 import io.starling.router.memory.KeptEvent;
-import io.starling.router.memory.Place;
-import io.starling.router.memory.Start;
 import io.starling.router.meta.Refusal;
 import io.starling.router.port.Authorizer.Action;
 import io.starling.router.realm.Errors;

@@ -1,5 +1,6 @@
 package io.starling.router.broker;
 
+import io.starling.router.history.Follower;
 import io.starling.router.loop.Mail;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;

@@ -1,8 +1,9 @@
 package io.starling.router.broker;
 
+import io.starling.router.diagnostics.traffic.Traffic.Measure;
+import io.starling.router.history.Histories;
 import io.starling.router.loop.Loop;
 import io.starling.router.loop.Peer;
-import io.starling.router.loop.Traffic.Measure;
 import io.starling.router.memory.KeptEvent;
 import io.starling.router.memory.NamedPublications;
 import io.starling.router.memory.NamedPublications.Name;

@@ -1,7 +1,9 @@
 package io.starling.router.broker;
 
+import io.starling.router.history.Histories;
+import io.starling.router.history.History;
+import io.starling.router.history.api.EventHistory.Added;
 import io.starling.router.loop.Loop;
-import io.starling.router.memory.EventHistory.Added;
 import io.starling.router.memory.KeptEvent;
 import io.starling.router.port.Counter;
 import io.starling.router.port.Counters;

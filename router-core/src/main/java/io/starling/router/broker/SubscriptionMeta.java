@@ -1,5 +1,7 @@
 package io.starling.router.broker;
 
+import io.starling.router.history.Histories;
+import io.starling.router.history.History;
 import io.starling.router.loop.WallClock;
 import io.starling.router.meta.Argument;
 import io.starling.router.meta.Ending;

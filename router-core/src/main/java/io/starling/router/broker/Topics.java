@@ -1,5 +1,8 @@
 package io.starling.router.broker;
 
+import io.starling.router.history.Histories;
+import io.starling.router.history.History;
+import io.starling.router.history.HistoryMeta;
 import io.starling.router.port.HistorySettings;
 import io.starling.router.port.RemoteNode;
 import io.starling.router.port.RemoteRoutes;
@@ -85,6 +88,12 @@ public final class Topics {
   /** Returns the subscription of an id, or null. */
   @Nullable Subscription get(long id) {
     return snapshot.byId.get(id);
+  }
+
+  /** Returns the topic or pattern of a subscription, or null if there is no such subscription. */
+  HistoryMeta.@Nullable Subscribed subscribed(long id) {
+    Subscription found = get(id);
+    return found == null ? null : new HistoryMeta.Subscribed(found.match(), found.uri());
   }
 
   /** Hands all subscriptions to a consumer, in no particular order. */

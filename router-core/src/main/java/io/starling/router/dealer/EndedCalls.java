@@ -1,7 +1,7 @@
 package io.starling.router.dealer;
 
+import io.starling.router.diagnostics.traffic.SlowCalls.SlowCall;
 import io.starling.router.loop.Loop;
-import io.starling.router.loop.SlowCalls.SlowCall;
 import io.starling.router.port.CallTimes;
 import io.starling.router.port.CallTimes.Outcome;
 import io.starling.router.realm.Rules;

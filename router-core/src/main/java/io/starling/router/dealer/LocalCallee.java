@@ -1,8 +1,8 @@
 package io.starling.router.dealer;
 
-import io.starling.router.loop.Traffic;
-import io.starling.router.loop.Traffic.Measure;
-import io.starling.router.loop.Traffic.Subject;
+import io.starling.router.diagnostics.traffic.Traffic;
+import io.starling.router.diagnostics.traffic.Traffic.Measure;
+import io.starling.router.diagnostics.traffic.Traffic.Subject;
 import io.starling.router.port.Passage.Party;
 import io.starling.wamp.message.Feature;
 import io.starling.wamp.message.RegisterOptions;

@@ -1,5 +1,7 @@
 package io.starling.router.loop;
 
+import io.starling.router.diagnostics.traffic.RecentTraffic;
+import io.starling.router.diagnostics.traffic.SlowCalls;
 import io.starling.router.port.Counter;
 import io.starling.router.port.Counters;
 import io.starling.router.port.Limits;

@@ -1,8 +1,8 @@
 package io.starling.router.node;
 
+import io.starling.router.history.api.HistoryStorage;
+import io.starling.router.history.api.HistoryStorage.Copy;
 import io.starling.router.loop.Loop;
-import io.starling.router.memory.HistoryStorage;
-import io.starling.router.memory.HistoryStorage.Copy;
 import io.starling.router.meta.NodeQuestions;
 import io.starling.router.port.NodeMessage.Asked;
 import io.starling.router.port.NodeMessage.Replied;

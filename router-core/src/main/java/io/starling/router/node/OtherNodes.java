@@ -1,9 +1,9 @@
 package io.starling.router.node;
 
+import io.starling.router.history.api.HistoryStorage;
+import io.starling.router.history.api.HistoryStorage.Copier;
+import io.starling.router.history.api.HistoryStorage.Copy;
 import io.starling.router.loop.Loop;
-import io.starling.router.memory.HistoryStorage;
-import io.starling.router.memory.HistoryStorage.Copier;
-import io.starling.router.memory.HistoryStorage.Copy;
 import io.starling.router.port.NodeListener;
 import io.starling.router.port.RemoteNode;
 import io.starling.router.session.LocalRealm;

@@ -1,12 +1,12 @@
 package io.starling.router.session;
 
 import io.starling.router.broker.Broker;
-import io.starling.router.broker.Histories;
 import io.starling.router.broker.Topics;
 import io.starling.router.dealer.Dealer;
 import io.starling.router.dealer.Procedures;
+import io.starling.router.history.Histories;
+import io.starling.router.history.api.HistoryStorage;
 import io.starling.router.loop.Stamps;
-import io.starling.router.memory.HistoryStorage;
 import io.starling.router.memory.NamedPublications;
 import io.starling.router.memory.RetainedEvents;
 import io.starling.router.memory.RetainedInMemory;

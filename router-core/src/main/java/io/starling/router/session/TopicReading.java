@@ -1,11 +1,11 @@
 package io.starling.router.session;
 
 import io.starling.router.broker.Subscriber;
+import io.starling.router.history.api.EventReader;
+import io.starling.router.history.api.Following;
+import io.starling.router.history.api.Start;
 import io.starling.router.loop.Loop;
 import io.starling.router.loop.Timer;
-import io.starling.router.memory.EventReader;
-import io.starling.router.memory.Following;
-import io.starling.router.memory.Start;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;

@@ -1,8 +1,10 @@
 package io.starling.router.session;
 
+import io.starling.router.diagnostics.traffic.Busiest;
+import io.starling.router.diagnostics.traffic.Busiest.Kind;
+import io.starling.router.diagnostics.traffic.Traffic.Measure;
+import io.starling.router.diagnostics.traffic.Traffic.Subject;
 import io.starling.router.loop.Loop;
-import io.starling.router.loop.Traffic.Measure;
-import io.starling.router.loop.Traffic.Subject;
 import io.starling.router.meta.Argument;
 import io.starling.router.meta.LoopPoll;
 import io.starling.router.meta.LoopPoll.Question;
@@ -10,7 +12,6 @@ import io.starling.router.meta.MetaCall;
 import io.starling.router.meta.MetaProcedures;
 import io.starling.router.meta.NodeQuestions.Reply;
 import io.starling.router.meta.Signature;
-import io.starling.router.session.Busiest.Kind;
 import io.starling.wamp.uri.Uri;
 import java.util.HashMap;
 import java.util.List;

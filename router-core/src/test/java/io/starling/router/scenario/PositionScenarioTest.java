@@ -2,11 +2,11 @@ package io.starling.router.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.starling.router.memory.EventReader;
-import io.starling.router.memory.Following;
-import io.starling.router.memory.Place;
-import io.starling.router.memory.PlacedEvent;
-import io.starling.router.memory.Start;
+import io.starling.router.history.api.EventReader;
+import io.starling.router.history.api.Following;
+import io.starling.router.history.api.Place;
+import io.starling.router.history.api.PlacedEvent;
+import io.starling.router.history.api.Start;
 import io.starling.router.port.HistorySettings;
 import io.starling.router.port.HistorySettings.MissingCopies;
 import io.starling.router.port.MemoryBudget;

@@ -1,9 +1,9 @@
 package io.starling.router.scenario;
 
 import io.starling.router.GoodbyeNotice;
+import io.starling.router.history.api.EventHistory;
+import io.starling.router.history.api.HistoryStorage;
 import io.starling.router.loop.Stamps;
-import io.starling.router.memory.EventHistory;
-import io.starling.router.memory.HistoryStorage;
 import io.starling.router.memory.RetainedEvents;
 import io.starling.router.memory.RetainedStorage;
 import io.starling.router.port.HistorySettings;

@@ -1,13 +1,13 @@
 package io.starling.router.scenario;
 
+import io.starling.router.history.api.EventHistory;
+import io.starling.router.history.api.EventPage;
+import io.starling.router.history.api.EventRun;
+import io.starling.router.history.api.HistoryStorage;
+import io.starling.router.history.api.NumberedHistory;
+import io.starling.router.history.api.Place;
 import io.starling.router.loop.Stamps;
-import io.starling.router.memory.EventHistory;
-import io.starling.router.memory.EventPage;
-import io.starling.router.memory.EventRun;
-import io.starling.router.memory.HistoryStorage;
 import io.starling.router.memory.KeptEvent;
-import io.starling.router.memory.NumberedHistory;
-import io.starling.router.memory.Place;
 import io.starling.router.port.HistorySettings;
 import io.starling.wamp.uri.Uri;
 import java.nio.ByteBuffer;

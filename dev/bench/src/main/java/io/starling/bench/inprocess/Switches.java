@@ -44,9 +44,10 @@ public final class Switches extends URLClassLoader {
   private static final List<Switch> ALL =
       List.of(
           new Switch("isTrafficOff", "io.starling.router.session.Session", "count"),
-          new Switch("isTrafficOff", "io.starling.router.loop.Traffic", "add"),
-          new Switch("isTrafficOff", "io.starling.router.loop.Traffic", "addMessage"),
-          new Switch("isTrafficOff", "io.starling.router.loop.Traffic", "setQueue"),
+          new Switch("isTrafficOff", "io.starling.router.diagnostics.traffic.Traffic", "add"),
+          new Switch(
+              "isTrafficOff", "io.starling.router.diagnostics.traffic.Traffic", "addMessage"),
+          new Switch("isTrafficOff", "io.starling.router.diagnostics.traffic.Traffic", "setQueue"),
           new Switch("areTimesOff", "io.starling.router.port.CallTimes", "add"),
           new Switch("areTimesOff", "io.starling.router.loop.Rounds", "end"));
 

@@ -3,8 +3,9 @@ package io.starling.router.broker;
 import static org.openjdk.jcstress.annotations.Expect.ACCEPTABLE;
 import static org.openjdk.jcstress.annotations.Expect.FORBIDDEN;
 
+import io.starling.router.history.Histories;
+import io.starling.router.history.api.HistoryStorage;
 import io.starling.router.loop.Stamps;
-import io.starling.router.memory.HistoryStorage;
 import io.starling.router.memory.NamedPublications;
 import io.starling.router.port.EventLimits;
 import io.starling.router.port.MemoryAccount;

@@ -1,6 +1,6 @@
 package io.starling.events.consumer;
 
-import io.starling.router.memory.Place;
+import io.starling.router.history.api.Place;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;

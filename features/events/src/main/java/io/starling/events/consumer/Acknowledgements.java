@@ -1,8 +1,8 @@
 package io.starling.events.consumer;
 
-import io.starling.router.memory.Place;
-import io.starling.router.memory.PlaceTracker;
-import io.starling.router.memory.PlacedEvent;
+import io.starling.router.history.api.Place;
+import io.starling.router.history.api.PlaceTracker;
+import io.starling.router.history.api.PlacedEvent;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;

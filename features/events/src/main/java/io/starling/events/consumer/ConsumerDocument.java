@@ -1,6 +1,6 @@
 package io.starling.events.consumer;
 
-import io.starling.router.memory.Start;
+import io.starling.router.history.api.Start;
 import io.starling.router.port.UriPatterns;
 import io.starling.security.authorization.ByName;
 import io.starling.settings.Key;

@@ -9,7 +9,7 @@ import io.starling.administration.feature.Feature;
 import io.starling.administration.feature.FeatureContext;
 import io.starling.events.EventStorage.Name;
 import io.starling.router.Router;
-import io.starling.router.memory.Place;
+import io.starling.router.history.api.Place;
 import io.starling.router.port.Authorizer;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;

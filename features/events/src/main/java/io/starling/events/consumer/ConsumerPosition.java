@@ -1,10 +1,10 @@
 package io.starling.events.consumer;
 
 import io.starling.administration.HistoryReader;
-import io.starling.router.memory.EventReader;
-import io.starling.router.memory.Following;
-import io.starling.router.memory.PlacedEvent;
-import io.starling.router.memory.Start;
+import io.starling.router.history.api.EventReader;
+import io.starling.router.history.api.Following;
+import io.starling.router.history.api.PlacedEvent;
+import io.starling.router.history.api.Start;
 import io.starling.security.token.SecretStore;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;

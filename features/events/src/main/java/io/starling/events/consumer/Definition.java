@@ -1,8 +1,8 @@
 package io.starling.events.consumer;
 
 import io.starling.documents.json.Json;
-import io.starling.router.memory.Place;
-import io.starling.router.memory.Start;
+import io.starling.router.history.api.Place;
+import io.starling.router.history.api.Start;
 import io.starling.security.token.SecretStore.Entry;
 import io.starling.wamp.uri.Uri;
 import java.util.HashMap;

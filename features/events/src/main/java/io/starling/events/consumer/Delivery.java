@@ -1,6 +1,6 @@
 package io.starling.events.consumer;
 
-import io.starling.router.memory.PlacedEvent;
+import io.starling.router.history.api.PlacedEvent;
 import io.starling.router.port.CallOutcome.Failure;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package io.starling.events.consumer;
 
-import io.starling.router.memory.PlacedEvent;
+import io.starling.router.history.api.PlacedEvent;
 
 /** Identifies an event within a history: the sequence that holds it, and its number there. */
 record EventNumber(long sequence, long number) {

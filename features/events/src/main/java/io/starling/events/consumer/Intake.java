@@ -1,9 +1,9 @@
 package io.starling.events.consumer;
 
 import io.starling.events.consumer.Acknowledgements.Gaps;
+import io.starling.router.history.api.Place;
+import io.starling.router.history.api.PlacedEvent;
 import io.starling.router.memory.KeptEvent;
-import io.starling.router.memory.Place;
-import io.starling.router.memory.PlacedEvent;
 import io.starling.router.port.CallOutcome.Failure;
 import io.starling.router.port.MemoryAccount;
 import io.starling.wamp.message.WampUris;

@@ -1,9 +1,9 @@
 package io.starling.events.consumer;
 
 import io.starling.router.Router;
-import io.starling.router.memory.EventReader;
-import io.starling.router.memory.Following;
-import io.starling.router.memory.Start;
+import io.starling.router.history.api.EventReader;
+import io.starling.router.history.api.Following;
+import io.starling.router.history.api.Start;
 import io.starling.router.port.MemoryAccount;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;

@@ -2,8 +2,8 @@ package io.starling.events.consumer;
 
 import io.starling.events.EventStorage.Name;
 import io.starling.events.consumer.DurableConsumer.FullName;
-import io.starling.router.memory.Place;
-import io.starling.router.memory.Start;
+import io.starling.router.history.api.Place;
+import io.starling.router.history.api.Start;
 import io.starling.router.port.HistorySettings;
 import io.starling.router.port.HistorySettings.Full;
 import io.starling.security.directory.Realm;

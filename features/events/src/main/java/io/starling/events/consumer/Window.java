@@ -1,8 +1,8 @@
 package io.starling.events.consumer;
 
 import io.starling.events.consumer.Acknowledgements.Gaps;
-import io.starling.router.memory.Place;
-import io.starling.router.memory.PlacedEvent;
+import io.starling.router.history.api.Place;
+import io.starling.router.history.api.PlacedEvent;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;

@@ -2,7 +2,7 @@ package io.starling.events.consumer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.starling.router.memory.Place;
+import io.starling.router.history.api.Place;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
 import java.util.Map;

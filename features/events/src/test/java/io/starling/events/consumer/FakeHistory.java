@@ -1,11 +1,11 @@
 package io.starling.events.consumer;
 
-import io.starling.router.memory.EventReader;
-import io.starling.router.memory.Following;
+import io.starling.router.history.api.EventReader;
+import io.starling.router.history.api.Following;
+import io.starling.router.history.api.Place;
+import io.starling.router.history.api.PlacedEvent;
+import io.starling.router.history.api.Start;
 import io.starling.router.memory.KeptEvent;
-import io.starling.router.memory.Place;
-import io.starling.router.memory.PlacedEvent;
-import io.starling.router.memory.Start;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.Receivers;
 import io.starling.wamp.uri.MatchPolicy;

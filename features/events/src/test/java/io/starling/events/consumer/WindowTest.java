@@ -2,9 +2,9 @@ package io.starling.events.consumer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.starling.router.history.api.Place;
+import io.starling.router.history.api.PlacedEvent;
 import io.starling.router.memory.KeptEvent;
-import io.starling.router.memory.Place;
-import io.starling.router.memory.PlacedEvent;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.Receivers;
 import io.starling.wamp.uri.Uri;

@@ -5,7 +5,7 @@ import io.starling.administration.DurableLoss;
 import io.starling.administration.HistoryReader;
 import io.starling.administration.ProtectedProcedures;
 import io.starling.router.Router;
-import io.starling.router.memory.HistoryStorage;
+import io.starling.router.history.api.HistoryStorage;
 import io.starling.router.port.Authorizer;
 import io.starling.router.port.Descriptions;
 import io.starling.router.port.Outlet;

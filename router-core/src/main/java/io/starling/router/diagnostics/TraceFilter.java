@@ -1,0 +1,93 @@
+package io.starling.router.diagnostics;
+
+import io.starling.router.meta.MetaCall;
+import io.starling.router.port.Passage;
+import io.starling.router.port.Passage.Party;
+import io.starling.router.realm.ReservedUris;
+import io.starling.wamp.uri.Uri;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Which messages a trace has; null stands for any. Those of a session, a user or an address come
+ * from there or go there. Who has published an event on another node is not known here, so whoever
+ * has asked finds out.
+ *
+ * @param uri a topic or procedure, in which {@code *} stands for any characters
+ * @param session 0 for any
+ */
+record TraceFilter(
+    @Nullable String realm,
+    @Nullable String uri,
+    @Nullable String user,
+    long session,
+    @Nullable String address) {
+
+  /** Reads what an administrator has asked for. */
+  static TraceFilter of(MetaCall call) {
+    return new TraceFilter(
+        call.textKeyword("realm"),
+        call.textKeyword("uri"),
+        call.textKeyword("user"),
+        call.positiveKeyword("session", 0),
+        call.textKeyword("address"));
+  }
+
+  /** Returns the only realm that is traced, or null for all realms. */
+  @Nullable Uri realmUri() {
+    return realm == null ? null : Uri.of(realm);
+  }
+
+  /** Returns whether a message is wanted, or may be. */
+  boolean mayFit(Passage passage) {
+    return (realm == null || realm.equals(passage.realm().text()))
+        && (uri == null || (passage.uri() != null && fits(uri, passage.uri().text())))
+        && (passage.from().equals(Party.UNKNOWN) || isOfParty(passage))
+        && !isOfTrace(passage);
+  }
+
+  /** Returns whether a message comes from a party that is wanted, or goes there. */
+  boolean isOfParty(Passage passage) {
+    return (user == null || isOf(passage, party -> party.authid().equals(user)))
+        && (session == 0 || isOf(passage, party -> party.session() == session))
+        && (address == null || isOf(passage, party -> address.equals(party.address())));
+  }
+
+  /** A trace that saw its own lines would never rest. */
+  private static boolean isOfTrace(Passage passage) {
+    Uri procedure = passage.uri();
+    return procedure != null
+        && procedure.text().endsWith(".trace")
+        && ReservedUris.contain(procedure);
+  }
+
+  private static boolean isOf(Passage passage, Predicate<Party> whose) {
+    return whose.test(passage.from()) || whose.test(passage.to());
+  }
+
+  /** Finds the texts between the stars one behind the other, the first and the last at the ends. */
+  static boolean fits(String pattern, String text) {
+    int star = pattern.indexOf('*');
+    if (star < 0) {
+      return pattern.equals(text);
+    }
+    int last = pattern.lastIndexOf('*');
+    int end = pattern.length() - last - 1;
+    if (!text.regionMatches(0, pattern, 0, star)
+        || !text.regionMatches(text.length() - end, pattern, last + 1, end)) {
+      return false;
+    }
+    int at = star;
+    for (int next = pattern.indexOf('*', star + 1); next >= 0; ) {
+      String part = pattern.substring(star + 1, next);
+      int found = text.indexOf(part, at);
+      if (found < 0) {
+        return false;
+      }
+      at = found + part.length();
+      star = next;
+      next = pattern.indexOf('*', star + 1);
+    }
+    return at <= text.length() - end;
+  }
+}

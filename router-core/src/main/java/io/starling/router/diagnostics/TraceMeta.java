@@ -1,0 +1,106 @@
+package io.starling.router.diagnostics;
+
+import io.starling.router.loop.Loop;
+import io.starling.router.loop.Observers;
+import io.starling.router.meta.MetaCall;
+import io.starling.router.meta.MetaProcedures;
+import io.starling.router.meta.NodeQuestions.Reply;
+import io.starling.router.meta.Signature;
+import io.starling.wamp.message.Payload;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What administration asks all nodes: which messages pass, which were lost, and which logins were
+ * refused. No client can call this, and it is about all realms.
+ *
+ * <p>Threads: belongs to one loop.
+ */
+public final class TraceMeta {
+
+  private static final String TRACE = "starling.nodes.trace";
+  private static final String LOSSES = "starling.nodes.losses";
+  private static final String LOGINS = "starling.nodes.refused_logins";
+
+  private final Observers observers;
+
+  /**
+   * Makes the procedures.
+   *
+   * @param observers of this node
+   */
+  public TraceMeta(Observers observers) {
+    this.observers = observers;
+  }
+
+  /** Adds them to those of a realm. */
+  public void addTo(MetaProcedures procedures) {
+    add(procedures, TRACE, this::passages);
+    add(procedures, LOSSES, _ -> observers.losses().stream().map(Views::of).toList());
+    add(procedures, LOGINS, _ -> observers.refusedLogins());
+  }
+
+  /**
+   * The answer has a pair for each node: its name, null for the one that was asked, and its part.
+   */
+  private static void add(MetaProcedures procedures, String uri, Function<MetaCall, List<?>> part) {
+    procedures.addPart(uri, Signature.NONE, call -> call.result(part.apply(call)));
+    procedures.addInside(uri, Signature.NONE, call -> askAll(procedures, uri, call, part));
+  }
+
+  private static void askAll(
+      MetaProcedures procedures, String uri, MetaCall call, Function<MetaCall, List<?>> part) {
+    List<List<@Nullable Object>> nodes = new ArrayList<>();
+    nodes.add(Arrays.asList(null, part.apply(call)));
+    procedures.<List<?>>askOthers(
+        call,
+        uri,
+        call.forOthers(List.of()),
+        result -> (List<?>) Objects.requireNonNull(result.getFirst()),
+        replies -> {
+          List<String> silent = new ArrayList<>();
+          for (Reply<List<?>> reply : replies) {
+            if (reply.result() == null) {
+              silent.add(reply.node());
+            } else {
+              nodes.add(Arrays.asList(reply.node(), reply.result()));
+            }
+          }
+          call.result(Payload.of(List.of(nodes), Map.of("unreachable", silent)));
+        });
+  }
+
+  /**
+   * Returns the lines of a trace since the last time, which begins it, and how many are missing.
+   */
+  private List<?> passages(MetaCall call) {
+    Trace.Lines fetched = trace(call).fetch(call.loop().now());
+    return List.of(fetched.lines(), fetched.leftOut());
+  }
+
+  private Trace trace(MetaCall call) {
+    String name = String.valueOf(call.textKeyword("name"));
+    return observers.of(TraceFilter.of(call).realmUri(), Trace.class).stream()
+        .filter(trace -> trace.is(name))
+        .findFirst()
+        .orElseGet(() -> begin(call, name));
+  }
+
+  private static Trace begin(MetaCall call, String name) {
+    Loop loop = call.loop();
+    Trace trace =
+        new Trace(
+            name,
+            loop,
+            TraceFilter.of(call),
+            call.flagKeyword("payload"),
+            (int) call.positiveKeyword("lines", 1));
+    trace.begin();
+    return trace;
+  }
+}

@@ -1,0 +1,66 @@
+package io.starling.router.diagnostics;
+
+import io.starling.router.loop.Losses.Loss;
+import io.starling.router.port.Fate;
+import io.starling.router.port.Passage;
+import io.starling.router.port.Passage.Party;
+import io.starling.wamp.message.Event;
+import io.starling.wamp.message.MessageType;
+import io.starling.wamp.uri.Uri;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** What administrators are told of a message. */
+final class Views {
+
+  private Views() {}
+
+  /** Returns a message that passes. */
+  static Map<String, @Nullable Object> of(Passage passage, long unixMillis) {
+    Map<String, @Nullable Object> view =
+        view(
+            unixMillis,
+            passage.realm(),
+            passage.message().type(),
+            passage.uri(),
+            passage.from(),
+            passage.to());
+    Fate fate = passage.fate();
+    view.put("outcome", fate.isLoss() ? "lost" : fate.label());
+    if (fate.isLoss()) {
+      explain(view, fate, passage.detail());
+    }
+    if (passage.message() instanceof Event event) {
+      view.put("publication", event.publication());
+    }
+    return view;
+  }
+
+  /** Returns messages that were lost, with what to do. */
+  static Map<String, @Nullable Object> of(Loss loss) {
+    Map<String, @Nullable Object> view =
+        view(loss.unixMillis(), loss.realm(), loss.type(), loss.uri(), loss.from(), loss.to());
+    explain(view, loss.fate(), loss.detail());
+    view.put("remedy", loss.fate().remedy());
+    view.put("number", loss.number());
+    return view;
+  }
+
+  private static Map<String, @Nullable Object> view(
+      long unixMillis, Uri realm, MessageType type, @Nullable Uri uri, Party from, Party to) {
+    Map<String, @Nullable Object> view = new LinkedHashMap<>();
+    view.put("time", unixMillis);
+    view.put("realm", realm.text());
+    view.put("type", type.name());
+    view.put("uri", uri == null ? null : uri.text());
+    view.put("from", from.equals(Party.UNKNOWN) ? null : from.toString());
+    view.put("to", to.toString());
+    return view;
+  }
+
+  private static void explain(Map<String, @Nullable Object> view, Fate fate, String detail) {
+    view.put("cause", fate.label());
+    view.put("text", detail.isEmpty() ? fate.text() : detail);
+  }
+}

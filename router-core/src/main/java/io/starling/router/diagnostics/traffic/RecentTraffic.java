@@ -1,0 +1,113 @@
+package io.starling.router.diagnostics.traffic;
+
+import io.starling.router.diagnostics.traffic.Traffic.Measure;
+import io.starling.router.diagnostics.traffic.Traffic.Subject;
+import io.starling.wamp.uri.Uri;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Whose messages a loop has handled in about the last minute. There is room for some thousand; when
+ * it is full, those who have many messages take the places of those who have few.
+ *
+ * <p>Threads: belongs to one loop.
+ */
+public final class RecentTraffic {
+
+  /** The most in one minute. */
+  static final int SUBJECTS_MAX = 1 << 13;
+
+  /** Topics have no objects of their own, but places, which they may have to share. */
+  static final int TOPICS_MAX = 1 << 10;
+
+  /**
+   * When all places are taken, one of so many messages asks for a place in the name of all, since
+   * that takes longer than to count. A prime number, so that those who take turns are all heard.
+   */
+  private static final int ASKING = 17;
+
+  private static final long MINUTE = TimeUnit.MINUTES.toNanos(1);
+
+  private final @Nullable Traffic[] topics = new Traffic[TOPICS_MAX];
+  private List<Traffic> present = new ArrayList<>();
+  private List<Traffic> before = List.of();
+  private long begun;
+  private int minute = 2;
+  private int asked;
+  private int challenged;
+
+  public RecentTraffic(long now) {
+    this.begun = now;
+  }
+
+  /** Returns the number of the minute that runs. */
+  int minute(long now) {
+    if (now - begun >= MINUTE) {
+      begin((now - begun) / MINUTE);
+    }
+    return minute;
+  }
+
+  private void begin(long minutes) {
+    minute += (int) minutes;
+    begun += minutes * MINUTE;
+    for (Traffic traffic : before) {
+      if (traffic.minute() < minute - 1) {
+        traffic.forget();
+      }
+    }
+    before = present;
+    present = new ArrayList<>();
+  }
+
+  /** Takes up somebody who has had nothing in this minute; false when there is no room. */
+  boolean takes(Traffic traffic) {
+    if (present.size() < SUBJECTS_MAX) {
+      present.add(traffic);
+      return true;
+    }
+    asked = (asked + 1) % ASKING;
+    if (asked != 0) {
+      return false;
+    }
+    challenged = (challenged + 1) % SUBJECTS_MAX;
+    Traffic other = present.get(challenged);
+    if (!other.yields(ASKING)) {
+      return false;
+    }
+    other.forget();
+    present.set(challenged, traffic);
+    return true;
+  }
+
+  /** Adds an event to a topic, published or missed. */
+  public void addEvent(Uri realm, Uri topic, Measure one, int bytes, long now) {
+    int place = (topic.hashCode() ^ realm.hashCode()) & (TOPICS_MAX - 1);
+    Traffic traffic = topics[place];
+    if (traffic == null || !traffic.subject().isTopic(realm, topic)) {
+      if (traffic != null && traffic.minute() == minute(now) && !traffic.yields(1)) {
+        return;
+      }
+      traffic = new Traffic(this, Subject.ofTopic(realm, topic));
+      topics[place] = traffic;
+    }
+    traffic.addMessage(one, bytes, now);
+  }
+
+  /** Hands over what all had in the last minute, by the numbers of the measures. */
+  public void forEach(long now, BiConsumer<Subject, long[]> consumer) {
+    int running = minute(now);
+    double rest = 1 - (double) (now - begun) / MINUTE;
+    for (Traffic traffic : present) {
+      consumer.accept(traffic.subject(), traffic.sums(running, rest));
+    }
+    for (Traffic traffic : before) {
+      if (traffic.minute() == running - 1) {
+        consumer.accept(traffic.subject(), traffic.sums(running, rest));
+      }
+    }
+  }
+}

@@ -1,0 +1,82 @@
+package io.starling.router.history;
+
+import io.starling.router.history.api.EventPage;
+import io.starling.router.history.api.Place;
+import io.starling.router.history.api.PlacedEvent;
+import io.starling.router.loop.Timer;
+import io.starling.router.memory.TopicMatch;
+import io.starling.wamp.uri.MatchPolicy;
+import io.starling.wamp.uri.Uri;
+
+/**
+ * Somebody who reads a durable topic from the disk: first what is there, then what comes. Live
+ * events only tell that there is something to read, so none is missed, and none waits in memory.
+ *
+ * <pre>
+ *   proceed -> {@link HistoryTail#read} -> begin, take each event, end -> proceed ...
+ * </pre>
+ *
+ * <p>Threads: belongs to one loop.
+ */
+public abstract class Follower extends Timer {
+
+  public final HistoryTail tail;
+  public final MatchPolicy match;
+  public final Uri uri;
+  private Place place;
+
+  /**
+   * Makes a follower.
+   *
+   * @param match of its subscription
+   * @param uri of its subscription
+   * @param place behind which it begins
+   */
+  public Follower(HistoryTail tail, MatchPolicy match, Uri uri, Place place) {
+    this.tail = tail;
+    this.match = match;
+    this.uri = uri;
+    this.place = place;
+  }
+
+  /** Returns how far it has read. */
+  protected final Place place() {
+    return place;
+  }
+
+  /** Reads on, now or as soon as it can take more. */
+  protected abstract void proceed();
+
+  @Override
+  public final void expired(long nowNanos) {
+    proceed();
+  }
+
+  /** Begins to take a page; false when it has no room for it, and reads it again later. */
+  protected abstract boolean begin(EventPage page);
+
+  /** Takes the next event of its topic. */
+  protected abstract void take(NextEvent next);
+
+  /** Has taken all events up to a place. */
+  final void end(Place next) {
+    place = next;
+  }
+
+  /** Is told how far the history has come with other topics while it rests. */
+  void passed(Place reached) {}
+
+  /** Has taken all events that are stored now. */
+  void caughtUp() {}
+
+  /** Is told why nothing can be read now. */
+  void waits(String reason) {}
+
+  /** The history is gone. */
+  protected abstract void ended();
+
+  /** Returns whether an event is one of its topic. */
+  final boolean isFor(PlacedEvent event) {
+    return TopicMatch.matches(match, uri, event.event().topic());
+  }
+}

@@ -1,0 +1,151 @@
+package io.starling.router.history;
+
+import io.starling.router.history.api.EventHistory;
+import io.starling.router.history.api.HistoryInMemory;
+import io.starling.router.history.api.HistoryStorage;
+import io.starling.router.loop.Stamps;
+import io.starling.router.memory.NamedPublications;
+import io.starling.router.memory.TopicMatch;
+import io.starling.router.port.HistorySettings;
+import io.starling.router.port.MemoryAccount;
+import io.starling.router.routing.PatternTable;
+import io.starling.wamp.uri.MatchPolicy;
+import io.starling.wamp.uri.Uri;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The histories of a realm (WAMP, "Event History"): one for each topic or pattern that the settings
+ * name, whether anybody is subscribed or not.
+ *
+ * <p>Threads: safe for all; the settings are changed in the realm's write section.
+ */
+public final class Histories {
+
+  private volatile PatternTable<History> byUri = PatternTable.empty();
+  private volatile Map<Long, History> byId = Map.of();
+
+  private final Uri realm;
+  private final Stamps stamps;
+  private final HistoryStorage storage;
+  private final NamedPublications named;
+  private final MemoryAccount memory;
+
+  /**
+   * Makes none yet.
+   *
+   * @param stamps order the events of all histories
+   * @param storage keeps what outlives the node
+   * @param named learns what the storage has
+   * @param memory is charged with the events of in-memory histories
+   */
+  public Histories(
+      Uri realm,
+      Stamps stamps,
+      HistoryStorage storage,
+      NamedPublications named,
+      MemoryAccount memory) {
+    this.realm = realm;
+    this.stamps = stamps;
+    this.storage = storage;
+    this.named = named;
+    this.memory = memory;
+  }
+
+  /**
+   * Remembers what the settings name. What was remembered already keeps its events, and has the new
+   * bounds from the next event on; what is not named any more is forgotten.
+   *
+   * @param ids the ids that subscriptions have or will have
+   */
+  public void set(List<HistorySettings> settings, BiFunction<MatchPolicy, Uri, Long> ids) {
+    List<History> unused = new ArrayList<>(all());
+    PatternTable<History> table = PatternTable.empty();
+    Map<Long, History> left = new LinkedHashMap<>();
+    for (HistorySettings one : settings) {
+      History history = find(one.match(), one.uri());
+      if (history == null || history.isDurable() != one.durable()) {
+        history = add(one, ids.apply(one.match(), one.uri()));
+      } else {
+        history.events().setBounds(one);
+      }
+      table = table.put(one.match(), one.uri(), history);
+      left.put(history.id(), history);
+    }
+    byUri = table;
+    byId = Collections.unmodifiableMap(left);
+    unused.removeIf(history -> history.equals(left.get(history.id())));
+    unused.forEach(history -> history.events().release());
+  }
+
+  /** Releases the memory of all histories, because the realm was deleted. */
+  public void release() {
+    all().forEach(history -> history.events().release());
+  }
+
+  /** Adds one at once, so that the next one does not get the same id. */
+  private History add(HistorySettings one, long id) {
+    EventHistory events =
+        one.durable() ? storage.open(realm, one, stamps) : new HistoryInMemory(one, stamps, memory);
+    events.tellNames(named);
+    History history = new History(id, one.match(), one.uri(), one.durable(), events);
+    Map<Long, History> next = new LinkedHashMap<>(byId);
+    next.put(id, history);
+    byId = Collections.unmodifiableMap(next);
+    return history;
+  }
+
+  /** Returns the histories by topic or pattern; another table when the settings were changed. */
+  public PatternTable<History> table() {
+    return byUri;
+  }
+
+  /** Returns all of them. */
+  Collection<History> all() {
+    return byId.values();
+  }
+
+  /** Returns those that readers can follow from a position. */
+  public List<History> numbered() {
+    return all().stream().filter(history -> history.numbered() != null).toList();
+  }
+
+  public Uri realm() {
+    return realm;
+  }
+
+  /** Returns the history of an id, or null. */
+  public @Nullable History get(long id) {
+    return byId.get(id);
+  }
+
+  /** Returns the history of exactly this topic or pattern, or null. */
+  public @Nullable History find(MatchPolicy match, Uri uri) {
+    return byUri.get(match, uri);
+  }
+
+  /**
+   * Returns the history that a subscription is read from: its own, else that of the longest pattern
+   * which covers all its topics, else null.
+   */
+  public @Nullable History covering(MatchPolicy match, Uri uri) {
+    History own = find(match, uri);
+    return own == null ? TopicMatch.closest(byId.values(), match, uri) : own;
+  }
+
+  /** Returns the number of events in all histories; one in several counts as often. */
+  public int events() {
+    return all().stream().mapToInt(history -> history.events().size()).sum();
+  }
+
+  /** About how many bytes they take. */
+  public long bytes() {
+    return all().stream().mapToLong(history -> history.events().bytes()).sum();
+  }
+}

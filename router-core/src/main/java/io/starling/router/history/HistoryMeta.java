@@ -1,0 +1,317 @@
+package io.starling.router.history;
+
+import io.starling.router.history.api.EventHistory;
+import io.starling.router.history.api.EventHistory.Entry;
+import io.starling.router.history.api.Start;
+import io.starling.router.meta.Argument;
+import io.starling.router.meta.MetaCall;
+import io.starling.router.meta.MetaProcedures;
+import io.starling.router.meta.NodeQuestions.Reply;
+import io.starling.router.meta.Refusal;
+import io.starling.router.meta.Signature;
+import io.starling.router.port.Authorizer.Action;
+import io.starling.router.realm.Rules;
+import io.starling.wamp.message.WampUris;
+import io.starling.wamp.uri.MatchPolicy;
+import io.starling.wamp.uri.Uri;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The procedure {@code wamp.subscription.get_events} (WAMP, "Event History"). Each node has the
+ * events that were published there, and their positions are one order.
+ *
+ * <p>Threads: belongs to one loop.
+ */
+public final class HistoryMeta {
+
+  /** The topic or pattern of a subscription. */
+  public record Subscribed(MatchPolicy match, Uri uri) {}
+
+  private static final String POSITIONS = "starling.nodes.positions";
+  private static final String EVENTS = "starling.nodes.events";
+  private static final String AFTER_PLACE = "after_place";
+
+  private final Rules rules;
+  private final LongFunction<@Nullable Subscribed> subscriptions;
+  private final Histories histories;
+  private final HistoryTails tails;
+
+  /** How often a realm of this name was deleted before this one was created. */
+  private final int incarnation;
+
+  public HistoryMeta(
+      Rules rules,
+      LongFunction<@Nullable Subscribed> subscriptions,
+      Histories histories,
+      HistoryTails tails,
+      int incarnation) {
+    this.incarnation = incarnation;
+    this.rules = rules;
+    this.subscriptions = subscriptions;
+    this.histories = histories;
+    this.tails = tails;
+  }
+
+  public void addTo(MetaProcedures procedures) {
+    procedures.add(
+        "wamp.subscription.get_events",
+        Signature.of(Argument.ID),
+        call -> getEvents(call, procedures));
+    procedures.addPart(POSITIONS, HistoryView.SIGNATURE, this::tellPositions);
+    procedures.addPart(EVENTS, HistoryView.SIGNATURE, this::tellEvents);
+  }
+
+  private void getEvents(MetaCall call, MetaProcedures procedures) {
+    HistoryView view = view(call);
+    Uri denial = rules.refusal(call.caller(), Action.SUBSCRIBE, view.uri(), view.match());
+    if (denial != null) {
+      throw new Refusal(denial, "may not subscribe to " + view.uri());
+    }
+    HistoryQuery query = query(call);
+    tails
+        .memory()
+        .forQuery(
+            memory -> {
+              MetaCall charged =
+                  call.whenAnswered(() -> tails.memory().releaseAfterAnswer(memory, call.caller()));
+              charged.attempt(() -> read(charged, view, query, procedures));
+            },
+            call::refuse);
+  }
+
+  private void read(
+      MetaCall call, HistoryView view, HistoryQuery query, MetaProcedures procedures) {
+    Object after = call.keyword(AFTER_PLACE);
+    if (after != null) {
+      goOn(call, view, query, after);
+      return;
+    }
+    HistoryTail tail = tails.of(view.match(), view.uri());
+    resolve(
+        call,
+        view,
+        procedures,
+        positions -> {
+          List<Long> unknown = HistoryBounds.publications(call);
+          unknown.removeAll(positions.keySet());
+          if (tail == null || unknown.isEmpty()) {
+            search(call, view, query, HistoryBounds.of(call, positions), procedures);
+          } else {
+            tail.pages().forgotten(unknown.getFirst(), view::shows, call::refuse);
+          }
+        });
+  }
+
+  /** Answers with the events behind a place, and with the next place. */
+  private void goOn(MetaCall call, HistoryView view, HistoryQuery query, Object after) {
+    Start start = Start.of(after);
+    if (start == null) {
+      throw Refusal.invalidArgument(AFTER_PLACE + ": " + Start.FORMS);
+    }
+    tails.find(
+        view.match(),
+        view.uri(),
+        start,
+        (tail, from) -> new PlacedSearch(call, view, query, tail.pages()).begin(from),
+        call::refuse);
+  }
+
+  private HistoryView view(MetaCall call) {
+    long id = call.id(0);
+    Subscribed subscription = subscriptions.apply(id);
+    if (subscription != null) {
+      return HistoryView.of(id, subscription.match(), subscription.uri(), call.caller());
+    }
+    History history = histories.get(id);
+    if (history != null) {
+      return HistoryView.of(id, history.match(), history.uri(), call.caller());
+    }
+    throw new Refusal(WampUris.NO_SUCH_SUBSCRIPTION, "no subscription has the id " + id);
+  }
+
+  private HistoryQuery query(MetaCall call) {
+    return HistoryQuery.of(call, rules.limits().events().historyAnswer());
+  }
+
+  // ---------------------------------------------------------------------------- publications
+
+  /** Finds the positions of the publications that a call names, on this node or on others. */
+  private void resolve(
+      MetaCall call, HistoryView view, MetaProcedures procedures, Consumer<Map<Long, Long>> then) {
+    List<Long> publications = HistoryBounds.publications(call);
+    find(
+        call,
+        view,
+        publications,
+        here -> {
+          List<Long> unknown =
+              publications.stream().filter(publication -> !here.containsKey(publication)).toList();
+          if (unknown.isEmpty()) {
+            then.accept(here);
+            return;
+          }
+          procedures.askOthers(
+              call,
+              POSITIONS,
+              call.forOthers(view.arguments(unknown)),
+              result -> positions(unknown, result),
+              replies -> {
+                Reply.results(replies).forEach(here::putAll);
+                then.accept(here);
+              });
+        });
+  }
+
+  /** Reads where another node has publications, of which it may know some. */
+  private static Map<Long, Long> positions(List<Long> asked, List<@Nullable Object> result) {
+    List<?> told = (List<?>) Objects.requireNonNull(result.getFirst());
+    Map<Long, Long> positions = new HashMap<>();
+    for (int i = 0; i < told.size(); i++) {
+      if (told.get(i) instanceof Long position) {
+        positions.put(asked.get(i), position);
+      }
+    }
+    return positions;
+  }
+
+  /** Finds the positions of those publications that this node has. */
+  private void find(
+      MetaCall call, HistoryView view, List<Long> publications, Consumer<Map<Long, Long>> then) {
+    History history = histories.covering(view.match(), view.uri());
+    if (history == null || publications.isEmpty()) {
+      then.accept(new HashMap<>());
+      return;
+    }
+    EventHistory events = history.events();
+    long now = call.loop().now();
+    HistorySearch.run(call, events, () -> positions(events, view, publications, now), then);
+  }
+
+  private static Map<Long, Long> positions(
+      EventHistory events, HistoryView view, List<Long> publications, long now) {
+    Map<Long, Long> positions = new HashMap<>();
+    for (Long publication : publications) {
+      Entry entry = events.find(publication, now);
+      if (entry != null && view.shows(entry.event())) {
+        positions.put(publication, entry.position());
+      }
+    }
+    return positions;
+  }
+
+  private void tellPositions(MetaCall call) {
+    List<Long> publications =
+        call.list(HistoryView.MORE).stream().map(publication -> (Long) publication).toList();
+    find(
+        call,
+        HistoryView.of(call),
+        publications,
+        positions -> call.result(publications.stream().map(positions::get).toList()));
+  }
+
+  // ---------------------------------------------------------------------------------- events
+
+  private void search(
+      MetaCall call,
+      HistoryView view,
+      HistoryQuery query,
+      HistoryBounds bounds,
+      MetaProcedures procedures) {
+    find(
+        call,
+        view,
+        query,
+        bounds,
+        here ->
+            procedures.askOthers(
+                call,
+                EVENTS,
+                call.forOthers(
+                    view.arguments(
+                        List.of(
+                            bounds.after(),
+                            bounds.before(),
+                            view.createdMillis(),
+                            (long) incarnation))),
+                HistoryMeta::events,
+                replies -> answer(call, query, here, replies)));
+  }
+
+  /** Searches this node's history, if it has one for the subscription. */
+  private void find(
+      MetaCall call,
+      HistoryView view,
+      HistoryQuery query,
+      HistoryBounds bounds,
+      Consumer<List<FoundEvent>> then) {
+    History history = histories.covering(view.match(), view.uri());
+    if (history == null) {
+      then.accept(List.of());
+    } else {
+      new HistoryReading(call, view, query, bounds, history.events(), then).search();
+    }
+  }
+
+  /**
+   * The list of a request has the two bounds. Newer nodes add the user's creation time and the
+   * realm's incarnation: a node that was offline may still have an earlier realm of the same name.
+   */
+  private void tellEvents(MetaCall call) {
+    List<?> more = call.list(HistoryView.MORE);
+    if (more.size() > 3 && (Long) more.get(3) != incarnation) {
+      call.result(List.of());
+      return;
+    }
+    find(
+        call,
+        HistoryView.of(call).createdAt(more.size() > 2 ? (Long) more.get(2) : 0),
+        query(call),
+        new HistoryBounds((Long) more.get(0), (Long) more.get(1)),
+        found -> call.result(found.stream().map(FoundEvent::values).toList()));
+  }
+
+  /** Reads the events that another node has found. */
+  private static List<FoundEvent> events(List<@Nullable Object> result) {
+    List<?> told = (List<?>) Objects.requireNonNull(result.getFirst());
+    return told.stream().map(FoundEvent::of).toList();
+  }
+
+  private static void answer(
+      MetaCall call,
+      HistoryQuery query,
+      List<FoundEvent> here,
+      List<Reply<List<FoundEvent>>> replies) {
+    List<FoundEvent> all = new ArrayList<>(here);
+    Reply.results(replies).forEach(all::addAll);
+    Comparator<FoundEvent> order = Comparator.comparingLong(FoundEvent::position);
+    all.sort(query.reverse() ? order.reversed() : order);
+    List<FoundEvent> distinct = distinct(all);
+    List<FoundEvent> wanted = distinct.subList(0, Math.min(distinct.size(), query.limit()));
+    long most = call.loop().limits().outboundSoft();
+    if (wanted.stream().mapToLong(FoundEvent::bytes).sum() > most) {
+      throw new Refusal(
+          WampUris.PAYLOAD_SIZE_EXCEEDED,
+          "the events exceed " + most + " bytes; request fewer with limit");
+    }
+    call.result(wanted.stream().map(FoundEvent::dict).toList(), replies);
+  }
+
+  /** Leaves out the copies that other nodes have of an event: they follow each other. */
+  private static List<FoundEvent> distinct(List<FoundEvent> sorted) {
+    List<FoundEvent> distinct = new ArrayList<>(sorted.size());
+    for (FoundEvent event : sorted) {
+      if (distinct.isEmpty() || !distinct.getLast().isSameAs(event)) {
+        distinct.add(event);
+      }
+    }
+    return distinct;
+  }
+}

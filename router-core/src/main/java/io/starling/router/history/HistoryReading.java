@@ -1,0 +1,114 @@
+package io.starling.router.history;
+
+import io.starling.router.history.api.EventHistory;
+import io.starling.router.history.api.EventHistory.Entry;
+import io.starling.router.loop.Mail;
+import io.starling.router.meta.MetaCall;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * The search of this node's history for what a call wants. It looks at a bounded number of events
+ * and lets the loop go on to other work before it looks at more.
+ *
+ * <p>Threads: belongs to the loop of the call.
+ */
+public final class HistoryReading implements Mail {
+
+  private static final int EVENTS_AT_ONCE = 1_000;
+
+  private final MetaCall call;
+  private final HistoryView view;
+  private final HistoryQuery query;
+  private final EventHistory history;
+  private final Consumer<List<FoundEvent>> then;
+  private final List<FoundEvent> found = new ArrayList<>();
+  private long bytesLeft;
+
+  /** Events are read between these positions, both excluded; one moves to the other. */
+  private long after;
+
+  private long before;
+
+  /**
+   * Makes a search.
+   *
+   * @param call for which it is
+   * @param then takes what was found; the last event has no content when it was too much
+   */
+  public HistoryReading(
+      MetaCall call,
+      HistoryView view,
+      HistoryQuery query,
+      HistoryBounds bounds,
+      EventHistory history,
+      Consumer<List<FoundEvent>> then) {
+    this.call = call;
+    this.view = view;
+    this.query = query;
+    this.history = history;
+    this.then = then;
+    this.bytesLeft = call.loop().limits().outboundSoft();
+    this.after = bounds.after();
+    // What comes after the call does not belong to its answer.
+    this.before = Math.min(bounds.before(), history.position() + 1);
+  }
+
+  @Override
+  public void deliver() {
+    call.attempt(this::search);
+  }
+
+  @Override
+  public void failed() {
+    call.fail();
+  }
+
+  /** Searches, now or also later. */
+  public void search() {
+    long now = call.loop().now();
+    HistorySearch.run(call, history, () -> next(now), this::take);
+  }
+
+  private void take(List<Entry> entries) {
+    for (Entry entry : entries) {
+      if (entry.position() <= after || entry.position() >= before) {
+        then.accept(found);
+        return;
+      }
+      passOn(entry.position());
+      if (view.shows(entry.event()) && query.fits(entry)) {
+        add(FoundEvent.of(entry, view));
+        if (found.size() == query.limit() || bytesLeft < 0) {
+          then.accept(found);
+          return;
+        }
+      }
+    }
+    if (entries.isEmpty()) {
+      then.accept(found);
+    } else {
+      call.loop().post(call.loop(), this, 0);
+    }
+  }
+
+  private List<Entry> next(long now) {
+    return query.reverse()
+        ? history.before(before, EVENTS_AT_ONCE, now)
+        : history.after(after, EVENTS_AT_ONCE, now);
+  }
+
+  private void passOn(long position) {
+    if (query.reverse()) {
+      before = position;
+    } else {
+      after = position;
+    }
+  }
+
+  private void add(FoundEvent event) {
+    bytesLeft -= event.bytes();
+    found.add(bytesLeft < 0 ? event.withoutContent() : event);
+  }
+}

@@ -1,0 +1,247 @@
+package io.starling.router.history;
+
+import io.starling.router.history.api.EventPage;
+import io.starling.router.history.api.Place;
+import io.starling.router.history.api.PlacedEvent;
+import io.starling.router.loop.Loop;
+import io.starling.router.loop.Timer;
+import io.starling.router.meta.Refusal;
+import io.starling.router.port.Reservation;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Those who follow a durable history on a loop. Who is at the same place shares what is read, and
+ * that are all who have caught up. So an event is read once, however many follow.
+ *
+ * <p>Who has caught up rests until a live event of its topic wakes it. These may be lost where too
+ * much is queued, and nobody tells of the events that come with a node that was cut off. So the
+ * history is read now and then for all who rest.
+ *
+ * <p>Threads: belongs to one loop.
+ */
+public final class HistoryTail extends Timer {
+
+  private static final Logger LOG = LoggerFactory.getLogger(HistoryTail.class);
+  private static final long REST_NANOS = Duration.ofSeconds(5).toNanos();
+
+  /**
+   * Places tell when somebody has begun, which counts only for nodes that could not be reached
+   * since. It is rounded down to this, so that those who have caught up are at few places.
+   */
+  private static final long SINCE_MILLIS = Duration.ofMinutes(1).toMillis();
+
+  private final Loop loop;
+  private final HistoryPages pages;
+  private final Set<Follower> followers = new LinkedHashSet<>();
+  private final Map<Place, Reading> readings = new HashMap<>();
+  private final RestingFollowers resting = new RestingFollowers();
+
+  /** Those who were told that nothing can be read: each has to hear when it can again. */
+  private final Set<Follower> waiting = new LinkedHashSet<>();
+
+  /** How many live events have come. */
+  private long heard;
+
+  /** Those who rest hear how far they are once for each look, not for each event. */
+  private boolean isTimeToTell;
+
+  private boolean hasFailed;
+  private boolean hasEnded;
+
+  /** What is read for all at one place. */
+  private final class Reading {
+
+    private final Place place;
+    private final List<Follower> readers = new ArrayList<>();
+    private long heardBefore;
+
+    Reading(Place place) {
+      this.place = place;
+    }
+
+    void begin() {
+      pages.memory().forPage(this::fetch, this::failed);
+    }
+
+    private void fetch(Reservation memory) {
+      heardBefore = heard;
+      pages.next(
+          place,
+          page -> {
+            read(page); // If this throws, the failure is reported to the other callback.
+            pages.memory().release(memory, page.bytes());
+          },
+          ReadMemory.closing(memory, this::failed));
+    }
+
+    private void read(EventPage page) {
+      hasFailed = false;
+      boolean isEnd = page.events().isEmpty() && page.start().equals(place);
+      if (isEnd && heard > heardBefore) {
+        begin(); // An event has come meanwhile.
+        return;
+      }
+      readings.remove(place);
+      readers.retainAll(followers);
+      List<Follower> others = new ArrayList<>();
+      for (Follower woken : concerned(page)) {
+        (woken.place().equals(place) ? readers : others).add(woken);
+      }
+      Place next = deliver(page, readers);
+      boolean haveMoved = resting.move(place, next);
+      if (isEnd) {
+        rest(readers);
+      } else if (haveMoved && readers.isEmpty()) {
+        reading(next);
+      } else {
+        readers.forEach(Follower::proceed);
+      }
+      others.forEach(Follower::proceed);
+    }
+
+    /** Wakes all when events are missed, or each has to say where a new sequence begins for it. */
+    private List<Follower> concerned(EventPage page) {
+      return page.start().equals(place)
+          ? resting.wakeFor(place, page.events())
+          : resting.wakeAll(place);
+    }
+
+    private void failed(Refusal refusal) {
+      readings.remove(place);
+      readers.retainAll(followers);
+      if (!hasFailed) {
+        hasFailed = true;
+        LOG.atError().addKeyValue("error", refusal.text()).log("a history cannot be read");
+      }
+      readers.addAll(resting.wakeAll(place));
+      readers.forEach(reader -> reader.waits(refusal.text()));
+      waiting.addAll(readers);
+      lookLater();
+    }
+  }
+
+  public HistoryTail(Loop loop, HistoryPages pages) {
+    this.loop = loop;
+    this.pages = pages;
+  }
+
+  public HistoryPages pages() {
+    return pages;
+  }
+
+  /** Begins to read for a follower. */
+  public void add(Follower follower) {
+    if (hasEnded) {
+      follower.ended();
+    } else {
+      followers.add(follower);
+      resting.meet(follower);
+      follower.proceed();
+    }
+  }
+
+  /** Reads no more for a follower. */
+  public void remove(Follower follower) {
+    followers.remove(follower);
+    resting.forget(follower);
+    waiting.remove(follower);
+    loop.timers().cancel(follower);
+    if (followers.isEmpty()) {
+      loop.timers().cancel(this);
+    }
+  }
+
+  /** Reads the next events for a follower, or lets it rest until there are some. */
+  public void read(Follower follower) {
+    if (followers.contains(follower)) {
+      reading(follower.place()).readers.add(follower);
+    }
+  }
+
+  /** Returns what is read at a place; begins it, unless somebody has. */
+  private Reading reading(Place place) {
+    Reading reading = readings.get(place);
+    if (reading == null) {
+      reading = new Reading(place);
+      readings.put(place, reading);
+      reading.begin();
+    }
+    return reading;
+  }
+
+  /**
+   * One event after the other, so that what several get is encoded once. Returns the place behind
+   * the page.
+   */
+  private static Place deliver(EventPage page, List<Follower> readers) {
+    List<Follower> willing = readers.stream().filter(reader -> reader.begin(page)).toList();
+    PlaceCursor reached = new PlaceCursor(page.start());
+    for (PlacedEvent event : page.events()) {
+      reached.advance(event);
+      NextEvent next = new NextEvent(event, reached);
+      for (Follower reader : willing) {
+        if (reader.isFor(event)) {
+          reader.take(next);
+        }
+      }
+    }
+    long since = page.start().since();
+    Place place = reached.place().withSince(since - Math.floorMod(since, SINCE_MILLIS));
+    for (Follower reader : willing) {
+      reader.end(place);
+    }
+    return place;
+  }
+
+  private void rest(List<Follower> readers) {
+    for (Follower reader : readers) {
+      if (followers.contains(reader)) {
+        resting.add(reader);
+        reader.caughtUp();
+      }
+    }
+    if (isTimeToTell) {
+      isTimeToTell = false;
+      resting.tell();
+    }
+    lookLater();
+  }
+
+  private void lookLater() {
+    if (!(resting.isEmpty() && waiting.isEmpty()) && !isScheduled()) {
+      loop.timers().schedule(this, loop.now() + REST_NANOS);
+    }
+  }
+
+  @Override
+  public void expired(long nowNanos) {
+    isTimeToTell = true;
+    resting.places().forEach(this::reading);
+    List.copyOf(waiting).forEach(this::wake);
+    lookLater();
+  }
+
+  /** A live event of a follower's topic has come, and is on a disk. */
+  public void wake(Follower follower) {
+    heard++;
+    if (resting.wake(follower) || waiting.remove(follower)) {
+      follower.proceed();
+    }
+  }
+
+  /** The history is gone. */
+  public void end() {
+    hasEnded = true;
+    List<Follower> all = List.copyOf(followers);
+    all.forEach(this::remove);
+    all.forEach(Follower::ended);
+  }
+}

@@ -1,0 +1,57 @@
+package io.starling.router.history;
+
+import io.starling.router.history.api.PlacedEvent;
+import io.starling.wamp.message.Event;
+import io.starling.wamp.uri.MatchPolicy;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An event on its way to those who follow a history. Its EVENT is made once for all of a
+ * subscription.
+ *
+ * <p>Threads: belongs to one loop.
+ */
+public final class NextEvent {
+
+  /** The detail that a client goes on from. */
+  private static final String PLACE = "x_place";
+
+  /** The detail that tells how many events before this one the client cannot get any more. */
+  private static final String MISSED = "x_missed";
+
+  public final PlacedEvent placed;
+  private final PlaceCursor reached;
+  private @Nullable Event made;
+
+  /**
+   * Makes an event.
+   *
+   * @param reached the position after it, until the next event is taken
+   */
+  NextEvent(PlacedEvent placed, PlaceCursor reached) {
+    this.placed = placed;
+    this.reached = reached;
+  }
+
+  /**
+   * Returns what a subscriber gets.
+   *
+   * @param missed how many events it has missed
+   */
+  public Event message(long subscription, MatchPolicy match, long missed) {
+    if (missed > 0) {
+      return placed.event().with(Map.of(PLACE, place(), MISSED, missed), subscription, match);
+    }
+    Event present = made;
+    if (present == null || present.subscription() != subscription) {
+      present = placed.event().with(Map.of(PLACE, place()), subscription, match);
+      made = present;
+    }
+    return present;
+  }
+
+  private String place() {
+    return reached.place().text();
+  }
+}

@@ -1,0 +1,35 @@
+package io.starling.router.history;
+
+import io.starling.router.history.api.Place;
+import io.starling.router.history.api.Place.Mark;
+import io.starling.router.history.api.PlacedEvent;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * A position that advances over the events of a page without being copied for each one.
+ *
+ * <p>Threads: belongs to one loop.
+ */
+public final class PlaceCursor {
+
+  private final Place start;
+  private final SortedMap<Long, Long> numbers;
+  private final SortedMap<Long, Mark> marks;
+
+  public PlaceCursor(Place start) {
+    this.start = start;
+    this.numbers = new TreeMap<>(start.numbers());
+    this.marks = new TreeMap<>(start.marks());
+  }
+
+  public void advance(PlacedEvent event) {
+    numbers.put(event.sequence(), event.number());
+    marks.put(event.sequence(), Mark.of(event));
+  }
+
+  /** Returns the position after the last event. */
+  public Place place() {
+    return new Place(start.since(), numbers, marks, start.scope());
+  }
+}

@@ -1,0 +1,78 @@
+package io.starling.router.history;
+
+import io.starling.router.history.api.EventHistory.Entry;
+import io.starling.router.history.api.EventPage;
+import io.starling.router.history.api.Place;
+import io.starling.router.history.api.PlacedEvent;
+import io.starling.router.history.api.Start;
+import io.starling.router.meta.MetaCall;
+import io.starling.wamp.message.Payload;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The search of a call that goes on from a place, and is told the next one.
+ *
+ * <p>Threads: belongs to the loop of the call.
+ */
+public final class PlacedSearch {
+
+  private final MetaCall call;
+  private final HistoryView view;
+  private final HistoryQuery query;
+  private final HistoryPages pages;
+  private final List<Object> found = new ArrayList<>();
+  private Place place = Place.START;
+  private long missed;
+  private long bytesLeft;
+
+  public PlacedSearch(MetaCall call, HistoryView view, HistoryQuery query, HistoryPages pages) {
+    this.call = call;
+    this.view = view;
+    this.query = query;
+    this.pages = pages;
+    this.bytesLeft = call.loop().limits().outboundSoft() / 2;
+  }
+
+  public void begin(Start start) {
+    pages.begin(start, view::shows, this::next, call::refuse);
+  }
+
+  private void next(Place after) {
+    pages.next(after, page -> take(after, page), call::refuse);
+  }
+
+  private void take(Place after, EventPage page) {
+    PlaceCursor cursor = new PlaceCursor(page.start());
+    missed += page.missed();
+    for (PlacedEvent event : page.events()) {
+      if (found.size() == query.limit() || bytesLeft < 0) {
+        break;
+      }
+      cursor.advance(event);
+      Entry entry = new Entry(0, event.unixMillis(), event.event());
+      if (view.shows(event.event()) && query.fits(entry)) {
+        found.add(RecordedEvent.dict(entry, view.subscription(), view.match()));
+        bytesLeft -= event.event().bytes();
+      }
+    }
+    place = cursor.place();
+    boolean isEnd = page.events().isEmpty() && place.equals(after);
+    if (isEnd || found.size() == query.limit() || bytesLeft < 0) {
+      answer();
+    } else {
+      next(place);
+    }
+  }
+
+  private void answer() {
+    Map<String, Object> kwargs = new LinkedHashMap<>();
+    kwargs.put("place", place.text());
+    if (missed > 0) {
+      kwargs.put("missed", missed);
+    }
+    call.result(Payload.of(List.of(found), kwargs));
+  }
+}

@@ -1,0 +1,158 @@
+package io.starling.router.history.api;
+
+import io.starling.router.history.api.EventHistory.Entry;
+import io.starling.router.history.api.Place.Mark;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Some events of a durable history that follow a place, those of each node in their order.
+ *
+ * @param start the place, with a number for each sequence that there is
+ * @param events none when there are no more now
+ * @param missed how many events before these were forgotten before they could be read
+ */
+public record EventPage(Place start, List<PlacedEvent> events, long missed) {
+
+  /**
+   * How many sequences a position keeps although no log has them. Their nodes may be offline, but a
+   * client can also invent them, and every event carries the position.
+   */
+  private static final int UNKNOWN_SEQUENCES_MAX = 64;
+
+  /**
+   * Puts together what the logs of all nodes have behind a place. Of each sequence it takes the log
+   * that goes on where the place is, be it a copy, and brings all in the order of their positions.
+   *
+   * @param runs all that could be reached
+   * @param isWhole whether no member is missing: what it alone has is waited for
+   */
+  public static EventPage of(Place place, Collection<EventRun> runs, boolean isWhole) {
+    Map<Long, List<EventRun>> sequences = new TreeMap<>();
+    for (EventRun run : runs) {
+      sequences.computeIfAbsent(run.sequence(), _ -> new ArrayList<>()).add(run);
+    }
+    Merge merge = new Merge(pruned(place, sequences.keySet()), isWhole);
+    sequences.values().forEach(merge::add);
+    return merge.page();
+  }
+
+  /** Returns about how much memory the events take. */
+  public long bytes() {
+    return events.stream().mapToLong(placed -> placed.event().bytes()).sum();
+  }
+
+  /** Drops the excess of unknown sequences, keeping those that were read most recently. */
+  private static Place pruned(Place place, Set<Long> known) {
+    if (place.numbers().size() <= UNKNOWN_SEQUENCES_MAX) {
+      return place;
+    }
+    Mark none = new Mark(0, 0);
+    Comparator<Long> byTime =
+        Comparator.comparingLong(
+            sequence -> place.marks().getOrDefault(sequence, none).unixMillis());
+    Set<Long> kept = new HashSet<>(known);
+    place.numbers().keySet().stream()
+        .filter(sequence -> !known.contains(sequence))
+        .sorted(byTime.reversed())
+        .limit(UNKNOWN_SEQUENCES_MAX)
+        .forEach(kept::add);
+    TreeMap<Long, Long> numbers = new TreeMap<>(place.numbers());
+    numbers.keySet().retainAll(kept);
+    return place.withNumbers(numbers);
+  }
+
+  /** What was put together so far. */
+  private static final class Merge {
+
+    /**
+     * The log that goes on soonest. A copy that has no more may have ended long ago: it counts only
+     * when there is nothing else, and then the one that knows of most.
+     */
+    private static final Comparator<EventRun> BEST =
+        Comparator.comparing(Merge::hasEnded)
+            .thenComparingLong(run -> hasEnded(run) ? -run.from() : run.from())
+            .thenComparing(EventRun::to, Comparator.reverseOrder());
+
+    private record Positioned(long position, PlacedEvent event) {}
+
+    private final boolean isWhole;
+    private final List<Positioned> events = new ArrayList<>();
+    private Place start;
+    private long missed;
+
+    /** The last position up to which there are the events of all sequences. */
+    private long end = Long.MAX_VALUE;
+
+    Merge(Place place, boolean isWhole) {
+      this.start = place;
+      this.isWhole = isWhole;
+    }
+
+    private static boolean hasEnded(EventRun run) {
+      return !run.isOwn() && run.to() < run.from();
+    }
+
+    /** Adds the events of a sequence. */
+    void add(List<EventRun> logs) {
+      EventRun next = logs.stream().min(BEST).orElseThrow();
+      long sequence = next.sequence();
+      boolean isOwed = start.has(sequence) || start.scope().isComplete();
+      long gap = isOwed ? next.from() - start.of(sequence) - 1 : 0;
+      if (gap > 0 && !isWhole && logs.stream().noneMatch(EventRun::isOwn)) {
+        return; // Who has written them is away, and may have them.
+      }
+      List<@Nullable Entry> entries = next.events();
+      int damaged = 0;
+      while (damaged < entries.size() && entries.get(damaged) == null) {
+        damaged++;
+      }
+      missed += Math.max(gap, 0) + damaged;
+      moveTo(next);
+      if (gap < 0) { // The log was restored, and has given the reader's numbers to other events.
+        start = start.succeeding(start);
+      }
+      start = start.with(sequence, next.from() - 1 + damaged);
+      long number = next.from();
+      long position = 0;
+      for (Entry entry : entries) {
+        if (entry != null) {
+          position = entry.position();
+          events.add(
+              new Positioned(
+                  position, new PlacedEvent(sequence, number, entry.unixMillis(), entry.event())));
+        }
+        number++;
+      }
+      if (position > 0 && logs.stream().anyMatch(log -> log.last() > next.to())) {
+        end = Math.min(end, position);
+      }
+    }
+
+    private void moveTo(EventRun run) {
+      Mark previous = run.previous();
+      start =
+          previous == null
+              ? start.with(run.sequence(), run.from() - 1)
+              : start.with(run.sequence(), run.from() - 1, previous);
+    }
+
+    EventPage page() {
+      return new EventPage(
+          start,
+          events.stream()
+              .filter(event -> event.position <= end)
+              .sorted(Comparator.comparingLong(Positioned::position))
+              .map(Positioned::event)
+              .toList(),
+          missed);
+    }
+  }
+}

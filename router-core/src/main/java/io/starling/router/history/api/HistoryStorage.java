@@ -1,0 +1,89 @@
+package io.starling.router.history.api;
+
+import io.starling.router.loop.Stamps;
+import io.starling.router.memory.RetainedStorage;
+import io.starling.router.port.HistorySettings;
+import io.starling.router.port.RemoteNode;
+import io.starling.wamp.uri.MatchPolicy;
+import io.starling.wamp.uri.Uri;
+import java.io.IOException;
+import java.util.List;
+import java.util.function.LongConsumer;
+
+/**
+ * Keeps histories that outlive the node.
+ *
+ * <p>Threads: safe for all; only {@link #handOver} waits for a disk.
+ */
+@FunctionalInterface
+public interface HistoryStorage {
+
+  /** Remembers all in memory, where no storage was set up. */
+  HistoryStorage NONE = (realm, settings, stamps) -> new HistoryInMemory(settings, stamps);
+
+  /**
+   * Events of one node for another one to keep.
+   *
+   * @param match of the history
+   * @param uri of the history
+   * @param events in the form that storages have agreed on; perhaps none, but a question
+   */
+  @SuppressWarnings("ArrayRecordComponent") // Never compared.
+  record Copy(Uri realm, MatchPolicy match, Uri uri, byte[] events) {}
+
+  /** Has other nodes keep copies; from any thread. */
+  interface Copier {
+
+    /** Returns the nodes that can keep some now. */
+    List<RemoteNode> nodes();
+
+    /** Returns whether all members of the cluster can be reached. */
+    default boolean isWhole() {
+      return true;
+    }
+
+    /**
+     * Sends a copy.
+     *
+     * @param then takes what {@link #keep} has told there; {@link #REFUSED} also when the node does
+     *     not answer within some seconds
+     */
+    void copy(RemoteNode to, Copy copy, LongConsumer then);
+  }
+
+  /** Says that a node does not keep a copy. */
+  long REFUSED = -1;
+
+  /**
+   * Opens the history of a topic or pattern with the events that it has.
+   *
+   * @param stamps those of the realm
+   */
+  EventHistory open(Uri realm, HistorySettings settings, Stamps stamps);
+
+  /** Returns what keeps the retained events. */
+  default RetainedStorage retained() {
+    return RetainedStorage.NONE;
+  }
+
+  /** Says who has other nodes keep copies. */
+  default void copyBy(Copier copier) {}
+
+  /**
+   * Copies all stored events to other nodes, so that this node can leave its cluster. Waits until
+   * they are there. The node then refuses new events.
+   *
+   * @throws IOException if some events cannot be copied; the node keeps accepting events
+   */
+  default void handOver() throws IOException {}
+
+  /**
+   * Keeps events of another node.
+   *
+   * @param then takes the number of the last one that is on disk, 0 for none, or {@link #REFUSED};
+   *     from any thread
+   */
+  default void keep(Copy copy, LongConsumer then) {
+    then.accept(REFUSED);
+  }
+}

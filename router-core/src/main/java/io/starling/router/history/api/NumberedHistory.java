@@ -1,0 +1,31 @@
+package io.starling.router.history.api;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A history whose events have numbers, so that somebody can read on from a {@link Place}.
+ *
+ * <p>Threads: safe for all. All that it adds may wait for a disk, and is called by {@link #search}.
+ */
+public interface NumberedHistory extends EventHistory {
+
+  /**
+   * Returns the next events behind a place.
+   *
+   * @param bytes about how many bytes they may take; it is one event at least
+   * @param others what other nodes have: their {@link #part}s
+   * @param isWhole whether no member is missing among them: what it alone has is waited for
+   */
+  EventPage next(Place place, int bytes, List<byte[]> others, boolean isWhole);
+
+  /** Returns what this node has behind a place, in the form that storages have agreed on. */
+  byte[] part(Place place, int bytes);
+
+  /**
+   * Returns the place behind an event; null when this node does not have it, or not any more. What
+   * other nodes published within the ten seconds before it comes again: nobody knows whether it was
+   * there before. Only the event's own sequence has a mark.
+   */
+  @Nullable Place behind(long publication);
+}
