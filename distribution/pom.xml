@@ -91,12 +91,6 @@
     </dependency>
     <dependency>
       <groupId>io.starling</groupId>
-      <artifactId>starling-administration</artifactId>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.starling</groupId>
       <artifactId>starling-http-gateway</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
@@ -242,6 +236,18 @@
           </ignoredUsedUndeclaredDependencies>
         </configuration>
         <executions>
+          <execution>
+            <id>analyze</id>
+            <configuration>
+              <!-- Only tests use these directly. The scope "test" would remove them from the package. -->
+              <ignoredNonTestScopedDependencies>
+                <ignored>io.netty:netty-buffer</ignored>
+                <ignored>io.netty:netty-common</ignored>
+                <ignored>io.netty:netty-handler</ignored>
+                <ignored>io.starling:starling-client</ignored>
+              </ignoredNonTestScopedDependencies>
+            </configuration>
+          </execution>
           <execution>
             <id>lib</id>
             <phase>package</phase>
