@@ -141,6 +141,16 @@ class HistoryDependentsTest {
   }
 
   @Test
+  void makingTheOnlyHistoryNonDurableNamesTheReadersThatStop() {
+    addNarrowHistory();
+    addPausedConsumer();
+    Map<String, ?> inMemory = Map.of("uri", TOPIC, "durable", false, "full", "drop_oldest");
+
+    assertThat(admin("history.set", "shop", inMemory).kwargs().toString())
+        .contains("consumer billing waits until " + TOPIC + " has a durable history again");
+  }
+
+  @Test
   void aConsumerThatANarrowerHistoryDoesNotProtectIsNamedAndCountsItsLosses() {
     addWideHistory(2);
     addPausedConsumer();

@@ -120,6 +120,25 @@ final class HistoryDependents {
     return realm.effectiveRouting().histories().stream().filter(HistorySettings::durable).toList();
   }
 
+  /** Warns of the readers for which a history was the only durable one, until this change. */
+  void warnOfStranded(AdminCall call, HistorySettings changed) {
+    if (changed.durable()) {
+      return;
+    }
+    List<HistorySettings> left =
+        durable.stream().filter(one -> !name(one).equals(name(changed))).toList();
+    for (HistoryReader reader : readers) {
+      if (covers(changed, reader) && left.stream().noneMatch(one -> covers(one, reader))) {
+        call.warn(
+            reader.name()
+                + " waits until "
+                + reader.topic()
+                + " has a durable history again, and will not receive the events that are"
+                + " published until then");
+      }
+    }
+  }
+
   /**
    * Warns of the consumers that a history with {@code full: refuse} covers but does not protect.
    */

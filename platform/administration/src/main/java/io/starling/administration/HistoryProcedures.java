@@ -75,7 +75,9 @@ final class HistoryProcedures {
               return call.realm(draft);
             });
     HistorySettings saved = context.changes().call(draft -> set(call, draft));
-    dependents(call).warnOfUnprotected(call, saved);
+    HistoryDependents dependents = dependents(call);
+    dependents.warnOfUnprotected(call, saved);
+    dependents.warnOfStranded(call, saved);
     return ObjectForms.history(saved);
   }
 
