@@ -21,8 +21,8 @@ import org.HdrHistogram.Histogram;
 import org.HdrHistogram.Recorder;
 
 /**
- * The load of {@code dev/scripts/steady-load}: each place has a client, which makes way for a new one
- * after a while.
+ * The load of {@code dev/scripts/steady-load}: each place has a client, which makes way for a new
+ * one after a while.
  */
 final class SteadyLoad {
 

@@ -27,10 +27,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The tenant loads of {@code dev/scripts/strangers}. Each load gets a new node with 192 MiB of heap and
- * default limits, on which one realm's administrator uses all the memory they can. The load passes
- * if the node survives, a client of another realm can log in and call throughout, and the master
- * administrator can read the status.
+ * The tenant loads of {@code dev/scripts/strangers}. Each load gets a new node with 192 MiB of heap
+ * and default limits, on which one realm's administrator uses all the memory they can. The load
+ * passes if the node survives, a client of another realm can log in and call throughout, and the
+ * master administrator can read the status.
  *
  * <p>Arguments: the packaged tree, a working directory, and optionally a part of a load's name.
  */

@@ -47,7 +47,9 @@ class PageLinksTest {
     try (Stream<Path> top = Files.list(ROOT);
         Stream<Path> docs = Files.walk(ROOT.resolve("docs"))) {
       return Stream.of(
-              top, docs, Stream.of(Path.of("../dev/bench/README.md"), Path.of("../dev/e2e/README.md")))
+              top,
+              docs,
+              Stream.of(Path.of("../dev/bench/README.md"), Path.of("../dev/e2e/README.md")))
           .flatMap(paths -> paths)
           .filter(path -> path.toString().endsWith(".md"))
           .toList();

@@ -27,8 +27,8 @@ import java.util.Map;
  *
  * <p>An input is a settings byte (bit 0: strict realm) and then acts. The first byte of an act is
  * the client in bits 0 and 1 and the kind above; the bytes that follow choose URIs, options and ids
- * from small sets, ids mostly from those that the client was told. {@code dev/scripts/fuzz} has Jazzer
- * call the static method.
+ * from small sets, ids mostly from those that the client was told. {@code dev/scripts/fuzz} has
+ * Jazzer call the static method.
  */
 public final class SessionFuzz {
 

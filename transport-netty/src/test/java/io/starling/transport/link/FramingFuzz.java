@@ -18,8 +18,8 @@ import java.util.Map;
  *
  * <p>The first octet of an input says how the rest is cut. For WebSocket the second one says what
  * the upgrade agreed upon: bits 0 and 1 the format, bit 2 batches, bits 3 and 4 the compression.
- * The rest is what the client sends, to a whole router. {@code dev/scripts/fuzz} has Jazzer call the
- * static methods.
+ * The rest is what the client sends, to a whole router. {@code dev/scripts/fuzz} has Jazzer call
+ * the static methods.
  */
 public final class FramingFuzz {
 

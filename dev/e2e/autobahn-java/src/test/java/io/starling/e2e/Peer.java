@@ -151,8 +151,8 @@ final class Peer implements AutoCloseable {
     String file = System.getenv("STARLING_E2E_READY_FILE");
     if (file == null) {
       throw new IllegalStateException(
-          "STARLING_E2E_READY_FILE must name the ready-file of a running daemon (dev/e2e/run.sh sets"
-              + " it)");
+          "STARLING_E2E_READY_FILE must name the ready-file of a running daemon (dev/e2e/run.sh"
+              + " sets it)");
     }
     try {
       Matcher http =
