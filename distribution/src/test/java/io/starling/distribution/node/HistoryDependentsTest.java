@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -148,6 +149,32 @@ class HistoryDependentsTest {
 
     assertThat(admin("history.set", "shop", inMemory).kwargs().toString())
         .contains("consumer billing waits until " + TOPIC + " has a durable history again");
+  }
+
+  @Test
+  void aConsumerSkipsNothingWhenItsHistoryIsRecreatedWhileItIsPaused() {
+    addNarrowHistory();
+    addWideHistory(100);
+    addPausedConsumer();
+    publish(3);
+    admin("history.delete", "shop", TOPIC);
+    publish(2);
+    addNarrowHistory();
+    publish(1);
+
+    AtomicInteger delivered = new AtomicInteger();
+    client
+        .register(
+            "com.bill",
+            _ -> {
+              delivered.incrementAndGet();
+              return null;
+            })
+        .join();
+    admin("consumer.resume", "shop", "billing");
+
+    await().untilAsserted(() -> assertThat(delivered).hasValue(6));
+    assertThat(missed()).isEqualTo(Map.of());
   }
 
   @Test

@@ -88,19 +88,36 @@ public final class HistoryTails {
       Consumer<Refusal> otherwise) {
     Place place = start instanceof Start.After(Place after) ? after : Place.START;
     Consumer<Place> choose =
-        identified -> {
-          History history = identified.historyAmong(histories.numbered(), match, uri);
-          if (history == null || isClosed) {
-            otherwise.accept(HistoryPages.noHistory(uri.text()));
-          } else {
-            then.accept(of(history), identified.hasHistory() ? new Start.After(identified) : start);
-          }
-        };
+        identified ->
+            open(
+                match,
+                uri,
+                identified,
+                identified.hasHistory() ? new Start.After(identified) : start,
+                then,
+                otherwise);
+    List<HistoryPages> covering = covering(match, uri);
+    Predicate<Uri> isWanted = topic -> TopicMatch.matches(match, uri, topic);
     Place time = timeOf(start);
-    List<HistoryPages> covering = time == null ? List.of() : covering(match, uri);
     if (time != null && covering.size() > 1) {
-      Predicate<Uri> isWanted = topic -> TopicMatch.matches(match, uri, topic);
       new EarliestHistory(time, isWanted, covering, choose, otherwise).choose();
+      return;
+    }
+    HistoryPages own = place.numbers().isEmpty() ? null : ownerOf(place);
+    if (own != null && covering.size() > 1 && covering.contains(own)) {
+      // If the position's history was recreated, another one may have the events in between.
+      Place unread = Place.at(place.unreadSince(place.marks().values()));
+      Consumer<Place> moveTo = earliest -> open(match, uri, earliest, start, then, otherwise);
+      own.recognizes(
+          place,
+          isKnown -> {
+            if (isKnown) {
+              choose.accept(place);
+            } else {
+              new EarliestHistory(unread, isWanted, covering, moveTo, otherwise).choose();
+            }
+          },
+          otherwise);
       return;
     }
     boolean isAmbiguous = !place.hasHistory() && !place.numbers().isEmpty();
@@ -109,6 +126,22 @@ public final class HistoryTails {
       identify(place, candidates.iterator(), choose, otherwise);
     } else {
       choose.accept(place);
+    }
+  }
+
+  /** Reads the history that {@code chosen} selects, from {@code start}. */
+  private void open(
+      MatchPolicy match,
+      Uri uri,
+      Place chosen,
+      Start start,
+      BiConsumer<HistoryTail, Start> then,
+      Consumer<Refusal> otherwise) {
+    History history = chosen.historyAmong(histories.numbered(), match, uri);
+    if (history == null || isClosed) {
+      otherwise.accept(HistoryPages.noHistory(uri.text()));
+    } else {
+      then.accept(of(history), start);
     }
   }
 
