@@ -309,6 +309,13 @@
             </goals>
             <configuration>
               <target>
+                <!-- An earlier build may have left other versions of the libraries, and the launcher loads every jar. -->
+                <pathconvert property="current.jars" refid="maven.runtime.classpath" pathsep=",">
+                  <regexpmapper from="([^/]+)$" to="**/\1"/>
+                </pathconvert>
+                <delete>
+                  <fileset dir="${starling.tree}/lib" includes="**/*.jar" excludes="**/starling-*.jar,${current.jars}"/>
+                </delete>
                 <copy file="${project.build.directory}/${project.build.finalName}.jar" todir="${starling.tree}/lib"/>
                 <!-- The cache of classes takes none of a signed jar, whose signatures also cost each start half a second. -->
                 <jar destfile="${starling.tree}/lib/bcpkix-jdk18on-${bouncycastle.version}.jar" modificationtime="01/01/2026 12:00 AM">
