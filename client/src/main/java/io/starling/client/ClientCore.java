@@ -174,7 +174,9 @@ final class ClientCore implements Link.Owner, Mailbox.Owner {
       dispatcher.fail(
           future,
           new ConnectionException(
-              "more than " + config.limits().requestsWaiting() + " requests wait to be sent"));
+              "more than "
+                  + config.limits().requestsWaiting()
+                  + " requests are waiting to be sent"));
     }
   }
 

@@ -34,7 +34,7 @@ final class Joining {
       throw new IllegalArgumentException(
           "the connection has no channel binding of the type "
               + config.channelBinding().get()
-              + ": that takes TLS, and for tls-exporter TLS 1.3");
+              + ": channel binding requires TLS, and tls-exporter requires TLS 1.3");
     }
     for (Authentication method : config.authentications()) {
       logins.put(method.method(), method.begin(binding));

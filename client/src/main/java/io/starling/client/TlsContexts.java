@@ -43,7 +43,7 @@ final class TlsContexts {
       builder.keyManager(certificate.pemFile().toFile(), certificate.keyFile().toFile());
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(
-          "the client's certificate and its key cannot be taken from "
+          "cannot load the client's certificate and key from "
               + certificate.pemFile()
               + " and "
               + certificate.keyFile(),
@@ -60,7 +60,7 @@ final class TlsContexts {
               ? "it has no certificate in PEM format"
               : "it cannot be read, or is not there";
       throw new IllegalArgumentException(
-          "the authorities of routers cannot be taken from " + authorities + ": " + reason, e);
+          "cannot load the trusted CA certificates from " + authorities + ": " + reason, e);
     }
   }
 }

@@ -51,7 +51,7 @@ final class BlockReader {
   /** Checks that nothing is left of the block. */
   void end() throws IOException {
     if (block.hasRemaining()) {
-      throw new IOException(block.remaining() + " bytes are left behind the last item");
+      throw new IOException(block.remaining() + " bytes remain after the last item");
     }
   }
 

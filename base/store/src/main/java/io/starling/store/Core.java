@@ -400,7 +400,9 @@ final class Core implements Closeable {
     if (shortage == null) {
       LOG.atWarn()
           .addKeyValue("error", cause.toString())
-          .log("the disk takes nothing, it may be full: changes are refused until there is room");
+          .log(
+              "cannot write to the disk, which may be full: changes are refused until there is"
+                  + " room");
     }
     shortage = notWritten;
     return notWritten;
@@ -409,7 +411,7 @@ final class Core implements Closeable {
   private void hasRoom() {
     if (shortage != null) {
       shortage = null;
-      LOG.atWarn().log("the disk takes changes again");
+      LOG.atWarn().log("the disk is writable again");
     }
   }
 
@@ -424,7 +426,7 @@ final class Core implements Closeable {
     if (known != null) {
       return known;
     }
-    LOG.error("the store takes no more changes until it is opened again", cause);
+    LOG.error("the store refuses changes until it is reopened", cause);
     StoreException failed = new StoreException.Failed(cause);
     failure = failed;
     backlog.clear();
@@ -472,7 +474,7 @@ final class Core implements Closeable {
     add(StoreCounter.HEALED, keys.size());
     LOG.atWarn()
         .addKeyValue("entries", keys)
-        .log("entries were not as on other nodes, though no change was missing; now they are");
+        .log("repaired entries that differed from other nodes although no change was missing");
   }
 
   private void tell(List<Listener> told, Commit commit) {

@@ -419,7 +419,7 @@ final class Index implements Iterable<Entry> {
 
     void add(Entry entry) {
       if (last != null && last.compareTo(entry.key()) >= 0) {
-        throw new IllegalArgumentException(entry.key() + " does not come behind " + last);
+        throw new IllegalArgumentException(entry.key() + " does not come after " + last);
       }
       last = entry.key();
       open.add(entry);

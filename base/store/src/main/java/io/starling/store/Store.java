@@ -289,7 +289,7 @@ public final class Store implements AutoCloseable {
             write(checkpoint);
           }
           if (checkpointing == null) {
-            done.completeExceptionally(new IOException("the checkpoint could not be begun"));
+            done.completeExceptionally(new IOException("the checkpoint could not be started"));
           } else {
             awaitingCheckpoint.add(done);
           }

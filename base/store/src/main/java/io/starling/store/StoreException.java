@@ -38,7 +38,7 @@ public abstract sealed class StoreException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     NotWritten(Throwable cause) {
-      super("the disk did not take the transaction: " + cause, cause);
+      super("the transaction could not be written to disk: " + cause, cause);
     }
   }
 

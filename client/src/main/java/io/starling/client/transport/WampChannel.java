@@ -163,7 +163,7 @@ abstract class WampChannel extends ChannelInboundHandlerAdapter implements Trans
       if (idle.isFirst()) {
         ChannelFuture ignored = ctx.writeAndFlush(ping(ctx), ctx.voidPromise());
       } else {
-        fail("the router is silent, also when pinged");
+        fail("the router is silent and does not answer pings");
       }
     }
     super.userEventTriggered(ctx, event);

@@ -297,7 +297,7 @@ public final class Replicator implements Correspondent, AutoCloseable {
               .whenComplete(
                   (done, refused) -> {
                     if (refused != null) {
-                      LOG.debug("a change of another node has to come once more", refused);
+                      LOG.debug("a change from another node must be sent again", refused);
                     }
                   });
     }

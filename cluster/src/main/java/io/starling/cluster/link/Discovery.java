@@ -136,7 +136,7 @@ final class Discovery {
         LOG.atWarn()
             .addKeyValue("address", address)
             .addKeyValue("error", notOpened.toString())
-            .log("another node could not be dialled, and is tried again");
+            .log("cannot connect to another node; retrying");
         book.failed(address, now);
       }
     }

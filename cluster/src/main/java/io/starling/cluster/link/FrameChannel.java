@@ -224,7 +224,7 @@ final class FrameChannel extends ChannelInboundHandlerAdapter {
     } catch (WireViolation wrong) {
       fail(wrong);
     } catch (RuntimeException bug) {
-      LOG.atError().setCause(bug).log("a connection to another node failed and is closed");
+      LOG.atError().setCause(bug).log("closing a failed connection to another node");
       fail(bug);
     } finally {
       in.release();

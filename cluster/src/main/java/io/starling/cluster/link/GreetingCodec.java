@@ -158,7 +158,7 @@ final class GreetingCodec {
       }
     }
     if (id == null || process == null || port == 0 || loops == 0 || nonce.length() == 0) {
-      throw new WireViolation("expected who the node is, found less");
+      throw new WireViolation("expected the node's identity, found incomplete data");
     }
     return new Introduced(
         new Hello(
@@ -237,7 +237,7 @@ final class GreetingCodec {
       }
     }
     if (node == null) {
-      throw new WireViolation("expected where a tunnel leads to, found nothing");
+      throw new WireViolation("expected a tunnel destination, found nothing");
     }
     return new TunnelWanted(pass, node);
   }

@@ -179,7 +179,7 @@ final class Handshake {
   /** Who has proven nothing may only say that there is nothing to talk about. */
   private void refused(Hello hello, Refusal refusal) {
     if (!proven && refusal.reason() != Reason.SECRET && !refusal.reason().isQuiet()) {
-      throw new WireViolation("did not expect to be refused before the other end is known");
+      throw new WireViolation("received a refusal before the peer was authenticated");
     }
     Refusal meant = refusal.reason() == Reason.SECRET ? Refusal.secretsDiffer() : refusal;
     end(meant.received(address(hello)), true);

@@ -188,7 +188,7 @@ final class Lane extends ChannelInboundHandlerAdapter implements Flushable {
       LOG.atWarn()
           .addKeyValue("node", node.name())
           .addKeyValue("bytes", output.queuedBytes())
-          .log("another node does not take its answers; the link ends");
+          .log("another node is not reading its responses; closing the link");
       channel.close();
     }
   }
@@ -203,7 +203,7 @@ final class Lane extends ChannelInboundHandlerAdapter implements Flushable {
     LOG.atError()
         .setCause(bug)
         .addKeyValue("node", node.name())
-        .log("a connection to another node failed; the link ends");
+        .log("a connection to another node failed; closing the link");
     channel.close();
   }
 
@@ -230,7 +230,7 @@ final class Lane extends ChannelInboundHandlerAdapter implements Flushable {
       LOG.atWarn()
           .addKeyValue("node", node.name())
           .addKeyValue("error", violation.text())
-          .log("another node broke the protocol; the link ends");
+          .log("another node violated the protocol; closing the link");
       channel.close();
     } catch (RuntimeException bug) {
       failed(bug);

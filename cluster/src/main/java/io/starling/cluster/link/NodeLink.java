@@ -239,7 +239,7 @@ final class NodeLink implements FrameChannel.Owner, Lane.Owner, Admission.Presen
 
   private static void expectReady(ByteBuf in, int index, int length) {
     if (!(GreetingCodec.read(ByteBufUtil.getBytes(in, index, length)) instanceof Ready)) {
-      throw new WireViolation("expected that the other end is ready, found something else");
+      throw new WireViolation("expected a ready message from the peer, found something else");
     }
   }
 
@@ -505,7 +505,7 @@ final class NodeLink implements FrameChannel.Owner, Lane.Owner, Admission.Presen
   private void endSilent(long now) {
     end(
         String.format(
-            Locale.ROOT, "it has said nothing for %d ms", heartbeatMonitor.silentMillis(now)));
+            Locale.ROOT, "it has sent nothing for %d ms", heartbeatMonitor.silentMillis(now)));
   }
 
   private void beat() {

@@ -115,7 +115,7 @@ final class Overview {
             new Problem(
                 Kind.IDS_DIFFER,
                 name,
-                "registrations and subscriptions have other ids on "
+                "registrations and subscriptions have different ids on "
                     + name
                     + ", since both nodes had clients before they met; restart one of them"));
       }

@@ -90,7 +90,7 @@ record Refusal(Reason reason, String text) {
       case null -> silent(where + " said nothing", port);
       case NotSslRecordException _ -> foreign(where + " does not speak TLS", port);
       case TimeoutException _, SslHandshakeTimeoutException _ ->
-          silent(where + " did not introduce itself in time: it is busy, or no node", port);
+          silent(where + " did not introduce itself in time: it is busy, or is not a node", port);
       case WireViolation violation ->
           foreign(where + " does not speak as a node: " + violation.text(), port);
       case SSLException tls when hasGivenUp(tls) ->

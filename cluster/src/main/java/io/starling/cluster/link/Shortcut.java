@@ -162,7 +162,7 @@ final class Shortcut {
     @Override
     public void frame(ByteBuf in, int index, int length) {
       if (!(GreetingCodec.read(ByteBufUtil.getBytes(in, index, length)) instanceof Ready)) {
-        throw new WireViolation("expected that the other end is ready, found something else");
+        throw new WireViolation("expected a ready message from the peer, found something else");
       }
       isAnswered = true;
       if (number == controlNumber()) {

@@ -95,7 +95,7 @@ final class FrameReader {
         return result;
       }
     }
-    throw new WireViolation("expected an integer of 64 bits, found a longer one");
+    throw new WireViolation("expected a 64-bit integer, found a longer one");
   }
 
   /**

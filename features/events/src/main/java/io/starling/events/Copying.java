@@ -280,7 +280,7 @@ final class Copying {
       }
       nodes.send(holder.node, page.write(), reached -> answered(holder, isQuestion, reached));
     } catch (IOException | RuntimeException | OutOfMemoryError failure) {
-      LOG.atError().setCause(failure).log("events get no copies");
+      LOG.atError().setCause(failure).log("cannot replicate events");
       answered(holder, false, HistoryStorage.REFUSED);
     }
   }

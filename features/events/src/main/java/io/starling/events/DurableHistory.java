@@ -227,7 +227,7 @@ final class DurableHistory implements NumberedHistory {
             LOG.atWarn()
                 .addKeyValue("history", name)
                 .addKeyValue("error", unreadable)
-                .log("repetitions of the latest events may not be recognised");
+                .log("duplicates of the latest events may not be detected");
           } finally {
             done.complete(null);
           }

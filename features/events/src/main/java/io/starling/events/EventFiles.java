@@ -220,7 +220,9 @@ final class EventFiles {
         Numbers numbers = new Numbers(name.sequence(), Math.max(1, name.first()));
         present.put(name, open(folderOf(name), bounds, numbers));
       } catch (IOException unusable) { // Without it the rest is found.
-        LOG.atError().addKeyValue("error", unusable).log("copies of another node are left out");
+        LOG.atError()
+            .addKeyValue("error", unusable)
+            .log("skipping replicas of another node's events");
       }
     }
   }

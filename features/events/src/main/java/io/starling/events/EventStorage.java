@@ -303,8 +303,8 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
     Map<String, String> missing =
         those(
             history -> history.replicas().areMissing(),
-            "its events are on fewer nodes than `copies` says: too few can be reached, or lost"
-                + " copies are being made again");
+            "its events are on fewer nodes than `copies` requires: too few nodes are reachable, or"
+                + " lost replicas are being rebuilt");
     open.forEach(
         (name, history) -> {
           long damaged = history.replicas().scrubbing().damagedEvents();
@@ -321,7 +321,7 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
   public Map<String, String> full() {
     return those(
         history -> history.recording().isFull(),
-        "it is full of events that a consumer has yet to do: publications are refused");
+        "it is full of events that a consumer has not processed yet: publications are refused");
   }
 
   private Map<String, String> those(Predicate<DurableHistory> which, String reason) {
@@ -465,13 +465,15 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
           Files.createFile(mark);
           Files.setLastModifiedTime(mark, FileTime.from(clock.instant()));
         } else if (isOver(Files.getLastModifiedTime(mark))) {
-          LOG.atInfo().addKeyValue("folder", folder).log("deletes a history that nobody names");
+          LOG.atInfo()
+              .addKeyValue("folder", folder)
+              .log("deleting a history that is no longer configured");
           end(name -> folders.of(name).equals(folder));
           HistoryFolders.delete(folder);
         }
       }
     } catch (IOException unreadable) {
-      LOG.atWarn().addKeyValue("error", unreadable).log("old histories cannot be looked for");
+      LOG.atWarn().addKeyValue("error", unreadable).log("cannot search for old histories");
     }
   }
 
@@ -491,7 +493,9 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException | TimeoutException late) {
-      LOG.atWarn().addKeyValue("bytes", work.queued()).log("the disk does not take all events");
+      LOG.atWarn()
+          .addKeyValue("bytes", work.queued())
+          .log("some events could not be written to disk");
     }
     work.close();
     end(name -> true);

@@ -145,7 +145,7 @@ final class EventWork implements AutoCloseable {
     try {
       readers.execute(task);
     } catch (RejectedExecutionException _) {
-      LOG.debug("events are not read any more");
+      LOG.debug("event reading has stopped");
     }
   }
 
@@ -154,7 +154,7 @@ final class EventWork implements AutoCloseable {
     try {
       repairs.execute(task);
     } catch (RejectedExecutionException _) {
-      LOG.debug("nothing is repaired any more");
+      LOG.debug("replica repair has stopped");
     }
   }
 

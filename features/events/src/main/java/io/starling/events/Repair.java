@@ -111,7 +111,7 @@ final class Repair {
         nextAttempt = System.nanoTime() + PAUSE_NANOS;
       }
       if (lacksCopies) {
-        LOG.atInfo().addKeyValue("history", name).log("lost copies of events are made again");
+        LOG.atInfo().addKeyValue("history", name).log("rebuilt lost replicas of events");
       }
       lacksCopies = false;
     } catch (IOException | RuntimeException failure) {
@@ -121,7 +121,7 @@ final class Repair {
         LOG.atWarn()
             .addKeyValue("history", name)
             .addKeyValue("error", failure.getMessage())
-            .log("lost copies of events cannot be made again yet; it is tried until they can");
+            .log("cannot rebuild lost replicas of events yet; retrying until it succeeds");
       }
     } finally {
       isWorking.set(false);

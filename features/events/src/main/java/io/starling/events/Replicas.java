@@ -95,7 +95,7 @@ final class Replicas {
             LOG.atWarn()
                 .addKeyValue("history", name)
                 .addKeyValue("error", failure)
-                .log("copies of another node are not written");
+                .log("cannot write replicas of another node's events");
           } finally {
             work.giveCopy(bytes);
             then.accept(work.isLeaving() ? HistoryStorage.REFUSED : last);

@@ -201,7 +201,7 @@ final class RetainedFile {
   /** Writes all that there is. What was before counts until that is complete. */
   private void rewrite(Journal open, RetainedEvents present) throws IOException {
     if (Files.getFileStore(folder).getUsableSpace() < 2 * present.bytes() + ROOM) {
-      throw new IOException("the disk has no room to write them anew");
+      throw new IOException("the disk has no room to rewrite them");
     }
     mustRewrite = true; // Until it has succeeded.
     changed.clear(); // First, since topics may change again.

@@ -181,7 +181,9 @@ final class RetainedOnDisk implements RetainedStorage, AutoCloseable {
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException | TimeoutException late) {
-      LOG.atWarn().addKeyValue("error", late).log("the disk does not take all retained events");
+      LOG.atWarn()
+          .addKeyValue("error", late)
+          .log("some retained events could not be written to disk");
     }
   }
 

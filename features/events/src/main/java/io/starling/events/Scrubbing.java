@@ -127,7 +127,7 @@ final class Scrubbing {
       LOG.atError()
           .addKeyValue("history", name)
           .addKeyValue("events", count)
-          .log("events are damaged; other nodes are asked for them");
+          .log("events are damaged; requesting them from other nodes");
     } else if (count == 0) {
       LOG.atInfo().addKeyValue("history", name).log("all damaged events are replaced or expired");
     }

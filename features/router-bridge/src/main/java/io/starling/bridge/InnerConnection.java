@@ -131,7 +131,8 @@ final class InnerConnection implements Connector, Transport, LocalClient.Receive
 
   @Override
   public EncodedMessage encode(Message message) {
-    throw new UnsupportedOperationException("for sessions that are resumed, and none is here");
+    throw new UnsupportedOperationException(
+        "only for resumable sessions, which this connection does not support");
   }
 
   @Override

@@ -103,7 +103,7 @@ final class WhyProcedures {
       add(
           "link",
           false,
-          "node " + node + " does not answer, and who is there is missing here",
+          "node " + node + " does not answer, so its sessions are missing from this report",
           Fate.NETWORK_FAILURE.remedy());
     }
 
@@ -240,7 +240,7 @@ final class WhyProcedures {
       rules.stops(
           "session",
           rules.notFound("there is no session " + subscriber),
-          "a client that connects again has another id: name its user instead");
+          "a client gets a new session id when it reconnects: name its user instead");
     } else {
       login(rules, realm, subscriber);
       rules.stops(
@@ -274,7 +274,7 @@ final class WhyProcedures {
         (Long) Objects.requireNonNull(session.get("session")),
         String.valueOf(session.get("authid")),
         String.valueOf(session.get("authrole")))) {
-      return rules.stopsSession("lists", name + " is left out by the options", Fate.NOT_LISTED);
+      return rules.stopsSession("lists", name + " is excluded by the options", Fate.NOT_LISTED);
     }
     return Boolean.TRUE.equals(session.get("is_slow"))
         ? rules.stopsSession("queue", "too much waits for " + name, Fate.SLOW_READER)
@@ -400,7 +400,7 @@ final class WhyProcedures {
     if (!realm.allowsConnections()) {
       rules.stops(
           "login",
-          "the realm takes no connections",
+          "the realm does not accept connections",
           "starling realm update " + realm + " --allow-connections true");
     } else if (user != null && !realm.isEnabled(user)) {
       rules.stops("login", name + " is disabled", "starling user enable " + realm + " " + name);
@@ -411,7 +411,10 @@ final class WhyProcedures {
           "name a user, or add anonymous to the authmethods and the sources of the realm");
     } else if (user == null && !name.equals("anonymous") && hasOthers(realm)) {
       rules.holds(
-          "login", name + " is no user, but others may vouch for them, and say what they may do");
+          "login",
+          name
+              + " is not a stored user, but an external provider may authenticate them and assign"
+              + " permissions");
       return false;
     } else if (user == null && realm.isSecurityEnabled() && !name.equals("anonymous")) {
       rules.stops(

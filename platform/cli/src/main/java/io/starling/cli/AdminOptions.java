@@ -196,8 +196,8 @@ public final class AdminOptions {
         if (result.kwargs().containsKey("durability")) {
           progress.clear();
           terminal.complain(
-              "starling: this is done, but so far only on the node that was asked: too few others"
-                  + " can be reached");
+              "starling: the change was applied, but so far only on the node that was asked: too"
+                  + " few others can be reached");
         }
         warn(result, explanation);
         List<?> values = result.args();

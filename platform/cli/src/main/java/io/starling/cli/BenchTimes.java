@@ -96,7 +96,7 @@ final class BenchTimes {
     }
     Duration before = warmup == null ? WARMUP : warmup;
     if (before.compareTo(LONGEST) > 0) {
-      throw options.wrong("--warmup: expected off, or up to 7d");
+      throw options.wrong("--warmup: expected off or a duration of at most 7d");
     }
     return new Bench.Timing(before, length, lostAfter);
   }

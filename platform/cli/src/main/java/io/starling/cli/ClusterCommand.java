@@ -48,7 +48,7 @@ final class ClusterCommand {
       if (admin.isJson() || !(members instanceof List<?> known)) {
         admin.print(members);
       } else if (known.isEmpty()) {
-        terminal.print("this node is in no cluster");
+        terminal.print("this node is not in a cluster");
       } else {
         Table.aligned(rows(known, Instant.now()), terminal.width()).forEach(terminal::print);
       }

@@ -270,7 +270,7 @@ final class LoginPolicy {
       case BUSY -> new Postpone();
       case AUTHENTICATOR_FAILED ->
           new Deny(
-              WampUris.AUTHENTICATION_FAILED, "the login could not be judged; try again later");
+              WampUris.AUTHENTICATION_FAILED, "the login could not be checked; try again later");
       case LOCKED ->
           new Deny(WampUris.AUTHENTICATION_FAILED, "too many failed logins; try again later");
     };

@@ -125,7 +125,7 @@ final class OAuthDocument {
     String key = section.has("jwks_uri") ? "jwks_uri" : "issuer";
     URI uri = address == null || address.isEmpty() ? null : uri(address);
     if (uri == null) {
-      section.error(key, "'" + address + "' is not a valid https URL for keys");
+      section.error(key, "'" + address + "' is not a valid https URL for fetching signing keys");
       return null;
     }
     return section.has("jwks_uri") ? new Keys.At(uri) : new Keys.Discovered();

@@ -204,7 +204,7 @@ final class Recovery {
     int first = indexOf(last + 1);
     if (first == segments.size()) {
       boolean isNew = segments.isEmpty() && checkpoints.isEmpty();
-      return isNew ? null : new Damage(NO_SEGMENT, 0, "the log behind the checkpoint is missing");
+      return isNew ? null : new Damage(NO_SEGMENT, 0, "the log after the checkpoint is missing");
     }
     for (int i = first; i < segments.size(); i++) {
       Segment segment = segments.get(i);

@@ -73,7 +73,7 @@ final class ToolList {
           .addKeyValue("server", server)
           .addKeyValue("tool", told.get("name"))
           .addKeyValue("error", unsound.getMessage())
-          .log("an MCP server's tool is skipped");
+          .log("skipping a tool of an MCP server");
     }
   }
 }
