@@ -142,7 +142,7 @@ class LinearPatternTest {
   @Test
   void manyGroupsInEachOtherAreNotSupported() {
     assertThatThrownBy(() -> isIn("(".repeat(50_000) + ")".repeat(50_000), ""))
-        .hasMessageContaining("100 groups");
+        .hasMessageContaining("100 nested groups");
   }
 
   @ParameterizedTest
