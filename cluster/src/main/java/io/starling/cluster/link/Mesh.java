@@ -163,7 +163,7 @@ public final class Mesh implements AutoCloseable {
     String advertised = settings.advertise();
     return new Hello(
         Versions.OURS,
-        Objects.requireNonNull(settings.name(), "a node that is alone has no links"),
+        Objects.requireNonNull(settings.name(), "cluster links need cluster.name"),
         node,
         UUID.randomUUID(),
         System.currentTimeMillis(),

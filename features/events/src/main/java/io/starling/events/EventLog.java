@@ -431,7 +431,7 @@ final class EventLog implements Closeable {
           return events;
         }
       } catch (DamagedException damage) {
-        LOG.atError().addKeyValue("error", damage.getMessage()).log("an event is left out");
+        LOG.atError().addKeyValue("error", damage.getMessage()).log("skipping a damaged event");
         if (skipDamage(reader) == 0) {
           throw damage;
         }

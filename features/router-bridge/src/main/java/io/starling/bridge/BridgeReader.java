@@ -36,7 +36,7 @@ final class BridgeReader {
   private static final int MESSAGE_SIZE_MIN = 4096;
 
   private static final String PLACEHOLDER =
-      "has the placeholder that the node shows in place of a secret; write the secret again";
+      "contains a redacted placeholder; write the secret again";
 
   /** Keys whose values may be written in any case. */
   private static final Set<String> CHOICES = Set.of("match", "direction");

@@ -297,7 +297,7 @@ final class WhyProcedures {
             history ->
                 rules.holds(
                     "history",
-                    "events of the topic are stored, so that who was away can read them: "
+                    "events of the topic are stored, so offline subscribers can read them later: "
                         + history.uri()));
   }
 

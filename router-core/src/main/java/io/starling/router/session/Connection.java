@@ -291,7 +291,7 @@ public final class Connection extends Timer {
       loop.count(Counter.SESSIONS_FLOODING);
       abort(
           WampUris.RATE_LIMITED,
-          limitExceeded.text() + ", and sent many times as much",
+          limitExceeded.text() + ", and this one far exceeded that limit",
           CloseCause.FLOOD);
     }
   }

@@ -296,7 +296,7 @@ final class Follower implements Listener {
                     if (failure != null) {
                       LOG.atWarn()
                           .setCause(failure)
-                          .log("what a removal on another node has undone cannot be told");
+                          .log("cannot report the effects of a deletion on another node");
                     }
                   });
     }

@@ -265,7 +265,7 @@ final class Recovery {
         .addKeyValue("file", disk.locate(segment.name()))
         .addKeyValue("offset", reader.offset())
         .addKeyValue("bytes", reader.size() - reader.offset())
-        .log("cutting off what a power cut or kill left unfinished: {}", fault);
+        .log("truncating an incomplete write left by a crash: {}", fault);
     file.truncate(reader.offset());
     file.sync();
     wasTorn = true;
