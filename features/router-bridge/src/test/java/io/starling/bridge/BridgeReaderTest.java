@@ -55,7 +55,7 @@ class BridgeReaderTest {
           wss://hub.example/ws | http://hub.example | is not ws://
           "password": "secret" | "cryptosign": {"privkey_env_var": "KEY"} | is not supported
           "password": "secret" | "cryptosign": {"privkey": "12"} | expected 64
-          "password": "secret" | "password": "(hidden)" | in place of a secret
+          "password": "secret" | "password": "(hidden)" | a redacted placeholder
           "password" | "pasword" | password
           "authid": "plant", | `` | authid is missing
           , "key": "plant.key" | `` | need each other
