@@ -30,8 +30,9 @@
     <module>transport-netty</module>
     <module>platform/administration</module>
     <module>cluster</module>
-    <module>features/events</module>
     <module>client</module>
+    <module>platform/kit</module>
+    <module>features/events</module>
     <module>http-gateway</module>
     <module>features/agents</module>
     <module>features/kafka</module>
@@ -245,6 +246,11 @@
       <dependency>
         <groupId>io.starling</groupId>
         <artifactId>starling-administration</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.starling</groupId>
+        <artifactId>starling-kit</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

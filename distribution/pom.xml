@@ -47,6 +47,10 @@
     </dependency>
     <dependency>
       <groupId>io.starling</groupId>
+      <artifactId>starling-kit</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.starling</groupId>
       <artifactId>starling-security</artifactId>
     </dependency>
     <dependency>

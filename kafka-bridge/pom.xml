@@ -32,6 +32,10 @@
     </dependency>
     <dependency>
       <groupId>io.starling</groupId>
+      <artifactId>starling-kit</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.starling</groupId>
       <artifactId>starling-kafka</artifactId>
     </dependency>
     <dependency>

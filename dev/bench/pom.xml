@@ -51,6 +51,10 @@
     </dependency>
     <dependency>
       <groupId>io.starling</groupId>
+      <artifactId>starling-kit</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.starling</groupId>
       <artifactId>starling-events</artifactId>
     </dependency>
     <dependency>

@@ -40,6 +40,10 @@
       <artifactId>starling-administration</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.starling</groupId>
+      <artifactId>starling-kit</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>

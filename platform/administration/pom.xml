@@ -12,7 +12,7 @@
 
   <artifactId>starling-administration</artifactId>
   <name>Starling :: administration</name>
-  <description>The procedures that administer a node, audit, backups and what features plug into</description>
+  <description>The procedures that administer a node, the audit log and backups</description>
 
   <properties>
     <!-- Until the module's code has arrived; then remove, so that unused dependencies fail the build. -->

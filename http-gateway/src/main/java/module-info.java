@@ -17,6 +17,7 @@ module io.starling.gateway {
   requires io.starling.client;
   requires io.starling.documents;
   requires transitive io.starling.administration;
+  requires transitive io.starling.kit;
   requires transitive io.starling.security;
   requires transitive io.starling.settings;
   requires org.slf4j;

@@ -8,6 +8,7 @@ module io.starling.agents {
   requires transitive io.starling.gateway;
   requires transitive io.starling.router;
   requires transitive io.starling.administration;
+  requires transitive io.starling.kit;
   requires transitive io.starling.security;
   requires transitive io.starling.settings;
   requires transitive io.starling.transport;

@@ -8,6 +8,7 @@
 module io.starling.events {
   requires static transitive org.jspecify;
   requires transitive io.starling.administration;
+  requires transitive io.starling.kit;
   requires transitive io.starling.router;
   requires transitive io.starling.settings;
   requires transitive io.starling.wamp;

@@ -7,6 +7,7 @@
 module io.starling.kafka.feature {
   requires static transitive org.jspecify;
   requires transitive io.starling.administration;
+  requires transitive io.starling.kit;
   requires transitive io.starling.router;
   requires transitive io.starling.security;
   requires transitive io.starling.settings;

@@ -6,6 +6,7 @@
 module io.starling.bridge {
   requires static transitive org.jspecify;
   requires transitive io.starling.administration;
+  requires transitive io.starling.kit;
   requires transitive io.starling.router;
   requires transitive io.starling.settings;
   requires io.netty.transport;

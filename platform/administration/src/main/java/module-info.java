@@ -1,6 +1,6 @@
 /**
  * How a node is administered: the procedures, what they have done, backups, and the first
- * administrator. What a node offers around its router plugs in here.
+ * administrator.
  *
  * <p>Start here: {@link io.starling.administration.AdminProcedures}.
  */
@@ -18,5 +18,4 @@ module io.starling.administration {
   exports io.starling.administration.audit;
   exports io.starling.administration.backup;
   exports io.starling.administration.bootstrap;
-  exports io.starling.administration.feature;
 }

@@ -49,6 +49,18 @@ class ArchitectureTest {
               entry("transport", Set.of("settings", "wamp", "router")),
               entry("cluster", Set.of("settings", "wamp", "router", "store", "transport")),
               entry(
+                  "kit",
+                  Set.of(
+                      "settings",
+                      "wamp",
+                      "documents",
+                      "router",
+                      "store",
+                      "security",
+                      "transport",
+                      "administration",
+                      "client")),
+              entry(
                   "gateway",
                   Set.of(
                       "settings",
@@ -56,6 +68,7 @@ class ArchitectureTest {
                       "documents",
                       "router",
                       "administration",
+                      "kit",
                       "security",
                       "transport",
                       "store",
@@ -68,6 +81,7 @@ class ArchitectureTest {
                       "documents",
                       "router",
                       "administration",
+                      "kit",
                       "security",
                       "transport",
                       "gateway")),
@@ -80,11 +94,13 @@ class ArchitectureTest {
                       "router",
                       "store",
                       "administration",
+                      "kit",
                       "security",
                       "cluster")),
               entry(
                   "kafka.feature",
-                  Set.of("settings", "wamp", "router", "administration", "security", "store")),
+                  Set.of(
+                      "settings", "wamp", "router", "administration", "kit", "security", "store")),
               entry(
                   "kafka",
                   Set.of(
@@ -93,6 +109,7 @@ class ArchitectureTest {
                       "documents",
                       "router",
                       "administration",
+                      "kit",
                       "security",
                       "store")),
               entry(
@@ -103,10 +120,11 @@ class ArchitectureTest {
                       "documents",
                       "router",
                       "administration",
+                      "kit",
                       "security",
                       "transport",
                       "client")),
-              entry("telemetry", Set.of("settings", "wamp", "router", "administration")),
+              entry("telemetry", Set.of("settings", "wamp", "router", "administration", "kit")),
               entry(
                   "cli",
                   Set.of("settings", "wamp", "documents", "store", "administration", "client")),

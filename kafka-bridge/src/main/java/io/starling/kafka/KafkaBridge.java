@@ -1,7 +1,5 @@
 package io.starling.kafka;
 
-import io.starling.administration.feature.Condition;
-import io.starling.administration.feature.Feature.Measure;
 import io.starling.kafka.call.Calls;
 import io.starling.kafka.feature.BrokerBridge;
 import io.starling.kafka.in.Reader;
@@ -15,6 +13,8 @@ import io.starling.kafka.rule.IncomingRule;
 import io.starling.kafka.rule.RuleDocument;
 import io.starling.kafka.rule.RuleReader;
 import io.starling.kafka.rule.Rules;
+import io.starling.kit.Condition;
+import io.starling.kit.Feature.Measure;
 import io.starling.router.Router;
 import io.starling.router.port.Outlet;
 import io.starling.router.port.Services;

@@ -1,8 +1,8 @@
 package io.starling.distribution.cli;
 
-import io.starling.administration.feature.FeatureException;
 import io.starling.cli.CommandSet;
 import io.starling.distribution.node.NodeException;
+import io.starling.kit.FeatureException;
 
 /** Adds the commands of this package to those of the module {@code cli}. */
 public final class AllCommands {

@@ -1,6 +1,6 @@
 package io.starling.distribution.feature;
 
-import io.starling.administration.feature.FeatureException;
+import io.starling.kit.FeatureException;
 import io.starling.settings.FileTrouble;
 import java.io.IOException;
 import java.net.URISyntaxException;

@@ -1,7 +1,5 @@
 package io.starling.distribution.feature;
 
-import io.starling.administration.feature.Feature;
-import io.starling.administration.feature.FeatureContext;
 import io.starling.agents.AgentFeature;
 import io.starling.agents.AgentSettings;
 import io.starling.bridge.BridgeFeature;
@@ -14,6 +12,8 @@ import io.starling.gateway.api.GatewayFeature;
 import io.starling.gateway.api.GatewaySettings;
 import io.starling.kafka.feature.KafkaFeature;
 import io.starling.kafka.feature.KafkaSettings;
+import io.starling.kit.Feature;
+import io.starling.kit.FeatureContext;
 import io.starling.security.model.Cidr;
 import io.starling.settings.Key;
 import java.util.Collection;
@@ -34,7 +34,7 @@ public record FeatureSettings(
    *
    * @param taken paths that listeners serve themselves
    * @param reachable networks besides those of the configuration that the gateway may forward to
-   * @throws io.starling.administration.feature.FeatureException when one cannot be made
+   * @throws io.starling.kit.FeatureException when one cannot be made
    */
   public List<Feature> open(FeatureContext node, Collection<String> taken, List<Cidr> reachable) {
     Feature traces = telemetry.open(node);

@@ -1,7 +1,7 @@
 package io.starling.distribution.feature;
 
-import io.starling.administration.feature.FeatureException;
 import io.starling.kafka.feature.BrokerBridge;
+import io.starling.kit.FeatureException;
 
 /** Loads the module of the bridge to Kafka. */
 public final class KafkaLibrary {

@@ -1,8 +1,8 @@
 package io.starling.distribution.feature;
 
-import io.starling.administration.feature.Feature;
-import io.starling.administration.feature.FeatureContext;
-import io.starling.administration.feature.TraceExport;
+import io.starling.kit.Feature;
+import io.starling.kit.FeatureContext;
+import io.starling.kit.TraceExport;
 import io.starling.settings.ConfigException;
 import io.starling.settings.Key;
 import io.starling.settings.Secret;
@@ -41,7 +41,7 @@ public record TelemetrySettings(
   /**
    * Makes the feature, which does nothing without a collector.
    *
-   * @throws io.starling.administration.feature.FeatureException when it is not installed
+   * @throws io.starling.kit.FeatureException when it is not installed
    */
   Feature open(FeatureContext node) {
     return otlp == null

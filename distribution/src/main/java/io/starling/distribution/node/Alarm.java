@@ -1,6 +1,6 @@
 package io.starling.distribution.node;
 
-import io.starling.administration.feature.Condition;
+import io.starling.kit.Condition;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Locale;

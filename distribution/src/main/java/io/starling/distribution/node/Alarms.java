@@ -1,6 +1,6 @@
 package io.starling.distribution.node;
 
-import io.starling.administration.feature.Condition;
+import io.starling.kit.Condition;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,6 +1,6 @@
 package io.starling.distribution.node;
 
-import io.starling.administration.feature.Condition;
+import io.starling.kit.Condition;
 import io.starling.router.port.MemoryBudget;
 import io.starling.router.port.MemoryBudget.Usage;
 import io.starling.router.port.MemoryHolder;

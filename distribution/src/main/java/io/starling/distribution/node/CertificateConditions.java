@@ -1,7 +1,7 @@
 package io.starling.distribution.node;
 
-import io.starling.administration.feature.Condition;
-import io.starling.administration.feature.Condition.Severity;
+import io.starling.kit.Condition;
+import io.starling.kit.Condition.Severity;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,12 +1,12 @@
 package io.starling.distribution.node;
 
-import io.starling.administration.feature.Condition;
-import io.starling.administration.feature.Condition.Severity;
 import io.starling.cluster.ClusterNode;
 import io.starling.cluster.port.ClusterMember;
 import io.starling.cluster.port.ClusterStatus.Member;
 import io.starling.cluster.port.ClusterStatus.Problem;
 import io.starling.cluster.port.ClusterStatus.Problem.Kind;
+import io.starling.kit.Condition;
+import io.starling.kit.Condition.Severity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -4,7 +4,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tag;
 import io.micrometer.core.instrument.Tags;
-import io.starling.administration.feature.Feature;
+import io.starling.kit.Feature;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

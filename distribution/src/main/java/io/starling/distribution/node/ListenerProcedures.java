@@ -6,7 +6,7 @@ import static io.starling.administration.Argument.text;
 import io.starling.administration.AdminCall;
 import io.starling.administration.AdminException;
 import io.starling.administration.AdminProcedure;
-import io.starling.administration.feature.Condition;
+import io.starling.kit.Condition;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.LinkedHashMap;

@@ -2,15 +2,15 @@ package io.starling.distribution.node;
 
 import io.netty.channel.EventLoop;
 import io.starling.administration.AdminProcedures;
-import io.starling.administration.feature.Condition;
-import io.starling.administration.feature.Feature;
-import io.starling.administration.feature.FeatureException;
 import io.starling.cluster.ClusterNode;
 import io.starling.distribution.config.Configuration;
 import io.starling.distribution.config.EffectiveConfiguration;
 import io.starling.distribution.config.ListenerSettings;
 import io.starling.gateway.admin.AdminApi;
 import io.starling.gateway.files.ConsoleFiles;
+import io.starling.kit.Condition;
+import io.starling.kit.Feature;
+import io.starling.kit.FeatureException;
 import io.starling.router.Router;
 import io.starling.router.port.CallTimes;
 import io.starling.router.port.DisconnectMode;

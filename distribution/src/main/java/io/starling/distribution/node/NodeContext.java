@@ -1,9 +1,9 @@
 package io.starling.distribution.node;
 
 import io.netty.channel.EventLoop;
-import io.starling.administration.feature.FeatureContext;
 import io.starling.distribution.config.Configuration;
 import io.starling.gateway.session.ActingSession;
+import io.starling.kit.FeatureContext;
 import io.starling.router.port.Origin;
 import io.starling.router.port.ValueMemory;
 import io.starling.security.authentication.LoginSecret;

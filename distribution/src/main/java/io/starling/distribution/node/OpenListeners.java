@@ -1,9 +1,9 @@
 package io.starling.distribution.node;
 
-import io.starling.administration.feature.Feature;
 import io.starling.distribution.config.Configuration;
 import io.starling.distribution.config.EffectiveConfiguration;
 import io.starling.distribution.config.ListenerSettings;
+import io.starling.kit.Feature;
 import io.starling.transport.Listener;
 import io.starling.transport.NettyTransport;
 import io.starling.transport.http.HttpRoutes;

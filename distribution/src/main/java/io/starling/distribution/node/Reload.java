@@ -1,8 +1,8 @@
 package io.starling.distribution.node;
 
-import io.starling.administration.feature.Condition;
 import io.starling.distribution.config.Configuration;
 import io.starling.distribution.config.EffectiveConfiguration;
+import io.starling.kit.Condition;
 import io.starling.settings.ConfigException;
 import io.starling.settings.ConfigProblem;
 import io.starling.settings.binding.Differences;

@@ -1,7 +1,5 @@
 package io.starling.distribution.node;
 
-import io.starling.administration.feature.Feature;
-import io.starling.administration.feature.FeatureContext;
 import io.starling.distribution.config.BindAddress;
 import io.starling.distribution.config.Configuration;
 import io.starling.distribution.config.EffectiveConfiguration;
@@ -9,6 +7,8 @@ import io.starling.distribution.config.LimitSettings;
 import io.starling.distribution.config.ListenerSettings;
 import io.starling.distribution.config.ListenerTls;
 import io.starling.distribution.config.SecuritySettings;
+import io.starling.kit.Feature;
+import io.starling.kit.FeatureContext;
 import io.starling.router.port.Limits;
 import io.starling.router.port.Quota;
 import io.starling.router.port.Quotas;

@@ -2,9 +2,9 @@ package io.starling.distribution.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.starling.administration.feature.Condition;
 import io.starling.distribution.config.ConfigurationSources;
 import io.starling.distribution.config.Configurations;
+import io.starling.kit.Condition;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

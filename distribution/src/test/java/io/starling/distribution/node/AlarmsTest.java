@@ -3,8 +3,8 @@ package io.starling.distribution.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.starling.administration.feature.Condition;
-import io.starling.administration.feature.Condition.Severity;
+import io.starling.kit.Condition;
+import io.starling.kit.Condition.Severity;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -2,7 +2,7 @@ package io.starling.distribution.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.starling.administration.feature.Condition;
+import io.starling.kit.Condition;
 import io.starling.transport.tls.SelfSigned;
 import java.io.IOException;
 import java.security.cert.X509Certificate;

@@ -3,10 +3,10 @@ package io.starling.distribution.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.starling.administration.feature.Condition;
-import io.starling.administration.feature.Feature;
 import io.starling.distribution.config.ConfigurationSources;
 import io.starling.distribution.config.Configurations;
+import io.starling.kit.Condition;
+import io.starling.kit.Feature;
 import io.starling.router.port.Services;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,12 +1,12 @@
 package io.starling.agents;
 
 import io.starling.administration.AdminProcedure;
-import io.starling.administration.feature.Condition;
-import io.starling.administration.feature.Feature;
-import io.starling.administration.feature.FeatureContext;
-import io.starling.administration.feature.FeatureException;
 import io.starling.agents.remote.ToolServers;
 import io.starling.gateway.session.Door;
+import io.starling.kit.Condition;
+import io.starling.kit.Feature;
+import io.starling.kit.FeatureContext;
+import io.starling.kit.FeatureException;
 import io.starling.router.Router;
 import io.starling.router.port.Descriptions;
 import io.starling.router.port.Tracer;

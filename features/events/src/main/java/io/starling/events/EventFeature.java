@@ -1,11 +1,11 @@
 package io.starling.events;
 
 import io.starling.administration.DurableLoss;
-import io.starling.administration.feature.Condition;
-import io.starling.administration.feature.Condition.Severity;
-import io.starling.administration.feature.Feature;
-import io.starling.administration.feature.FeatureContext;
 import io.starling.events.EventStorage.Name;
+import io.starling.kit.Condition;
+import io.starling.kit.Condition.Severity;
+import io.starling.kit.Feature;
+import io.starling.kit.FeatureContext;
 import io.starling.router.Router;
 import io.starling.router.history.api.HistoryStorage;
 import io.starling.router.history.api.Place;

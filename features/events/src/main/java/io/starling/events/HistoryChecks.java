@@ -1,8 +1,8 @@
 package io.starling.events;
 
-import io.starling.administration.feature.Condition;
-import io.starling.administration.feature.Condition.Severity;
 import io.starling.events.EventStorage.Name;
+import io.starling.kit.Condition;
+import io.starling.kit.Condition.Severity;
 import io.starling.router.port.HistorySettings;
 import io.starling.router.port.UriPatterns;
 import io.starling.security.directory.Realm;

@@ -1,8 +1,8 @@
 package io.starling.events;
 
 import io.starling.administration.DurableLoss;
-import io.starling.administration.feature.Feature.Measure;
 import io.starling.events.EventStorage.Name;
+import io.starling.kit.Feature.Measure;
 import io.starling.security.token.SecretStore;
 import io.starling.security.token.SecretStore.Entry;
 import io.starling.wamp.uri.MatchPolicy;

@@ -1,7 +1,7 @@
 package io.starling.bridge;
 
-import io.starling.administration.feature.Condition;
-import io.starling.administration.feature.Condition.Severity;
+import io.starling.kit.Condition;
+import io.starling.kit.Condition.Severity;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.starling.bridge;
 
-import io.starling.administration.feature.FeatureContext;
 import io.starling.documents.Findings;
+import io.starling.kit.FeatureContext;
 import io.starling.router.Router;
 import io.starling.wamp.uri.Uri;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package io.starling.bridge;
 
-import io.starling.administration.feature.FeatureContext;
+import io.starling.kit.FeatureContext;
 import io.starling.security.token.SecretStore;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;

@@ -1,6 +1,5 @@
 package io.starling.bridge;
 
-import io.starling.administration.feature.FeatureContext;
 import io.starling.client.ClientConfig;
 import io.starling.client.ClientLimits;
 import io.starling.client.ClientLoops;
@@ -12,6 +11,7 @@ import io.starling.client.transport.OpaquePayloads;
 import io.starling.client.transport.PayloadReader;
 import io.starling.client.transport.Transport;
 import io.starling.client.transport.TransportListener;
+import io.starling.kit.FeatureContext;
 import io.starling.transport.LocalClient;
 import io.starling.wamp.auth.ChannelBinding;
 import io.starling.wamp.message.EncodedMessage;

@@ -1,7 +1,7 @@
 package io.starling.bridge;
 
-import io.starling.administration.feature.FeatureContext;
 import io.starling.documents.json.Json;
+import io.starling.kit.FeatureContext;
 import io.starling.security.token.SecretStore;
 import io.starling.security.token.SecretStore.Entry;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.starling.bridge;
 
-import io.starling.administration.feature.FeatureContext;
 import io.starling.client.SessionListener;
 import io.starling.client.WampClient;
+import io.starling.kit.FeatureContext;
 import io.starling.router.port.MemoryHolder;
 import io.starling.router.port.Pauses;
 import io.starling.wamp.uri.MatchPolicy;

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.starling.administration.feature.Feature;
-import io.starling.administration.feature.FeatureContext;
 import io.starling.client.CallRequest;
 import io.starling.client.CallResult;
 import io.starling.client.ClientConfig;
@@ -18,6 +16,8 @@ import io.starling.client.WampException;
 import io.starling.client.auth.Authentication;
 import io.starling.gateway.testing.Section;
 import io.starling.gateway.testing.SmallNode;
+import io.starling.kit.Feature;
+import io.starling.kit.FeatureContext;
 import io.starling.wamp.message.CancelMode;
 import io.starling.wamp.message.Receivers;
 import io.starling.wamp.message.SerializerFormat;

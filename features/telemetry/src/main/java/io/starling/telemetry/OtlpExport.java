@@ -1,7 +1,7 @@
 package io.starling.telemetry;
 
-import io.starling.administration.feature.Feature;
-import io.starling.administration.feature.TraceExport;
+import io.starling.kit.Feature;
+import io.starling.kit.TraceExport;
 
 /** Sends traces by OTLP; the node finds it when it is configured. */
 public final class OtlpExport implements TraceExport {

@@ -3,8 +3,8 @@ package io.starling.telemetry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.starling.administration.feature.Feature;
-import io.starling.administration.feature.TraceExport.Collector;
+import io.starling.kit.Feature;
+import io.starling.kit.TraceExport.Collector;
 import io.starling.router.port.Span;
 import io.starling.router.port.Span.Kind;
 import io.starling.settings.Secret;

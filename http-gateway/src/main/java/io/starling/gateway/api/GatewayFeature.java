@@ -1,16 +1,16 @@
 package io.starling.gateway.api;
 
 import io.starling.administration.AdminProcedure;
-import io.starling.administration.feature.Condition;
-import io.starling.administration.feature.Feature;
-import io.starling.administration.feature.FeatureContext;
-import io.starling.administration.feature.FeatureException;
 import io.starling.gateway.files.FileDirectory;
 import io.starling.gateway.files.FilesSettings;
 import io.starling.gateway.forward.PublicAddresses;
 import io.starling.gateway.oauth.OAuthTokenSettings;
 import io.starling.gateway.oauth.TokenIssuer;
 import io.starling.gateway.session.Door;
+import io.starling.kit.Condition;
+import io.starling.kit.Feature;
+import io.starling.kit.FeatureContext;
+import io.starling.kit.FeatureException;
 import io.starling.router.Router;
 import io.starling.router.port.Tracer;
 import io.starling.settings.FileTrouble;

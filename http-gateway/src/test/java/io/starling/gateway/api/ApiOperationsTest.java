@@ -3,13 +3,13 @@ package io.starling.gateway.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.starling.administration.feature.Feature;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.documents.json.Json;
 import io.starling.gateway.testing.HttpAdmin;
 import io.starling.gateway.testing.HttpApi;
 import io.starling.gateway.testing.SmallNode;
+import io.starling.kit.Feature;
 import io.starling.wamp.message.Payload;
 import java.net.http.HttpResponse;
 import java.util.List;

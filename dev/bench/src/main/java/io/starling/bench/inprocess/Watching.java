@@ -2,9 +2,9 @@ package io.starling.bench.inprocess;
 
 import com.sun.net.httpserver.HttpServer;
 import io.netty.channel.EventLoop;
-import io.starling.administration.feature.Feature;
-import io.starling.administration.feature.TraceExport;
 import io.starling.bench.Payloads;
+import io.starling.kit.Feature;
+import io.starling.kit.TraceExport;
 import io.starling.router.port.CallOutcome;
 import io.starling.router.port.Counter;
 import io.starling.router.port.Descriptions;

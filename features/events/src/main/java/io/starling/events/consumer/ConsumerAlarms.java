@@ -1,8 +1,8 @@
 package io.starling.events.consumer;
 
-import io.starling.administration.feature.Condition;
-import io.starling.administration.feature.Condition.Severity;
 import io.starling.events.consumer.Report.State;
+import io.starling.kit.Condition;
+import io.starling.kit.Condition.Severity;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

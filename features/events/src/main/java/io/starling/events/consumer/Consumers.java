@@ -1,10 +1,10 @@
 package io.starling.events.consumer;
 
 import io.starling.administration.DurableLoss;
-import io.starling.administration.feature.FeatureContext;
 import io.starling.events.consumer.Definition.Creator;
 import io.starling.events.consumer.DurableConsumer.FullName;
 import io.starling.events.consumer.ProgressWriter.Update;
+import io.starling.kit.FeatureContext;
 import io.starling.router.Router;
 import io.starling.router.memory.TopicMatch;
 import io.starling.router.port.Authorizer;

@@ -1,6 +1,6 @@
 package io.starling.events.consumer;
 
-import io.starling.administration.feature.Feature.Measure;
+import io.starling.kit.Feature.Measure;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.List;

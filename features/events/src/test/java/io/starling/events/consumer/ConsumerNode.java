@@ -1,13 +1,13 @@
 package io.starling.events.consumer;
 
 import io.starling.administration.AdminProcedure;
-import io.starling.administration.feature.Feature;
-import io.starling.administration.feature.FeatureContext;
 import io.starling.client.CallResult;
 import io.starling.client.InvocationHandler;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.gateway.testing.SmallNode;
+import io.starling.kit.Feature;
+import io.starling.kit.FeatureContext;
 import io.starling.router.Router;
 import io.starling.router.port.Authorizer;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.starling.kafka.feature;
 
-import io.starling.administration.feature.Feature;
+import io.starling.kit.Feature;
 import io.starling.router.port.Tracer;
 import io.starling.security.token.SecretStore;
 import io.starling.store.log.JournalKeys;

@@ -1,10 +1,10 @@
 package io.starling.kafka.feature;
 
 import io.starling.administration.AdminProcedure;
-import io.starling.administration.feature.Condition;
-import io.starling.administration.feature.Feature;
-import io.starling.administration.feature.FeatureContext;
-import io.starling.administration.feature.FeatureException;
+import io.starling.kit.Condition;
+import io.starling.kit.Feature;
+import io.starling.kit.FeatureContext;
+import io.starling.kit.FeatureException;
 import io.starling.router.Router;
 import io.starling.router.port.Outlet;
 import io.starling.router.port.Services;

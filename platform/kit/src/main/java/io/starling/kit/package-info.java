@@ -1,9 +1,9 @@
 /**
  * Where a feature plugs in to a node: a gateway, an endpoint or a bridge to another system.
  *
- * <p>Start here: {@link io.starling.administration.feature.Feature}.
+ * <p>Start here: {@link io.starling.kit.Feature}.
  */
 @NullMarked
-package io.starling.administration.feature;
+package io.starling.kit;
 
 import org.jspecify.annotations.NullMarked;

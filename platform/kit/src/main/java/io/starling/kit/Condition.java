@@ -1,4 +1,4 @@
-package io.starling.administration.feature;
+package io.starling.kit;
 
 import java.util.Map;
 import java.util.function.Supplier;

@@ -1,4 +1,4 @@
-package io.starling.administration.feature;
+package io.starling.kit;
 
 import io.netty.channel.EventLoop;
 import io.starling.router.port.MemoryBudget;

@@ -1,4 +1,4 @@
-package io.starling.administration.feature;
+package io.starling.kit;
 
 /**
  * A feature cannot start as it is configured. The message names the key, and tells all that an

@@ -1,4 +1,4 @@
-package io.starling.administration.feature;
+package io.starling.kit;
 
 import io.starling.administration.AdminProcedure;
 import io.starling.administration.DurableLoss;

@@ -1,0 +1,15 @@
+/**
+ * The feature kit: the interface through which a feature plugs into a node, and the mechanisms that
+ * features share.
+ *
+ * <p>Start here: {@link io.starling.kit.Feature}.
+ */
+module io.starling.kit {
+  requires static transitive org.jspecify;
+  requires transitive io.starling.administration;
+  requires transitive io.starling.client;
+  requires transitive io.starling.documents;
+  requires org.slf4j;
+
+  exports io.starling.kit;
+}
