@@ -14,6 +14,7 @@ module io.starling.wamp {
   exports io.starling.wamp.framing;
   exports io.starling.wamp.message;
   exports io.starling.wamp.resumption;
+  exports io.starling.wamp.retry;
   exports io.starling.wamp.serializer;
   exports io.starling.wamp.uri;
 }
