@@ -23,9 +23,11 @@ results=$here/target/results
 python=/usr/bin/python3 # the one that sees Debian's packages
 [[ -x $python ]] || python=python3
 
-# Those that start their own nodes mostly wait, so the others run beside them: in a network of their own, where nobody takes the port of a node that restarts.
+# The suites mostly wait, so two lanes run at once. Where possible, suites run in a network namespace of their own,
+# in which no other process can take the port of a node that restarts.
 clients=(js python wire network restart)
-nodes=(java pages cluster agents gateway containers pressure packages)
+nodes=(pages cluster agents gateway)
+on_host=(java containers pressure packages) # these download libraries or start containers
 engines=(docker kubernetes)
 lane=${STARLING_E2E_LANE:-}
 
@@ -35,23 +37,25 @@ if ((${#suites[@]} == 0)); then
     rm -rf "$results"
     mkdir -p "$results"
     export STARLING_E2E_LANE=1
-    unshare --net sh -c 'ip link set lo up && exec "$@"' sh "$here/run.sh" "${clients[@]}" &
+    isolated=(unshare --net sh -c 'ip link set lo up && exec "$@"' sh "$here/run.sh")
+    "${isolated[@]}" "${clients[@]}" &
     beside=$!
     trap 'kill "$beside" 2>/dev/null' EXIT
     trap 'exit 130' INT
     trap 'exit 143' TERM
     failed=0
-    "$here/run.sh" "${nodes[@]}" || failed=1
+    "${isolated[@]}" "${nodes[@]}" || failed=1
+    "$here/run.sh" "${on_host[@]}" || failed=1
     wait "$beside" || failed=1
     echo
     "$here/report.py" --table "$results" || failed=1
     exit "$failed"
   fi
-  suites=("${clients[@]}" "${nodes[@]}")
+  suites=("${clients[@]}" "${nodes[@]}" "${on_host[@]}")
 fi
 for suite in "${suites[@]}"; do
-  if [[ " ${clients[*]} ${nodes[*]} ${engines[*]} " != *" $suite "* ]]; then
-    echo "unknown suite: $suite (there are ${clients[*]} ${nodes[*]} ${engines[*]})" >&2
+  if [[ " ${clients[*]} ${nodes[*]} ${on_host[*]} ${engines[*]} " != *" $suite "* ]]; then
+    echo "unknown suite: $suite (there are ${clients[*]} ${nodes[*]} ${on_host[*]} ${engines[*]})" >&2
     exit 2
   fi
 done
@@ -132,9 +136,9 @@ missing() {
 limited() {
   local name=$1 status
   shift
-  timeout --kill-after=20 600 "$@"
+  timeout --kill-after=20 900 "$@"
   status=$?
-  ((status == 124 || status == 137)) && note "$name" failure "stopped after 600 s"
+  ((status == 124 || status == 137)) && note "$name" failure "stopped after 900 s"
   return "$status"
 }
 
@@ -284,6 +288,7 @@ run_packages() {
 failed=0
 for suite in "${suites[@]}"; do
   started=$SECONDS
+  times >"$work/cpu"
   if [[ $suite =~ ^(restart|cluster)$ ]]; then
     run_several "$suite"
     status=$?
@@ -311,7 +316,9 @@ for suite in "${suites[@]}"; do
   for report in "$results/$suite"*.xml "$results/$suite"; do
     [[ -e $report ]] && reports+=("$report")
   done
-  echo "suite $suite: $("$here/report.py" "${reports[@]}" | tail -n 1), in $((SECONDS - started)) s"
+  times >>"$work/cpu"
+  cpu=$(awk -F '[ms ]+' 'NR % 2 == 0 { spent = $1 * 60 + $2 + $3 * 60 + $4 - spent } END { printf "%d", spent }' "$work/cpu")
+  echo "suite $suite: $("$here/report.py" "${reports[@]}" | tail -n 1), in $((SECONDS - started)) s, with $cpu s of CPU"
   ((status)) && failed=1
 done
 

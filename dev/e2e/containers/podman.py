@@ -8,6 +8,7 @@ import uuid
 
 HERE = pathlib.Path(__file__).resolve().parent
 ROOT = HERE.parents[2]
+TREE = pathlib.Path(os.environ.get('STARLING_HOME', ROOT / 'distribution/target/starling')).resolve()
 IMAGE = 'localhost/starling-e2e'
 DEADLINE = 120
 

@@ -10,7 +10,7 @@ import tempfile
 import uuid
 
 import pytest
-from podman import DEADLINE, ROOT, podman
+from podman import DEADLINE, ROOT, TREE, podman
 
 PACKAGES = ROOT / 'distribution/packages'
 CONFIGURATION = '/etc/starling/starling.yaml'
@@ -199,7 +199,7 @@ def test_an_upgrade_starts_no_node_that_was_stopped(machine):
 
 
 def test_a_runtime_for_other_processors_makes_packages_for_these(tmp_path):
-    runtime, own = tmp_path / 'runtime', ROOT / 'distribution/target/starling/runtime'
+    runtime, own = tmp_path / 'runtime', TREE / 'runtime'
     (runtime / 'bin').mkdir(parents=True)
     (runtime / 'release').write_bytes((own / 'release').read_bytes())
     program = bytearray((own / 'bin/java').read_bytes())

@@ -1,20 +1,18 @@
 """StarlingContainer of the testkit, which tests of users start the image with, over podman's socket."""
 
 import os
-import pathlib
 import subprocess
 import sys
 import time
 
 import pytest
-from podman import DEADLINE, HERE, IMAGE, ROOT
+from podman import DEADLINE, HERE, IMAGE, ROOT, TREE
 
 sys.path += [str(ROOT / 'dev/e2e/pages'), str(ROOT / 'dev/e2e/wire')]
 
 from snippets import find  # noqa: E402 (its place is known now)
 from toolchain import jdk  # noqa: E402
 
-TREE = pathlib.Path(os.environ.get('STARLING_HOME', ROOT / 'distribution/target/starling'))
 LIBRARIES = f'{TREE}/lib/*:{ROOT}/dev/e2e/target/testcontainers/*'
 CONTAINER = ROOT / 'testkit/src/main/java/io/starling/testkit/StarlingContainer.java'
 
