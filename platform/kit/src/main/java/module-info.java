@@ -12,4 +12,5 @@ module io.starling.kit {
   requires org.slf4j;
 
   exports io.starling.kit;
+  exports io.starling.kit.assignment;
 }

@@ -201,20 +201,6 @@ public final class ClusterNode implements AutoCloseable {
     return started().members();
   }
 
-  /**
-   * Returns the names of nodes that are up and share bridges and durable consumers, this one
-   * included. Those of older versions do not.
-   */
-  public Set<String> workers() {
-    Mesh present = started();
-    Set<String> idle = present.idleNodes();
-    return present.members().stream()
-        .filter(ClusterMember::up)
-        .map(ClusterMember::name)
-        .filter(name -> !idle.contains(name))
-        .collect(Collectors.toUnmodifiableSet());
-  }
-
   private Set<UUID> others() {
     Mesh present = mesh;
     return present == null

@@ -59,6 +59,9 @@ record Hello(
     /** The first version in which nodes exchange replacements for damaged events. */
     private static final int REPLACES_DAMAGED_EVENTS = 5;
 
+    /** The first version in which nodes balance their work, and hand it over with claims. */
+    private static final int BALANCES_WORK = 5;
+
     /** Returns whether a node that speaks these keeps retained events of others. */
     boolean keepEvents() {
       return max >= KEEPS_EVENTS;
@@ -79,6 +82,11 @@ record Hello(
     /** Returns whether a node that speaks these takes its part of bridges and consumers. */
     boolean shareWork() {
       return max >= SHARES_WORK;
+    }
+
+    /** Returns whether a node that speaks these balances its work with the other nodes. */
+    boolean balanceWork() {
+      return max >= BALANCES_WORK;
     }
 
     /** Returns whether a node that speaks these marks events with their history's generation. */

@@ -92,11 +92,6 @@ final class LinkedNode implements RemoteNode {
     return counts;
   }
 
-  /** Returns whether the node takes its part of bridges and durable consumers. */
-  boolean sharesWork() {
-    return versions.shareWork();
-  }
-
   // For the router.
 
   @Override

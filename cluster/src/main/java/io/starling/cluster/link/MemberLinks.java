@@ -49,6 +49,7 @@ final class MemberLinks implements Effects<MemberMessage> {
   private final Map<UUID, NodeLink> links = new HashMap<>();
   private final Alarm alarm;
   private final DeathWatch deaths;
+  private final Runnable changed;
   private boolean excluded;
   private volatile MemberTable table;
   private volatile List<ClusterMember> members;
@@ -67,6 +68,7 @@ final class MemberLinks implements Effects<MemberMessage> {
    * @param cluster the cluster's name: what was kept in another one does not count
    * @param own the node's first record
    * @param core is told which sessions of others are over
+   * @param changed runs after the members have changed
    */
   MemberLinks(
       String cluster,
@@ -74,7 +76,9 @@ final class MemberLinks implements Effects<MemberMessage> {
       EventLoop eventLoop,
       MemberMemory memory,
       MemberListener listener,
-      Core core) {
+      Core core,
+      Runnable changed) {
+    this.changed = changed;
     this.cluster = cluster;
     this.self = own.id();
     this.memory = memory;
@@ -252,6 +256,7 @@ final class MemberLinks implements Effects<MemberMessage> {
       save();
     }
     tell(membersBefore);
+    changed.run();
     deaths.changed(table, membership.up(), System.nanoTime());
     String reason = exclusion();
     if (reason != null && !excluded) {

@@ -28,7 +28,6 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
@@ -36,7 +35,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -97,6 +95,7 @@ public final class Mesh implements AutoCloseable {
   private final Neighbours neighbours;
   private final MemberLinks members;
   private final Links links;
+  private final WorkerTracker workers;
   private final PendingConnections pendingConnections;
   private final Bypass bypass;
   private final StartupSync startupSync;
@@ -134,7 +133,9 @@ public final class Mesh implements AutoCloseable {
             eventLoop,
             place.memory(),
             place.listener(),
-            place.core());
+            place.core(),
+            this::trackWorkers);
+    this.workers = new WorkerTracker(localNode, place.listener());
     this.links =
         new Links(
             place,
@@ -237,17 +238,6 @@ public final class Mesh implements AutoCloseable {
   /** Returns the nodes that can be reached now. */
   public List<RemoteNode> nodes() {
     return Collections.unmodifiableList(links.nodes());
-  }
-
-  /**
-   * Returns the names of those whose version is too old for bridges and durable consumers, so that
-   * others have to take their part.
-   */
-  public Set<String> idleNodes() {
-    return links.nodes().stream()
-        .filter(node -> !node.sharesWork())
-        .map(LinkedNode::name)
-        .collect(Collectors.toUnmodifiableSet());
   }
 
   /** Returns the names of members that are up and that this node has no link to. */
@@ -368,6 +358,11 @@ public final class Mesh implements AutoCloseable {
         .filter(warning -> !before.warnings().contains(warning))
         .forEach(LOG::warn);
     status = now;
+    trackWorkers();
+  }
+
+  private void trackWorkers() {
+    workers.update(members.members(), links.all());
   }
 
   /** Returns the certificate that other nodes are shown; null when this one made it itself. */
@@ -387,6 +382,7 @@ public final class Mesh implements AutoCloseable {
         () -> {
           localNode.leave();
           links.tell(new Leaving());
+          trackWorkers();
         });
   }
 

@@ -21,6 +21,9 @@ public interface MemberListener {
    */
   void changed(Change change, ClusterMember member, boolean isForAll);
 
+  /** Called when the nodes that share work have changed. */
+  default void workersChanged(Workers workers) {}
+
   /**
    * Called when this node cannot stay in the cluster, and has to stop.
    *

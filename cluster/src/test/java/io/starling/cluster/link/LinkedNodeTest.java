@@ -32,13 +32,4 @@ class LinkedNodeTest {
     node.setTakesCalls(true);
     assertThat(node.takesCalls()).isFalse();
   }
-
-  @Test
-  void aNodeOfAnOlderVersionTakesNoPartOfBridgesAndConsumers() {
-    LinkedNode older =
-        new LinkedNode("b", new UUID(0, 1), 1 << 20, new Counts(1, null), new Versions(1, 3));
-
-    assertThat(older.sharesWork()).isFalse();
-    assertThat(node.sharesWork()).isTrue();
-  }
 }

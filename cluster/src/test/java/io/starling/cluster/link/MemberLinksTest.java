@@ -5,8 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.starling.cluster.link.TestNode.SavedMembers;
 import io.starling.cluster.port.ClusterMember;
+import io.starling.cluster.port.Workers;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -114,6 +116,25 @@ class MemberLinksTest {
       awaitMembers(a, "a up");
       await().atMost(PATIENCE).until(() -> b.news.exclusion != null);
     }
+  }
+
+  @Test
+  void workersChangeWhenANodeJoinsBeginsToStopAndIsGone() throws Exception {
+    try (TestNode a = TestNode.named("a").start()) {
+      try (TestNode b = TestNode.named("b").join(a).start()) {
+        awaitWorkers(a, new Workers(Set.of("a", "b"), Set.of(), false));
+
+        b.mesh.leave();
+
+        awaitWorkers(a, new Workers(Set.of("a", "b"), Set.of("b"), false));
+        awaitWorkers(b, new Workers(Set.of("a", "b"), Set.of("b"), false));
+      }
+      awaitWorkers(a, new Workers(Set.of("a"), Set.of(), false));
+    }
+  }
+
+  private static void awaitWorkers(TestNode node, Workers expected) {
+    await().atMost(PATIENCE).until(() -> node.news.workers, expected::equals);
   }
 
   private static void awaitMembers(TestNode node, String... members) {

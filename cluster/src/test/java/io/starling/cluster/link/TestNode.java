@@ -13,6 +13,7 @@ import io.starling.cluster.port.Correspondent;
 import io.starling.cluster.port.MemberListener;
 import io.starling.cluster.port.MemberMemory;
 import io.starling.cluster.port.NodeIdentity;
+import io.starling.cluster.port.Workers;
 import io.starling.cluster.routes.OwnRoutes;
 import io.starling.router.Router;
 import io.starling.router.port.Ports;
@@ -242,6 +243,12 @@ final class TestNode implements AutoCloseable {
   static final class HeardNews implements MemberListener {
     final Queue<String> forAll = new ConcurrentLinkedQueue<>();
     volatile @Nullable String exclusion;
+    volatile @Nullable Workers workers;
+
+    @Override
+    public void workersChanged(Workers changed) {
+      workers = changed;
+    }
 
     @Override
     public void changed(Change change, ClusterMember member, boolean isForAll) {

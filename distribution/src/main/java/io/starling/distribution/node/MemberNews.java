@@ -2,12 +2,17 @@ package io.starling.distribution.node;
 
 import io.starling.cluster.port.ClusterMember;
 import io.starling.cluster.port.MemberListener;
+import io.starling.cluster.port.Workers;
+import io.starling.kit.assignment.LiveNodes;
 import io.starling.router.Router;
 import io.starling.wamp.message.ValuePayload;
 import io.starling.wamp.uri.Uri;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,8 +31,28 @@ final class MemberNews implements MemberListener {
   private final CompletableFuture<Router> router = new CompletableFuture<>();
   private final CompletableFuture<String> excluded = new CompletableFuture<>();
 
-  MemberNews(Uri masterRealm) {
+  private final List<Consumer<LiveNodes>> followers = new ArrayList<>();
+  private volatile LiveNodes live;
+
+  MemberNews(Uri masterRealm, String node) {
     this.masterRealm = masterRealm;
+    this.live = LiveNodes.of(Set.of(node));
+  }
+
+  LiveNodes live() {
+    return live;
+  }
+
+  /** Passes the live nodes to a follower, now and after each change. */
+  synchronized void follow(Consumer<LiveNodes> follower) {
+    followers.add(follower);
+    follower.accept(live);
+  }
+
+  @Override
+  public synchronized void workersChanged(Workers workers) {
+    live = new LiveNodes(workers.all(), workers.leaving(), workers.hasLegacyNodes());
+    followers.forEach(follower -> follower.accept(live));
   }
 
   /** Publishes events from now on: what a node finds when it joins is no news to the others. */

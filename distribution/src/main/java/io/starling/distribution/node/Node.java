@@ -39,7 +39,6 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -110,11 +109,12 @@ public final class Node {
                 administration.revokedTokens()),
             System::nanoTime);
     this.values = administration.values();
+    this.news = new MemberNews(administration.masterRealm(), configuration.node().name());
     NodeContext context =
         new NodeContext(
             configuration,
             administration,
-            this::nodes,
+            news,
             this::connect,
             this::loop,
             logins.origin(),
@@ -127,7 +127,6 @@ public final class Node {
     administration.procedures().consult(features::historyReaders, features::durableLosses);
     administration.onOtherCredentials(features::credentialsChanged);
     administration.onRealmRemoved(features::realmRemoved);
-    this.news = new MemberNews(administration.masterRealm());
     this.cluster =
         configuration.clusterListener() == null
             ? null
@@ -229,10 +228,6 @@ public final class Node {
 
   private LocalClient connect(Origin origin, LocalClient.Receiver receiver) {
     return transport.connect(origin, receiver);
-  }
-
-  private Set<String> nodes() {
-    return cluster == null ? Set.of(configuration.node().name()) : cluster.workers();
   }
 
   private EventLoop loop() {

@@ -4,6 +4,7 @@ import io.netty.channel.EventLoop;
 import io.starling.distribution.config.Configuration;
 import io.starling.gateway.session.ActingSession;
 import io.starling.kit.FeatureContext;
+import io.starling.kit.assignment.LiveNodes;
 import io.starling.router.port.Origin;
 import io.starling.router.port.ValueMemory;
 import io.starling.security.authentication.LoginSecret;
@@ -18,12 +19,13 @@ import io.starling.wamp.uri.Uri;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
  * What the features of a node work with.
  *
- * @param members gives the names of the nodes that are up, once the node has started
+ * @param members knows the nodes that are up
  * @param connector makes clients of the router, once the node has started
  * @param loops gives event loops for connections to other servers, once the node has started
  * @param origin of clients that need no proof of who they are
@@ -34,7 +36,7 @@ import java.util.function.Supplier;
 record NodeContext(
     Configuration configuration,
     Administration administration,
-    Supplier<Set<String>> members,
+    MemberNews members,
     ActingSession.Connector connector,
     Supplier<EventLoop> loops,
     Origin origin,
@@ -50,7 +52,12 @@ record NodeContext(
 
   @Override
   public Set<String> nodes() {
-    return members.get();
+    return members.live().all();
+  }
+
+  @Override
+  public void followNodes(Consumer<LiveNodes> follower) {
+    members.follow(follower);
   }
 
   @Override

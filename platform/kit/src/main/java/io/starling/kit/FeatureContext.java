@@ -1,6 +1,7 @@
 package io.starling.kit;
 
 import io.netty.channel.EventLoop;
+import io.starling.kit.assignment.LiveNodes;
 import io.starling.router.port.MemoryBudget;
 import io.starling.router.port.Origin;
 import io.starling.router.port.ValueMemory;
@@ -15,6 +16,7 @@ import io.starling.wamp.uri.Uri;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * What a node gives its features.
@@ -31,6 +33,11 @@ public interface FeatureContext {
    * that reach it agree on them.
    */
   Set<String> nodes();
+
+  /** Passes the live nodes to a follower, now and after each change. It must not block. */
+  default void followNodes(Consumer<LiveNodes> follower) {
+    follower.accept(LiveNodes.of(nodes()));
+  }
 
   /** Returns the folder for what the node keeps on disk. */
   Path data();
