@@ -57,7 +57,8 @@ abstract class NodeCommands {
   /** What a command has printed that did its work. */
   String done(String... arguments) {
     CommandRun run = run(arguments);
-    assertThat(run.err()).isEmpty();
+    // On a busy machine, a long command reports its progress.
+    assertThat(run.err().replaceAll("(?m)^starling: .* \\.\\.\\. \\d+ s\\R", "")).isEmpty();
     assertThat(run.code()).isEqualTo(ExitCode.DONE);
     return run.out();
   }
