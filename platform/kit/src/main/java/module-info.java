@@ -9,8 +9,14 @@ module io.starling.kit {
   requires transitive io.starling.administration;
   requires transitive io.starling.client;
   requires transitive io.starling.documents;
+  requires io.netty.buffer;
+  requires io.netty.codec;
+  requires transitive io.netty.codec.http;
+  requires io.netty.common;
+  requires transitive io.netty.handler;
   requires org.slf4j;
 
   exports io.starling.kit;
   exports io.starling.kit.assignment;
+  exports io.starling.kit.http;
 }

@@ -1,7 +1,7 @@
 package io.starling.gateway.api;
 
 import io.starling.documents.expression.Expression;
-import io.starling.gateway.forward.Upstream;
+import io.starling.kit.http.Upstream;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,6 @@
 package io.starling.gateway.api;
 
 import io.starling.gateway.files.FilesSettings;
-import io.starling.gateway.forward.ForwardSettings;
 import io.starling.gateway.oauth.OAuthTokenSettings;
 import io.starling.gateway.session.ActingSession;
 import io.starling.gateway.session.Door;

@@ -9,7 +9,7 @@ import io.starling.gateway.api.Endpoint.Action;
 import io.starling.gateway.api.Endpoint.Operation;
 import io.starling.gateway.api.Endpoint.Reply;
 import io.starling.gateway.api.Endpoint.Security;
-import io.starling.gateway.forward.Upstream;
+import io.starling.kit.http.Upstream;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -8,7 +8,7 @@ import io.netty.handler.codec.http.HttpMethod;
 import io.starling.documents.expression.Context;
 import io.starling.documents.expression.Expression.Constant;
 import io.starling.gateway.api.Endpoint.Reply;
-import io.starling.gateway.forward.Upstreams;
+import io.starling.kit.http.Upstreams;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package io.starling.agents.remote;
 
-import io.starling.gateway.forward.Upstream;
+import io.starling.kit.http.Upstream;
 import java.net.URI;
 
 /**

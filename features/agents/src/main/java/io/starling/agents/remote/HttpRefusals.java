@@ -3,7 +3,7 @@ package io.starling.agents.remote;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.starling.agents.rpc.RpcException;
 import io.starling.documents.json.Json;
-import io.starling.gateway.forward.Upstreams;
+import io.starling.kit.http.Upstreams;
 import io.starling.router.port.Pauses;
 import io.starling.router.port.ValueMemory;
 import io.starling.wamp.message.ProtocolViolation;

@@ -5,7 +5,7 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
 import io.starling.documents.json.Json;
-import io.starling.gateway.forward.Upstreams;
+import io.starling.kit.http.Upstreams;
 import io.starling.settings.Secret;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,4 +1,4 @@
-package io.starling.gateway.forward;
+package io.starling.gateway.api;
 
 import io.starling.security.model.Cidr;
 import io.starling.settings.ByteSize;

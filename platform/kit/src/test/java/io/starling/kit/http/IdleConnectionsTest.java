@@ -1,4 +1,4 @@
-package io.starling.gateway.forward;
+package io.starling.kit.http;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;

@@ -1,4 +1,4 @@
-package io.starling.gateway.forward;
+package io.starling.kit.http;
 
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;

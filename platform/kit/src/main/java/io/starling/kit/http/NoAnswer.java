@@ -1,4 +1,4 @@
-package io.starling.gateway.forward;
+package io.starling.kit.http;
 
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;

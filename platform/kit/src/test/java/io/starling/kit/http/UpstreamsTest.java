@@ -1,4 +1,4 @@
-package io.starling.gateway.forward;
+package io.starling.kit.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -9,7 +9,6 @@ import io.netty.channel.nio.NioIoHandler;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
-import io.starling.gateway.unruly.UnrulyService;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
 import java.net.InetAddress;
@@ -201,21 +200,23 @@ class UpstreamsTest {
             return CompletableFuture.completedFuture(null);
           }
         };
-    try (UnrulyService service =
-            UnrulyService.scripted(
-                line -> {
-                  line.next();
-                  line.send("HTTP/1.1 200 OK\r\nContent-Type: text/event-stream\r\n\r\n");
-                  line.awaitEnd();
-                });
-        MultiThreadIoEventLoopGroup loops =
+    HttpServer service = HttpServer.create(new InetSocketAddress(LOCAL, 0), 0);
+    service.createContext(
+        "/",
+        exchange -> {
+          exchange.getResponseHeaders().set("Content-Type", "text/event-stream");
+          exchange.sendResponseHeaders(200, 0);
+          exchange.getResponseBody().flush();
+        });
+    service.start();
+    try (MultiThreadIoEventLoopGroup loops =
             new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
         Upstreams upstreams = new Upstreams(address -> true, 1_000)) {
       List<WeakReference<byte[]>> bodies = new ArrayList<>();
       CompletableFuture<?> answer =
           upstreams.send(
               loops.next(),
-              Upstream.of(service.url()),
+              Upstream.of("127.0.0.1:" + service.getAddress().getPort()),
               request("/", body(bodies)).withReader(reader));
       begun.join();
 
@@ -224,6 +225,8 @@ class UpstreamsTest {
       assertThat(answer).isNotDone();
       answer.cancel(false);
       loops.shutdownGracefully(0, 5, TimeUnit.SECONDS);
+    } finally {
+      service.stop(0);
     }
   }
 

@@ -1,4 +1,4 @@
-package io.starling.gateway.forward;
+package io.starling.kit.http;
 
 import io.starling.security.model.Cidr;
 import java.net.InetAddress;
