@@ -12,7 +12,6 @@ module io.starling.gateway {
   requires io.netty.codec;
   requires io.netty.codec.http;
   requires io.netty.common;
-  requires io.netty.handler;
   requires io.netty.transport;
   requires io.starling.client;
   requires io.starling.documents;

@@ -1,5 +1,6 @@
 package io.starling.client;
 
+import io.starling.wamp.retry.Backoff;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
@@ -48,11 +49,6 @@ public record ReconnectPolicy(Duration initialDelay, Duration maxDelay, int maxA
     if (attempt > maxAttempts) {
       return Optional.empty();
     }
-    int doublings = Math.min(attempt - 1, 30);
-    long whole = maxDelay.toNanos();
-    if (initialDelay.toNanos() <= whole >> doublings) {
-      whole = initialDelay.toNanos() << doublings;
-    }
-    return Optional.of(Duration.ofNanos(whole / 2 + random.nextLong(whole / 2 + 1)));
+    return Optional.of(Backoff.doubling(initialDelay, maxDelay).delay(attempt, random));
   }
 }

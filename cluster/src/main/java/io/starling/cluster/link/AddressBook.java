@@ -1,5 +1,6 @@
 package io.starling.cluster.link;
 
+import io.starling.wamp.retry.Backoff;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,11 +21,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class AddressBook {
 
-  private static final long PAUSE_MIN = Duration.ofMillis(300).toNanos();
-  private static final long PAUSE_MAX = Duration.ofSeconds(30).toNanos();
+  private static final Duration PAUSE_MIN = Duration.ofMillis(300);
+  private static final Backoff REDIAL = Backoff.doubling(PAUSE_MIN, Duration.ofSeconds(30));
 
-  /** The longest pause while a node is likely to start: so that the order does not matter. */
-  private static final long PAUSE_EAGER = Duration.ofSeconds(1).toNanos();
+  /** Applies while a node is likely to start, so that the order of starting does not matter. */
+  private static final Backoff REDIAL_EAGERLY = Backoff.doubling(PAUSE_MIN, Duration.ofSeconds(1));
+
+  /** The count at which the eager delay reaches its maximum. Later delays grow from there. */
+  private static final int FAILURES_EAGER = 3;
 
   private static final long EAGER = Duration.ofMinutes(1).toNanos();
 
@@ -38,7 +42,7 @@ final class AddressBook {
     private final Set<String> sources = new HashSet<>();
     private @Nullable UUID node;
     private long next;
-    private long pause = PAUSE_MIN;
+    private int failures;
     private long eagerUntil;
     private boolean trying;
     private boolean tried;
@@ -113,9 +117,10 @@ final class AddressBook {
     if (place != null) {
       place.trying = false;
       place.tried = true;
-      place.next = now + place.pause / 2 + random.nextLong(place.pause / 2 + 1);
-      long max = now - place.eagerUntil < 0 ? PAUSE_EAGER : PAUSE_MAX;
-      place.pause = Math.min(max, 2 * place.pause);
+      boolean isEager = now - place.eagerUntil < 0;
+      place.failures = isEager ? Math.min(place.failures + 1, FAILURES_EAGER) : place.failures + 1;
+      place.next =
+          now + (isEager ? REDIAL_EAGERLY : REDIAL).delay(place.failures, random).toNanos();
     }
   }
 
@@ -158,8 +163,8 @@ final class AddressBook {
     linked.remove(node);
     for (Place place : places.values()) {
       if (node.equals(place.node)) {
-        place.pause = PAUSE_MIN;
-        place.next = now + random.nextLong(PAUSE_MIN);
+        place.failures = 0;
+        place.next = now + random.nextLong(PAUSE_MIN.toNanos());
         place.eagerUntil = now + EAGER;
       }
     }

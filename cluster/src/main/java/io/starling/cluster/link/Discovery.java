@@ -1,6 +1,6 @@
 package io.starling.cluster.link;
 
-import io.starling.router.port.Pauses;
+import io.starling.wamp.retry.Backoff;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -44,13 +44,13 @@ final class Discovery {
     private boolean known;
     private long next;
     private long eagerUntil;
-    private final Pauses pauses;
+    private final Backoff.Retries pauses;
 
     Entry(@Nullable UUID node, long now, RandomGenerator random) {
       this.node = node;
       this.next = now;
       this.eagerUntil = now + EAGER;
-      this.pauses = new Pauses(LOOK_UP_AGAIN, LOOK_UP_EVERY, random);
+      this.pauses = Backoff.doubling(LOOK_UP_AGAIN, LOOK_UP_EVERY).start(random);
     }
 
     private void answered(boolean isKnown, long now) {
@@ -62,7 +62,7 @@ final class Discovery {
         eagerUntil = next + EAGER;
       } else {
         boolean isEager = now - eagerUntil < 0;
-        next = now + (isEager ? LOOK_UP_AGAIN : pauses.next(Duration.ZERO)).toNanos();
+        next = now + (isEager ? LOOK_UP_AGAIN : pauses.next()).toNanos();
       }
     }
   }

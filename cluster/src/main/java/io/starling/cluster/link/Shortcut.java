@@ -7,6 +7,7 @@ import io.starling.cluster.link.Greeting.LaneOpened;
 import io.starling.cluster.link.Greeting.Ready;
 import io.starling.cluster.link.Handshake.Side;
 import io.starling.cluster.wire.WireViolation;
+import io.starling.wamp.retry.Backoff;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -35,8 +36,8 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("FutureReturnValueIgnored") // What fails closes the channel, and that is seen.
 final class Shortcut {
 
-  private static final long PAUSE_MIN = Duration.ofSeconds(1).toNanos();
-  private static final long PAUSE_MAX = Duration.ofSeconds(30).toNanos();
+  private static final Backoff RETRY =
+      Backoff.doubling(Duration.ofSeconds(1), Duration.ofSeconds(30));
 
   private static final byte[] READY = GreetingCodec.write(new Ready());
 
@@ -53,7 +54,7 @@ final class Shortcut {
 
   private @Nullable NodePath nodePath;
   private long next = System.nanoTime();
-  private long pause = PAUSE_MIN;
+  private int tries;
 
   Shortcut(NodeLink.Home home, NodeLink.Terms terms, ControlLine control, Lane[] lanes) {
     this.home = home;
@@ -90,8 +91,7 @@ final class Shortcut {
 
   /** Tries a straight way: with the control connection first, and then with all others. */
   void dial(NodePath straightOn, long now) {
-    next = now + pause;
-    pause = Math.min(PAUSE_MAX, 2 * pause);
+    next = now + RETRY.nominal(++tries).toNanos();
     nodePath = straightOn;
     if (!straight.contains(controlNumber())) {
       dial(controlNumber(), straightOn);
@@ -220,7 +220,7 @@ final class Shortcut {
   private void moved(int number) {
     dialled.remove(number);
     straight.add(number);
-    pause = PAUSE_MIN;
+    tries = 0;
     next = System.nanoTime();
   }
 }

@@ -1,5 +1,6 @@
 package io.starling.cluster.members;
 
+import io.starling.wamp.retry.Backoff;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,8 +24,8 @@ public final class Detours {
   /** How long a member that has just died may still count as up. */
   private static final long DOUBT = Duration.ofSeconds(2).toNanos();
 
-  private static final long PAUSE_MIN = Duration.ofSeconds(1).toNanos();
-  private static final long PAUSE_MAX = Duration.ofSeconds(30).toNanos();
+  private static final Backoff RETRY =
+      Backoff.doubling(Duration.ofSeconds(1), Duration.ofSeconds(30));
 
   /**
    * A way to a member.
@@ -38,13 +39,12 @@ public final class Detours {
 
     private final long since;
     private long next;
-    private long pause = PAUSE_MIN;
     private int tries;
 
     /** A member that has just started needs no detour: its direct link is on the way. */
     CutOff(long now) {
       since = now;
-      next = now + PAUSE_MIN;
+      next = now + RETRY.nominal(1).toNanos();
     }
   }
 
@@ -71,8 +71,7 @@ public final class Detours {
           carriers.stream().filter(by -> table.isLinked(by, member)).sorted().toList();
       if (search.next - now <= 0 && !able.isEmpty()) {
         due.add(new Detour(member, able.get(search.tries++ % able.size())));
-        search.next = now + search.pause;
-        search.pause = Math.min(PAUSE_MAX, 2 * search.pause);
+        search.next = now + RETRY.nominal(search.tries).toNanos();
       }
     }
     return due;

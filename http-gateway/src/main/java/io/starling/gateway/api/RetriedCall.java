@@ -1,7 +1,7 @@
 package io.starling.gateway.api;
 
 import io.starling.router.port.CallOutcome;
-import io.starling.router.port.Pauses;
+import io.starling.wamp.retry.Backoff;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -26,8 +26,8 @@ final class RetriedCall {
 
   private final Supplier<CompletableFuture<CallOutcome>> call;
   private final Executor loop;
-  private final Pauses pauses =
-      new Pauses(PAUSE_MIN, PAUSE_MAX, () -> ThreadLocalRandom.current().nextLong());
+  private final Backoff.Retries pauses =
+      Backoff.doubling(PAUSE_MIN, PAUSE_MAX).start(() -> ThreadLocalRandom.current().nextLong());
   private volatile boolean isAwaited = true;
 
   /**
@@ -57,7 +57,7 @@ final class RetriedCall {
   }
 
   private CompletableFuture<CallOutcome> later(long retries, CallOutcome last) {
-    long pause = pauses.next(Duration.ZERO).toNanos();
+    long pause = pauses.next().toNanos();
     return CompletableFuture.completedFuture(retries)
         .thenComposeAsync(
             left -> isAwaited ? outcome(left) : CompletableFuture.completedFuture(last),

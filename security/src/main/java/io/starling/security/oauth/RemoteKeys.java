@@ -1,7 +1,7 @@
 package io.starling.security.oauth;
 
-import io.starling.router.port.Pauses;
 import io.starling.security.token.VerifyingKey;
+import io.starling.wamp.retry.Backoff;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -40,7 +40,7 @@ final class RemoteKeys {
   private volatile @Nullable Long triedAt;
   private volatile Duration pause;
   private volatile @Nullable String failure;
-  private final Pauses failures;
+  private final Backoff.Retries failures;
 
   private record Known(List<VerifyingKey> keys, long at) {}
 
@@ -50,7 +50,7 @@ final class RemoteKeys {
     this.settings = settings;
     this.nanoTime = nanoTime;
     this.pause = settings.refreshPause();
-    this.failures = new Pauses(pause, longer(pause, PAUSE_MAX), new Random());
+    this.failures = Backoff.doubling(pause, longer(pause, PAUSE_MAX)).start(new Random());
   }
 
   private static Duration longer(Duration one, Duration other) {

@@ -2,7 +2,7 @@ package io.starling.security.oauth;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.starling.router.port.Pauses;
+import io.starling.wamp.retry.RetryAfter;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -96,7 +96,7 @@ public final class SmallExchange {
       int status = connection.getResponseCode();
       if (status == TOO_MANY || status == HttpURLConnection.HTTP_UNAVAILABLE) {
         throw new Busy(
-            status, Pauses.wished(connection.getHeaderField("Retry-After"), Instant.now()));
+            status, RetryAfter.parse(connection.getHeaderField("Retry-After"), Instant.now()));
       }
       if (status != HttpURLConnection.HTTP_OK) {
         throw new IOException("the response has the status " + status);

@@ -4,10 +4,10 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.starling.agents.rpc.RpcException;
 import io.starling.documents.json.Json;
 import io.starling.kit.http.Upstreams;
-import io.starling.router.port.Pauses;
 import io.starling.router.port.ValueMemory;
 import io.starling.wamp.message.ProtocolViolation;
 import io.starling.wamp.message.WampUris;
+import io.starling.wamp.retry.RetryAfter;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Set;
@@ -59,7 +59,7 @@ final class HttpRefusals {
       case 409, 429, 503 ->
           throw new ServerFailure.Busy(
               "the server is busy (" + status + ")",
-              Pauses.wished(response.headers().get(HttpHeaderNames.RETRY_AFTER), Instant.now()));
+              RetryAfter.parse(response.headers().get(HttpHeaderNames.RETRY_AFTER), Instant.now()));
       default -> {}
     }
     try {

@@ -4,8 +4,8 @@ import io.netty.handler.codec.http.HttpHeaders;
 import io.starling.agents.rpc.RpcException;
 import io.starling.agents.rpc.RpcMessage;
 import io.starling.agents.rpc.Versions;
-import io.starling.router.port.Pauses;
 import io.starling.wamp.message.WampUris;
+import io.starling.wamp.retry.Backoff;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -145,10 +145,10 @@ final class McpClient {
   /** Asks again as often as the server puts the request off, with the state that it has given. */
   private Map<String, @Nullable Object> askAgain(
       Question question, Map<String, @Nullable Object> first) throws InterruptedException {
-    Pauses pauses = new Pauses(Exchange.PAUSE_MIN, PAUSE_MAX, new Random());
+    Backoff.Retries pauses = Backoff.doubling(Exchange.PAUSE_MIN, PAUSE_MAX).start(new Random());
     Map<String, @Nullable Object> result = first;
     while (!isComplete(result)) {
-      requests.pause(question.limit().allow(pauses.next(Duration.ZERO)), question.begun());
+      requests.pause(question.limit().allow(pauses.next()), question.begun());
       result = askInTerms(question.with("requestState", result.get("requestState")));
     }
     return result;

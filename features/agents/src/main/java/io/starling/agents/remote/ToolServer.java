@@ -2,7 +2,7 @@ package io.starling.agents.remote;
 
 import io.starling.agents.rpc.RpcException;
 import io.starling.gateway.session.ServingSession;
-import io.starling.router.port.Pauses;
+import io.starling.wamp.retry.Backoff;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
 import java.util.Collections;
@@ -61,7 +61,7 @@ final class ToolServer implements Runnable {
   private Duration wish = Duration.ZERO;
 
   /** Between streams of news. */
-  private final Pauses streams = pauses();
+  private final Backoff.Retries streams = pauses();
 
   private volatile boolean isListening;
   private volatile long deafUntil = System.nanoTime();
@@ -100,7 +100,7 @@ final class ToolServer implements Runnable {
 
   @Override
   public void run() {
-    Pauses pauses = pauses();
+    Backoff.Retries pauses = pauses();
     Duration pause = Duration.ZERO;
     try {
       while (!stopped.await(pause.toNanos(), TimeUnit.NANOSECONDS)) {
@@ -112,7 +112,7 @@ final class ToolServer implements Runnable {
           pause =
               isTold ? pauses.next(Duration.ofNanos(System.nanoTime() - looked)) : Duration.ZERO;
         } else {
-          pause = Collections.max(List.of(pauses.next(Duration.ZERO), wish));
+          pause = Collections.max(List.of(pauses.next(), wish));
         }
       }
     } catch (InterruptedException end) {
@@ -120,8 +120,8 @@ final class ToolServer implements Runnable {
     }
   }
 
-  private static Pauses pauses() {
-    return new Pauses(PAUSE_MIN, PAUSE_MAX, new Random());
+  private static Backoff.Retries pauses() {
+    return Backoff.doubling(PAUSE_MIN, PAUSE_MAX).start(new Random());
   }
 
   /** Returns how long there is nothing to ask for without news. */

@@ -18,11 +18,11 @@ import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.util.concurrent.Future;
-import io.starling.router.port.Pauses;
 import io.starling.router.port.Span;
 import io.starling.router.port.Tracer;
 import io.starling.transport.IoBackend;
 import io.starling.wamp.message.TraceContext;
+import io.starling.wamp.retry.Backoff;
 import java.io.File;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -219,7 +219,7 @@ public final class Upstreams implements AutoCloseable {
     if (request.body.length > 0 || USUALLY_WITH_BODY.contains(request.method)) {
       headers.set(HttpHeaderNames.CONTENT_LENGTH, request.body.length);
     }
-    Pauses pauses = new Pauses(PAUSE_MIN, PAUSE_MAX, RANDOM);
+    Backoff.Retries pauses = Backoff.doubling(PAUSE_MIN, PAUSE_MAX).start(RANDOM);
     Attempt first =
         new Attempt(
             loop,
@@ -336,7 +336,7 @@ public final class Upstreams implements AutoCloseable {
       AtomicReference<byte[]> body,
       CompletableFuture<Response> answer,
       int retries,
-      Pauses pauses) {
+      Backoff.Retries pauses) {
 
     private Attempt next() {
       return new Attempt(loop, upstream, request, body, answer, retries - 1, pauses);
@@ -487,9 +487,7 @@ public final class Upstreams implements AutoCloseable {
   private void failed(Attempt attempt, Throwable cause, boolean isUnsent) {
     if (attempt.retries > 0 && (isUnsent || attempt.request.mayRepeat())) {
       attempt.loop.schedule(
-          () -> attempt(attempt.next()),
-          attempt.pauses.next(Duration.ZERO).toNanos(),
-          TimeUnit.NANOSECONDS);
+          () -> attempt(attempt.next()), attempt.pauses.next().toNanos(), TimeUnit.NANOSECONDS);
     } else {
       attempt.answer.completeExceptionally(cause);
     }
