@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param entries the events
  * @param previous see {@link EventRun#previous}
+ * @param lineage see {@link LogStarts}
  */
 record DiskRun(
     long sequence,
@@ -21,7 +22,8 @@ record DiskRun(
     long from,
     long last,
     List<JournalEntry> entries,
-    @Nullable Mark previous)
+    @Nullable Mark previous,
+    long lineage)
     implements EventRun {
 
   private static final int HEADER = 3 * Long.BYTES + 1 + Integer.BYTES;
@@ -33,12 +35,15 @@ record DiskRun(
   /** A header of this kind precedes its run, and holds the previous event's id and time. */
   private static final byte MARK = 2;
 
-  DiskRun(long sequence, boolean isOwn, long from, long last, List<JournalEntry> entries) {
-    this(sequence, isOwn, from, last, entries, null);
-  }
+  /** A header of this kind precedes its run, and holds the lineage. */
+  private static final byte LINEAGE = 3;
 
   DiskRun withPrevious(@Nullable Mark mark) {
-    return new DiskRun(sequence, isOwn, from, last, entries, mark);
+    return new DiskRun(sequence, isOwn, from, last, entries, mark, lineage);
+  }
+
+  DiskRun withoutMarks() {
+    return new DiskRun(sequence, isOwn, from, last, entries, null, 0);
   }
 
   @Override
@@ -80,13 +85,16 @@ record DiskRun(
   static byte[] write(List<DiskRun> runs) {
     int length = 0;
     for (DiskRun run : runs) {
-      length += run.previous == null ? HEADER : 2 * HEADER;
+      length += HEADER + (run.previous == null ? 0 : HEADER) + (run.lineage == 0 ? 0 : HEADER);
       for (JournalEntry entry : run.entries) {
         length += ENTRY_HEADER + entry.bytes().length;
       }
     }
     ByteBuffer out = ByteBuffer.allocate(length);
     for (DiskRun run : runs) {
+      if (run.lineage != 0) {
+        out.putLong(run.sequence).putLong(run.lineage).putLong(0).put(LINEAGE).putInt(0);
+      }
       Mark mark = run.previous;
       if (mark != null) {
         out.putLong(run.sequence).putLong(mark.publication()).putLong(mark.unixMillis());
@@ -106,14 +114,19 @@ record DiskRun(
   static List<DiskRun> read(ByteBuffer in) {
     List<DiskRun> runs = new ArrayList<>();
     Mark previous = null;
+    long lineage = 0;
     while (in.hasRemaining()) {
       long sequence = in.getLong();
       long from = in.getLong();
       long last = in.getLong();
       byte kind = in.get();
       int count = in.getInt();
+      if (kind == LINEAGE) {
+        lineage = from;
+        continue;
+      }
       if (kind == MARK) {
-        previous = new Mark(from, last);
+        previous = new Mark(from, last, lineage);
         continue;
       }
       List<JournalEntry> entries = new ArrayList<>();
@@ -124,8 +137,9 @@ record DiskRun(
         in.get(bytes);
         entries.add(new JournalEntry(id, millis, bytes));
       }
-      runs.add(new DiskRun(sequence, kind == OWN, from, last, entries, previous));
+      runs.add(new DiskRun(sequence, kind == OWN, from, last, entries, previous, lineage));
       previous = null;
+      lineage = 0;
     }
     return runs;
   }

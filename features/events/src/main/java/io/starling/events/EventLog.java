@@ -19,6 +19,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,6 +54,7 @@ final class EventLog implements Closeable {
   private final EventWriter writer;
   private final long segment;
   private final long sequence;
+  private final LogStarts starts;
 
   /** The events that were found to be unreadable since the log was opened. */
   private final Ranges damaged = new Ranges();
@@ -81,7 +83,14 @@ final class EventLog implements Closeable {
   private record Stop(long position, long number) {}
 
   private EventLog(
-      Disk disk, Journal journal, Uri realm, long segment, long sequence, int shownMax) {
+      Disk disk,
+      Journal journal,
+      Uri realm,
+      long segment,
+      long sequence,
+      LogStarts starts,
+      int shownMax) {
+    this.starts = starts;
     this.disk = disk;
     this.journal = journal;
     this.segment = segment;
@@ -116,7 +125,12 @@ final class EventLog implements Closeable {
       JournalSettings settings = journalSettings(bounds, segment).withKeys(keys);
       Journal journal = Journal.open(disk, settings.beginningWith(numbers.first));
       long sequence = numbers.sequence == 0 ? journal.identity() : numbers.sequence;
-      EventLog opened = new EventLog(disk, journal, realm, segment, sequence, bounds.events());
+      LogStarts starts =
+          numbers.sequence == 0
+              ? LogStarts.begin(disk, journal.last() + 1, ThreadLocalRandom.current())
+              : LogStarts.UNKNOWN;
+      EventLog opened =
+          new EventLog(disk, journal, realm, segment, sequence, starts, bounds.events());
       opened.note();
       return opened;
     } catch (IOException | RuntimeException failure) {
@@ -181,6 +195,10 @@ final class EventLog implements Closeable {
   /** Tells where the events come from: another number for each log that is no copy. */
   long sequence() {
     return sequence;
+  }
+
+  LogStarts starts() {
+    return starts;
   }
 
   /** Gives it another sequence, from when it is opened again. */
@@ -298,6 +316,11 @@ final class EventLog implements Closeable {
     return place.has(sequence) ? place.of(sequence) + 1 : journal.since(place.newSequencesSince());
   }
 
+  /** Returns the number of the first event that was published at or after a time. */
+  long firstSince(long unixMillis) throws IOException {
+    return journal.since(unixMillis);
+  }
+
   /** Returns how many events were published at or after a time. */
   long countSince(long unixMillis) throws IOException {
     return latest() + 1 - journal.since(unixMillis);
@@ -379,7 +402,8 @@ final class EventLog implements Closeable {
     return List.of();
   }
 
-  private long first() {
+  /** Returns the number of the oldest event within the limit of events. */
+  long first() {
     int shown = shownMax;
     long bound = shown == 0 ? 0 : journal.last() - shown + 1;
     return Math.max(journal.first(), Math.min(bound, held));
@@ -455,7 +479,7 @@ final class EventLog implements Closeable {
       from = Math.max(from, firstShown(since));
       events = page(from, bytes);
     }
-    return new DiskRun(sequence, isOwn, from, last, untilDamage(events));
+    return new DiskRun(sequence, isOwn, from, last, untilDamage(events), null, starts.lineage());
   }
 
   /** Ends a run before damage, so that another log can supply the damaged events. */

@@ -55,44 +55,45 @@ record Searches(EventFiles files, HistorySettings bounds) {
     for (EventLog log : files.all(bounds)) {
       DiskRun run =
           log.behind(rewound(place, log, log.equals(mine)), log.equals(mine), bytes, since);
-      runs.add(needsMark(place, run) ? run.withPrevious(mark(log, run.from() - 1)) : run);
+      if (!place.hasHistory()) { // The reader may be a node of an older release.
+        runs.add(run.withoutMarks());
+      } else {
+        runs.add(needsMark(place, run) ? run.withPrevious(mark(log, run.from() - 1)) : run);
+      }
     }
     return runs;
   }
 
   /**
-   * Detects a log that was restored from an older state: it lacks the reader's marked event, and
-   * has given numbers that the reader has passed to later events. Returns the position before those
-   * events, or the unchanged position.
+   * Detects a log that was restored from an older state: it lacks the reader's marked event,
+   * although the reader's number has not expired. Returns the position before the first event that
+   * the reader may not have seen, or the unchanged position.
    */
   private static Place rewound(Place place, EventLog log, boolean isOwn) throws IOException {
     Mark mark = place.marks().get(log.sequence());
-    boolean isLaggingReplica = !isOwn && log.latest() < place.of(log.sequence());
-    if (mark == null || isLaggingReplica || log.number(mark.publication()) != 0) {
+    long number = place.of(log.sequence());
+    if (mark == null || number < log.first() || (!isOwn && number > log.latest())) {
       return place;
     }
-    Mark present = mark(log, place.of(log.sequence()));
-    if (present != null && present.unixMillis() < mark.unixMillis()) {
-      // The clock was set back too, so no time separates the new events from the restored ones.
-      return place.with(log.sequence(), log.oldest() - 1);
+    if (log.number(mark.publication()) != 0 || (log.has(number) && mark(log, number) == null)) {
+      return place; // A damaged event proves nothing.
     }
-    long later = log.behind(Place.at(mark.unixMillis() + 1), false, 1, 0).from();
-    boolean isPassed = later <= Math.min(place.of(log.sequence()), log.latest());
-    return isPassed ? place.with(log.sequence(), later - 1) : place;
+    // An older release records no starts, so the time is a second bound.
+    long unseen =
+        Math.min(log.starts().divergence(mark.lineage()), log.firstSince(mark.unixMillis() + 1));
+    return place.with(log.sequence(), Math.min(number, Math.max(unseen, log.first()) - 1));
   }
 
   /** A position gets its marks from the events it reads, unless it starts or jumps here. */
   private static boolean needsMark(Place place, DiskRun run) {
-    return place.hasHistory()
-        && (!place.marks().containsKey(run.sequence())
-            || run.from() - 1 != place.of(run.sequence()));
+    return !place.marks().containsKey(run.sequence()) || run.from() - 1 != place.of(run.sequence());
   }
 
   /** Returns null for an event that is deleted or damaged. */
   private static @Nullable Mark mark(EventLog log, long number) throws IOException {
     for (JournalEntry entry : log.only(number)) {
       if (entry.bytes().length > 0) {
-        return new Mark(entry.id(), entry.millis());
+        return new Mark(entry.id(), entry.millis(), log.starts().lineage());
       }
     }
     return null;

@@ -28,6 +28,9 @@ import io.starling.store.log.JournalKeys;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.Receivers;
 import io.starling.wamp.uri.Uri;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -41,6 +44,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.stream.Stream;
 
 /** A node with one durable history, whose copies go to others without any network. */
 final class CopiedNode implements RemoteNode, RemoteRoutes, HistoryContext, AutoCloseable {
@@ -145,6 +149,17 @@ final class CopiedNode implements RemoteNode, RemoteRoutes, HistoryContext, Auto
   /** Starts the node again with an empty disk. */
   void loseDisk() {
     restart(HistoryFolders::delete);
+  }
+
+  /** Copies a folder with all its files. */
+  static void copy(Path from, Path to) {
+    try (Stream<Path> files = Files.walk(from)) {
+      for (Path file : files.toList()) {
+        Files.copy(file, to.resolve(from.relativize(file).toString()));
+      }
+    } catch (IOException failure) {
+      throw new UncheckedIOException(failure);
+    }
   }
 
   /** Takes the node out of its cluster for ever. */

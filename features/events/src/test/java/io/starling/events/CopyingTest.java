@@ -1,5 +1,6 @@
 package io.starling.events;
 
+import static io.starling.events.CopiedNode.copy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -10,15 +11,11 @@ import io.starling.router.port.HistorySettings;
 import io.starling.router.port.HistorySettings.MissingCopies;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -291,15 +288,5 @@ class CopyingTest {
           HistoryFolders.delete(disk);
           copy(saved, disk);
         });
-  }
-
-  private static void copy(Path from, Path to) {
-    try (Stream<Path> files = Files.walk(from)) {
-      for (Path file : files.toList()) {
-        Files.copy(file, to.resolve(from.relativize(file).toString()));
-      }
-    } catch (IOException failure) {
-      throw new UncheckedIOException(failure);
-    }
   }
 }

@@ -127,7 +127,9 @@ public record EventPage(Place start, List<PlacedEvent> events, long missed) {
           position = entry.position();
           events.add(
               new Positioned(
-                  position, new PlacedEvent(sequence, number, entry.unixMillis(), entry.event())));
+                  position,
+                  new PlacedEvent(
+                      sequence, number, entry.unixMillis(), entry.event(), next.lineage())));
         }
         number++;
       }

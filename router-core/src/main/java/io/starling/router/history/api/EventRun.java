@@ -28,6 +28,11 @@ public interface EventRun {
     return null;
   }
 
+  /** Returns the log's {@linkplain Mark#lineage lineage}; 0 if unknown. */
+  default long lineage() {
+    return 0;
+  }
+
   /** Reads the events, with null for one that is damaged; only of runs that are used. */
   List<@Nullable Entry> events();
 }

@@ -34,14 +34,21 @@ public record Place(
   private static final long CLOCK_MARGIN_MILLIS = 10_000;
 
   /**
-   * Identifies an event at or before a sequence's number. An event has the same mark in every
-   * history that stores it.
+   * Identifies an event at or before a sequence's number. An event has the same id and time in
+   * every history that stores it.
+   *
+   * @param lineage identifies the start of the log from which the event was read; 0 if unknown
    */
-  public record Mark(long publication, long unixMillis) {
+  public record Mark(long publication, long unixMillis, long lineage) {
+
+    /** Creates a mark whose lineage is unknown. */
+    public Mark(long publication, long unixMillis) {
+      this(publication, unixMillis, 0);
+    }
 
     /** Returns the mark of an event. */
     public static Mark of(PlacedEvent event) {
-      return new Mark(event.event().id(), event.unixMillis());
+      return new Mark(event.event().id(), event.unixMillis(), event.lineage());
     }
   }
 

@@ -5,6 +5,7 @@ import io.starling.router.history.api.Place.Scope;
 import io.starling.router.port.TopicPattern;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  *   sequence                 number of the last event read
  *   sequence + PUBLICATION   publication id of the mark
  *   sequence + TIME          time of the mark
+ *   sequence + LINEAGE       lineage of the mark, if known
  *   SCOPE                    0 | 15 bits: generation | 47 bits: history | 1 bit: complete
  * </pre>
  *
@@ -41,11 +43,12 @@ final class PlaceText {
   /** Clients supply positions, and each page that is read sends one to every node. */
   private static final int SEQUENCES_MAX = 2_000;
 
-  private static final int PAIRS_MAX = 3 * SEQUENCES_MAX + 1;
+  private static final int PAIRS_MAX = 4 * SEQUENCES_MAX + 1;
 
   // Arbitrary constants. Sequences are random 64-bit numbers, so they do not collide with these.
   private static final long PUBLICATION = 0x3C6E_F372_FE94_F82BL;
   private static final long TIME = 0x510E_527F_ADE6_82D1L;
+  private static final long LINEAGE = 0x1F83_D9AB_FB41_BD6BL;
   private static final long SCOPE = 0x6A09_E667_F3BC_C908L;
 
   private static final int HISTORY_BITS = 47;
@@ -74,7 +77,7 @@ final class PlaceText {
 
   static String write(Place place) {
     long scope = pack(place.scope());
-    int pairs = place.numbers().size() + 2 * place.marks().size() + (scope == 0 ? 0 : 1);
+    int pairs = place.numbers().size() + 3 * place.marks().size() + (scope == 0 ? 0 : 1);
     ByteBuffer out = ByteBuffer.allocate(BYTES_OF_HEAD + pairs * BYTES_OF_PAIR);
     out.put(VERSION).putLong(place.since());
     place.numbers().forEach((sequence, number) -> out.putLong(sequence).putLong(number));
@@ -84,11 +87,15 @@ final class PlaceText {
             (sequence, mark) -> {
               out.putLong(sequence + PUBLICATION).putLong(mark.publication());
               out.putLong(sequence + TIME).putLong(mark.unixMillis());
+              if (mark.lineage() != 0) {
+                out.putLong(sequence + LINEAGE).putLong(mark.lineage());
+              }
             });
     if (scope != 0) {
       out.putLong(SCOPE).putLong(scope);
     }
-    return PREFIX + Base64.getUrlEncoder().withoutPadding().encodeToString(out.array());
+    byte[] written = Arrays.copyOf(out.array(), out.position());
+    return PREFIX + Base64.getUrlEncoder().withoutPadding().encodeToString(written);
   }
 
   /** Returns null if the string is not a position. */
@@ -123,7 +130,8 @@ final class PlaceText {
       Long publication = pairs.get(sequence + PUBLICATION);
       Long time = pairs.get(sequence + TIME);
       if (publication != null && time != null) {
-        marks.put(sequence, new Mark(publication, time));
+        long lineage = Objects.requireNonNullElse(pairs.remove(sequence + LINEAGE), 0L);
+        marks.put(sequence, new Mark(publication, time, lineage));
         pairs.remove(sequence + PUBLICATION);
         pairs.remove(sequence + TIME);
       }

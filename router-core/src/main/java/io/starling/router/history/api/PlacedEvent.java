@@ -8,5 +8,13 @@ import io.starling.router.memory.KeptEvent;
  * @param sequence tells which node has written it
  * @param number its number in that sequence
  * @param unixMillis when it was published, in milliseconds since 1970 in UTC
+ * @param lineage see {@link Place.Mark}
  */
-public record PlacedEvent(long sequence, long number, long unixMillis, KeptEvent event) {}
+public record PlacedEvent(
+    long sequence, long number, long unixMillis, KeptEvent event, long lineage) {
+
+  /** Creates an event of a log whose lineage is unknown. */
+  public PlacedEvent(long sequence, long number, long unixMillis, KeptEvent event) {
+    this(sequence, number, unixMillis, event, 0);
+  }
+}
