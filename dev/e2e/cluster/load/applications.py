@@ -79,7 +79,7 @@ class Follower(Application):
         while True:
             _, _, _, details, (event,), *_ = expect(session, EVENT)
             self._account.received.add(event)
-            self._position = details.get('x_place', self._position)  # none while the history is deleted
+            self._position = details['x_place']
             self.missed += details.get('x_missed', 0)
 
 

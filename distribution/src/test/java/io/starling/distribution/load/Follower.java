@@ -33,7 +33,7 @@ final class Follower extends Application {
       account.open(); // Without a position, a follower cannot be told what it has missed.
     }
     account.received(((Number) event.value()).intValue());
-    position = (String) details.getOrDefault("x_place", position); // None without a history.
+    position = (String) details.get("x_place");
     missed += details.get("x_missed") instanceof Long count ? count : 0;
   }
 

@@ -11,6 +11,7 @@ import io.starling.router.loop.Loop;
 import io.starling.router.loop.Peer;
 import io.starling.router.port.Authorizer.Action;
 import io.starling.router.realm.Rules;
+import io.starling.wamp.message.WampUris;
 
 /**
  * A subscriber who follows a durable topic, at the pace at which its client reads: a page is read
@@ -26,6 +27,7 @@ final class FollowingMember extends Follower {
   private final Membership membership;
   private final HistoryTails tails;
   private final Rules rules;
+  private final Subscriptions subscriptions;
   private final Peer peer;
   private final Loop loop;
   private long delay = DELAY_NANOS_MIN;
@@ -33,11 +35,17 @@ final class FollowingMember extends Follower {
   private boolean isAllowed;
 
   FollowingMember(
-      HistoryTails tails, HistoryTail tail, Membership membership, Place place, Rules rules) {
+      HistoryTails tails,
+      HistoryTail tail,
+      Membership membership,
+      Place place,
+      Rules rules,
+      Subscriptions subscriptions) {
     super(tail, membership.members.match, membership.members.uri, place);
     this.membership = membership;
     this.tails = tails;
     this.rules = rules;
+    this.subscriptions = subscriptions;
     this.peer = membership.subscriber.peer;
     this.loop = peer.loop();
   }
@@ -77,11 +85,23 @@ final class FollowingMember extends Follower {
     }
   }
 
-  /** Continues in another history that covers the subscription, or else with live events. */
+  /**
+   * Continues in another history that covers the subscription. Without one, the subscription ends:
+   * live events have no position, and the client would lose them unnoticed at its next reconnect.
+   */
   @Override
   protected void ended() {
+    if (tails.isClosed() || membership.subscriber.hasLeft()) {
+      membership.follow(null);
+      return;
+    }
     HistoryTail next = tails.of(match, uri);
-    membership.follow(
-        next == null ? null : new FollowingMember(tails, next, membership, place(), rules));
+    if (next == null) {
+      subscriptions.end(
+          membership, WampUris.NO_SUCH_HISTORY, "the durable history of " + uri + " was removed");
+    } else {
+      membership.follow(
+          new FollowingMember(tails, next, membership, place(), rules, subscriptions));
+    }
   }
 }

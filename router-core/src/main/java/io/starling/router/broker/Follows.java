@@ -93,7 +93,8 @@ final class Follows {
             join(
                 subscriber,
                 request,
-                membership -> new FollowingMember(tails, tail, membership, place, rules));
+                membership ->
+                    new FollowingMember(tails, tail, membership, place, rules, subscriptions));
           }
         },
         refusal -> {

@@ -269,6 +269,15 @@ final class Subscriptions {
     return memberships.size();
   }
 
+  /** Revokes a membership, or closes the session if its client does not support revocations. */
+  void end(Membership membership, Uri reason, String text) {
+    Peer peer = membership.subscriber.peer;
+    revoke(membership, text);
+    if (!peer.has(Role.SUBSCRIBER, Feature.SUBSCRIPTION_REVOCATION)) {
+      peer.kill(reason, text);
+    }
+  }
+
   private void revoke(Membership membership, @Nullable String reason) {
     Subscriber subscriber = membership.subscriber;
     long id = membership.members.id;

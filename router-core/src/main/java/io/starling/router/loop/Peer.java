@@ -177,6 +177,9 @@ public abstract class Peer {
   /** Ends the session because its outbound queue passed a limit; on the home loop. */
   public abstract void overflow();
 
+  /** Ends the session with GOODBYE, if it has a client; on the home loop. */
+  public void kill(Uri reason, @Nullable String message) {}
+
   /**
    * Counts one more of something that this session is about to have, if it has limits; on the home
    * loop.

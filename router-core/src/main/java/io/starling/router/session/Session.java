@@ -556,7 +556,8 @@ public final class Session extends Peer {
   }
 
   /** Ends the session with GOODBYE because somebody wants it. */
-  void kill(Uri reason, @Nullable String message) {
+  @Override
+  public void kill(Uri reason, @Nullable String message) {
     connection.sayGoodbye(reason, message);
   }
 

@@ -435,9 +435,14 @@ class FollowScenarioTest extends ScenarioTest {
   }
 
   @Test
-  void withoutItsHistoryATopicGoesOnLive() {
+  void aSubscriberIsToldWhenItsHistoryIsRemoved() {
     play(
         """
+        B joins durable without subscription_revocation
+        B -> [32, 1, {'x_after': 'now'}, 'com.log']
+        B <- [33, 1, $log]
+        B -> [32, 2, {'x_after': 'now'}, 'com.other']
+        B <- [33, 2, $other]
         A joins durable
         A -> [32, 1, {'x_after': 'now'}, 'com.log']
         A <- [33, 1, $log]
@@ -446,8 +451,12 @@ class FollowScenarioTest extends ScenarioTest {
     for (int node = 0; node < scenario().cluster().nodes(); node++) {
       scenario().cluster().router(node).router().settingsChanged(REALM);
     }
+    play(
+        """
+        A <- [35, 0, {'subscription': $log, 'reason': 'the durable history of com.log was removed'}]
+        B <- [6, {...}, 'starling.error.no_such_history']
+        """);
     publish("P", 1, 1);
-    play("A <- [36, $log, $P1, {}, [1]]");
   }
 
   @Test
