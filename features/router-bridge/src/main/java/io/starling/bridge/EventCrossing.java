@@ -5,6 +5,7 @@ import io.starling.client.EventHandler;
 import io.starling.client.SubscribeRequest;
 import io.starling.client.Subscription;
 import io.starling.wamp.message.PublishOptions;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -19,6 +20,8 @@ final class EventCrossing implements Crossing, EventHandler {
 
   /** The deduplication id, by which a router recognises an event that was sent before. */
   private static final String ID = "x_id";
+
+  private static final List<String> ID_OPTIONS = List.of(ID, "_x_id", "transaction_hash");
 
   /** Such ids are never reused, so the router remembers them through an outage. */
   private static final String ID_PREFIX = "bridge:";
@@ -89,6 +92,11 @@ final class EventCrossing implements Crossing, EventHandler {
     } else if (progress == null) {
       if (mirror != null) {
         mirror.crossing(event);
+      }
+      for (String option : ID_OPTIONS) {
+        if (next.get(option) instanceof String id && id.startsWith(ID_PREFIX)) {
+          next.remove(option); // The receiver would take the publisher's id for the bridge's own.
+        }
       }
       outbox.add(new LiveEvent(way, event, options(event, next)));
     } else {

@@ -36,6 +36,14 @@ public final class NamedPublications {
   /** The prefix of the ids that bridges assign. A bridge never reuses an id. */
   private static final String BRIDGE_PREFIX = "bridge:";
 
+  private static final String VIA = "x_via";
+
+  /** The authmethod of the node's own sessions, such as the local end of a bridge. */
+  private static final String NODE_LOGIN = "starling";
+
+  /** Keeps the ids of such a session apart from the ids of a user with the same authid. */
+  private static final String NODE_SCOPE = "\0";
+
   /** More than a bridge sends in the seconds that another node goes back when it takes over. */
   private static final int BRIDGE_IDS_MAX = 100_000;
 
@@ -51,20 +59,24 @@ public final class NamedPublications {
   /**
    * Names a publication.
    *
-   * @param publisher the authid
+   * @param publisher the scope of the id, usually the authid
    * @param text chosen by the publisher
    */
   public record Name(String publisher, Uri topic, String text) {
 
     /**
-     * Returns the name that a publication has, or null. Those of anonymous clients have none: these
-     * cannot be told apart when they come again.
+     * Returns the name by which a publication is deduplicated, or null. Anonymous clients have no
+     * names, because they cannot be told apart.
      */
     public static @Nullable Name of(
         Principal publisher, Uri topic, Map<String, Object> attributes, RoutingSettings realm) {
-      return attributes.isEmpty() || publisher.authmethod().equals("anonymous")
-          ? null
-          : ofAuthid(publisher.authid(), topic, attributes, realm);
+      if (attributes.isEmpty() || publisher.authmethod().equals("anonymous")) {
+        return null;
+      }
+      String scope = publisher.authmethod().equals(NODE_LOGIN) ? NODE_SCOPE : "";
+      Name name = ofAuthid(scope + publisher.authid(), topic, attributes, realm);
+      // A bridge relays the ids of many publishers under one user, so only its own ids are unique.
+      return name == null || name.isOfBridge() || !attributes.containsKey(VIA) ? name : null;
     }
 
     /**
@@ -83,7 +95,7 @@ public final class NamedPublications {
         return null;
       }
       // Only a publication that crossed a bridge keeps the prefix, and with it the long lifetime.
-      boolean imitatesBridge = name.startsWith(BRIDGE_PREFIX) && !attributes.containsKey("x_via");
+      boolean imitatesBridge = name.startsWith(BRIDGE_PREFIX) && !attributes.containsKey(VIA);
       return new Name(
           authid,
           topic,

@@ -7,8 +7,12 @@ import io.starling.router.port.EventLimits;
 import io.starling.router.port.MemoryAccount;
 import io.starling.router.port.MemoryBudget;
 import io.starling.router.port.MemoryHolder;
+import io.starling.router.port.Principal;
+import io.starling.router.port.RoutingSettings;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -47,6 +51,19 @@ class NamedPublicationsTest {
     names.remove(name("plant", 1));
 
     assertThat(names.add(name("plant", 1), AGAIN, 0).id()).isEqualTo(AGAIN);
+  }
+
+  @Test
+  void aUserDoesNotShareIdsWithASessionOfTheNodeThatHasTheSameAuthid() {
+    Map<String, Object> options = Map.of("x_id", "bridge:1", "x_via", List.of(5L));
+    Principal user =
+        new Principal("gate", "all", "wampcra", "static", Map.of(), Principal.Rights.BRIDGE);
+    Principal bridge =
+        new Principal("gate", "all", "starling", "starling", Map.of(), Principal.Rights.BRIDGE);
+
+    assertThat(Name.of(user, TOPIC, options, RoutingSettings.LENIENT))
+        .isNotNull()
+        .isNotEqualTo(Name.of(bridge, TOPIC, options, RoutingSettings.LENIENT));
   }
 
   @ParameterizedTest
