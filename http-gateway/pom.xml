@@ -51,14 +51,11 @@
     <dependency>
       <groupId>io.starling</groupId>
       <artifactId>starling-client</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.starling</groupId>
       <artifactId>starling-transport-netty</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.github.ben-manes.caffeine</groupId>
-      <artifactId>caffeine</artifactId>
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>

@@ -7,13 +7,11 @@ module io.starling.gateway {
   requires transitive io.starling.router;
   requires transitive io.starling.transport;
   requires transitive io.starling.wamp;
-  requires com.github.benmanes.caffeine;
   requires io.netty.buffer;
   requires io.netty.codec;
   requires io.netty.codec.http;
   requires io.netty.common;
   requires io.netty.transport;
-  requires io.starling.client;
   requires io.starling.documents;
   requires transitive io.starling.administration;
   requires transitive io.starling.kit;
@@ -25,6 +23,6 @@ module io.starling.gateway {
   exports io.starling.gateway.api;
   exports io.starling.gateway.files;
   exports io.starling.gateway.http;
+  exports io.starling.gateway.forward;
   exports io.starling.gateway.oauth;
-  exports io.starling.gateway.session;
 }

@@ -14,9 +14,14 @@ module io.starling.kit {
   requires transitive io.netty.codec.http;
   requires io.netty.common;
   requires transitive io.netty.handler;
+  requires com.github.benmanes.caffeine;
+  requires io.netty.buffer;
+  requires io.netty.codec.http;
   requires org.slf4j;
 
   exports io.starling.kit;
   exports io.starling.kit.assignment;
   exports io.starling.kit.http;
+  exports io.starling.kit.endpoint;
+  exports io.starling.kit.session;
 }

@@ -2,9 +2,9 @@ package io.starling.distribution.node;
 
 import io.netty.channel.EventLoop;
 import io.starling.distribution.config.Configuration;
-import io.starling.gateway.session.ActingSession;
 import io.starling.kit.FeatureContext;
 import io.starling.kit.assignment.LiveNodes;
+import io.starling.kit.session.ActingSession;
 import io.starling.router.port.Origin;
 import io.starling.router.port.ValueMemory;
 import io.starling.security.authentication.LoginSecret;

@@ -2,11 +2,11 @@ package io.starling.agents;
 
 import io.starling.administration.AdminProcedure;
 import io.starling.agents.remote.ToolServers;
-import io.starling.gateway.session.Door;
 import io.starling.kit.Condition;
 import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
 import io.starling.kit.FeatureException;
+import io.starling.kit.session.Door;
 import io.starling.router.Router;
 import io.starling.router.port.Descriptions;
 import io.starling.router.port.Tracer;

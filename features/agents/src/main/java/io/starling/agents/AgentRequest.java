@@ -2,7 +2,7 @@ package io.starling.agents;
 
 import io.netty.handler.codec.http.HttpHeaders;
 import io.starling.agents.rpc.Reply;
-import io.starling.gateway.session.ActingSession;
+import io.starling.kit.session.ActingSession;
 import io.starling.router.port.ValueMemory;
 import io.starling.transport.http.HttpExchange;
 import io.starling.wamp.uri.Uri;

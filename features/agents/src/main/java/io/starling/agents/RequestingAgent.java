@@ -2,7 +2,7 @@ package io.starling.agents;
 
 import io.starling.agents.offer.Conversation;
 import io.starling.agents.rpc.RpcMessage;
-import io.starling.gateway.session.ActingSession;
+import io.starling.kit.session.ActingSession;
 import io.starling.wamp.message.TraceContext;
 import io.starling.wamp.uri.Uri;
 import java.util.Map;

@@ -2,7 +2,7 @@ package io.starling.gateway.admin;
 
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.starling.documents.json.Json;
-import io.starling.gateway.http.Answer;
+import io.starling.kit.endpoint.Answer;
 import io.starling.router.port.CallOutcome;
 import io.starling.transport.http.HttpExchange;
 import io.starling.transport.http.SentEvents;

@@ -4,7 +4,7 @@ import io.starling.administration.AdminProcedure;
 import io.starling.administration.Argument;
 import io.starling.administration.HttpPath;
 import io.starling.documents.json.Json;
-import io.starling.gateway.http.ApiError;
+import io.starling.kit.endpoint.ApiError;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.Iterator;

@@ -1,6 +1,6 @@
 package io.starling.gateway.api;
 
-import io.starling.gateway.http.ErrorStatus;
+import io.starling.kit.endpoint.ErrorStatus;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Map;

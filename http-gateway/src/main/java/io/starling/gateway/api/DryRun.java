@@ -7,7 +7,7 @@ import io.starling.documents.expression.ExpressionException;
 import io.starling.documents.json.Json;
 import io.starling.gateway.api.Endpoint.Action;
 import io.starling.gateway.api.Endpoint.Operation;
-import io.starling.gateway.http.ApiError;
+import io.starling.kit.endpoint.ApiError;
 import io.starling.router.port.CallOutcome;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

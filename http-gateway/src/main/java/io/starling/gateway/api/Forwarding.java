@@ -11,7 +11,7 @@ import io.starling.documents.expression.ExpressionException;
 import io.starling.gateway.api.Endpoint.Action;
 import io.starling.gateway.api.Endpoint.Operation;
 import io.starling.gateway.api.Endpoint.Reply;
-import io.starling.gateway.http.ApiError;
+import io.starling.kit.endpoint.ApiError;
 import io.starling.kit.http.NoAnswer;
 import io.starling.kit.http.Upstreams;
 import java.nio.charset.StandardCharsets;

@@ -2,10 +2,10 @@ package io.starling.gateway.api;
 
 import io.starling.gateway.files.FilesSettings;
 import io.starling.gateway.oauth.OAuthTokenSettings;
-import io.starling.gateway.session.ActingSession;
-import io.starling.gateway.session.Door;
-import io.starling.gateway.session.SessionPool;
 import io.starling.kit.FeatureContext;
+import io.starling.kit.session.ActingSession;
+import io.starling.kit.session.Door;
+import io.starling.kit.session.SessionPool;
 import io.starling.security.model.Cidr;
 import io.starling.settings.ByteSize;
 import io.starling.settings.Key;

@@ -2,8 +2,8 @@ package io.starling.gateway.api;
 
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.starling.gateway.api.Endpoint.Security;
-import io.starling.gateway.http.ApiError;
-import io.starling.gateway.session.Credential;
+import io.starling.kit.endpoint.ApiError;
+import io.starling.kit.session.Credential;
 import io.starling.router.port.Origin;
 import io.starling.transport.http.HttpExchange;
 import io.starling.wamp.uri.Uri;

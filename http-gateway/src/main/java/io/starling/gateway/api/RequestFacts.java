@@ -2,7 +2,7 @@ package io.starling.gateway.api;
 
 import io.netty.handler.codec.http.HttpHeaders;
 import io.starling.gateway.api.Endpoint.Action;
-import io.starling.gateway.session.ActingSession;
+import io.starling.kit.session.ActingSession;
 import io.starling.router.port.CallOutcome;
 import io.starling.transport.http.HttpExchange;
 import io.starling.wamp.uri.Uri;

@@ -1,6 +1,6 @@
 package io.starling.gateway.api;
 
-import io.starling.gateway.http.ErrorStatus;
+import io.starling.kit.endpoint.ErrorStatus;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;

@@ -2,7 +2,7 @@ package io.starling.gateway.api;
 
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
-import io.starling.gateway.http.ApiError;
+import io.starling.kit.endpoint.ApiError;
 import io.starling.transport.http.HttpExchange;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

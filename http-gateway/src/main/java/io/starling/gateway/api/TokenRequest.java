@@ -2,13 +2,13 @@ package io.starling.gateway.api;
 
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.starling.gateway.api.Endpoint.Action;
-import io.starling.gateway.http.Answer;
-import io.starling.gateway.http.ApiError;
-import io.starling.gateway.http.Body;
 import io.starling.gateway.oauth.OAuthException;
 import io.starling.gateway.oauth.TokenIssuer;
-import io.starling.gateway.session.Credential;
-import io.starling.gateway.session.SessionPool;
+import io.starling.kit.endpoint.Answer;
+import io.starling.kit.endpoint.ApiError;
+import io.starling.kit.endpoint.Body;
+import io.starling.kit.session.Credential;
+import io.starling.kit.session.SessionPool;
 import io.starling.router.port.Origin;
 import io.starling.router.port.ValueMemory;
 import io.starling.transport.http.HttpExchange;

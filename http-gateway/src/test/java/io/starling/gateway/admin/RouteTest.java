@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.starling.administration.AdminProcedure;
 import io.starling.administration.Argument;
-import io.starling.gateway.http.ApiError;
+import io.starling.kit.endpoint.ApiError;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -3,7 +3,7 @@ package io.starling.gateway.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.starling.gateway.http.ContentCodings;
+import io.starling.kit.endpoint.ContentCodings;
 import io.starling.router.port.ValueLimits;
 import io.starling.router.port.ValueMemory;
 import java.io.ByteArrayOutputStream;

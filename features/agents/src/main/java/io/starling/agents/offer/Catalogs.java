@@ -1,7 +1,7 @@
 package io.starling.agents.offer;
 
 import io.starling.agents.rpc.RpcException;
-import io.starling.gateway.session.ActingSession;
+import io.starling.kit.session.ActingSession;
 import io.starling.router.port.CallOutcome;
 import io.starling.wamp.message.CallOptions;
 import io.starling.wamp.message.Payload;

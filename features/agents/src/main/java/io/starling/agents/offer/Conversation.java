@@ -1,6 +1,6 @@
 package io.starling.agents.offer;
 
-import io.starling.gateway.session.ActingSession;
+import io.starling.kit.session.ActingSession;
 import io.starling.wamp.message.TraceContext;
 import io.starling.wamp.uri.Uri;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.starling.agents.remote;
 
-import io.starling.gateway.session.ServingSession;
+import io.starling.kit.session.ServingSession;
 import io.starling.router.port.Descriptions;
 import io.starling.wamp.message.InvocationPolicy;
 import io.starling.wamp.message.RegisterOptions;

@@ -1,7 +1,7 @@
 package io.starling.agents.remote;
 
 import io.starling.agents.rpc.RpcException;
-import io.starling.gateway.session.ServedCall;
+import io.starling.kit.session.ServedCall;
 import io.starling.router.port.CallOutcome;
 import io.starling.router.port.ValueMemory;
 import io.starling.wamp.message.WampUris;

@@ -1,7 +1,7 @@
 package io.starling.agents.remote;
 
 import io.starling.agents.rpc.RpcException;
-import io.starling.gateway.session.ServingSession;
+import io.starling.kit.session.ServingSession;
 import io.starling.wamp.retry.Backoff;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;

@@ -2,8 +2,8 @@ package io.starling.agents.remote;
 
 import io.netty.channel.EventLoop;
 import io.starling.agents.rpc.Versions;
-import io.starling.gateway.session.ActingSession;
-import io.starling.gateway.session.ServingSession;
+import io.starling.kit.session.ActingSession;
+import io.starling.kit.session.ServingSession;
 import io.starling.router.port.Origin;
 import io.starling.router.port.ValueMemory;
 import io.starling.wamp.uri.Uri;

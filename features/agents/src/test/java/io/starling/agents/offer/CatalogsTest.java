@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.starling.agents.rpc.RpcException;
-import io.starling.gateway.session.ActingSession;
-import io.starling.gateway.session.Credential;
-import io.starling.gateway.session.ServedCall;
-import io.starling.gateway.session.ServingSession;
-import io.starling.gateway.session.SessionPool;
+import io.starling.kit.session.ActingSession;
+import io.starling.kit.session.Credential;
+import io.starling.kit.session.ServedCall;
+import io.starling.kit.session.ServingSession;
+import io.starling.kit.session.SessionPool;
 import io.starling.router.Router;
 import io.starling.router.port.CallOutcome;
 import io.starling.router.port.Limits;

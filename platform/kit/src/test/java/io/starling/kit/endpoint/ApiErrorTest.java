@@ -1,4 +1,4 @@
-package io.starling.gateway.http;
+package io.starling.kit.endpoint;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;

@@ -1,9 +1,9 @@
-package io.starling.gateway.session;
+package io.starling.kit.session;
 
 import io.starling.client.session.ClientRoles;
 import io.starling.client.session.ClientSession;
 import io.starling.client.session.SessionObserver;
-import io.starling.gateway.session.ActingSession.Connector;
+import io.starling.kit.session.ActingSession.Connector;
 import io.starling.router.port.Origin;
 import io.starling.transport.LocalClient;
 import io.starling.wamp.message.Hello;

@@ -1,4 +1,4 @@
-package io.starling.gateway.http;
+package io.starling.kit.endpoint;
 
 import io.starling.transport.http.HttpExchange;
 import java.nio.ByteBuffer;

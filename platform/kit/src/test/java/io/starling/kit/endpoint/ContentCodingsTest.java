@@ -1,4 +1,4 @@
-package io.starling.gateway.http;
+package io.starling.kit.endpoint;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;

@@ -1,4 +1,4 @@
-package io.starling.gateway.session;
+package io.starling.kit.session;
 
 import io.starling.client.session.RequestListener;
 import io.starling.client.session.SessionEnd;

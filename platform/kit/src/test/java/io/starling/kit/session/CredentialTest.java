@@ -1,9 +1,9 @@
-package io.starling.gateway.session;
+package io.starling.kit.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.starling.gateway.http.ApiError;
+import io.starling.kit.endpoint.ApiError;
 import io.starling.wamp.uri.Uri;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;

@@ -1,6 +1,6 @@
-package io.starling.gateway.session;
+package io.starling.kit.session;
 
-import io.starling.gateway.http.ApiError;
+import io.starling.kit.endpoint.ApiError;
 
 /** A session has ended before it answered; the router may have carried the request out. */
 public final class SessionEnded extends ApiError {

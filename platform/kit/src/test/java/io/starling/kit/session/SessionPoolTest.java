@@ -1,11 +1,11 @@
-package io.starling.gateway.session;
+package io.starling.kit.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.starling.gateway.http.ApiError;
-import io.starling.gateway.session.ActingSession.Times;
+import io.starling.kit.endpoint.ApiError;
+import io.starling.kit.session.ActingSession.Times;
 import io.starling.router.Router;
 import io.starling.router.port.CallOutcome;
 import io.starling.router.port.Limits;

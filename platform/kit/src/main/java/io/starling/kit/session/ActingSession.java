@@ -1,4 +1,4 @@
-package io.starling.gateway.session;
+package io.starling.kit.session;
 
 import io.starling.client.session.ClientSession;
 import io.starling.client.session.InvocationListener;
@@ -6,7 +6,7 @@ import io.starling.client.session.OpenCall;
 import io.starling.client.session.OpenInvocation;
 import io.starling.client.session.SessionEnd;
 import io.starling.client.session.SessionObserver;
-import io.starling.gateway.http.ApiError;
+import io.starling.kit.endpoint.ApiError;
 import io.starling.router.port.CallOutcome;
 import io.starling.router.port.Origin;
 import io.starling.transport.LocalClient;

@@ -1,7 +1,7 @@
-package io.starling.gateway.session;
+package io.starling.kit.session;
 
 import io.starling.documents.json.Json;
-import io.starling.gateway.http.ApiError;
+import io.starling.kit.endpoint.ApiError;
 import io.starling.security.ticket.Tickets;
 import io.starling.transport.http.HttpExchange;
 import io.starling.wamp.auth.Cra;

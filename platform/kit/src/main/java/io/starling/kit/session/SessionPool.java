@@ -1,10 +1,10 @@
-package io.starling.gateway.session;
+package io.starling.kit.session;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import io.starling.gateway.http.ApiError;
-import io.starling.gateway.session.ActingSession.Connector;
-import io.starling.gateway.session.ActingSession.Times;
+import io.starling.kit.endpoint.ApiError;
+import io.starling.kit.session.ActingSession.Connector;
+import io.starling.kit.session.ActingSession.Times;
 import io.starling.router.port.Origin;
 import io.starling.security.authentication.FairPool;
 import io.starling.wamp.uri.Uri;

@@ -1,4 +1,4 @@
-package io.starling.gateway.http;
+package io.starling.kit.endpoint;
 
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;

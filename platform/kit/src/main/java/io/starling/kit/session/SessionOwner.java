@@ -1,4 +1,4 @@
-package io.starling.gateway.session;
+package io.starling.kit.session;
 
 import java.util.concurrent.CompletableFuture;
 

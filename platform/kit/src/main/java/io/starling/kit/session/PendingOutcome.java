@@ -1,9 +1,9 @@
-package io.starling.gateway.session;
+package io.starling.kit.session;
 
 import io.starling.client.session.CallListener;
 import io.starling.client.session.RequestListener;
 import io.starling.client.session.SessionEnd;
-import io.starling.gateway.http.ApiError;
+import io.starling.kit.endpoint.ApiError;
 import io.starling.router.port.CallOutcome;
 import io.starling.wamp.message.Error;
 import io.starling.wamp.message.Payload;

@@ -1,6 +1,6 @@
-package io.starling.gateway.session;
+package io.starling.kit.session;
 
-import io.starling.gateway.http.ApiError;
+import io.starling.kit.endpoint.ApiError;
 import io.starling.router.port.ValueMemory;
 import io.starling.transport.http.HttpExchange;
 
