@@ -13,8 +13,8 @@ tests:
       - {series: 'starling_alarm{instance="a", name="memory_short", subject="a"}', values: '_ _ 1 1 stale _'}
       - {series: 'starling_clock_jumps_total{instance="b"}', values: '0 0 0 1 1 1'}
       - {series: 'starling_alarm{instance="a", name="kafka_away", subject="default"}', values: '_ 1 1 1 1 1 1 1'}
-      - {series: 'starling_kafka_dropped{instance="a", rules="shop"}', values: '0 0 0 0 0 9'}
-      - {series: 'starling_kafka_refused{instance="a", rules="shop"}', values: '0 0 0 0 0 0'}
+      - {series: 'starling_kafka_dropped_total{instance="a", rules="shop"}', values: '0 0 0 0 0 9'}
+      - {series: 'starling_kafka_refused_total{instance="a", rules="shop"}', values: '0 0 0 0 0 0'}
     alert_rule_test:
       - {eval_time: 1m, alertname: StarlingMemoryShort, exp_alerts: []}
       - eval_time: 2m

@@ -222,11 +222,11 @@ groups:
         labels: {severity: warning}
         annotations: {summary: "{{ $labels.instance }} cannot reach Kafka by kafka.clients.{{ $labels.subject }}: events wait on disk"}
       - alert: StarlingKafkaEventsLost
-        expr: sum by (instance, rules) (increase(starling_kafka_dropped[5m]) + increase(starling_kafka_refused[5m])) > 0
+        expr: sum by (instance, rules) (increase(starling_kafka_dropped_total[5m]) + increase(starling_kafka_refused_total[5m])) > 0
         labels: {severity: critical}
         annotations: {summary: "The spool of {{ $labels.instance }} is full: it drops or refuses events for the rules {{ $labels.rules }}"}
       - alert: StarlingKafkaErrors
-        expr: sum by (instance, rules) (increase(starling_kafka_send_errors[5m]) + increase(starling_kafka_unreadable[5m])) > 0
+        expr: sum by (instance, rules) (increase(starling_kafka_send_errors_total[5m]) + increase(starling_kafka_unreadable_total[5m])) > 0
         labels: {severity: warning}
         annotations: {summary: "Events or records do not fit the rules {{ $labels.rules }} of {{ $labels.instance }}: starling kafka status tells why"}
       - alert: StarlingKafkaLag

@@ -21,4 +21,5 @@ module io.starling.events {
 
   exports io.starling.events;
   exports io.starling.events.consumer;
+  exports io.starling.events.provider;
 }

@@ -9,13 +9,13 @@ module io.starling.telemetry {
   requires transitive io.starling.administration;
   requires transitive io.starling.kit;
   requires transitive io.starling.router;
+  requires transitive io.starling.settings;
   requires transitive io.starling.wamp;
   requires io.opentelemetry.api;
   requires io.opentelemetry.context;
   requires io.opentelemetry.exporter.otlp;
   requires io.opentelemetry.sdk.common;
   requires io.opentelemetry.sdk.trace;
-  requires io.starling.settings;
   requires java.logging;
   requires org.slf4j;
 

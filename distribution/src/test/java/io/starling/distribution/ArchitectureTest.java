@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,7 +34,9 @@ class ArchitectureTest {
   private static final String CLI = "io.starling.cli..";
   private static final String DISTRIBUTION = "io.starling.distribution..";
 
-  /** What each module may import of ours. The distribution is not listed: it may import all. */
+  /**
+   * What each platform module may import. The distribution may import all; the rest are features.
+   */
   private static final Map<String, Set<String>> MAY_IMPORT =
       new TreeMap<>(
           Map.ofEntries(
@@ -60,71 +63,6 @@ class ArchitectureTest {
                       "transport",
                       "administration",
                       "client")),
-              entry(
-                  "gateway",
-                  Set.of(
-                      "settings",
-                      "wamp",
-                      "documents",
-                      "router",
-                      "administration",
-                      "kit",
-                      "security",
-                      "transport",
-                      "store",
-                      "client")),
-              entry(
-                  "agents",
-                  Set.of(
-                      "settings",
-                      "wamp",
-                      "documents",
-                      "router",
-                      "administration",
-                      "kit",
-                      "security",
-                      "transport",
-                      "gateway")),
-              entry(
-                  "events",
-                  Set.of(
-                      "settings",
-                      "wamp",
-                      "documents",
-                      "router",
-                      "store",
-                      "administration",
-                      "kit",
-                      "security",
-                      "cluster")),
-              entry(
-                  "kafka.feature",
-                  Set.of(
-                      "settings", "wamp", "router", "administration", "kit", "security", "store")),
-              entry(
-                  "kafka",
-                  Set.of(
-                      "settings",
-                      "wamp",
-                      "documents",
-                      "router",
-                      "administration",
-                      "kit",
-                      "security",
-                      "store")),
-              entry(
-                  "bridge",
-                  Set.of(
-                      "settings",
-                      "wamp",
-                      "documents",
-                      "router",
-                      "administration",
-                      "kit",
-                      "security",
-                      "transport",
-                      "client")),
-              entry("telemetry", Set.of("settings", "wamp", "router", "administration", "kit")),
               entry(
                   "cli",
                   Set.of("settings", "wamp", "documents", "store", "administration", "client")),
@@ -165,6 +103,38 @@ class ArchitectureTest {
                     .and(resideOutsideOfPackages(allowed)))
             .because(
                 "imports point inwards, so that the inner modules can be read and tested alone"));
+  }
+
+  /** Every top-level package that is neither platform nor distribution, so none is forgotten. */
+  static Set<String> features() {
+    Set<String> features = new TreeSet<>();
+    classes.forEach(type -> features.add(type.getName().split("\\.", -1)[2]));
+    features.removeAll(MAY_IMPORT.keySet());
+    features.remove("distribution");
+    return features;
+  }
+
+  @ParameterizedTest
+  @MethodSource("features")
+  void noFeatureImportsAnother(String feature) {
+    String[] forbidden =
+        Stream.concat(features().stream(), Stream.of("distribution", "testkit"))
+            .filter(other -> !other.equals(feature))
+            .map(ArchitectureTest::packagesOf)
+            .toArray(String[]::new);
+    check(
+        noClasses()
+            .that()
+            .resideInAPackage(packagesOf(feature))
+            .should()
+            .dependOnClassesThat(resideInAnyPackage(forbidden))
+            .because("what two features need belongs in the kit"));
+  }
+
+  @Test
+  void onlyAClassLoaderOfItsOwnReachesTheLibraryCodeOfAFeature() {
+    checkUsedOnlyIn("io.starling..library..", "io.starling..library..");
+    checkUsedOnlyIn("io.opentelemetry..", "io.starling.telemetry.library..");
   }
 
   /** The compiler sees to it in the other modules, which have descriptors. */
@@ -320,7 +290,8 @@ class ArchitectureTest {
 
   @Test
   void onlyCommandsKnowPicocli() {
-    checkUsedOnlyIn("picocli..", CLI, "io.starling.distribution.cli..");
+    checkUsedOnlyIn("picocli..", "io.starling..cli..");
+    checkUsedOnlyIn(CLI, "io.starling..cli..", DISTRIBUTION);
   }
 
   @Test

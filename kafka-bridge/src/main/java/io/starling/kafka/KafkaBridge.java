@@ -2,6 +2,7 @@ package io.starling.kafka;
 
 import io.starling.kafka.call.Calls;
 import io.starling.kafka.feature.BrokerBridge;
+import io.starling.kafka.feature.KafkaMetrics;
 import io.starling.kafka.in.Reader;
 import io.starling.kafka.link.Connection;
 import io.starling.kafka.link.Traffic;
@@ -23,7 +24,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -275,7 +275,7 @@ final class KafkaBridge implements BrokerBridge {
             id -> {
               Traffic counted = trafficOf(id);
               for (Traffic.Count count : Traffic.Count.values()) {
-                measures.add(measure(count.name(), Map.of("rules", id), counted.get(count)));
+                measures.add(count.metric().of(counted.get(count), id));
               }
             });
     Map<String, Long> lags = new HashMap<>();
@@ -283,21 +283,15 @@ final class KafkaBridge implements BrokerBridge {
     rules
         .all()
         .keySet()
-        .forEach(id -> measures.add(measure("OPEN_CALLS", Map.of("rules", id), calls.open(id))));
-    lags.forEach((id, lag) -> measures.add(measure("LAG", Map.of("rules", id), lag)));
+        .forEach(id -> measures.add(KafkaMetrics.OPEN_CALLS.of(calls.open(id), id)));
+    lags.forEach((id, lag) -> measures.add(KafkaMetrics.LAG.of(lag, id)));
     connections.forEach(
         (name, connection) -> {
-          Map<String, String> tags = Map.of("connection", name);
-          measures.add(measure("RETRIES", tags, connection.retries()));
-          measures.add(measure("WAITING_BYTES", tags, writers.waitingBytes(name)));
-          measures.add(measure("SPOOL_BYTES", tags, writers.spoolBytes(name)));
+          measures.add(KafkaMetrics.RETRIES.of(connection.retries(), name));
+          measures.add(KafkaMetrics.WAITING_BYTES.of(writers.waitingBytes(name), name));
+          measures.add(KafkaMetrics.SPOOL_BYTES.of(writers.spoolBytes(name), name));
         });
     return measures;
-  }
-
-  private static Measure measure(String name, Map<String, String> tags, Number value) {
-    return new Measure(
-        "starling.kafka." + name.toLowerCase(Locale.ROOT).replace('_', '.'), tags, value);
   }
 
   @Override

@@ -15,7 +15,7 @@ import java.lang.annotation.Target;
  * them, and check only what they cannot work with.
  */
 @Retention(RetentionPolicy.RUNTIME)
-@Target({ElementType.RECORD_COMPONENT, ElementType.FIELD})
+@Target({ElementType.RECORD_COMPONENT, ElementType.FIELD, ElementType.TYPE})
 public @interface Key {
 
   /** Returns what the key means, one or two sentences; they become a row of the reference page. */
@@ -56,8 +56,8 @@ public @interface Key {
 
   /**
    * Whether the keys of the component stand beside those of its record, and not below a key of
-   * their own. The component is a record, or a map from the constants of an enum, each of which is
-   * a key.
+   * their own. The component is a record, or a map with one key for each constant of an enum or for
+   * each {@link SectionProvider}.
    */
   boolean inline() default false;
 }

@@ -4,6 +4,7 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,21 @@ import org.jspecify.annotations.Nullable;
  */
 public record KeySpec(
     String name, Type type, Key key, @Nullable Object fallback, boolean isSection) {
+
+  /** Providers are loaded once, so that two configurations have the same map keys. */
+  private static final ClassValue<Map<Object, KeySpec>> PROVIDED =
+      new ClassValue<>() {
+        @Override
+        @SuppressWarnings("unchecked") // A class literal has no type arguments.
+        protected Map<Object, KeySpec> computeValue(Class<?> service) {
+          Map<Object, KeySpec> specs = new LinkedHashMap<>();
+          for (SectionProvider<?> each :
+              SectionProvider.load((Class<SectionProvider<?>>) service)) {
+            specs.put(each, of(each.name(), each.settings(), each.key()));
+          }
+          return Collections.unmodifiableMap(specs);
+        }
+      };
 
   /** Makes what a key says of a value. */
   static KeySpec of(String name, Type type, Key key) {
@@ -57,7 +73,7 @@ public record KeySpec(
   }
 
   /** Returns the keys that stand beside this one in its place; itself when it is not inline. */
-  List<KeySpec> written() {
+  public List<KeySpec> written() {
     if (!key.inline()) {
       return List.of(this);
     }
@@ -68,9 +84,12 @@ public record KeySpec(
         : List.copyOf(constants().values());
   }
 
-  /** Returns the keys of an inline map by the constants that they stand for. */
+  /** Returns the keys of an inline map by the constants or providers that they stand for. */
   public Map<Object, KeySpec> constants() {
-    return ofConstants((Class<?>) ((ParameterizedType) type).getActualTypeArguments()[0]);
+    Type keys = ((ParameterizedType) type).getActualTypeArguments()[0];
+    return keys instanceof ParameterizedType service
+        ? PROVIDED.get((Class<?>) service.getRawType())
+        : ofConstants((Class<?>) keys);
   }
 
   /** Returns the keys that the constants of an enum are. */

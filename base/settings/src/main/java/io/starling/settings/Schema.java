@@ -87,8 +87,7 @@ public record Schema<T extends Record>(
     if (spec.key().inline() && !spec.isSection()) {
       Map<Object, Object> fallbacks = new LinkedHashMap<>();
       spec.constants()
-          .forEach(
-              (constant, key) -> fallbacks.put(constant, Objects.requireNonNull(key.fallback())));
+          .forEach((constant, key) -> fallbacks.put(constant, Objects.requireNonNull(absent(key))));
       return fallbacks;
     }
     return spec.isSection()

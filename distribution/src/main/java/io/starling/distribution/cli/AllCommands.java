@@ -3,8 +3,12 @@ package io.starling.distribution.cli;
 import io.starling.cli.CommandSet;
 import io.starling.distribution.node.NodeException;
 import io.starling.kit.FeatureException;
+import io.starling.kit.FeatureProvider;
+import io.starling.settings.SectionProvider;
+import java.util.ArrayList;
+import java.util.List;
 
-/** Adds the commands of this package to those of the module {@code cli}. */
+/** Adds the commands of this package and of the features to those of the module {@code cli}. */
 public final class AllCommands {
   /** Every subcommand of {@code starling}. */
   public static final CommandSet SET =
@@ -13,9 +17,18 @@ public final class AllCommands {
           .insertBefore("call", HealthCommand.class, ConfigCommand.class)
           .insertBefore("tool", ApiCommand.class)
           .insertBefore("session", KafkaCommand.class, BridgeCommand.class)
+          .insertBefore("session", ofFeatures())
           .insertBefore("bench", BackupCommand.class)
           .reporting(NodeException.class)
           .reporting(FeatureException.class);
 
   private AllCommands() {}
+
+  private static Class<?>[] ofFeatures() {
+    List<Class<?>> commands = new ArrayList<>();
+    for (FeatureProvider<?> provider : SectionProvider.load(FeatureProvider.class)) {
+      commands.addAll(provider.commands());
+    }
+    return commands.toArray(Class<?>[]::new);
+  }
 }

@@ -1,6 +1,5 @@
 package io.starling.distribution.cli;
 
-import io.starling.bridge.BridgeFeature;
 import io.starling.cli.AdminOptions;
 import io.starling.cli.CommandFailure;
 import io.starling.cli.ExitCode;
@@ -79,7 +78,10 @@ final class ConfigCommand implements Runnable {
       }
       loaded.warnings().forEach(warning -> terminal.complain("warning: " + warning));
       CertificateCheck.require(loaded);
-      BridgeFeature.checkFiles(loaded.configuration().features().bridges())
+      loaded
+          .configuration()
+          .features()
+          .check()
           .forEach(warning -> terminal.complain("warning: " + warning));
       terminal.print(file + ": ok");
       return ExitCode.DONE;

@@ -1,52 +1,52 @@
 package io.starling.distribution.feature;
 
-import io.starling.agents.AgentFeature;
-import io.starling.agents.AgentSettings;
-import io.starling.bridge.BridgeFeature;
-import io.starling.bridge.BridgeSettings;
-import io.starling.events.EventFeature;
-import io.starling.events.EventSettings;
-import io.starling.events.consumer.ConsumerFeature;
-import io.starling.events.consumer.ConsumerSettings;
-import io.starling.gateway.api.GatewayFeature;
-import io.starling.gateway.api.GatewaySettings;
-import io.starling.kafka.feature.KafkaFeature;
-import io.starling.kafka.feature.KafkaSettings;
 import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
-import io.starling.security.model.Cidr;
+import io.starling.kit.FeatureProvider;
 import io.starling.settings.Key;
-import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 
-/** The features of a node: the section of each, and how the feature is made of it. */
+/** The configuration sections of all installed features. */
 public record FeatureSettings(
-    @Key(doc = "Durable events.") EventSettings events,
-    @Key(doc = "Durable consumers.") ConsumerSettings consumers,
-    @Key(doc = "The HTTP API gateway.") GatewaySettings gateway,
-    @Key(doc = "AI agents (MCP).") AgentSettings agents,
-    @Key(doc = "The Kafka bridge.") KafkaSettings kafka,
-    @Key(doc = "Bridges to other clusters.") BridgeSettings bridges,
-    @Key(doc = "Trace export.") TelemetrySettings telemetry) {
+    @Key(inline = true, doc = "One section for each feature.")
+        Map<FeatureProvider<?>, Record> sections) {
 
-  /**
-   * Makes the features, in the order in which they start.
-   *
-   * @param taken paths that listeners serve themselves
-   * @param reachable networks besides those of the configuration that the gateway may forward to
-   * @throws io.starling.kit.FeatureException when one cannot be made
-   */
-  public List<Feature> open(FeatureContext node, Collection<String> taken, List<Cidr> reachable) {
-    Feature traces = telemetry.open(node);
-    GatewaySettings reaching = gateway.withReachable(reachable);
-    ConsumerFeature readers = new ConsumerFeature(consumers, node);
-    return List.of(
-        traces,
-        new EventFeature(events, node, readers::places),
-        readers,
-        new GatewayFeature(reaching, node, taken, traces.tracer()),
-        new AgentFeature(agents, node, reaching.door(node), traces.tracer()),
-        new KafkaFeature(kafka, node, traces.tracer(), KafkaLibrary::provider),
-        new BridgeFeature(bridges, node));
+  /** Returns the providers in start order. */
+  public List<FeatureProvider<?>> providers() {
+    return sections.keySet().stream().sorted(Comparator.comparing(FeatureProvider::stage)).toList();
+  }
+
+  /** Returns the section of the given type. */
+  public <S extends Record> S of(Class<S> type) {
+    return sections.values().stream()
+        .filter(type::isInstance)
+        .map(type::cast)
+        .findAny()
+        .orElseThrow();
+  }
+
+  /** Opens a feature with its section. */
+  public <S extends Record> Feature open(FeatureProvider<S> provider, FeatureContext node) {
+    return provider.open(of(provider.settings()), node);
+  }
+
+  /** Runs {@link FeatureProvider#check} for all features, and returns the warnings. */
+  public List<String> check() {
+    return providers().stream().flatMap(provider -> check(provider).stream()).toList();
+  }
+
+  private <S extends Record> List<String> check(FeatureProvider<S> provider) {
+    return provider.check(of(provider.settings()));
+  }
+
+  /** Returns the HTTP paths that features reserve. */
+  public List<String> paths() {
+    return providers().stream().flatMap(provider -> paths(provider).stream()).toList();
+  }
+
+  private <S extends Record> List<String> paths(FeatureProvider<S> provider) {
+    return provider.paths(of(provider.settings()));
   }
 }

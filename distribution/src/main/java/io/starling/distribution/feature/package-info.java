@@ -1,10 +1,4 @@
-/**
- * The features of a node. Start here: {@link io.starling.distribution.feature.FeatureSettings} has
- * them all, and a new one plugs in there.
- *
- * <p>Each feature's module declares its settings. The exception is trace export, whose module is
- * loaded only when it is configured.
- */
+/** The settings of the features that {@link java.util.ServiceLoader} finds. */
 @NullMarked
 package io.starling.distribution.feature;
 

@@ -56,7 +56,7 @@ final class CallMetrics {
             return;
           }
           if (isNamed(realm)) {
-            add(series, escaped(realm.text()), numbers);
+            add(series, Exposition.escaped(realm.text()), numbers);
           } else {
             addToOthers(realm, numbers);
           }
@@ -64,7 +64,7 @@ final class CallMetrics {
     add(series, OTHERS, others);
     StringBuilder text = new StringBuilder();
     if (!series.isEmpty()) {
-      text.append("# TYPE ").append(NAME).append(" histogram\n");
+      text.append(Exposition.header(NAME, "histogram", "Duration of calls."));
     }
     series.forEach((labels, numbers) -> append(text, labels, numbers));
     return text.toString();
@@ -118,10 +118,6 @@ final class CallMetrics {
           }
         });
     unnamed.put(realm, numbers);
-  }
-
-  private static String escaped(String text) {
-    return text.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n");
   }
 
   private static void append(StringBuilder text, String labels, long[] numbers) {

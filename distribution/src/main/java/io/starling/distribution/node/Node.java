@@ -37,6 +37,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -120,8 +121,10 @@ public final class Node {
             logins.origin(),
             values,
             data.path(),
-            version);
-    this.features = Wiring.features(effective, context);
+            version,
+            effective.developmentMode(),
+            new HashMap<>());
+    this.features = context.openFeatures();
     administration.procedures().with(features.procedures());
     administration.procedures().explain(features.protectedProcedures());
     administration.procedures().consult(features::historyReaders, features::durableLosses);

@@ -1,11 +1,17 @@
 package io.starling.distribution.node;
 
 import io.netty.channel.EventLoop;
+import io.starling.administration.HistoryReader;
 import io.starling.distribution.config.Configuration;
+import io.starling.gateway.api.GatewaySettings;
+import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
+import io.starling.kit.FeatureProvider;
 import io.starling.kit.assignment.LiveNodes;
 import io.starling.kit.session.ActingSession;
+import io.starling.kit.session.Door;
 import io.starling.router.port.Origin;
+import io.starling.router.port.Tracer;
 import io.starling.router.port.ValueMemory;
 import io.starling.security.authentication.LoginSecret;
 import io.starling.security.directory.SecurityDirectory;
@@ -17,6 +23,7 @@ import io.starling.store.log.JournalKeys;
 import io.starling.transport.LocalClient;
 import io.starling.wamp.uri.Uri;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -32,6 +39,7 @@ import java.util.function.Supplier;
  * @param values the memory for what is in requests and answers
  * @param data the folder for what the node keeps on disk
  * @param version of this software
+ * @param opened the features that are open so far, changed only by {@link #openFeatures}
  */
 record NodeContext(
     Configuration configuration,
@@ -42,8 +50,51 @@ record NodeContext(
     Origin origin,
     ValueMemory values,
     Path data,
-    String version)
+    String version,
+    boolean isDevelopment,
+    Map<FeatureProvider<?>, Feature> opened)
     implements FeatureContext {
+
+  /** Opens all features, and returns them as one. */
+  Feature openFeatures() {
+    return new Features(configuration.features().providers().stream().map(this::open).toList());
+  }
+
+  private Feature open(FeatureProvider<?> provider) {
+    Feature feature = opened.get(provider);
+    if (feature == null) {
+      feature = configuration.features().open(provider, this);
+      opened.put(provider, feature);
+    }
+    return feature;
+  }
+
+  @Override
+  public Feature feature(Class<? extends FeatureProvider<?>> provider) {
+    List<FeatureProvider<?>> all = configuration.features().providers();
+    return open(all.stream().filter(provider::isInstance).findAny().orElseThrow());
+  }
+
+  @Override
+  public Tracer tracer() {
+    return new Features(List.copyOf(opened.values())).tracer();
+  }
+
+  @Override
+  public List<HistoryReader> historyReaders(Uri realm) {
+    return new Features(List.copyOf(opened.values())).historyReaders(realm);
+  }
+
+  /** The gateway's limits on users and logins apply to every HTTP endpoint. */
+  @Override
+  public Door newDoor() {
+    return configuration.features().of(GatewaySettings.class).door(this);
+  }
+
+  @Override
+  public List<String> reservedPaths() {
+    return Wiring.reservedPaths(configuration);
+  }
 
   @Override
   public String name() {

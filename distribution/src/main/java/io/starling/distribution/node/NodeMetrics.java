@@ -67,7 +67,7 @@ final class NodeMetrics {
   private final MultiGauge alarming;
   private @Nullable Alarms alarms;
   private @Nullable BudgetMetrics budget;
-  private @Nullable FeatureMetrics features;
+  private Feature features = new Feature() {};
 
   /**
    * Makes the metrics.
@@ -285,15 +285,12 @@ final class NodeMetrics {
 
   /** Tells what features measure as well. */
   NodeMetrics with(Feature all) {
-    features = new FeatureMetrics(all, registry);
+    features = all;
     return this;
   }
 
   /** Writes all metrics in the text format of Prometheus. */
   synchronized String write() {
-    if (features != null) {
-      features.update();
-    }
     if (budget != null) {
       budget.update();
     }
@@ -330,7 +327,7 @@ final class NodeMetrics {
     detachedBytes.register(kept, true);
     Map<Uri, List<CallTimes>> times = new HashMap<>();
     router.forEachCallTimes(times::put);
-    return registry.scrape() + calls.write(times);
+    return registry.scrape() + Exposition.write(features.measures()) + calls.write(times);
   }
 
   private static MultiGauge.Row<?> row(Alarm alarm) {

@@ -7,13 +7,10 @@ import io.starling.distribution.config.LimitSettings;
 import io.starling.distribution.config.ListenerSettings;
 import io.starling.distribution.config.ListenerTls;
 import io.starling.distribution.config.SecuritySettings;
-import io.starling.kit.Feature;
-import io.starling.kit.FeatureContext;
 import io.starling.router.port.Limits;
 import io.starling.router.port.Quota;
 import io.starling.router.port.Quotas;
 import io.starling.security.directory.SecurityDirectory;
-import io.starling.security.model.Cidr;
 import io.starling.security.oauth.Issuers;
 import io.starling.security.ticket.Tickets;
 import io.starling.security.token.RealmKeys;
@@ -65,18 +62,8 @@ final class Wiring {
     }
   }
 
-  /** Returns the features of a node, which reach this machine in development mode. */
-  static Feature features(EffectiveConfiguration effective, FeatureContext node) {
-    Configuration configuration = effective.configuration();
-    List<Cidr> reachable =
-        effective.developmentMode()
-            ? List.of(Cidr.parse("127.0.0.0/8"), Cidr.parse("::1"))
-            : List.of();
-    return new Features(configuration.features().open(node, takenPaths(configuration), reachable));
-  }
-
-  /** Returns the paths that HTTP listeners serve themselves. */
-  private static List<String> takenPaths(Configuration configuration) {
+  /** Returns the paths that HTTP listeners and features reserve. */
+  static List<String> reservedPaths(Configuration configuration) {
     List<String> taken = new ArrayList<>();
     for (ListenerSettings listener : configuration.listeners().values()) {
       if (listener.enabled() && listener.type() == ListenerSettings.Type.HTTP) {
@@ -89,7 +76,7 @@ final class Wiring {
         }
       }
     }
-    taken.add(configuration.features().agents().path());
+    taken.addAll(configuration.features().paths());
     taken.removeIf(String::isEmpty);
     return taken;
   }

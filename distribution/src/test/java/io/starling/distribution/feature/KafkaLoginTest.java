@@ -171,7 +171,7 @@ class KafkaLoginTest {
                     .formatted(broker.address(listener), directory.resolve("password"), settings))
             .configuration()
             .features()
-            .kafka();
+            .of(KafkaSettings.class);
     assertThat(kafka.toString()).doesNotContain("quoted");
     assertThat(kafka.connections().toString()).doesNotContain("quoted");
     try (BrokerBridge bridge =

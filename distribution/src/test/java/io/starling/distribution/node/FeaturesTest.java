@@ -7,6 +7,7 @@ import io.starling.distribution.config.ConfigurationSources;
 import io.starling.distribution.config.Configurations;
 import io.starling.kit.Condition;
 import io.starling.kit.Feature;
+import io.starling.kit.Metrics;
 import io.starling.router.port.Services;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -34,7 +35,7 @@ class FeaturesTest {
 
     assertThat(features.services()).isSameAs(Services.NONE);
     assertThat(features.conditions()).extracting(Condition::name).containsExactly("a");
-    assertThat(features.measures()).containsExactly(new Feature.Measure("a", Map.of(), 1));
+    assertThat(features.measures()).extracting(Feature.Measure::name).containsExactly("test.a");
   }
 
   @Test
@@ -72,7 +73,7 @@ class FeaturesTest {
 
     @Override
     public List<Measure> measures() {
-      return List.of(new Measure(name, Map.of(), 1));
+      return List.of(new Metrics("test").gauge(name, "One.").of(1));
     }
 
     @Override

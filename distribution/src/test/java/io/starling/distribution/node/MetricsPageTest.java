@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.starling.cluster.port.ClusterCounter;
 import io.starling.cluster.port.ClusterCounters;
 import io.starling.distribution.config.Configurations;
+import io.starling.distribution.feature.FeatureSettings;
+import io.starling.kit.FeatureProvider;
+import io.starling.kit.Metric;
 import io.starling.router.Router;
 import io.starling.router.port.Limits;
 import io.starling.router.port.Ports;
@@ -15,6 +18,7 @@ import io.starling.security.authentication.AuthenticationSettings;
 import io.starling.security.authentication.LoginSecret;
 import io.starling.security.authentication.RealmAuthenticator;
 import io.starling.security.directory.SecurityDirectory;
+import io.starling.settings.Schema;
 import io.starling.transport.metrics.TransportCounters;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
@@ -66,53 +70,7 @@ class MetricsPageTest {
         new TreeSet<>(
             List.of(
                 "starling_alarm name, subject",
-                "starling_events_deleted_late realm",
-                "starling_events_queued_bytes",
-                "starling_consumer_done realm",
-                "starling_consumer_failed realm",
-                "starling_consumer_dead_letters realm",
-                "starling_consumer_missed realm, cause",
-                "starling_consumer_skipped realm",
                 "starling_call_seconds realm, outcome, part",
-                "starling_bridge_up bridge, realm",
-                "starling_bridge_events bridge, realm, direction",
-                "starling_bridge_events_lost bridge, realm, direction",
-                "starling_bridge_losses bridge, realm, direction, cause",
-                "starling_bridge_dead_letters bridge, realm, direction",
-                "starling_bridge_calls bridge, realm, direction",
-                "starling_kafka_sent rules",
-                "starling_kafka_sent_bytes rules",
-                "starling_kafka_sent_millis rules",
-                "starling_kafka_send_errors rules",
-                "starling_kafka_spooled rules",
-                "starling_kafka_dropped rules",
-                "starling_kafka_spool_bytes connection",
-                "starling_kafka_refused rules",
-                "starling_kafka_received rules",
-                "starling_kafka_received_bytes rules",
-                "starling_kafka_unreadable rules",
-                "starling_kafka_held_up rules",
-                "starling_kafka_lag rules",
-                "starling_kafka_calls rules",
-                "starling_kafka_call_timeouts rules",
-                "starling_kafka_late_replies rules",
-                "starling_kafka_open_calls rules",
-                "starling_kafka_retries connection",
-                "starling_kafka_waiting_bytes connection",
-                "starling_gateway_answers_too_long",
-                "starling_gateway_requests api, path, status",
-                "starling_gateway_seconds api, path",
-                "starling_agents_requests method",
-                "starling_agents_errors method",
-                "starling_agents_limits_reached limit",
-                "starling_agents_sessions",
-                "starling_agents_kept_bytes",
-                "starling_agents_listening",
-                "starling_agents_server_up server",
-                "starling_agents_server_tools server",
-                "starling_agents_server_calls server",
-                "starling_agents_server_errors server",
-                "starling_telemetry_spans outcome",
                 "starling_memory_budget_used_bytes realm, holder",
                 "starling_memory_budget_waiting realm, holder",
                 "starling_registrations realm",
@@ -123,6 +81,11 @@ class MetricsPageTest {
                 "starling_history_bytes realm",
                 "starling_sessions_detached realm",
                 "starling_sessions_detached_bytes realm"));
+    for (FeatureProvider<?> provider : Schema.defaults(FeatureSettings.class).providers()) {
+      for (Metric metric : provider.metrics().all()) {
+        series.add((metric.exportedName() + " " + String.join(", ", metric.labels())).strip());
+      }
+    }
     lines()
         .forEach(
             line -> {

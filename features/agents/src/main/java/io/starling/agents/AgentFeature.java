@@ -6,6 +6,8 @@ import io.starling.kit.Condition;
 import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
 import io.starling.kit.FeatureException;
+import io.starling.kit.Metric;
+import io.starling.kit.Metrics;
 import io.starling.kit.session.Door;
 import io.starling.router.Router;
 import io.starling.router.port.Descriptions;
@@ -21,6 +23,38 @@ import org.jspecify.annotations.Nullable;
 
 /** What AI agents are served, and the servers whose tools are procedures. */
 public final class AgentFeature implements Feature {
+
+  static final Metrics METRICS = new Metrics("starling.agents");
+
+  private static final Metric SESSIONS =
+      METRICS.gauge(
+          "sessions", "Sessions of agents that use an MCP version older than 2026-07-28.");
+  private static final Metric LISTENING =
+      METRICS.gauge("listening", "Open streams that notify agents of changes.");
+  private static final Metric KEPT_BYTES =
+      METRICS.gauge(
+          "kept.bytes",
+          "Bytes of events buffered for agents that reconnect to a stream (agents.kept-size).");
+  private static final Metric REQUESTS =
+      METRICS.counterWithAlias("requests", "Requests from AI agents.", "method");
+  private static final Metric ERRORS =
+      METRICS.counterWithAlias(
+          "errors", "Agent requests that failed with a protocol error.", "method");
+  private static final Metric LIMITS_REACHED =
+      METRICS.counterWithAlias(
+          "limits.reached", "Times that an agent limit, such as check_size, was reached.", "limit");
+  private static final Metric SERVER_UP =
+      METRICS.gauge(
+          "server.up", "1 if the MCP server's tools can be called, otherwise 0.", "server");
+  private static final Metric SERVER_TOOLS =
+      METRICS.gauge(
+          "server.tools", "The server's tools that are registered as procedures.", "server");
+  private static final Metric SERVER_CALLS =
+      METRICS.counterWithAlias(
+          "server.calls", "Calls to the server's tools from this node.", "server");
+  private static final Metric SERVER_ERRORS =
+      METRICS.counterWithAlias(
+          "server.errors", "Calls to the server's tools that failed.", "server");
 
   private final Door door;
   private final WrittenDescriptions descriptions;
@@ -100,24 +134,19 @@ public final class AgentFeature implements Feature {
   @Override
   public List<Measure> measures() {
     List<Measure> all = new ArrayList<>();
-    all.add(new Measure("starling.agents.sessions", Map.of(), endpoint.sessions()));
-    all.add(new Measure("starling.agents.listening", Map.of(), endpoint.listening()));
-    all.add(new Measure("starling.agents.kept.bytes", Map.of(), endpoint.keptBytes()));
-    add(all, "starling.agents.requests", "method", endpoint.traffic().requests());
-    add(all, "starling.agents.errors", "method", endpoint.traffic().errors());
-    add(all, "starling.agents.limits.reached", "limit", endpoint.traffic().limits());
+    all.add(SESSIONS.of(endpoint.sessions()));
+    all.add(LISTENING.of(endpoint.listening()));
+    all.add(KEPT_BYTES.of(endpoint.keptBytes()));
+    endpoint.traffic().requests().forEach((method, count) -> all.add(REQUESTS.of(count, method)));
+    endpoint.traffic().errors().forEach((method, count) -> all.add(ERRORS.of(count, method)));
+    endpoint.traffic().limits().forEach((limit, count) -> all.add(LIMITS_REACHED.of(count, limit)));
     for (ToolServers.State state : servers.states()) {
-      Map<String, String> tags = Map.of("server", state.server());
-      all.add(new Measure("starling.agents.server.up", tags, state.problem() == null ? 1 : 0));
-      all.add(new Measure("starling.agents.server.tools", tags, state.tools()));
-      all.add(new Measure("starling.agents.server.calls", tags, state.calls()));
-      all.add(new Measure("starling.agents.server.errors", tags, state.errors()));
+      all.add(SERVER_UP.of(state.problem() == null ? 1 : 0, state.server()));
+      all.add(SERVER_TOOLS.of(state.tools(), state.server()));
+      all.add(SERVER_CALLS.of(state.calls(), state.server()));
+      all.add(SERVER_ERRORS.of(state.errors(), state.server()));
     }
     return all;
-  }
-
-  private static void add(List<Measure> all, String name, String label, Map<String, Long> numbers) {
-    numbers.forEach((each, number) -> all.add(new Measure(name, Map.of(label, each), number)));
   }
 
   @Override

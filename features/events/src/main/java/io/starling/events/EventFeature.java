@@ -6,6 +6,8 @@ import io.starling.kit.Condition;
 import io.starling.kit.Condition.Severity;
 import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
+import io.starling.kit.Metric;
+import io.starling.kit.Metrics;
 import io.starling.router.Router;
 import io.starling.router.history.api.HistoryStorage;
 import io.starling.router.history.api.Place;
@@ -29,6 +31,17 @@ import java.util.stream.Stream;
  * {@code events}.
  */
 public final class EventFeature implements Feature {
+
+  /** The metrics of this feature. */
+  public static final Metrics METRICS = new Metrics("starling.events");
+
+  private static final Metric QUEUED_BYTES =
+      METRICS.gauge("queued.bytes", "Bytes of durable events waiting to be written to disk.");
+  private static final Metric DELETED_LATE =
+      METRICS.counter(
+          "deleted.late",
+          "Events that this node acknowledged after their history was deleted, and then deleted.",
+          "realm");
 
   private static final String FOLDER = "events";
 
@@ -144,8 +157,9 @@ public final class EventFeature implements Feature {
 
   @Override
   public List<Measure> measures() {
-    List<Measure> all = new ArrayList<>(late.measures());
-    all.add(new Measure("starling.events.queued.bytes", Map.of(), storage.queued()));
+    List<Measure> all = new ArrayList<>();
+    late.byRealm().forEach((realm, events) -> all.add(DELETED_LATE.of(events, realm)));
+    all.add(QUEUED_BYTES.of(storage.queued()));
     return all;
   }
 

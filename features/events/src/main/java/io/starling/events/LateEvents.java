@@ -2,7 +2,6 @@ package io.starling.events;
 
 import io.starling.administration.DurableLoss;
 import io.starling.events.EventStorage.Name;
-import io.starling.kit.Feature.Measure;
 import io.starling.security.token.SecretStore;
 import io.starling.security.token.SecretStore.Entry;
 import io.starling.wamp.uri.MatchPolicy;
@@ -105,7 +104,7 @@ final class LateEvents {
   }
 
   /** Returns this node's totals for each realm. */
-  List<Measure> measures() {
+  Map<String, Long> byRealm() {
     Map<String, Long> byRealm = new TreeMap<>();
     counts.forEach(
         (source, count) -> {
@@ -113,12 +112,7 @@ final class LateEvents {
             byRealm.merge(source.history.realm().text(), count.events, Long::sum);
           }
         });
-    return byRealm.entrySet().stream()
-        .map(
-            sum ->
-                new Measure(
-                    "starling.events.deleted.late", Map.of("realm", sum.getKey()), sum.getValue()))
-        .toList();
+    return byRealm;
   }
 
   /** Returns the totals of all nodes. */

@@ -8,6 +8,8 @@ import io.starling.kit.Condition;
 import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
 import io.starling.kit.FeatureException;
+import io.starling.kit.Metric;
+import io.starling.kit.Metrics;
 import io.starling.router.Router;
 import io.starling.settings.ConfigException;
 import io.starling.settings.FileTrouble;
@@ -18,7 +20,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,6 +28,40 @@ import org.slf4j.LoggerFactory;
 public final class BridgeFeature implements Feature {
 
   private static final Logger LOG = LoggerFactory.getLogger(BridgeFeature.class);
+
+  static final Metrics METRICS = new Metrics("starling.bridge");
+
+  private static final Metric UP =
+      METRICS.gauge(
+          "up", "1 if a bridge that this node owns is open, otherwise 0.", "bridge", "realm");
+  private static final Metric EVENTS =
+      METRICS.counterWithAlias(
+          "events", "Events forwarded by the bridge.", "bridge", "realm", "direction");
+  private static final Metric EVENTS_LOST =
+      METRICS.counterWithAlias(
+          "events.lost",
+          "Events that did not cross, for any cause.",
+          "bridge",
+          "realm",
+          "direction");
+  private static final Metric LOSSES =
+      METRICS.counter(
+          "losses",
+          "Events that did not cross, by cause.",
+          "bridge",
+          "realm",
+          "direction",
+          "cause");
+  private static final Metric DEAD_LETTERS =
+      METRICS.counter(
+          "dead.letters",
+          "Durable events that the bridge published to a dead-letter topic.",
+          "bridge",
+          "realm",
+          "direction");
+  private static final Metric CALLS =
+      METRICS.counterWithAlias(
+          "calls", "Calls forwarded by the bridge.", "bridge", "realm", "direction");
 
   private final BridgeSettings settings;
   private final FeatureContext node;
@@ -108,30 +143,25 @@ public final class BridgeFeature implements Feature {
         .forEach(
             (name, spans) -> {
               for (Span span : spans) {
-                Map<String, String> tags = Map.of("bridge", name, "realm", span.realm());
                 boolean isOpen = span.state().kind() == SpanState.Kind.OPEN;
-                all.add(new Measure("starling.bridge.up", tags, isOpen ? 1 : 0));
-                add(all, tags, "out", span.ledger().out());
-                add(all, tags, "in", span.ledger().in());
+                all.add(UP.of(isOpen ? 1 : 0, name, span.realm()));
+                add(all, span.ledger().out(), name, span.realm(), "out");
+                add(all, span.ledger().in(), name, span.realm(), "in");
               }
             });
     return all;
   }
 
   private static void add(
-      List<Measure> all, Map<String, String> span, String direction, Traffic traffic) {
-    Map<String, String> tags = new TreeMap<>(span);
-    tags.put("direction", direction);
-    all.add(new Measure("starling.bridge.events", tags, traffic.events()));
-    all.add(new Measure("starling.bridge.events.lost", tags, traffic.lost()));
-    all.add(new Measure("starling.bridge.calls", tags, traffic.calls()));
-    all.add(new Measure("starling.bridge.dead.letters", tags, traffic.deadLetters()));
+      List<Measure> all, Traffic traffic, String bridge, String realm, String direction) {
+    all.add(EVENTS.of(traffic.events(), bridge, realm, direction));
+    all.add(EVENTS_LOST.of(traffic.lost(), bridge, realm, direction));
+    all.add(CALLS.of(traffic.calls(), bridge, realm, direction));
+    all.add(DEAD_LETTERS.of(traffic.deadLetters(), bridge, realm, direction));
     Map<String, Long> lost = traffic.lostByCause();
     for (LossCause cause : LossCause.values()) {
-      Map<String, String> withCause = new TreeMap<>(tags);
-      withCause.put("cause", cause.label());
-      all.add(
-          new Measure("starling.bridge.losses", withCause, lost.getOrDefault(cause.label(), 0L)));
+      long events = lost.getOrDefault(cause.label(), 0L);
+      all.add(LOSSES.of(events, bridge, realm, direction, cause.label()));
     }
   }
 

@@ -4,11 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.starling.kit.Feature;
-import io.starling.kit.TraceExport.Collector;
 import io.starling.router.port.Span;
 import io.starling.router.port.Span.Kind;
 import io.starling.settings.Secret;
 import io.starling.telemetry.TestCollector.Received;
+import io.starling.telemetry.TraceExport.Collector;
+import io.starling.telemetry.library.OtlpExport;
 import io.starling.wamp.message.TraceContext;
 import java.io.IOException;
 import java.time.Duration;

@@ -10,6 +10,8 @@ import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
 import io.starling.kit.FeatureException;
 import io.starling.kit.http.PublicAddresses;
+import io.starling.kit.Metric;
+import io.starling.kit.Metrics;
 import io.starling.kit.session.Door;
 import io.starling.router.Router;
 import io.starling.router.port.Tracer;
@@ -32,6 +34,20 @@ import org.slf4j.LoggerFactory;
 public final class GatewayFeature implements Feature {
 
   private static final Logger LOG = LoggerFactory.getLogger(GatewayFeature.class);
+
+  static final Metrics METRICS = new Metrics("starling.gateway");
+
+  private static final Metric REQUESTS =
+      METRICS.counterWithAlias(
+          "requests", "Requests to a gateway API path.", "api", "path", "status");
+  private static final Metric SECONDS =
+      METRICS.counterWithAlias(
+          "seconds", "Total time spent on requests to the path.", "api", "path");
+  private static final Metric ANSWERS_TOO_LONG =
+      METRICS.counterWithAlias(
+          "answers.too.long",
+          "Upstream responses that an API had to read and that exceeded"
+              + " gateway.forward.answer-size.");
 
   private final GatewaySettings settings;
   private final Uri masterRealm;
@@ -120,16 +136,11 @@ public final class GatewayFeature implements Feature {
   @Override
   public List<Measure> measures() {
     List<Measure> all = new ArrayList<>();
-    all.add(new Measure("starling.gateway.answers.too.long", Map.of(), gateway.answersTooLong()));
+    all.add(ANSWERS_TOO_LONG.of(gateway.answersTooLong()));
     for (Traffic.Row row : gateway.traffic().rows()) {
-      Map<String, String> tags = Map.of("api", row.api(), "path", row.path());
-      all.add(new Measure("starling.gateway.seconds", tags, row.seconds()));
+      all.add(SECONDS.of(row.seconds(), row.api(), row.path()));
       for (int status = 2; status < row.byClass().size(); status++) {
-        all.add(
-            new Measure(
-                "starling.gateway.requests",
-                Map.of("api", row.api(), "path", row.path(), "status", status + "xx"),
-                row.byClass().get(status)));
+        all.add(REQUESTS.of(row.byClass().get(status), row.api(), row.path(), status + "xx"));
       }
     }
     return all;

@@ -4,6 +4,7 @@ import io.netty.channel.EventLoop;
 import io.starling.administration.AdminAct;
 import io.starling.administration.AdminContext;
 import io.starling.administration.AdminProcedures;
+import io.starling.administration.HistoryReader;
 import io.starling.administration.Uploads;
 import io.starling.administration.bootstrap.DeclaredRealms;
 import io.starling.client.ClientConfig;
@@ -15,6 +16,8 @@ import io.starling.gateway.api.GatewayFeature;
 import io.starling.gateway.api.GatewaySettings;
 import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
+import io.starling.kit.FeatureProvider;
+import io.starling.kit.session.Door;
 import io.starling.router.Router;
 import io.starling.router.port.CallOutcome;
 import io.starling.router.port.Counter;
@@ -50,6 +53,7 @@ import io.starling.security.ticket.Tickets;
 import io.starling.security.token.RealmKeys;
 import io.starling.security.token.SecretStore;
 import io.starling.security.token.TokenVerifier;
+import io.starling.settings.Schema;
 import io.starling.store.Store;
 import io.starling.store.StoreSettings;
 import io.starling.store.disk.SimulatedDisk;
@@ -507,6 +511,36 @@ public final class SmallNode implements FeatureContext, AutoCloseable {
   @Override
   public int messageSize() {
     return MESSAGE_SIZE;
+  }
+
+  @Override
+  public Tracer tracer() {
+    return Tracer.NONE;
+  }
+
+  @Override
+  public Door newDoor() {
+    return Schema.defaults(GatewaySettings.class).door(this);
+  }
+
+  @Override
+  public List<String> reservedPaths() {
+    return List.of();
+  }
+
+  @Override
+  public List<HistoryReader> historyReaders(Uri realm) {
+    return feature.historyReaders(realm);
+  }
+
+  @Override
+  public boolean isDevelopment() {
+    return false;
+  }
+
+  @Override
+  public Feature feature(Class<? extends FeatureProvider<?>> provider) {
+    throw new IllegalArgumentException("a small node has only one feature");
   }
 
   @Override

@@ -1,5 +1,7 @@
 package io.starling.kafka.link;
 
+import io.starling.kafka.feature.KafkaMetrics;
+import io.starling.kit.Metric;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
@@ -12,36 +14,34 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Traffic {
 
-  /** What is counted. */
+  /** What is counted; the metric's help text describes each count. */
+  @SuppressWarnings("ImmutableEnumChecker") // A metric copies its labels.
   public enum Count {
-    /** Records that Kafka has confirmed. */
-    SENT,
-    /** The bytes of their values. */
-    SENT_BYTES,
-    /** The milliseconds from the publication to Kafka's confirmation, summed up. */
-    SENT_MILLIS,
-    /** Events that Kafka refused, or of which no record could be made. */
-    SEND_ERRORS,
-    /** Events that had to wait on disk. */
-    SPOOLED,
-    /** Events that a full spool has lost. */
-    DROPPED,
-    /** Publications that were refused because too many waited. */
-    REFUSED,
-    /** Records that were routed as events. */
-    RECEIVED,
-    /** The bytes of their values. */
-    RECEIVED_BYTES,
-    /** Records that make no event. */
-    UNREADABLE,
-    /** Calls that were asked over Kafka. */
-    CALLS,
-    /** Those without a reply in time. */
-    CALL_TIMEOUTS,
-    /** Replies to calls that had ended. */
-    LATE_REPLIES,
-    /** Times that records had to wait for a busy router. */
-    HELD_UP
+    SENT(KafkaMetrics.SENT),
+    SENT_BYTES(KafkaMetrics.SENT_BYTES),
+    SENT_MILLIS(KafkaMetrics.SENT_MILLIS),
+    SEND_ERRORS(KafkaMetrics.SEND_ERRORS),
+    SPOOLED(KafkaMetrics.SPOOLED),
+    DROPPED(KafkaMetrics.DROPPED),
+    REFUSED(KafkaMetrics.REFUSED),
+    RECEIVED(KafkaMetrics.RECEIVED),
+    RECEIVED_BYTES(KafkaMetrics.RECEIVED_BYTES),
+    UNREADABLE(KafkaMetrics.UNREADABLE),
+    CALLS(KafkaMetrics.CALLS),
+    CALL_TIMEOUTS(KafkaMetrics.CALL_TIMEOUTS),
+    LATE_REPLIES(KafkaMetrics.LATE_REPLIES),
+    HELD_UP(KafkaMetrics.HELD_UP);
+
+    private final Metric metric;
+
+    Count(Metric metric) {
+      this.metric = metric;
+    }
+
+    /** Returns the metric that exports the count. */
+    public Metric metric() {
+      return metric;
+    }
   }
 
   private final Map<Count, LongAdder> counts = new EnumMap<>(Count.class);

@@ -36,12 +36,17 @@ import java.util.Map;
 public interface Feature extends AutoCloseable {
 
   /**
-   * Something that is measured.
+   * The current value of one time series; see {@link Metric#of}.
    *
-   * @param name with dots, such as {@code starling.kafka.sent.bytes}
-   * @param tags of the measure
+   * @param tags the label values by label name
    */
-  record Measure(String name, Map<String, String> tags, Number value) {}
+  record Measure(Metric metric, Map<String, String> tags, Number value) {
+
+    /** Returns the metric's name, with dots. */
+    public String name() {
+      return metric.name();
+    }
+  }
 
   /** Returns what takes publications to another system. */
   default Outlet outlet() {
@@ -103,7 +108,7 @@ public interface Feature extends AutoCloseable {
   /** Starts, when the realms are there and before clients can connect. */
   default void start(Router router) {}
 
-  /** Returns what is measured now. */
+  /** Returns the current values of the {@linkplain FeatureProvider#metrics declared metrics}. */
   default List<Measure> measures() {
     return List.of();
   }

@@ -1,9 +1,12 @@
 package io.starling.kit;
 
 import io.netty.channel.EventLoop;
+import io.starling.administration.HistoryReader;
 import io.starling.kit.assignment.LiveNodes;
+import io.starling.kit.session.Door;
 import io.starling.router.port.MemoryBudget;
 import io.starling.router.port.Origin;
+import io.starling.router.port.Tracer;
 import io.starling.router.port.ValueMemory;
 import io.starling.security.authentication.LoginSecret;
 import io.starling.security.directory.SecurityDirectory;
@@ -14,6 +17,7 @@ import io.starling.store.log.JournalKeys;
 import io.starling.transport.LocalClient;
 import io.starling.wamp.uri.Uri;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -85,6 +89,24 @@ public interface FeatureContext {
 
   /** Returns the longest message, in bytes. */
   int messageSize();
+
+  /** Returns the tracer that records spans. It records nothing if trace export is off. */
+  Tracer tracer();
+
+  /** Creates a session pool for HTTP requests that act for users. Each endpoint needs its own. */
+  Door newDoor();
+
+  /** Returns the HTTP paths that listeners and features reserve, with all below them. */
+  List<String> reservedPaths();
+
+  /** Returns whether the node runs in development mode. */
+  boolean isDevelopment();
+
+  /** Returns the readers of a realm's durable histories in all features, once they have started. */
+  List<HistoryReader> historyReaders(Uri realm);
+
+  /** Returns another feature of the caller's module. Call it only while the caller is opened. */
+  Feature feature(Class<? extends FeatureProvider<?>> provider);
 
   /** Returns the version of this software. */
   String version();

@@ -15,14 +15,7 @@ final class DashedKey {
    * dots; null when there is none.
    */
   static @Nullable KeyPath in(Schema<?> schema, String name) {
-    for (KeySpec spec : schema.keys()) {
-      if (spec.key().inline() && spec.type() instanceof Class<?> section) {
-        KeyPath beside = in(Schema.of(section.asSubclass(Record.class)), name);
-        if (beside != null) {
-          return beside;
-        }
-        continue;
-      }
+    for (KeySpec spec : schema.keys().stream().flatMap(key -> key.written().stream()).toList()) {
       Type value = spec.type();
       KeyPath path = KeyPath.ROOT.child(spec.name());
       if (name.equals(spec.name()) && !spec.isSection()) {

@@ -1,6 +1,8 @@
 package io.starling.events.consumer;
 
 import io.starling.kit.Feature.Measure;
+import io.starling.kit.Metric;
+import io.starling.kit.Metrics;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +16,24 @@ import java.util.concurrent.atomic.LongAdder;
  * <p>Threads: safe for all.
  */
 final class Traffic {
+
+  static final Metrics METRICS = new Metrics("starling.consumer");
+
+  private static final Metric DONE =
+      METRICS.counterWithAlias("done", "Events processed by durable consumers.", "realm");
+  private static final Metric FAILED =
+      METRICS.counterWithAlias(
+          "failed", "Deliveries to workers that failed and were, or will be, retried.", "realm");
+  private static final Metric DEAD_LETTERS =
+      METRICS.counterWithAlias("dead.letters", "Events published to a dead_letter topic.", "realm");
+  private static final Metric MISSED =
+      METRICS.counterWithAlias("missed", "Events that consumers have lost.", "realm", "cause");
+  private static final Metric SKIPPED =
+      METRICS.counter(
+          "skipped",
+          "Events that consumers skipped because the publisher's receiver lists exclude the"
+              + " consumer's creator.",
+          "realm");
 
   private final LongAdder done = new LongAdder();
   private final LongAdder failed = new LongAdder();
@@ -43,19 +63,12 @@ final class Traffic {
   }
 
   List<Measure> measures(Uri realm) {
-    Map<String, String> tags = Map.of("realm", realm.text());
     List<Measure> measures = new ArrayList<>();
-    measures.add(new Measure("starling.consumer.done", tags, done.sum()));
-    measures.add(new Measure("starling.consumer.failed", tags, failed.sum()));
-    measures.add(new Measure("starling.consumer.dead.letters", tags, givenUp.sum()));
-    measures.add(new Measure("starling.consumer.skipped", tags, skipped.sum()));
-    missed.forEach(
-        (cause, events) ->
-            measures.add(
-                new Measure(
-                    "starling.consumer.missed",
-                    Map.of("realm", realm.text(), "cause", cause),
-                    events.sum())));
+    measures.add(DONE.of(done.sum(), realm.text()));
+    measures.add(FAILED.of(failed.sum(), realm.text()));
+    measures.add(DEAD_LETTERS.of(givenUp.sum(), realm.text()));
+    measures.add(SKIPPED.of(skipped.sum(), realm.text()));
+    missed.forEach((cause, events) -> measures.add(MISSED.of(events.sum(), realm.text(), cause)));
     return measures;
   }
 }

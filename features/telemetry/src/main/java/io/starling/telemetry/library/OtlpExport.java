@@ -1,7 +1,7 @@
-package io.starling.telemetry;
+package io.starling.telemetry.library;
 
 import io.starling.kit.Feature;
-import io.starling.kit.TraceExport;
+import io.starling.telemetry.TraceExport;
 
 /** Sends traces by OTLP; the node finds it when it is configured. */
 public final class OtlpExport implements TraceExport {

@@ -1,8 +1,5 @@
-package io.starling.distribution.feature;
+package io.starling.telemetry;
 
-import io.starling.kit.Feature;
-import io.starling.kit.FeatureContext;
-import io.starling.kit.TraceExport;
 import io.starling.settings.ConfigException;
 import io.starling.settings.Key;
 import io.starling.settings.Secret;
@@ -28,31 +25,11 @@ public record TelemetrySettings(
                     + " new trace. An existing trace keeps its own sampling decision.")
         double sample) {
 
-  private static final String PATH = "/v1/traces";
-
   /** Refuses what is no address. */
   public TelemetrySettings {
     headers = Map.copyOf(headers);
     if (otlp != null && !otlp.matches("https?://[^/\\s?#]+(/[^\\s?#]*)?")) {
       throw ConfigException.of("otlp", "has to be an address such as http://127.0.0.1:4318");
     }
-  }
-
-  /**
-   * Makes the feature, which does nothing without a collector.
-   *
-   * @throws io.starling.kit.FeatureException when it is not installed
-   */
-  Feature open(FeatureContext node) {
-    return otlp == null
-        ? new Feature() {}
-        : FeatureLibrary.load("telemetry", TraceExport.class, "telemetry.otlp")
-            .open(
-                new TraceExport.Collector(
-                    otlp.replaceAll("/$", "") + PATH,
-                    headers,
-                    sample,
-                    node.name(),
-                    node.version()));
   }
 }

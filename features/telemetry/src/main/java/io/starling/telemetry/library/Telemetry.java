@@ -1,4 +1,4 @@
-package io.starling.telemetry;
+package io.starling.telemetry.library;
 
 import io.opentelemetry.api.trace.SpanContext;
 import io.opentelemetry.api.trace.SpanKind;
@@ -12,9 +12,10 @@ import io.opentelemetry.sdk.trace.IdGenerator;
 import io.opentelemetry.sdk.trace.SdkTracerProvider;
 import io.starling.kit.Condition;
 import io.starling.kit.Feature;
-import io.starling.kit.TraceExport.Collector;
 import io.starling.router.port.Span;
 import io.starling.router.port.Tracer;
+import io.starling.telemetry.TelemetryProvider;
+import io.starling.telemetry.TraceExport.Collector;
 import io.starling.wamp.message.TraceContext;
 import java.util.List;
 import java.util.Map;
@@ -121,8 +122,8 @@ final class Telemetry implements Feature, Tracer {
   @Override
   public List<Measure> measures() {
     return List.of(
-        new Measure("starling.telemetry.spans", Map.of("outcome", "sent"), outbox.sent()),
-        new Measure("starling.telemetry.spans", Map.of("outcome", "lost"), outbox.lost()));
+        TelemetryProvider.SPANS.of(outbox.sent(), "sent"),
+        TelemetryProvider.SPANS.of(outbox.lost(), "lost"));
   }
 
   @Override

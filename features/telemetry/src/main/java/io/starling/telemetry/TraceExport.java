@@ -1,5 +1,6 @@
-package io.starling.kit;
+package io.starling.telemetry;
 
+import io.starling.kit.Feature;
 import io.starling.settings.Secret;
 import java.util.Map;
 

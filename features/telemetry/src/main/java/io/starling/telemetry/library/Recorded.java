@@ -1,4 +1,4 @@
-package io.starling.telemetry;
+package io.starling.telemetry.library;
 
 import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.api.trace.SpanContext;

@@ -1,4 +1,4 @@
-package io.starling.telemetry;
+package io.starling.telemetry.library;
 
 import io.opentelemetry.context.Context;
 import io.opentelemetry.sdk.common.CompletableResultCode;

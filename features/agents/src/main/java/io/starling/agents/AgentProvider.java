@@ -1,0 +1,36 @@
+package io.starling.agents;
+
+import io.starling.kit.Feature;
+import io.starling.kit.FeatureContext;
+import io.starling.kit.FeatureProvider;
+import io.starling.kit.Metrics;
+import io.starling.settings.Key;
+import java.util.List;
+
+/** Declares the MCP endpoint for AI agents, and the external tool servers. */
+@Key(name = "agents", doc = "AI agents (MCP).")
+public final class AgentProvider implements FeatureProvider<AgentSettings> {
+
+  /** Called by {@link java.util.ServiceLoader}. */
+  public AgentProvider() {}
+
+  @Override
+  public Class<AgentSettings> settings() {
+    return AgentSettings.class;
+  }
+
+  @Override
+  public Feature open(AgentSettings settings, FeatureContext node) {
+    return new AgentFeature(settings, node, node.newDoor(), node.tracer());
+  }
+
+  @Override
+  public List<String> paths(AgentSettings settings) {
+    return settings.path().isEmpty() ? List.of() : List.of(settings.path());
+  }
+
+  @Override
+  public Metrics metrics() {
+    return AgentFeature.METRICS;
+  }
+}

@@ -1,0 +1,69 @@
+package io.starling.kafka.feature;
+
+import io.starling.kit.Metric;
+import io.starling.kit.Metrics;
+
+/** The metrics of the Kafka bridge. The label {@code rules} is the id of a rule set. */
+public final class KafkaMetrics {
+
+  static final Metrics ALL = new Metrics("starling.kafka");
+
+  public static final Metric SENT =
+      ALL.counterWithAlias("sent", "Records that Kafka has acknowledged.", "rules");
+  public static final Metric SENT_BYTES =
+      ALL.counterWithAlias(
+          "sent.bytes", "Total size of the acknowledged records' values.", "rules");
+  public static final Metric SENT_MILLIS =
+      ALL.counterWithAlias(
+          "sent.millis",
+          "Total time from publication to acknowledgement, in milliseconds.",
+          "rules");
+  public static final Metric SEND_ERRORS =
+      ALL.counterWithAlias(
+          "send.errors",
+          "Events that Kafka refused, or that lack a value that the rule needs.",
+          "rules");
+  public static final Metric SPOOLED =
+      ALL.counterWithAlias("spooled", "Events that were spooled to disk.", "rules");
+  public static final Metric DROPPED =
+      ALL.counterWithAlias("dropped", "Events dropped because the spool was full.", "rules");
+  public static final Metric REFUSED =
+      ALL.counterWithAlias(
+          "refused", "Publications and calls refused because too many were waiting.", "rules");
+  public static final Metric RECEIVED =
+      ALL.counterWithAlias("received", "Kafka records published as events.", "rules");
+  public static final Metric RECEIVED_BYTES =
+      ALL.counterWithAlias(
+          "received.bytes", "Total size of the received records' values.", "rules");
+  public static final Metric UNREADABLE =
+      ALL.counterWithAlias(
+          "unreadable", "Records that could not be converted to an event.", "rules");
+  public static final Metric CALLS =
+      ALL.counterWithAlias("calls", "Calls sent over Kafka.", "rules");
+  public static final Metric CALL_TIMEOUTS =
+      ALL.counterWithAlias("call.timeouts", "Calls over Kafka that timed out.", "rules");
+  public static final Metric LATE_REPLIES =
+      ALL.counterWithAlias(
+          "late.replies",
+          "Replies that arrived after their call had ended, including duplicates.",
+          "rules");
+  public static final Metric HELD_UP =
+      ALL.counterWithAlias(
+          "held.up",
+          "Times that a partition was paused because of slow subscribers or a busy router.",
+          "rules");
+  public static final Metric OPEN_CALLS =
+      ALL.gauge("open.calls", "Calls waiting for a reply.", "rules");
+  public static final Metric LAG =
+      ALL.gauge("lag", "Unread records in the partitions assigned to this node.", "rules");
+  public static final Metric RETRIES =
+      ALL.counterWithAlias(
+          "retries", "Records resent because Kafka did not acknowledge them.", "connection");
+  public static final Metric WAITING_BYTES =
+      ALL.gauge(
+          "waiting.bytes", "Memory used by events waiting to be sent to Kafka.", "connection");
+  public static final Metric SPOOL_BYTES =
+      ALL.gauge("spool.bytes", "Disk space used by events waiting for Kafka.", "connection");
+
+  private KafkaMetrics() {}
+}

@@ -1,0 +1,36 @@
+package io.starling.bridge;
+
+import io.starling.kit.Feature;
+import io.starling.kit.FeatureContext;
+import io.starling.kit.FeatureProvider;
+import io.starling.kit.Metrics;
+import io.starling.settings.Key;
+import java.util.List;
+
+/** Declares bridges to other clusters. */
+@Key(name = "bridges", doc = "Bridges to other clusters.")
+public final class BridgeProvider implements FeatureProvider<BridgeSettings> {
+
+  /** Called by {@link java.util.ServiceLoader}. */
+  public BridgeProvider() {}
+
+  @Override
+  public Class<BridgeSettings> settings() {
+    return BridgeSettings.class;
+  }
+
+  @Override
+  public Feature open(BridgeSettings settings, FeatureContext node) {
+    return new BridgeFeature(settings, node);
+  }
+
+  @Override
+  public List<String> check(BridgeSettings settings) {
+    return BridgeFeature.checkFiles(settings);
+  }
+
+  @Override
+  public Metrics metrics() {
+    return BridgeFeature.METRICS;
+  }
+}

@@ -1,0 +1,74 @@
+package io.starling.kit;
+
+import io.starling.settings.SectionProvider;
+import java.util.List;
+
+/**
+ * Declares a feature. A node finds all providers with {@link java.util.ServiceLoader}, so a feature
+ * lists its provider in {@code META-INF/services/io.starling.kit.FeatureProvider}.
+ *
+ * <pre>
+ * &#64;Key(name = "mail", doc = "Sends events by mail.")
+ * public final class MailProvider implements FeatureProvider&lt;MailSettings&gt; {
+ *   public Class&lt;MailSettings&gt; settings() { return MailSettings.class; }
+ *
+ *   public Feature open(MailSettings settings, FeatureContext node) {
+ *     return new MailFeature(settings, node);
+ *   }
+ * }
+ * </pre>
+ *
+ * <p>Every node and every command loads all providers, so a provider has no state. A feature with
+ * large libraries loads them with {@link FeatureLibrary}, and only if it is configured.
+ *
+ * @param <S> the feature's section of the configuration file
+ */
+public interface FeatureProvider<S extends Record> extends SectionProvider<S> {
+
+  /** Features start stage by stage, and close in reverse order. */
+  enum Stage {
+    /** Provides {@link FeatureContext#tracer} to the later stages. */
+    TRACING,
+    /** Stores events that the later stages read or publish. */
+    STORAGE,
+    /** All other features. They start in the order of their names. */
+    SERVICE
+  }
+
+  /**
+   * Creates the feature, even if its section is not in the configuration file.
+   *
+   * @throws FeatureException if the feature cannot work with these settings
+   */
+  Feature open(S settings, FeatureContext node);
+
+  /** Returns when the feature starts. */
+  default Stage stage() {
+    return Stage.SERVICE;
+  }
+
+  /**
+   * Validates the files that the settings name, without a node, for {@code starling config check}.
+   *
+   * @return warnings
+   * @throws io.starling.settings.ConfigException if a file cannot be read or has errors
+   */
+  default List<String> check(S settings) {
+    return List.of();
+  }
+
+  /** Returns the HTTP paths that the feature reserves on client listeners, with all below them. */
+  default List<String> paths(S settings) {
+    return List.of();
+  }
+
+  /** Returns every metric that {@link Feature#measures} can report. */
+  default Metrics metrics() {
+    return new Metrics("starling");
+  }
+
+  /** Returns the feature's subcommands of {@code starling}: picocli classes named after them. */
+  default List<Class<?>> commands() {
+    return List.of();
+  }
+}
