@@ -47,6 +47,7 @@
     <dependency>
       <groupId>io.starling</groupId>
       <artifactId>starling-http-gateway</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.starling</groupId>

@@ -5,7 +5,6 @@
  */
 module io.starling.agents {
   requires static transitive org.jspecify;
-  requires transitive io.starling.gateway;
   requires transitive io.starling.router;
   requires transitive io.starling.administration;
   requires transitive io.starling.kit;

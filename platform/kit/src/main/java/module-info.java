@@ -9,14 +9,12 @@ module io.starling.kit {
   requires transitive io.starling.administration;
   requires transitive io.starling.client;
   requires transitive io.starling.documents;
-  requires io.netty.buffer;
   requires io.netty.codec;
   requires transitive io.netty.codec.http;
   requires io.netty.common;
   requires transitive io.netty.handler;
   requires com.github.benmanes.caffeine;
   requires io.netty.buffer;
-  requires io.netty.codec.http;
   requires org.slf4j;
 
   exports io.starling.kit;
