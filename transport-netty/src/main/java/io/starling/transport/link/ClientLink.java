@@ -2,18 +2,6 @@ package io.starling.transport.link;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelConfig;
-import io.netty.channel.ChannelFutureListener;
-import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.channel.RecvByteBufAllocator;
-import io.netty.channel.socket.DuplexChannel;
-import io.netty.handler.codec.DecoderException;
-import io.netty.handler.ssl.SslHandler;
-import io.netty.util.ReferenceCountUtil;
-import io.starling.router.loop.Timer;
-import io.starling.router.port.CloseCause;
-import io.starling.router.port.Link;
 import io.starling.router.port.Origin;
 import io.starling.router.port.SendResult;
 import io.starling.router.port.SharedFrames;
@@ -23,209 +11,26 @@ import io.starling.wamp.message.Message;
 import io.starling.wamp.message.MessageType;
 import io.starling.wamp.message.ProtocolViolation;
 import io.starling.wamp.message.SerializerFormat;
-import io.starling.wamp.message.WampUris;
 import io.starling.wamp.serializer.Serializer;
-import java.io.IOException;
-import java.time.Duration;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * One client's connection once its framing is known: the last handler of the pipeline, which turns
- * octets into messages for the router, and the router's {@link Link}, which turns messages into
- * octets. It is one object because a node holds a million of them.
- *
- * <pre>
- *   HANDSHAKE --established--> OPEN --close, violation, peer's close--> CLOSING --> CLOSED
- *       |                       |                                        |            ^
- *       +---refused, timeout----+------------- connection lost ----------+------------+
- * </pre>
- *
- * <p>In OPEN what is read goes to the router. In CLOSING it is discarded: what is queued is still
- * written, then the sending direction is shut and the client is given a little time to close its
- * own. Closing at once would reset the connection when unread octets wait, and the client would
- * lose the ABORT that says why.
- *
- * <p>An idle connection holds no buffer, in neither direction.
+ * The connection of a WAMP client. It parses and serializes messages; a subclass adds the framing.
  *
  * <p>Threads: confined to its loop.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // What fails closes the channel, and that is seen.
-abstract class ClientLink extends ChannelInboundHandlerAdapter
-    implements Link, Flushable, SlowReceivers.Receiver {
+abstract class ClientLink extends ChannelLink {
 
-  private static final Logger log = LoggerFactory.getLogger(ClientLink.class);
-
-  enum State {
-    HANDSHAKE,
-    OPEN,
-    CLOSING,
-    CLOSED
-  }
-
-  final NettyLoop loop;
-  final Channel channel;
-  final OutputBatch output = new OutputBatch(this);
   private @Nullable Serializer serializer;
-  private @Nullable Connection connection;
-  private @Nullable Timer timer;
-  private @Nullable UnfinishedMessage unfinished;
-
-  /** There while the link rests until the loop's next turn. */
-  private @Nullable Backlog backlog;
-
-  private State state = State.HANDSHAKE;
-  private boolean aborted;
-  private boolean outputShut;
-
-  /**
-   * Closing has begun, and nothing is left to tell the client. A node that stops has very many such
-   * links, which it closes without taking leave of each.
-   */
-  private boolean isDone;
-
-  /** Whose wish it is that the client is not read from. */
-  private boolean pausedByRouter;
-
-  private boolean waitsForRoom;
-
-  /** Whether anything was read since this was last cleared. */
-  boolean heard;
 
   ClientLink(NettyLoop loop, Channel channel) {
-    this.loop = loop;
-    this.channel = channel;
+    super(loop, channel);
   }
 
-  // Input.
-
-  /**
-   * Takes what was read. What is not complete has to be copied: the buffer is released on return.
-   */
-  abstract void decode(ByteBuf in);
-
-  /** Releases what is kept of incomplete input. */
-  abstract void releaseInput();
-
-  @Override
-  public final void channelRead(ChannelHandlerContext context, Object message) {
-    if (!(message instanceof ByteBuf in)) {
-      ReferenceCountUtil.release(message);
-      return;
-    }
-    try {
-      heard = true;
-      loop.readClock();
-      loop.counters().add(TransportCounter.BYTES_IN, in.readableBytes());
-      if (isUnclosed()) {
-        take(in);
-      }
-    } catch (RuntimeException bug) {
-      failed(bug);
-    } finally {
-      in.release();
-    }
-  }
-
-  private void take(ByteBuf in) {
-    Backlog waiting = backlog;
-    if (waiting == null) {
-      decode(in);
-      waiting = backlog;
-    }
-    if (waiting != null) {
-      waiting.add(in);
-    }
-  }
-
-  // Rests: what a link may do in one turn of the loop is bounded.
-
-  /**
-   * Leaves the rest of what was read for the loop's next turn. {@link #decode} returns soon, and
-   * leaves the rest readable.
-   *
-   * @param isHolding whether an inflated message is held, which has to go first
-   */
-  final void rest(boolean isHolding) {
-    if (backlog == null) {
-      backlog = new Backlog(loop.settings().receiving());
-      if (isHolding) {
-        loop.turn().awaitFirst(this);
-      } else {
-        loop.turn().await(this);
-      }
-      setReading();
-    }
-  }
-
-  final boolean isResting() {
-    return backlog != null;
-  }
-
-  /** The loop's next turn has come. */
-  final void goOn() {
-    Backlog waiting = backlog;
-    backlog = null;
-    if (waiting == null) {
-      return;
-    }
-    try {
-      loop.readClock();
-      decodeHeld();
-      decode(waiting);
-    } catch (RuntimeException bug) {
-      waiting.release();
-      failed(bug);
-    }
-    setReading();
-  }
-
-  /** Goes on with what {@link #decode} has held of a message. */
-  void decodeHeld() {}
-
-  private void decode(Backlog waiting) {
-    while (isUnclosed() && !isResting()) {
-      ByteBuf next = waiting.poll();
-      if (next == null) {
-        return;
-      }
-      try {
-        decode(next);
-        if (next.isReadable() && isResting()) {
-          waiting.putBack(next.retain());
-        }
-      } finally {
-        next.release();
-      }
-    }
-    if (isResting()) {
-      backlog = waiting;
-    } else {
-      waiting.release();
-    }
-  }
-
-  /** Returns whether closing has not begun. */
-  private boolean isUnclosed() {
-    return state == State.OPEN || state == State.HANDSHAKE;
-  }
-
-  @Override
-  public final void channelReadComplete(ChannelHandlerContext context) {
-    // The loop flushes when all connections have been read.
-  }
-
-  @Override
-  public void userEventTriggered(ChannelHandlerContext context, Object event) {
-    ReferenceCountUtil.release(event);
-  }
-
-  /** The transport is established: the router learns of the connection. */
+  /** Connects to the router, once the client has chosen a serializer. */
   final void establish(Serializer chosen, Origin origin) {
     serializer = chosen;
-    state = State.OPEN;
-    connection = loop.core().connect(this, origin, System.nanoTime());
+    establish(origin);
   }
 
   /**
@@ -235,7 +40,7 @@ abstract class ClientLink extends ChannelInboundHandlerAdapter
    */
   void deliver(ByteBuf in, int start, int end) {
     Serializer reader = serializer;
-    Connection client = connection;
+    Connection client = connection();
     if (reader == null || client == null) {
       return;
     }
@@ -259,120 +64,6 @@ abstract class ClientLink extends ChannelInboundHandlerAdapter
   void undecodable(Connection client, ProtocolViolation violation, ByteBuf in, int start, int end) {
     loop.core().violated(client, violation, System.nanoTime());
   }
-
-  // Messages that are not whole.
-
-  /** Returns the longest message that is taken now: who has not logged in has little to say. */
-  final int receiveMax() {
-    return isJoining() ? loop.helloSize() : loop.messageSize();
-  }
-
-  private boolean isJoining() {
-    Connection client = connection;
-    return client == null || client.isJoining();
-  }
-
-  /**
-   * Refuses a message that is longer than one may be before a login.
-   *
-   * @return false when it would be too long after a login, too
-   */
-  final boolean refusesHello() {
-    Connection client = connection;
-    if (client == null || !client.isJoining() || receiveMax() == loop.messageSize()) {
-      return false;
-    }
-    loop.counters().add(TransportCounter.MESSAGES_TOO_LONG);
-    loop.core()
-        .refuse(
-            client,
-            WampUris.PAYLOAD_SIZE_EXCEEDED,
-            "before a login a message may have " + receiveMax() + " bytes: limits.hello-size",
-            System.nanoTime());
-    return true;
-  }
-
-  /**
-   * More has come of a message that is not whole.
-   *
-   * @param memory what holds it takes, in octets
-   */
-  final void keeps(int memory) {
-    UnfinishedMessage present = unfinished;
-    if (present == null) {
-      present = new UnfinishedMessage(this);
-      unfinished = present;
-    }
-    present.takes(memory);
-    if (memory > FrameRoom.WORTHWHILE) {
-      readIntoFrames();
-    }
-  }
-
-  /** Only who gets the network's octets as they are can have them read to a place. */
-  @SuppressWarnings("ReferenceEquality") // A link is equal to itself only.
-  private void readIntoFrames() {
-    ChannelConfig config = channel.config();
-    RecvByteBufAllocator present = config.getRecvByteBufAllocator();
-    if (!(present instanceof FrameRoom) && channel.pipeline().first() == this) {
-      config.setRecvByteBufAllocator(new FrameRoom(present, this));
-    }
-  }
-
-  /** Returns where the next octets of a long frame belong, or null when there is none. */
-  abstract @Nullable ByteBuf frameRoom();
-
-  /** The message is whole, or nobody waits for the rest. */
-  final void keepsNothing() {
-    UnfinishedMessage present = unfinished;
-    if (present != null) {
-      present.takes(0);
-      loop.roomQueue().finished(this);
-    }
-  }
-
-  /** Reads no more until there is room for the rest of the message. */
-  final void awaitRoom() {
-    waitsForRoom = true;
-    setReading();
-  }
-
-  /** There is room for the rest of the message. */
-  final void hasRoom() {
-    waitsForRoom = false;
-    setReading();
-  }
-
-  /** There has been no such message for a while. */
-  final void forget(UnfinishedMessage idle) {
-    unfinished = null;
-  }
-
-  private void dropInput() {
-    releaseInput();
-    keepsNothing();
-    Backlog waiting = backlog;
-    if (waiting != null) {
-      backlog = null;
-      waiting.release();
-    }
-  }
-
-  /** Returns the router's end, as long as messages are given to it. */
-  final @Nullable Connection openConnection() {
-    return isOpen() ? connection : null;
-  }
-
-  /** Returns whether messages are given to the router: not any more after an ABORT or a close. */
-  final boolean isOpen() {
-    return state == State.OPEN && !aborted;
-  }
-
-  final State state() {
-    return state;
-  }
-
-  // Output.
 
   /**
    * Appends a message with its frame; the writer index is restored on an exception.
@@ -408,287 +99,26 @@ abstract class ClientLink extends ChannelInboundHandlerAdapter
   }
 
   @Override
-  public final int receiveSizeMax() {
-    return loop.messageSize();
-  }
-
-  @Override
   public final SendResult send(Message message, @Nullable SharedFrames frames) {
     Serializer writer = serializer;
     if (!isOpen() || writer == null) {
       return SendResult.CLOSED;
     }
-    SendResult result = output.append(writer, message, frames);
+    SendResult result = WampFrames.append(this, writer, message, frames);
     if (result == SendResult.SENT) {
       loop.counters().add(TransportCounter.FRAMES_OUT);
-      aborted = message.type() == MessageType.ABORT;
-    }
-    return result;
-  }
-
-  /** Writes all that was appended since the last flush, as one write. */
-  @Override
-  public final void flush() {
-    output.beginFlush();
-    if (state == State.CLOSED) {
-      return;
-    }
-    if (isDone) {
-      channel.close();
-      return;
-    }
-    if (state == State.CLOSING) {
-      dropInput();
-    }
-    if (output.handAll(state == State.OPEN)) {
-      loop.counters().add(TransportCounter.FLUSHES);
-      if (state == State.CLOSING && !outputShut) {
-        outputShut = true;
-        channel
-            .write(loop.allocator().directBuffer(0, 0))
-            .addListener((ChannelFutureListener) _ -> shutOutput());
+      if (message.type() == MessageType.ABORT) {
+        abort();
       }
     }
-    channel.flush();
-    if (state != State.CLOSED) {
-      loop.slowReceivers().note(this, output.queuedBytes());
-    }
+    return result;
   }
 
   /** A message is about to be appended: a subclass may begin what several of them share. */
   void beforeMessage(ByteBuf out) {}
 
-  /** The batch is about to be handed over: a subclass finishes what it holds open in it. */
-  void beforeHanding(ByteBuf out) {}
-
   /** Returns what goes in front of a shared message that is sent in a buffer of its own. */
   @Nullable ByteBuf headOf(int size) {
     return null;
-  }
-
-  @Override
-  public final long queuedBytes() {
-    return output.queuedBytes();
-  }
-
-  @Override
-  public final boolean isAbove(long queued) {
-    return output.isAbove(queued);
-  }
-
-  @Override
-  public final long queuedMemory() {
-    return output.memory();
-  }
-
-  @Override
-  public final void tooSlow() {
-    Connection client = connection;
-    if (client != null && isOpen()) {
-      loop.core().overflow(client, System.nanoTime());
-    }
-    cut(TransportCounter.CLOSES_FORCED);
-  }
-
-  @Override
-  public final void channelWritabilityChanged(ChannelHandlerContext context) {
-    if (!channel.isWritable()) {
-      return;
-    }
-    loop.slowReceivers().note(this, output.queuedBytes());
-    boolean caughtUp = output.writable();
-    Connection client = connection;
-    if (caughtUp && client != null && isOpen()) {
-      loop.core().writable(client, System.nanoTime());
-    }
-  }
-
-  @Override
-  public final void pauseReading() {
-    pausedByRouter = true;
-    setReading();
-  }
-
-  @Override
-  public final void resumeReading() {
-    pausedByRouter = false;
-    setReading();
-  }
-
-  /** The end of the client's stream is only seen by reading. */
-  private void setReading() {
-    channel.config().setAutoRead(!isUnclosed() || !(pausedByRouter || waitsForRoom || isResting()));
-  }
-
-  /** Returns whether the client is read from. */
-  final boolean isRead() {
-    return channel.config().isAutoRead();
-  }
-
-  // The end.
-
-  /** Appends what tells the client that this connection ends, if its framing has such a thing. */
-  abstract void appendGoodbye(CloseCause cause);
-
-  @Override
-  public final void close(CloseCause cause) {
-    if (!isUnclosed()) {
-      return;
-    }
-    if (!cause.isSilent()) {
-      appendGoodbye(cause);
-    } else if (output.queuedBytes() == 0 && channel instanceof DuplexChannel) {
-      isDone = true;
-    }
-    beginClosing();
-  }
-
-  /**
-   * The client broke the framing, or said goodbye in its terms: the router loses the connection
-   * now, and what is queued is written before it closes.
-   */
-  final void end() {
-    if (isUnclosed()) {
-      beginClosing();
-      leave();
-    }
-  }
-
-  private void beginClosing() {
-    state = State.CLOSING;
-    output.markDirty();
-    schedule(loop.settings().closeTimeout());
-    setReading();
-  }
-
-  /** Octets that wait to be written by a channel that has no queue of its own. */
-  long queuedElsewhere() {
-    return 0;
-  }
-
-  /** All has been written. */
-  private void shutOutput() {
-    if (channel.isActive()) {
-      endOutput();
-    }
-  }
-
-  /** Tells the client that nothing more follows. */
-  void endOutput() {
-    if (isPeerDone()) {
-      channel.close();
-      return;
-    }
-    SslHandler tls = channel.pipeline().get(SslHandler.class);
-    if (tls != null) {
-      tls.closeOutbound();
-    } else if (channel instanceof DuplexChannel duplex) {
-      duplex.shutdownOutput();
-    } else {
-      channel.close();
-    }
-  }
-
-  /** Returns whether the client has said that it will send nothing more. */
-  boolean isPeerDone() {
-    return false;
-  }
-
-  /** Cuts the connection. */
-  final void cut(TransportCounter counter) {
-    if (state == State.CLOSED) {
-      return;
-    }
-    state = State.CLOSED;
-    loop.counters().add(counter);
-    leave();
-    channel.close();
-  }
-
-  private void leave() {
-    Connection client = connection;
-    if (client != null) {
-      connection = null;
-      loop.core().disconnected(client, System.nanoTime());
-    }
-  }
-
-  @Override
-  public void channelInactive(ChannelHandlerContext context) {
-    state = State.CLOSED;
-    unschedule();
-    dropInput();
-    output.release();
-    loop.slowReceivers().note(this, 0);
-    leave();
-  }
-
-  @Override
-  public final void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-    if (cause instanceof IOException || cause instanceof DecoderException) {
-      log.atDebug().addKeyValue("error", cause.toString()).log("connection lost");
-      cut(TransportCounter.of(cause));
-    } else {
-      failed(cause);
-    }
-  }
-
-  /** Called when something went wrong that should not: only this connection ends. */
-  @Override
-  public final void failed(Throwable bug) {
-    log.atError().setCause(bug).log("a connection failed and is closed");
-    cut(TransportCounter.INTERNAL_ERRORS);
-  }
-
-  // Time.
-
-  /** Schedules {@link #expired} after a delay, instead of an earlier request. */
-  final void schedule(Duration delay) {
-    schedule(delay, System.nanoTime());
-  }
-
-  final void schedule(Duration delay, long now) {
-    Timer present = timer;
-    if (present == null) {
-      present = new LinkTimer(this);
-      timer = present;
-    } else {
-      loop.timers().cancel(present);
-    }
-    loop.timers().schedule(present, now + delay.toNanos());
-  }
-
-  final void unschedule() {
-    Timer present = timer;
-    if (present != null) {
-      loop.timers().cancel(present);
-      timer = null;
-    }
-  }
-
-  private void expired(long now) {
-    switch (state) {
-      case HANDSHAKE -> cut(TransportCounter.HANDSHAKES_TIMED_OUT);
-      case OPEN -> silent(now);
-      case CLOSING -> cut(TransportCounter.CLOSES_FORCED);
-      case CLOSED -> {}
-    }
-  }
-
-  /** The interval scheduled in OPEN has passed. */
-  void silent(long now) {}
-
-  private static final class LinkTimer extends Timer {
-
-    private final ClientLink link;
-
-    LinkTimer(ClientLink link) {
-      this.link = link;
-    }
-
-    @Override
-    public void expired(long nowNanos) {
-      link.expired(nowNanos);
-    }
   }
 }

@@ -274,8 +274,8 @@ public final class RawSocketLink extends ClientLink {
   @Nullable ByteBuf encode(Serializer writer, Message message, ByteBuf out, int payloadHint) {
     int start = out.writerIndex();
     out.writeInt(0);
-    ByteBuf end = OutputBatch.write(writer, message, out, payloadHint);
-    int length = out.writerIndex() - start - HEAD + OutputBatch.length(end);
+    ByteBuf end = WampFrames.write(writer, message, out, payloadHint);
+    int length = out.writerIndex() - start - HEAD + WampFrames.length(end);
     // What is longer is not sent, since nobody takes more.
     out.setInt(
         start,

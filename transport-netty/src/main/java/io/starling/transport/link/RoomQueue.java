@@ -13,16 +13,18 @@ import org.jspecify.annotations.Nullable;
 final class RoomQueue {
 
   private final ReceiveBudget budget;
-  private final LinkedHashSet<ClientLink> waiting = new LinkedHashSet<>();
-  private @Nullable ClientLink favored;
+  private final LinkedHashSet<ChannelLink> waiting = new LinkedHashSet<>();
+  private @Nullable ChannelLink favored;
 
   RoomQueue(ReceiveBudget budget) {
     this.budget = budget;
   }
 
-  /** Lets a link go on although there is no room, or has it wait for {@link ClientLink#hasRoom}. */
+  /**
+   * Lets a link go on although there is no room, or has it wait for {@link ChannelLink#hasRoom}.
+   */
   @SuppressWarnings("ReferenceEquality") // A link is equal to itself only.
-  boolean letsGoOn(ClientLink link) {
+  boolean letsGoOn(ChannelLink link) {
     if (favored == null) {
       favored = link;
     }
@@ -31,7 +33,7 @@ final class RoomQueue {
 
   /** Called when a link's message is whole, or the link is gone. */
   @SuppressWarnings("ReferenceEquality")
-  void finished(ClientLink link) {
+  void finished(ChannelLink link) {
     if (favored == link) {
       favored = null;
     }
@@ -49,7 +51,7 @@ final class RoomQueue {
   /** Lets those go on for whom there is room now. */
   void callNext() {
     while (!waiting.isEmpty() && (favored == null || !budget.isFull())) {
-      ClientLink next = waiting.removeFirst();
+      ChannelLink next = waiting.removeFirst();
       if (budget.isFull()) {
         favored = next;
       }

@@ -14,13 +14,13 @@ import io.starling.wamp.message.WampUris;
  */
 final class UnfinishedMessage extends Timer {
 
-  private final ClientLink link;
+  private final ChannelLink link;
   private final ReceiveBudget budget;
   private final long patience;
   private int octets;
   private long lastProgress;
 
-  UnfinishedMessage(ClientLink link) {
+  UnfinishedMessage(ChannelLink link) {
     this.link = link;
     this.budget = link.loop.settings().receiving();
     this.patience = budget.limits().unfinishedTimeout().toNanos();

@@ -321,8 +321,8 @@ public class WebSocketLink extends ClientLink implements WebSocketDecoder.Events
       complete(out, start, reserved, FINAL | COMPRESSED | opcode());
       return null;
     }
-    ByteBuf end = OutputBatch.write(writer, message, out, payloadHint);
-    complete(out, start, reserved, FINAL | opcode(), OutputBatch.length(end));
+    ByteBuf end = WampFrames.write(writer, message, out, payloadHint);
+    complete(out, start, reserved, FINAL | opcode(), WampFrames.length(end));
     return end;
   }
 

@@ -1,0 +1,143 @@
+package io.starling.transport.link;
+
+import io.netty.buffer.ByteBuf;
+import io.starling.router.port.SendResult;
+import io.starling.router.port.SharedFrames;
+import io.starling.wamp.message.EncodedMessage;
+import io.starling.wamp.message.Message;
+import io.starling.wamp.serializer.Serializer;
+import io.starling.wamp.serializer.UnrepresentableException;
+import org.jspecify.annotations.Nullable;
+
+/** Appends WAMP messages to the output of a link. Links with equal framing share one frame. */
+final class WampFrames {
+
+  /** A message with a longer payload gets a buffer of its own. */
+  private static final int OWN_BUFFER = 8 << 10;
+
+  /** The end of a message with a longer payload is not copied, when it can stay as it came. */
+  private static final int SPARED = 128 << 10;
+
+  /** Room for an envelope in front of a payload of known size. */
+  private static final int ENVELOPE = 512;
+
+  private WampFrames() {}
+
+  /**
+   * Appends a message in a frame.
+   *
+   * @param frames what other links have made of the message; null when nobody else gets it
+   * @return {@link SendResult#SENT}, or why nothing was appended
+   */
+  static SendResult append(
+      ClientLink link, Serializer writer, Message message, @Nullable SharedFrames frames) {
+    int hint = payloadSize(message);
+    int kind = frames == null ? SharedKinds.NONE : link.sharedKind(hint);
+    return frames == null || kind == SharedKinds.NONE
+        ? appendOwn(link, writer, message, hint)
+        : appendShared(link, writer, message, hint, frames, kind);
+  }
+
+  private static int payloadSize(Message message) {
+    return message instanceof EncodedMessage encoded ? encoded.length() : message.payload().size();
+  }
+
+  private static SendResult appendOwn(
+      ClientLink link, Serializer writer, Message message, int hint) {
+    ByteBuf out = link.output.buffer(hint > OWN_BUFFER ? room(hint) : 0);
+    link.beforeMessage(out);
+    int start = out.writerIndex();
+    ByteBuf end;
+    try {
+      end = link.encode(writer, message, out, hint);
+    } catch (UnrepresentableException unrepresentable) {
+      out.writerIndex(start);
+      return SendResult.UNREPRESENTABLE;
+    } catch (RuntimeException bug) {
+      out.writerIndex(start);
+      throw bug;
+    }
+    int size = out.writerIndex() - start + length(end);
+    if (size - link.overhead(size) > link.peerMax()) {
+      out.writerIndex(start);
+      if (end != null) {
+        end.release();
+      }
+      return SendResult.TOO_LONG;
+    }
+    if (end == null) {
+      link.output.appended(out);
+    } else {
+      link.output.add(null, end);
+    }
+    return SendResult.SENT;
+  }
+
+  /** Returns the room to begin a message with. */
+  private static int room(int hint) {
+    return hint > SPARED ? ENVELOPE : hint + ENVELOPE;
+  }
+
+  /**
+   * Appends a message without its frame.
+   *
+   * @return the end of a long one, which follows as it was received; null when all is there
+   */
+  static @Nullable ByteBuf write(Serializer writer, Message message, ByteBuf out, int hint) {
+    if (hint > SPARED) {
+      ByteBuf end = writer.writeBeginning(message, out);
+      if (end != null) {
+        return end;
+      }
+      // Growing by itself, it would double.
+      out.capacity(Math.max(out.capacity(), out.writerIndex() + hint + ENVELOPE));
+    }
+    writer.write(message, out);
+    return null;
+  }
+
+  static int length(@Nullable ByteBuf end) {
+    return end == null ? 0 : end.readableBytes();
+  }
+
+  private static SendResult appendShared(
+      ClientLink link,
+      Serializer writer,
+      Message message,
+      int hint,
+      SharedFrames frames,
+      int kind) {
+    ByteBuf frame = frames.get(kind);
+    if (frame == null) {
+      ByteBuf made = link.loop.allocator().directBuffer(room(hint));
+      ByteBuf end;
+      try {
+        end = link.encode(writer, message, made, hint);
+      } catch (UnrepresentableException unrepresentable) {
+        made.release();
+        return SendResult.UNREPRESENTABLE;
+      } catch (RuntimeException bug) {
+        made.release();
+        throw bug;
+      }
+      frame =
+          end == null
+              ? made
+              : link.loop.allocator().compositeDirectBuffer(2).addComponents(true, made, end);
+      frames.put(kind, frame);
+    }
+    int size = frame.readableBytes();
+    if (size - link.overhead(size) > link.peerMax()) {
+      return SendResult.TOO_LONG;
+    }
+    if (size <= OWN_BUFFER) {
+      ByteBuf out = link.output.buffer(0);
+      link.beforeMessage(out);
+      out.writeBytes(frame, frame.readerIndex(), size);
+      link.output.appended(out);
+    } else {
+      link.output.add(link.headOf(size), frame.retainedDuplicate());
+    }
+    return SendResult.SENT;
+  }
+}
