@@ -101,7 +101,7 @@ final class BusyClient implements AutoCloseable {
             SubscribeRequest.to("com.kill.news.").withMatch(MatchPolicy.PREFIX), this::heardNews));
     for (int i = 0; i < ROUTES; i++) {
       int route = i;
-      MatchPolicy match = MatchPolicy.values()[i % MatchPolicy.values().length];
+      MatchPolicy match = MatchPolicy.choices()[i % MatchPolicy.choices().length];
       made.add(
           client.register(
               RegisterRequest.of(pattern("procedure", i, match)).withMatch(match),
@@ -129,6 +129,7 @@ final class BusyClient implements AutoCloseable {
   private String pattern(String kind, int i, MatchPolicy match) {
     String whole = route(kind, number, i);
     return switch (match) {
+      case FILTER -> throw new IllegalArgumentException("WAMP has no filters");
       case EXACT -> whole;
       case PREFIX -> whole.replace("some.end", "");
       case WILDCARD -> whole.replace("some", "");

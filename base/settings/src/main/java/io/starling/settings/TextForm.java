@@ -84,10 +84,10 @@ public record TextForm(String noun, Function<String, Object> parse) {
 
   private static TextForm ofEnum(Class<?> type) {
     Map<String, Object> constants =
-        Arrays.stream(type.getEnumConstants())
+        Arrays.stream(choices(type))
             .collect(
                 Collectors.toMap(constant -> normalized(enumText(constant)), constant -> constant));
-    List<String> words = Arrays.stream(type.getEnumConstants()).map(TextForm::enumText).toList();
+    List<String> words = Arrays.stream(choices(type)).map(TextForm::enumText).toList();
     return new TextForm(
         String.join(" or ", words),
         text -> {
@@ -99,6 +99,17 @@ public record TextForm(String noun, Function<String, Object> parse) {
           }
           return constant;
         });
+  }
+
+  /** An enum can restrict its constants with a public static method {@code choices()}. */
+  private static Object[] choices(Class<?> type) {
+    try {
+      return (Object[]) type.getMethod("choices").invoke(null);
+    } catch (NoSuchMethodException _) {
+      return type.getEnumConstants();
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException(type + ".choices() cannot be called", e);
+    }
   }
 
   /** Node settings use dashes and realms use underscores, so a choice accepts both spellings. */

@@ -92,6 +92,11 @@ final class LinkedNode implements RemoteNode {
     return counts;
   }
 
+  /** Returns whether the node reads routes that are MQTT topic filters. */
+  boolean knowsFilters() {
+    return versions.knowFilters();
+  }
+
   // For the router.
 
   @Override

@@ -315,7 +315,7 @@ final class NodeLink implements FrameChannel.Owner, Lane.Owner, Admission.Presen
     beat();
     home.up(this);
     stateTransfer.begin();
-    feed = home.routes().feed();
+    feed = node.knowsFilters() ? home.routes().feed() : home.routes().feed().withoutFilters();
     feed();
   }
 

@@ -41,6 +41,7 @@ public final class RouteFeed {
   private final Set<Uri> wanted = new LinkedHashSet<>();
   private Place place;
   private boolean toldAll;
+  private @Nullable FiltersAsPrefixes downgrade;
 
   RouteFeed(OwnRoutes own, Moment start) {
     this.own = own;
@@ -48,6 +49,12 @@ public final class RouteFeed {
     start
         .tables()
         .forEach((realm, table) -> untold.add(new RouteBatches(realm, NONE, RouteSet.in(table))));
+  }
+
+  /** Makes this new feed announce topic filters as prefixes, for a node of an older version. */
+  public RouteFeed withoutFilters() {
+    downgrade = new FiltersAsPrefixes();
+    return this;
   }
 
   /** Returns the next message for the other node, or null when it knows everything. */
@@ -61,11 +68,11 @@ public final class RouteFeed {
       toldAll = true;
       return isNews ? new RoutesTold() : null;
     }
-    ControlMessage message = first.next();
+    Routes message = first.next();
     if (!first.hasNext()) {
       untold.remove();
     }
-    return message;
+    return downgrade == null ? message : downgrade.convert(message);
   }
 
   /**

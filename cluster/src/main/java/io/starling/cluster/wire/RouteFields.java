@@ -21,7 +21,8 @@ final class RouteFields {
 
   private static final Codes<MatchPolicy> MATCH =
       new Codes<>(
-          MatchPolicy.class, List.of(MatchPolicy.EXACT, MatchPolicy.PREFIX, MatchPolicy.WILDCARD));
+          MatchPolicy.class,
+          List.of(MatchPolicy.EXACT, MatchPolicy.PREFIX, MatchPolicy.WILDCARD, MatchPolicy.FILTER));
 
   private static final Codes<InvocationPolicy> INVOKE =
       new Codes<>(

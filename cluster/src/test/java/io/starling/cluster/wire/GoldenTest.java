@@ -179,7 +179,7 @@ class GoldenTest {
     messages.add(new Leaving());
     UUID id = UUID.fromString("00112233-4455-6677-8899-aabbccddeeff");
     messages.add(new Peers(List.of(new Peer("a", id, 7, List.of("[::1]:18086", "b:1")))));
-    for (MatchPolicy match : MatchPolicy.values()) {
+    for (MatchPolicy match : MatchPolicy.choices()) {
       messages.add(new Routes(REALM, List.of(new Interest(match, URI, 5)), List.of()));
     }
     for (InvocationPolicy invoke : InvocationPolicy.values()) {

@@ -36,7 +36,7 @@ public final class RandomRoutes {
   private Route offering() {
     RegisterOptions options =
         RegisterOptions.DEFAULT
-            .withMatch(one(MatchPolicy.values()))
+            .withMatch(one(MatchPolicy.choices()))
             .withInvoke(one(InvocationPolicy.values()))
             .withDiscloseCaller(random.nextBoolean())
             .withForwardTimeout(random.nextBoolean());

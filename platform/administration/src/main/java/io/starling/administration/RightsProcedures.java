@@ -172,7 +172,7 @@ final class RightsProcedures {
   }
 
   private static MatchPolicy match(AdminCall call) {
-    MatchPolicy match = call.has(3) ? MatchPolicy.of(call.text(3)) : MatchPolicy.EXACT;
+    MatchPolicy match = call.has(3) ? MatchPolicy.ofSubscription(call.text(3)) : MatchPolicy.EXACT;
     if (match == null) {
       throw AdminException.invalid("argument 3: expected exact, prefix or wildcard");
     }

@@ -62,7 +62,7 @@ public final class CommandLines {
     line.registerConverter(AuthMethod.class, named(AuthMethod.values(), AuthMethod::toString));
     line.registerConverter(
         SerializerFormat.class, named(SerializerFormat.values(), SerializerFormat::wireName));
-    line.registerConverter(MatchPolicy.class, named(MatchPolicy.values(), MatchPolicy::wireName));
+    line.registerConverter(MatchPolicy.class, named(MatchPolicy.choices(), MatchPolicy::wireName));
     line.registerConverter(TopMeasure.class, named(TopMeasure.values(), TopMeasure::toString));
     line.setExpandAtFiles(false); // An argument is data: @word is no file to be read.
     line.setDefaultValueProvider(new Defaults(commands.contexts(), System.getenv()));

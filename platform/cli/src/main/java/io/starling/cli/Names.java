@@ -56,7 +56,7 @@ final class Names {
     private static final long serialVersionUID = 1L;
 
     Matches() {
-      super(MatchPolicy.values(), MatchPolicy::wireName);
+      super(MatchPolicy.choices(), MatchPolicy::wireName);
     }
   }
 

@@ -28,7 +28,7 @@ record Notice(Rules rules, Kind kind, Uri topic, Uri uri, MatchPolicy match) {
     List<?> args = loop.nodeArguments(publication.payload());
     Map<?, ?> details =
         !args.isEmpty() && args.getLast() instanceof Map<?, ?> named ? named : Map.of();
-    MatchPolicy match = MatchPolicy.of(String.valueOf(details.get("match")));
+    MatchPolicy match = MatchPolicy.ofSubscription(String.valueOf(details.get("match")));
     return new Notice(
         rules,
         kind,

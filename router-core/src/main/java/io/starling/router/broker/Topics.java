@@ -70,7 +70,7 @@ public final class Topics {
 
   /** Returns whether any subscription matches a topic. */
   boolean hasMatch(Uri topic) {
-    return snapshot.byUri.matchBest(topic) != null;
+    return snapshot.byUri.matchesAny(topic);
   }
 
   /** Does something that shall have one order with all other changes of the realm. */

@@ -2,6 +2,7 @@ package io.starling.router.memory;
 
 import io.starling.router.port.TopicPattern;
 import io.starling.wamp.uri.MatchPolicy;
+import io.starling.wamp.uri.TopicFilters;
 import io.starling.wamp.uri.Uri;
 import java.util.Collection;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,7 @@ public final class TopicMatch {
       case EXACT -> topic.equals(pattern);
       case PREFIX -> topic.text().startsWith(pattern.text());
       case WILDCARD -> matchesWildcard(pattern.text(), topic.text());
+      case FILTER -> TopicFilters.matches(pattern, topic);
     };
   }
 
@@ -57,12 +59,24 @@ public final class TopicMatch {
       case PREFIX -> match == MatchPolicy.PREFIX && matches(match, pattern, covered);
       case WILDCARD ->
           switch (match) {
-            case EXACT -> false;
+            case EXACT, FILTER -> false;
             case PREFIX -> matches(match, pattern, beginning(coveredMatch, covered));
             // A component that the covered pattern leaves free is free here, too.
             case WILDCARD -> matches(match, pattern, covered);
           };
+      case FILTER ->
+          switch (match) {
+            case EXACT -> false;
+            case PREFIX -> matches(match, pattern, beginning(coveredMatch, covered));
+            case WILDCARD -> coversFilter(pattern, covered);
+            case FILTER -> pattern.equals(covered);
+          };
     };
+  }
+
+  private static boolean coversFilter(Uri wildcard, Uri filter) {
+    String blanked = filter.text().replaceAll("(?<=^|\\.)\\+(?=\\.|$)", "");
+    return !filter.text().endsWith(TopicFilters.REST) && matchesWildcard(wildcard.text(), blanked);
   }
 
   /** Returns what has the same pattern, else the first longest that covers it, else null. */
@@ -83,6 +97,9 @@ public final class TopicMatch {
 
   /** Returns what all topics that match begin with: a range of a sorted table. */
   static Uri beginning(MatchPolicy match, Uri pattern) {
+    if (match == MatchPolicy.FILTER) {
+      return TopicFilters.commonPrefix(pattern);
+    }
     if (match != MatchPolicy.WILDCARD) {
       return pattern;
     }

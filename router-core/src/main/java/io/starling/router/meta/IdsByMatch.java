@@ -15,14 +15,14 @@ public final class IdsByMatch {
   private final Map<MatchPolicy, List<Long>> ids = new EnumMap<>(MatchPolicy.class);
 
   public IdsByMatch() {
-    for (MatchPolicy match : MatchPolicy.values()) {
+    for (MatchPolicy match : MatchPolicy.choices()) {
       ids.put(match, new ArrayList<>());
     }
   }
 
   /** Adds an id. */
   public void add(MatchPolicy match, long id) {
-    ids.getOrDefault(match, List.of()).add(id);
+    ids.computeIfAbsent(match, _ -> new ArrayList<>()).add(id);
   }
 
   /** Returns a page of all lists together, by the names of the policies. */

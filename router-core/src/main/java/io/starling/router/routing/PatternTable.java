@@ -38,16 +38,23 @@ import org.jspecify.annotations.Nullable;
 public final class PatternTable<V> {
 
   private static final PatternTable<?> EMPTY =
-      new PatternTable<>(PersistentMap.empty(), RadixTree.empty(), RadixTree.empty());
+      new PatternTable<>(
+          PersistentMap.empty(), RadixTree.empty(), RadixTree.empty(), RadixTree.empty());
 
   private final PersistentMap<Uri, V> exact;
   private final RadixTree<V> prefixes;
   private final RadixTree<V> wildcards;
+  private final RadixTree<V> filters;
 
-  private PatternTable(PersistentMap<Uri, V> exact, RadixTree<V> prefixes, RadixTree<V> wildcards) {
+  private PatternTable(
+      PersistentMap<Uri, V> exact,
+      RadixTree<V> prefixes,
+      RadixTree<V> wildcards,
+      RadixTree<V> filters) {
     this.exact = exact;
     this.prefixes = prefixes;
     this.wildcards = wildcards;
+    this.filters = filters;
   }
 
   /** Returns the table without entries. */
@@ -62,6 +69,7 @@ public final class PatternTable<V> {
       case EXACT -> exact.get(uri);
       case PREFIX -> prefixes.get(uri);
       case WILDCARD -> wildcards.get(uri);
+      case FILTER -> filters.get(uri);
     };
   }
 
@@ -77,9 +85,10 @@ public final class PatternTable<V> {
       return this;
     }
     return switch (policy) {
-      case EXACT -> new PatternTable<>(exact.put(uri, value), prefixes, wildcards);
-      case PREFIX -> new PatternTable<>(exact, prefixes.put(uri, value), wildcards);
-      case WILDCARD -> new PatternTable<>(exact, prefixes, wildcards.put(uri, value));
+      case EXACT -> new PatternTable<>(exact.put(uri, value), prefixes, wildcards, filters);
+      case PREFIX -> new PatternTable<>(exact, prefixes.put(uri, value), wildcards, filters);
+      case WILDCARD -> new PatternTable<>(exact, prefixes, wildcards.put(uri, value), filters);
+      case FILTER -> new PatternTable<>(exact, prefixes, wildcards, filters.put(uri, value));
     };
   }
 
@@ -89,9 +98,10 @@ public final class PatternTable<V> {
       return this;
     }
     return switch (policy) {
-      case EXACT -> new PatternTable<>(exact.remove(uri), prefixes, wildcards);
-      case PREFIX -> new PatternTable<>(exact, prefixes.remove(uri), wildcards);
-      case WILDCARD -> new PatternTable<>(exact, prefixes, wildcards.remove(uri));
+      case EXACT -> new PatternTable<>(exact.remove(uri), prefixes, wildcards, filters);
+      case PREFIX -> new PatternTable<>(exact, prefixes.remove(uri), wildcards, filters);
+      case WILDCARD -> new PatternTable<>(exact, prefixes, wildcards.remove(uri), filters);
+      case FILTER -> new PatternTable<>(exact, prefixes, wildcards, filters.remove(uri));
     };
   }
 
@@ -101,6 +111,7 @@ public final class PatternTable<V> {
       case EXACT -> exact.size();
       case PREFIX -> prefixes.size();
       case WILDCARD -> wildcards.size();
+      case FILTER -> filters.size();
     };
   }
 
@@ -110,6 +121,7 @@ public final class PatternTable<V> {
       case EXACT -> exact.forEach((uri, value) -> consumer.accept(value));
       case PREFIX -> prefixes.forEach(consumer);
       case WILDCARD -> wildcards.forEach(consumer);
+      case FILTER -> filters.forEach(consumer);
     }
   }
 
@@ -131,7 +143,7 @@ public final class PatternTable<V> {
 
   /**
    * Appends every entry that a topic matches: the exact one, then prefixes from the shortest to the
-   * longest, then wildcards from the most to the least specific.
+   * longest, then wildcards from the most to the least specific, then filters.
    */
   public void matchAll(Uri topic, Matches<V> out) {
     V found = exact.get(topic);
@@ -144,5 +156,21 @@ public final class PatternTable<V> {
     if (!wildcards.isEmpty()) {
       WildcardSearch.all(wildcards, topic, out);
     }
+    if (!filters.isEmpty()) {
+      FilterSearch.all(filters, topic, out);
+    }
+  }
+
+  /** Returns whether {@link #matchAll} finds anything. */
+  public boolean matchesAny(Uri topic) {
+    if (matchBest(topic) != null) {
+      return true;
+    }
+    if (filters.isEmpty()) {
+      return false;
+    }
+    Matches<V> found = new Matches<>();
+    FilterSearch.all(filters, topic, found);
+    return !found.isEmpty();
   }
 }

@@ -112,7 +112,7 @@ class PatternTableModelTest {
       checkMatches(version.table(), version.model(), words.next(3));
     }
     List<Pattern> entries = new ArrayList<>();
-    for (MatchPolicy policy : MatchPolicy.values()) {
+    for (MatchPolicy policy : MatchPolicy.choices()) {
       int before = entries.size();
       version.table().forEach(policy, entries::add);
       assertThat(version.table().size(policy)).isEqualTo(entries.size() - before);
@@ -148,6 +148,7 @@ class PatternTableModelTest {
 
   private static boolean matches(Pattern pattern, String uri) {
     return switch (pattern.policy()) {
+      case FILTER -> throw new IllegalArgumentException("filters have their own model");
       case EXACT -> uri.equals(pattern.text());
       case PREFIX -> uri.startsWith(pattern.text());
       case WILDCARD -> matchesWildcard(components(pattern.text()), components(uri));
@@ -168,6 +169,7 @@ class PatternTableModelTest {
 
   private static int order(Pattern a, Pattern b) {
     return switch (a.policy()) {
+      case FILTER -> throw new IllegalArgumentException("filters have their own model");
       case EXACT -> 0;
       case PREFIX -> Integer.compare(a.text().length(), b.text().length());
       case WILDCARD -> compareWildcards(wildcardPositions(a), wildcardPositions(b));

@@ -74,7 +74,7 @@ class PatternTableTest {
 
   @Test
   void puttingTheEntryThatIsThereReturnsTheSameTable() {
-    for (MatchPolicy policy : MatchPolicy.values()) {
+    for (MatchPolicy policy : MatchPolicy.choices()) {
       PatternTable<String> one = table.put(policy, Uri.of("a.b"), "entry");
 
       assertThat(one.put(policy, Uri.of("a.b"), "entry")).isSameAs(one);
@@ -210,7 +210,7 @@ class PatternTableTest {
   }
 
   private static MatchPolicy policy(int n) {
-    return MatchPolicy.values()[n % 3];
+    return MatchPolicy.choices()[n % 3];
   }
 
   private static Uri uri(int n) {

@@ -60,6 +60,7 @@ class HistoryModelTest {
 
     boolean matches(String topic) {
       return switch (match) {
+        case FILTER -> throw new IllegalArgumentException("WAMP has no filters");
         case EXACT -> topic.equals(uri);
         case PREFIX -> topic.startsWith(uri);
         case WILDCARD -> matches(uri.split("\\.", -1), topic.split("\\.", -1));

@@ -60,6 +60,7 @@ final class RightsSimulation {
 
     boolean matches(String topic) {
       return switch (match) {
+        case FILTER -> throw new IllegalArgumentException("WAMP has no filters");
         case EXACT -> topic.equals(uri);
         case PREFIX -> topic.startsWith(uri);
         case WILDCARD -> topic.matches(uri.replace("..", ".[^.]+.").replaceAll("\\.$", ".[^.]+"));

@@ -177,6 +177,7 @@ final class World {
 
   static boolean matches(MatchPolicy match, Uri pattern, Uri uri) {
     return switch (match) {
+      case FILTER -> throw new IllegalArgumentException("WAMP has no filters");
       case EXACT -> pattern.equals(uri);
       case PREFIX -> uri.text().startsWith(pattern.text());
       case WILDCARD -> matchesWildcard(pattern.text().split("\\.", -1), uri.text().split("\\."));

@@ -51,7 +51,12 @@ final class Explanations {
     if (!uri.isValid(match.rule(false))) {
       return new Explanation(Outcome.MALFORMED, Optional.empty(), roles, List.of());
     }
-    UriPattern request = UriPattern.of(uri, match);
+    List<Explanation> parts =
+        UriSet.partsOf(uri, match).stream().map(part -> explain(part, roles)).toList();
+    return parts.stream().filter(part -> !part.isAllowed()).findFirst().orElse(parts.getFirst());
+  }
+
+  private Explanation explain(UriSet request, List<List<Role>> roles) {
     Optional<Grant> denial = first(Effect.DENY, request);
     Optional<Grant> grant = first(Effect.ALLOW, request);
     Outcome outcome =
@@ -65,7 +70,7 @@ final class Explanations {
         nearMisses(outcome, request));
   }
 
-  private Optional<Grant> first(Effect effect, UriPattern request) {
+  private Optional<Grant> first(Effect effect, UriSet request) {
     return policy.grants().stream()
         .filter(grant -> grant.effect() == effect && policy.counts(grant))
         .filter(grant -> hasRole(grant) && hasPermission(grant) && concerns(grant, request))
@@ -81,13 +86,15 @@ final class Explanations {
   }
 
   /** Returns whether a grant allows all of a request, or a denial forbids some of it. */
-  private static boolean concerns(Grant grant, UriPattern request) {
+  private static boolean concerns(Grant grant, UriSet request) {
     UriPattern pattern = UriPattern.of(grant.resource().uri(), grant.resource().match());
-    return grant.effect() == Effect.ALLOW ? pattern.covers(request) : pattern.intersects(request);
+    return grant.effect() == Effect.ALLOW
+        ? request.isCoveredBy(pattern)
+        : request.intersects(pattern);
   }
 
   /** Grants that would allow what is refused, or denials that would forbid what is allowed. */
-  private List<NearMiss> nearMisses(Outcome outcome, UriPattern request) {
+  private List<NearMiss> nearMisses(Outcome outcome, UriSet request) {
     Effect opposite = outcome == Outcome.ALLOWED ? Effect.DENY : Effect.ALLOW;
     List<NearMiss> found = new ArrayList<>();
     for (Grant grant : policy.grants()) {
@@ -103,12 +110,12 @@ final class Explanations {
     return found;
   }
 
-  private @Nullable Difference onlyDifference(Outcome outcome, Grant grant, UriPattern request) {
+  private @Nullable Difference onlyDifference(Outcome outcome, Grant grant, UriSet request) {
     boolean role = hasRole(grant);
     boolean named = hasPermission(grant);
     if (!concerns(grant, request)) {
       UriPattern pattern = UriPattern.of(grant.resource().uri(), grant.resource().match());
-      return role && named && pattern.intersects(request) ? Difference.RESOURCE : null;
+      return role && named && request.intersects(pattern) ? Difference.RESOURCE : null;
     }
     if (!policy.counts(grant)) {
       return role && named ? Difference.NOT_BY_NAME : null;

@@ -71,6 +71,7 @@ final class PatternIndex {
         texts.add(pattern.text());
       }
       case PREFIX -> addPrefix(pattern.text());
+      case FILTER -> throw new IllegalStateException("a filter is not a UriPattern");
       case WILDCARD -> {
         wildcards.add(pattern);
         Shape shape = Shape.of(pattern);
@@ -107,6 +108,7 @@ final class PatternIndex {
               exact.contains(Uri.of(request.text())) || hasGeneralOf(request.components());
           case PREFIX -> false;
           case WILDCARD -> hasGeneralOf(request.components());
+          case FILTER -> throw new IllegalStateException("a filter is not a UriPattern");
         };
   }
 
@@ -119,10 +121,16 @@ final class PatternIndex {
               || beginsWith(texts.ceiling(request.text()), request.text())
               || wildcards.stream().anyMatch(request::intersects);
       case WILDCARD -> all.stream().anyMatch(request::intersects);
+      case FILTER -> throw new IllegalStateException("a filter is not a UriPattern");
     };
   }
 
-  private boolean hasBeginningOf(String text) {
+  List<UriPattern> patterns() {
+    return all;
+  }
+
+  /** Returns whether a text starts with one of the prefixes. */
+  boolean hasBeginningOf(String text) {
     String candidate = prefixes.floor(text);
     return candidate != null && text.startsWith(candidate);
   }

@@ -215,7 +215,7 @@ public final class Policy {
       }
       return match == MatchPolicy.EXACT
           ? allowsOne(permission, uri)
-          : allowsAll(permission, UriPattern.of(uri, match));
+          : UriSet.partsOf(uri, match).stream().allMatch(part -> allowsAll(permission, part));
     }
 
     private boolean allowsOne(String permission, Uri uri) {
@@ -229,7 +229,7 @@ public final class Policy {
       return allowed;
     }
 
-    private boolean allowsAll(String permission, UriPattern request) {
+    private boolean allowsAll(String permission, UriSet request) {
       boolean allowed = false;
       for (RoleGrants role : grants) {
         if (role.deniesAny(permission, request)) {
@@ -247,7 +247,10 @@ public final class Policy {
       if (match == MatchPolicy.EXACT || !uri.isValid(match.rule(false))) {
         return allows(permission, uri, match);
       }
-      UriPattern request = UriPattern.of(uri, match);
+      return UriSet.partsOf(uri, match).stream().anyMatch(part -> allowsSome(permission, part));
+    }
+
+    private boolean allowsSome(String permission, UriSet request) {
       return grants.stream().anyMatch(role -> role.allowsAny(permission, request))
           && grants.stream().noneMatch(role -> role.deniesAll(permission, request));
     }
@@ -263,7 +266,8 @@ public final class Policy {
       for (RoleGrants role : grants) {
         if (match == MatchPolicy.EXACT
             ? role.denies(permission, uri)
-            : role.deniesAny(permission, UriPattern.of(uri, match))) {
+            : UriSet.partsOf(uri, match).stream()
+                .anyMatch(part -> role.deniesAny(permission, part))) {
           return true;
         }
       }

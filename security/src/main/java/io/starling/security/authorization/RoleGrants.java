@@ -51,19 +51,19 @@ final class RoleGrants {
     return of(denied, permission).contains(uri);
   }
 
-  boolean allowsAll(String permission, UriPattern request) {
-    return of(allowed, permission).covers(request);
+  boolean allowsAll(String permission, UriSet request) {
+    return request.isCoveredBy(of(allowed, permission));
   }
 
-  boolean allowsAny(String permission, UriPattern request) {
-    return of(allowed, permission).intersects(request);
+  boolean allowsAny(String permission, UriSet request) {
+    return request.intersects(of(allowed, permission));
   }
 
-  boolean deniesAll(String permission, UriPattern request) {
-    return of(denied, permission).covers(request);
+  boolean deniesAll(String permission, UriSet request) {
+    return request.isCoveredBy(of(denied, permission));
   }
 
-  boolean deniesAny(String permission, UriPattern request) {
-    return of(denied, permission).intersects(request);
+  boolean deniesAny(String permission, UriSet request) {
+    return request.intersects(of(denied, permission));
   }
 }

@@ -14,7 +14,7 @@ import java.util.List;
  *     exact
  * @param components the text, cut at the dots
  */
-record UriPattern(String text, MatchPolicy match, List<String> components) {
+record UriPattern(String text, MatchPolicy match, List<String> components) implements UriSet {
 
   static UriPattern of(Uri uri, MatchPolicy match) {
     List<String> components = split(uri.text());
@@ -49,6 +49,7 @@ record UriPattern(String text, MatchPolicy match, List<String> components) {
       case PREFIX -> other.beginning().startsWith(text);
       // A prefix matches URIs of any number of components.
       case WILDCARD -> other.match != MatchPolicy.PREFIX && generalises(other.components);
+      case FILTER -> throw new IllegalStateException("a filter is not a UriPattern");
     };
   }
 
@@ -64,8 +65,23 @@ record UriPattern(String text, MatchPolicy match, List<String> components) {
     return true;
   }
 
-  /** Returns whether a URI is in both sets. */
-  boolean intersects(UriPattern other) {
+  @Override
+  public boolean isCoveredBy(UriPattern pattern) {
+    return pattern.covers(this);
+  }
+
+  @Override
+  public boolean isCoveredBy(PatternIndex index) {
+    return index.covers(this);
+  }
+
+  @Override
+  public boolean intersects(PatternIndex index) {
+    return index.intersects(this);
+  }
+
+  @Override
+  public boolean intersects(UriPattern other) {
     if (match == MatchPolicy.EXACT) {
       return other.covers(this);
     }

@@ -17,7 +17,7 @@ public record Resource(Uri uri, MatchPolicy match) {
 
   /** Refuses what no URI can match ({@link IllegalArgumentException}). */
   public Resource {
-    if (!uri.isValid(match.rule(false))) {
+    if (match == MatchPolicy.FILTER || !uri.isValid(match.rule(false))) {
       throw new IllegalArgumentException("no URI matches " + match.wireName() + " \"" + uri + "\"");
     }
   }

@@ -34,7 +34,7 @@ final class Universe {
     maybeEmpty.add("");
     addTexts(texts, maybeEmpty, PATTERN_COMPONENTS_MAX);
     for (String text : texts) {
-      for (MatchPolicy match : MatchPolicy.values()) {
+      for (MatchPolicy match : MatchPolicy.choices()) {
         if (Uri.of(text).isValid(match.rule(false))) {
           Resource pattern = new Resource(Uri.of(text), match);
           patterns.add(pattern);
@@ -61,6 +61,7 @@ final class Universe {
     return switch (pattern.match()) {
       case EXACT -> uri.equals(text);
       case PREFIX -> uri.startsWith(text);
+      case FILTER -> throw new IllegalArgumentException("grants have no filters");
       case WILDCARD -> {
         String[] wanted = text.split("\\.", -1);
         String[] found = uri.split("\\.", -1);

@@ -9,7 +9,12 @@ public enum MatchPolicy {
   /** The URI starts with the pattern, compared as strings. */
   PREFIX("prefix"),
   /** As many components, each empty in the pattern or equal. */
-  WILDCARD("wildcard");
+  WILDCARD("wildcard"),
+  /**
+   * An MQTT topic filter, as described in {@link TopicFilters}. Only subscriptions of MQTT clients
+   * use it. WAMP messages, grants and histories cannot name it.
+   */
+  FILTER("mqtt");
 
   private final String wireName;
 
@@ -17,12 +22,22 @@ public enum MatchPolicy {
     this.wireName = wireName;
   }
 
+  /** Returns the policies that WAMP clients, documents and commands can name. */
+  public static MatchPolicy[] choices() {
+    return new MatchPolicy[] {EXACT, PREFIX, WILDCARD};
+  }
+
+  /** Like {@link #of}, but also knows {@link #FILTER}, for questions about subscriptions. */
+  public static @Nullable MatchPolicy ofSubscription(String wireName) {
+    return wireName.equals(FILTER.wireName) ? FILTER : of(wireName);
+  }
+
   /** Returns the value of {@code match} on the wire. */
   public String wireName() {
     return wireName;
   }
 
-  /** Returns the policy of this wire name, or null when there is none. */
+  /** Returns the one of {@link #choices} with this wire name, or null if there is none. */
   public static @Nullable MatchPolicy of(String wireName) {
     return switch (wireName) {
       case "exact" -> EXACT;
@@ -38,6 +53,7 @@ public enum MatchPolicy {
       case EXACT -> strict ? UriRule.STRICT : UriRule.LOOSE;
       case PREFIX -> strict ? UriRule.STRICT_PREFIX : UriRule.LOOSE_PREFIX;
       case WILDCARD -> strict ? UriRule.STRICT_WILDCARD : UriRule.LOOSE_WILDCARD;
+      case FILTER -> strict ? UriRule.STRICT_FILTER : UriRule.LOOSE_FILTER;
     };
   }
 }

@@ -16,7 +16,11 @@ public enum UriRule {
   /** A wildcard pattern: any component may be empty. */
   LOOSE_WILDCARD,
   /** A wildcard pattern of the recommended alphabet. */
-  STRICT_WILDCARD;
+  STRICT_WILDCARD,
+  /** A {@linkplain TopicFilters topic filter} with at least one wildcard. */
+  LOOSE_FILTER,
+  /** A topic filter whose other components use the recommended alphabet. */
+  STRICT_FILTER;
 
   @SuppressWarnings("EnumOrdinal") // any distinct bits will do
   int mask() {

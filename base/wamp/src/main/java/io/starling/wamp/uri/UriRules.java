@@ -1,8 +1,8 @@
 package io.starling.wamp.uri;
 
 /**
- * The six URI rules as one scan over the text: regular expressions overflow the stack at some
- * thousand components and accept a trailing line feed.
+ * The URI rules as one scan over the text: regular expressions overflow the stack at some thousand
+ * components and accept a trailing line feed.
  */
 final class UriRules {
 
@@ -10,6 +10,31 @@ final class UriRules {
 
   /** Returns the set of rules that the text satisfies, as {@link UriRule#mask() masks}. */
   static byte validity(String text) {
+    byte plain = plainValidity(text);
+    return text.indexOf('+') < 0 && !text.endsWith("#") ? plain : (byte) (plain | asFilter(text));
+  }
+
+  private static int asFilter(String text) {
+    String[] components = text.split("\\.", -1);
+    int wildcards = 0;
+    int rules = UriRule.LOOSE.mask() | UriRule.STRICT.mask();
+    for (int i = 0; i < components.length; i++) {
+      String component = components[i];
+      if (component.equals(TopicFilters.ONE)
+          || (component.equals(TopicFilters.REST) && i == components.length - 1)) {
+        wildcards++;
+      } else {
+        rules &= plainValidity(component);
+      }
+    }
+    if (rules == 0 || wildcards == 0 || wildcards > TopicFilters.WILDCARDS_MAX) {
+      return 0;
+    }
+    boolean strict = (rules & UriRule.STRICT.mask()) != 0;
+    return UriRule.LOOSE_FILTER.mask() | (strict ? UriRule.STRICT_FILTER.mask() : 0);
+  }
+
+  private static byte plainValidity(String text) {
     boolean strict = true;
     boolean emptyInside = false;
     int componentLength = 0;
@@ -43,7 +68,7 @@ final class UriRules {
     return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '_';
   }
 
-  private static boolean isForbidden(int c) {
+  static boolean isForbidden(int c) {
     return c == '#'
         || c < 0x20
         || c == 0x7F

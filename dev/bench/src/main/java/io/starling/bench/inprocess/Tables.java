@@ -67,7 +67,7 @@ public final class Tables {
       int patterns = 10_000;
       register(node, callee, MatchPolicy.PREFIX, 0, patterns);
       register(node, callee, MatchPolicy.WILDCARD, 0, patterns);
-      for (MatchPolicy match : MatchPolicy.values()) {
+      for (MatchPolicy match : MatchPolicy.choices()) {
         call(node, new Step(exact, patterns, patterns), match, seconds);
       }
       if (most > exact) {
@@ -89,6 +89,7 @@ public final class Tables {
           case EXACT -> "com.example.site" + i % 1000 + ".device" + i + ".read";
           case PREFIX -> "com.example.site" + i % 1000 + ".group" + i + ".";
           case WILDCARD -> "com.example..line" + i + ".write";
+          case FILTER -> throw new IllegalArgumentException("procedures have no filters");
         });
   }
 
@@ -98,6 +99,7 @@ public final class Tables {
           case EXACT -> uri(match, i).text();
           case PREFIX -> uri(match, i).text() + "start";
           case WILDCARD -> "com.example.site" + i % 1000 + ".line" + i + ".write";
+          case FILTER -> throw new IllegalArgumentException("procedures have no filters");
         });
   }
 
@@ -125,6 +127,7 @@ public final class Tables {
           case EXACT -> step.exact;
           case PREFIX -> step.prefix;
           case WILDCARD -> step.wildcard;
+          case FILTER -> throw new IllegalArgumentException("procedures have no filters");
         };
     Uri[] procedures = new Uri[Math.min(there, PROBES)];
     for (int i = 0; i < procedures.length; i++) {

@@ -1,0 +1,77 @@
+package io.starling.wamp.uri;
+
+import java.util.List;
+
+/**
+ * The semantics of {@link MatchPolicy#FILTER}. A filter is written like a URI. The component {@code
+ * +} matches any one component, and a final {@code #} matches any number of components, including
+ * none. For example, {@code plant.+.#} matches {@code plant.7} and {@code plant.7.temp}.
+ *
+ * <p>A filter that starts with a wildcard does not match {@linkplain #isSystem system URIs}.
+ */
+public final class TopicFilters {
+
+  /** Matches one component. */
+  public static final String ONE = "+";
+
+  /** Matches all remaining components. */
+  public static final String REST = "#";
+
+  /** The maximum number of wildcards in a filter, which bounds the depth of a search. */
+  public static final int WILDCARDS_MAX = 256;
+
+  /** The first components of the router's own URIs. */
+  static final List<String> ROUTER_NAMESPACES = List.of("wamp", "starling", "bondy");
+
+  private TopicFilters() {}
+
+  /** Returns whether a URI starts with {@code $} or belongs to the router. */
+  public static boolean isSystem(Uri uri) {
+    if (uri.text().startsWith("$")) {
+      return true;
+    }
+    for (int i = 0; i < ROUTER_NAMESPACES.size(); i++) {
+      if (uri.isInNamespace(ROUTER_NAMESPACES.get(i))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Returns whether a valid filter matches a URI. */
+  public static boolean matches(Uri filter, Uri uri) {
+    String[] wanted = filter.text().split("\\.", -1);
+    String[] found = uri.text().split("\\.", -1);
+    if (isWildcard(wanted[0]) && isSystem(uri)) {
+      return false;
+    }
+    for (int i = 0; i < wanted.length; i++) {
+      if (wanted[i].equals(REST)) {
+        return true;
+      }
+      if (i == found.length || !(wanted[i].equals(ONE) || wanted[i].equals(found[i]))) {
+        return false;
+      }
+    }
+    return wanted.length == found.length;
+  }
+
+  /** Returns the longest string that all URIs of a valid filter start with. */
+  public static Uri commonPrefix(Uri filter) {
+    StringBuilder prefix = new StringBuilder();
+    String separator = "";
+    for (String component : filter.text().split("\\.", -1)) {
+      if (isWildcard(component)) {
+        return Uri.of(prefix + (component.equals(ONE) ? separator : ""));
+      }
+      prefix.append(separator).append(component);
+      separator = ".";
+    }
+    return filter;
+  }
+
+  /** Returns whether a component of a filter is a wildcard. */
+  public static boolean isWildcard(String component) {
+    return component.equals(ONE) || component.equals(REST);
+  }
+}
