@@ -15,11 +15,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What another node has to know of a session to tell of its end.
  *
  * @param testaments what is to be published then, as PUBLISH in CBOR
+ * @param clientId of an MQTT session. It comes last, where older nodes ignore it
  */
 record GuardedSession(
     long session,
@@ -29,7 +31,8 @@ record GuardedSession(
     String subject,
     Set<String> roles,
     boolean isVouched,
-    List<byte[]> testaments) {
+    List<byte[]> testaments,
+    @Nullable String clientId) {
 
   static GuardedSession of(Session session, Serializer cbor) {
     Principal principal = session.principal();
@@ -48,7 +51,8 @@ record GuardedSession(
         principal.rights().subject(),
         principal.rights().roles(),
         principal.rights().isVouched(),
-        testaments);
+        testaments,
+        principal.rights().clientId());
   }
 
   /** Returns the session that another node has told. */
@@ -64,12 +68,19 @@ record GuardedSession(
         (String) values.get(4),
         roles,
         (Boolean) values.get(6),
-        ((List<?>) values.get(7)).stream().map(byte[].class::cast).toList());
+        ((List<?>) values.get(7)).stream().map(byte[].class::cast).toList(),
+        values.size() > 8 ? (String) values.get(8) : null);
   }
 
   /** Returns the same as values for another node. */
   List<Object> values() {
-    return List.of(session, realm, authid, authrole, subject, roles, isVouched, testaments);
+    List<Object> values =
+        new ArrayList<>(
+            List.of(session, realm, authid, authrole, subject, roles, isVouched, testaments));
+    if (clientId != null) {
+      values.add(clientId);
+    }
+    return values;
   }
 
   /** About how many bytes the testaments take. */
@@ -80,7 +91,13 @@ record GuardedSession(
   /** Returns who the client was, as far as others can tell. */
   Principal principal() {
     Rights rights = isVouched ? Rights.vouched(subject, roles) : new Rights(subject, roles);
-    return new Principal(authid, authrole, "", "", Map.of(), rights);
+    boolean isAnonymous =
+        !isVouched
+            && subject.equals(Rights.ANONYMOUS.subject())
+            && roles.equals(Rights.ANONYMOUS.roles());
+    Principal principal =
+        new Principal(authid, authrole, "", "", Map.of(), isAnonymous ? Rights.ANONYMOUS : rights);
+    return clientId == null ? principal : principal.withClientId(clientId);
   }
 
   /** Returns the testaments, of which each borrows its bytes. */

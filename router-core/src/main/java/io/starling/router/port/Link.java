@@ -38,6 +38,11 @@ public interface Link {
     return Integer.MAX_VALUE;
   }
 
+  /** Returns the MQTT client id, or null for other protocols. */
+  default @Nullable String clientId() {
+    return null;
+  }
+
   /** Returns whether there is a client now: while there is none, what can wait is not sent. */
   default boolean isAttached() {
     return true;

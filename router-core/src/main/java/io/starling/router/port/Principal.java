@@ -52,6 +52,19 @@ public record Principal(
     this(authid, authrole, authmethod, authprovider, authextra, rights, null);
   }
 
+  /** Returns this identity on a connection that has an MQTT client id. */
+  public Principal withClientId(String clientId) {
+    return new Principal(
+        authid,
+        authrole,
+        authmethod,
+        authprovider,
+        authextra,
+        new Rights(rights, clientId),
+        credential,
+        createdMillis);
+  }
+
   /** The subject of authorisation. Two are equal only if they are the same object. */
   public static final class Rights {
 
@@ -67,6 +80,8 @@ public record Principal(
     private final String subject;
     private final Set<String> roles;
     private final boolean isVouched;
+    private final Rights shared;
+    private final @Nullable String clientId;
 
     /**
      * Makes rights.
@@ -82,6 +97,26 @@ public record Principal(
       this.subject = subject;
       this.roles = Set.copyOf(roles);
       this.isVouched = isVouched;
+      this.shared = this;
+      this.clientId = null;
+    }
+
+    private Rights(Rights shared, String clientId) {
+      this.subject = shared.subject;
+      this.roles = shared.roles;
+      this.isVouched = shared.isVouched;
+      this.shared = shared.shared;
+      this.clientId = clientId;
+    }
+
+    /** Returns these rights without a client id, as all sessions of the subject share them. */
+    public Rights shared() {
+      return shared;
+    }
+
+    /** Returns the MQTT client id that grants can refer to, or null for other sessions. */
+    public @Nullable String clientId() {
+      return clientId;
     }
 
     /**

@@ -18,6 +18,7 @@ import io.starling.wamp.message.TraceContext;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
+import io.starling.wamp.uri.UriEscapes;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -91,7 +92,14 @@ public final class Rules {
 
   /** Returns whether a URI is well-formed for how it is matched, and not too long. */
   public boolean isValid(Uri uri, MatchPolicy match) {
-    return uri.length() <= limits().uriLength() && uri.isValid(match.rule(settings.strictUris()));
+    return isShortEnough(uri) && uri.isValid(match.rule(settings.strictUris()));
+  }
+
+  /** The limit applies before escaping, which at most triples a URI's length. */
+  private boolean isShortEnough(Uri uri) {
+    int limit = limits().uriLength();
+    return uri.length() <= limit
+        || (uri.length() <= 3 * limit && UriEscapes.unescapedLength(uri) <= limit);
   }
 
   /** Returns whether a URI is well-formed and not the router's own. */

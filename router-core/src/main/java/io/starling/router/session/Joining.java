@@ -164,12 +164,13 @@ final class Joining extends Unjoined {
   }
 
   private void welcome(Accept accept) {
+    String clientId = link.clientId();
     Session joined =
         new Session(
             sessionId,
             loop,
             link,
-            accept.principal(),
+            clientId == null ? accept.principal() : accept.principal().withClientId(clientId),
             hello.details().roles(),
             connection,
             realm,

@@ -37,6 +37,9 @@ final class SessionDetails {
         origin.address() == null
             ? Map.of("type", origin.transport())
             : Map.of("type", origin.transport(), "peer", origin.address()));
+    if (principal.rights().clientId() != null) {
+      details.put("x_client_id", principal.rights().clientId());
+    }
     details.putAll(added);
     return details;
   }

@@ -125,6 +125,11 @@ final class DirectoryRights implements RealmRights {
   }
 
   private static Policy.@Nullable Subject subject(Present now, Compiled by, Rights rights) {
+    Policy.Subject shared = sharedSubject(now, by, rights.shared());
+    return shared == null ? null : shared.withClientId(rights.clientId());
+  }
+
+  private static Policy.@Nullable Subject sharedSubject(Present now, Compiled by, Rights rights) {
     Policy.Subject known = by.subjects().get(rights);
     if (known != null || now.realm() == null) {
       return known;

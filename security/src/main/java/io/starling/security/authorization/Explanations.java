@@ -6,6 +6,7 @@ import io.starling.security.authorization.Explanation.Outcome;
 import io.starling.security.authorization.Explanation.Rule;
 import io.starling.security.model.Grant;
 import io.starling.security.model.Grant.Effect;
+import io.starling.security.model.Placeholders;
 import io.starling.security.model.Role;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class Explanations {
 
   private final Policy policy;
+  private final Placeholders values;
   private final Map<Role, Role> reached;
   private final Map<Role, Role> denying;
   private final String permission;
@@ -33,17 +35,17 @@ final class Explanations {
    */
   Explanations(
       Policy policy,
+      Placeholders values,
       Map<Role, Role> reached,
       Map<Role, Role> denying,
-      String permission,
-      Uri uri,
-      MatchPolicy match) {
+      Question question) {
+    this.values = values;
     this.policy = policy;
     this.reached = reached;
     this.denying = denying;
-    this.permission = permission;
-    this.uri = uri;
-    this.match = match;
+    this.permission = question.permission();
+    this.uri = question.uri();
+    this.match = question.match();
   }
 
   Explanation explain() {
@@ -86,11 +88,20 @@ final class Explanations {
   }
 
   /** Returns whether a grant allows all of a request, or a denial forbids some of it. */
-  private static boolean concerns(Grant grant, UriSet request) {
-    UriPattern pattern = UriPattern.of(grant.resource().uri(), grant.resource().match());
-    return grant.effect() == Effect.ALLOW
-        ? request.isCoveredBy(pattern)
-        : request.intersects(pattern);
+  private boolean concerns(Grant grant, UriSet request) {
+    return patternOf(grant)
+        .filter(
+            pattern ->
+                grant.effect() == Effect.ALLOW
+                    ? request.isCoveredBy(pattern)
+                    : request.intersects(pattern))
+        .isPresent();
+  }
+
+  /** Returns the URIs of a grant for this subject; empty if a placeholder has no value. */
+  private Optional<UriPattern> patternOf(Grant grant) {
+    return Optional.ofNullable(values.resolve(grant))
+        .map(resolved -> UriPattern.of(resolved.resource().uri(), resolved.resource().match()));
   }
 
   /** Grants that would allow what is refused, or denials that would forbid what is allowed. */
@@ -114,8 +125,9 @@ final class Explanations {
     boolean role = hasRole(grant);
     boolean named = hasPermission(grant);
     if (!concerns(grant, request)) {
-      UriPattern pattern = UriPattern.of(grant.resource().uri(), grant.resource().match());
-      return role && named && request.intersects(pattern) ? Difference.RESOURCE : null;
+      return role && named && patternOf(grant).filter(request::intersects).isPresent()
+          ? Difference.RESOURCE
+          : null;
     }
     if (!policy.counts(grant)) {
       return role && named ? Difference.NOT_BY_NAME : null;

@@ -3,6 +3,7 @@ package io.starling.security.authorization;
 import io.starling.security.directory.GroupCycles;
 import io.starling.security.model.Grant;
 import io.starling.security.model.Group;
+import io.starling.security.model.Placeholders;
 import io.starling.security.model.Role;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The groups and grants of a realm, in the form that answers questions. A change of either makes
@@ -183,6 +185,9 @@ public final class Policy {
     private final Map<Role, Role> reached;
     private final Map<Role, Role> denying;
     private final List<RoleGrants> grants;
+    private final List<RoleGrants> ofRoles;
+    private final List<Grant> templates;
+    private final Placeholders values;
 
     private Subject(
         Policy policy, Map<Role, Role> reached, Map<Role, Role> denying, List<RoleGrants> grants) {
@@ -190,6 +195,34 @@ public final class Policy {
       this.reached = reached;
       this.denying = denying;
       this.grants = grants;
+      this.ofRoles = grants;
+      this.templates = grants.stream().flatMap(role -> role.templates().stream()).toList();
+      this.values = Placeholders.NONE;
+    }
+
+    private Subject(Subject other, Placeholders values) {
+      this.policy = other.policy;
+      this.reached = other.reached;
+      this.denying = other.denying;
+      this.ofRoles = other.ofRoles;
+      this.templates = other.templates;
+      this.values = values;
+      this.grants = new ArrayList<>(ofRoles);
+      if (!templates.isEmpty()) {
+        grants.add(RoleGrants.resolved(templates, values));
+      }
+    }
+
+    /** Returns these rights with the placeholders of their grants filled in. */
+    Subject with(Placeholders next) {
+      return new Subject(this, next);
+    }
+
+    /** Returns these rights on a connection with an MQTT client id, or null for none. */
+    Subject withClientId(@Nullable String clientId) {
+      return clientId == null || templates.isEmpty()
+          ? this
+          : with(new Placeholders(values.authid(), clientId));
     }
 
     /** Returns the roles, with those that follow from them. */
@@ -279,7 +312,9 @@ public final class Policy {
      * looking at each grant.
      */
     public Explanation explain(String permission, Uri uri, MatchPolicy match) {
-      return new Explanations(policy, reached, denying, permission, uri, match).explain();
+      return new Explanations(
+              policy, values, reached, denying, new Question(permission, uri, match))
+          .explain();
     }
   }
 }

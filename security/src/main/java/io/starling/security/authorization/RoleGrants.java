@@ -2,12 +2,14 @@ package io.starling.security.authorization;
 
 import io.starling.security.model.Grant;
 import io.starling.security.model.Grant.Effect;
+import io.starling.security.model.Placeholders;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * The grants of one role, by permission.
@@ -18,10 +20,30 @@ final class RoleGrants {
 
   private final Map<String, PatternIndex> allowed;
   private final Map<String, PatternIndex> denied;
+  private final List<Grant> templates;
 
+  /** Indexes the grants without placeholders, and sets the others aside. */
   RoleGrants(Collection<Grant> grants) {
-    this.allowed = index(grants, Effect.ALLOW);
-    this.denied = index(grants, Effect.DENY);
+    this(
+        grants.stream().filter(grant -> !Placeholders.areIn(grant)).toList(),
+        grants.stream().filter(Placeholders::areIn).toList());
+  }
+
+  private RoleGrants(List<Grant> fixed, List<Grant> templates) {
+    this.allowed = index(fixed, Effect.ALLOW);
+    this.denied = index(fixed, Effect.DENY);
+    this.templates = templates;
+  }
+
+  /** Indexes grants with their placeholders filled in. */
+  static RoleGrants resolved(List<Grant> templates, Placeholders values) {
+    return new RoleGrants(
+        templates.stream().map(values::resolve).filter(Objects::nonNull).toList(), List.of());
+  }
+
+  /** Returns the grants with placeholders, which the other methods ignore. */
+  List<Grant> templates() {
+    return templates;
   }
 
   private static Map<String, PatternIndex> index(Collection<Grant> grants, Effect effect) {

@@ -3,6 +3,7 @@ package io.starling.security.authorization;
 import io.starling.router.port.Principal.Rights;
 import io.starling.security.directory.Realm;
 import io.starling.security.directory.Rules;
+import io.starling.security.model.Placeholders;
 import io.starling.security.model.Role;
 import io.starling.security.model.User;
 import java.util.HashSet;
@@ -57,6 +58,15 @@ public final class Subjects {
 
   /** Returns the subject of a session under a policy, or null when nothing is allowed to it. */
   public static Policy.@Nullable Subject of(Realm realm, Policy policy, Rights rights) {
+    Rights shared = rights.shared();
+    Policy.Subject byRoles = byRoles(realm, policy, shared);
+    boolean hasName = !shared.equals(Rights.ANONYMOUS) && !shared.equals(Rights.BRIDGE);
+    return byRoles == null
+        ? null
+        : byRoles.with(new Placeholders(hasName ? rights.subject() : null, rights.clientId()));
+  }
+
+  private static Policy.@Nullable Subject byRoles(Realm realm, Policy policy, Rights rights) {
     if (rights.equals(Rights.ANONYMOUS)) {
       return policy.of(Set.of(Role.ANONYMOUS));
     }

@@ -2,6 +2,7 @@ package io.starling.security.document;
 
 import io.starling.security.model.Grant;
 import io.starling.security.model.Permission;
+import io.starling.security.model.Placeholders;
 import io.starling.security.model.Resource;
 import io.starling.security.model.Role;
 import io.starling.security.model.StarredUri;
@@ -134,6 +135,10 @@ final class GrantDocument {
         }
         if (policy == MatchPolicy.PREFIX && effect != Grant.Effect.DENY) {
           warnOfOpenPrefix(resource, text);
+        }
+        String mistake = Placeholders.mistake(text, policy);
+        if (mistake != null && !isPresent.test(text)) {
+          resource.mistake("uri", mistake);
         }
         to.add(new Resource(uri, policy));
       }
