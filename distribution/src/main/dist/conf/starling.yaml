@@ -30,6 +30,8 @@ node:
 #     trust_levels_by_authid: {}       # for example {alice: 5}
 #     trust_levels_by_authrole: {}     # for example {staff: 2}
 #     deduplicate_by_transaction_hash: false
+#     circuit_breakers: []             # for example [{uri: com.shop., match: prefix, failures: 5,
+#                                      #   open_time: 10s, min_timeout: 1s}]
 #     event_history: []                # for example
 #       - uri: com.example.log
 #         match: prefix                # or exact, wildcard

@@ -62,7 +62,8 @@ public final class LaneWriter {
               Rejection.OVER_BUDGET,
               Rejection.DECLINED,
               Rejection.UNSUPPORTED,
-              Rejection.UNREACHABLE));
+              Rejection.UNREACHABLE,
+              Rejection.CIRCUIT_OPEN));
 
   static final Codes<RelayStep> STEPS =
       new Codes<>(

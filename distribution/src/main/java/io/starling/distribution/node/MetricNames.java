@@ -130,6 +130,7 @@ record MetricNames(String name, @Nullable String label, String value) {
       case RESULTS -> of("starling.results");
       case ERRORS -> of("starling.errors");
       case CALL_TIMEOUTS -> of("starling.calls.timed.out");
+      case CIRCUIT_BREAKERS_OPENED -> of("starling.circuit.breakers.opened");
       case CALLS_REROUTED -> of("starling.calls.rerouted");
       case CALLS_NOT_KEPT -> of("starling.calls.not.kept");
       case CALLS_LOST -> of("starling.calls.lost");

@@ -569,6 +569,7 @@ class ConfigurationsTest {
                     copies_missing: accept
                     full: drop_oldest
                 deduplicate_by_transaction_hash: false
+                circuit_breakers: []
                 description: ""
                 is_prototype: false
                 is_sso_realm: false

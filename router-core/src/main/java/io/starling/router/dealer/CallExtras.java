@@ -37,6 +37,9 @@ final class CallExtras extends Timer {
   /** The call in a trace. */
   Span span = Span.NONE;
 
+  /** Set if the realm has a circuit breaker for the procedure. */
+  CalleeBreakers.@Nullable Admission admission;
+
   private Collection<Callee> tried = List.of();
   private List<Chunk> parked = List.of();
   private @Nullable Payload kept;

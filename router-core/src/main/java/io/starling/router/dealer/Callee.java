@@ -1,13 +1,16 @@
 package io.starling.router.dealer;
 
+import io.starling.router.port.CircuitBreakerSettings;
 import io.starling.router.port.Descriptions;
 import io.starling.router.port.Passage.Party;
 import io.starling.wamp.message.Feature;
 import io.starling.wamp.message.InvocationPolicy;
 import io.starling.wamp.message.RegisterOptions;
+import io.starling.wamp.retry.CircuitBreaker;
 import io.starling.wamp.uri.Uri;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +50,9 @@ abstract sealed class Callee permits LocalCallee, RemoteCallee {
   @SuppressWarnings("UnusedVariable") // Reached by LOAD.
   private int load;
 
+  /** Copied on write. A callee has more than one only if its pattern spans several rules. */
+  private volatile Map<CircuitBreakerSettings, CircuitBreaker> breakers = Map.of();
+
   Callee(long registration, long order, Uri uri, RegisterOptions options) {
     this.registration = registration;
     this.order = order;
@@ -71,6 +77,20 @@ abstract sealed class Callee permits LocalCallee, RemoteCallee {
 
   /** Returns whether the session announced a feature for the role of a callee. */
   abstract boolean has(Feature feature);
+
+  /** Returns this callee's circuit breaker for the calls that a rule covers. */
+  final CircuitBreaker breaker(CircuitBreakerSettings rule) {
+    CircuitBreaker breaker = breakers.get(rule);
+    return breaker != null ? breaker : addBreaker(rule);
+  }
+
+  private synchronized CircuitBreaker addBreaker(CircuitBreakerSettings rule) {
+    Map<CircuitBreakerSettings, CircuitBreaker> more = new HashMap<>(breakers);
+    CircuitBreaker breaker =
+        more.computeIfAbsent(rule, _ -> new CircuitBreaker(rule.failures(), rule.openTime()));
+    breakers = more;
+    return breaker;
+  }
 
   /** Returns the number of calls that were offered to it and have not ended. */
   final int load() {

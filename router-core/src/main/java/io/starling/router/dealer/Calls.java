@@ -63,6 +63,7 @@ final class Calls {
   private final Offers offers;
   private final EndedCalls ended;
   private final CallTrace trace;
+  private final CalleeBreakers breakers;
 
   /** Of the last answer: its call has ended by the time that a link refuses it. */
   private @Nullable Uri answeredProcedure;
@@ -79,6 +80,7 @@ final class Calls {
     this.ended = new EndedCalls(loop, rules);
     this.trace = new CallTrace(loop);
     this.rerouting = new CallRerouting(loop);
+    this.breakers = new CalleeBreakers(loop, rules);
     this.offers = new Offers(loop, rules, procedures, callees, this, rerouting);
   }
 
@@ -92,6 +94,10 @@ final class Calls {
 
   Offers offers() {
     return offers;
+  }
+
+  CalleeBreakers breakers() {
+    return breakers;
   }
 
   EndedCalls ended() {
@@ -421,6 +427,7 @@ final class Calls {
   /** The call's time is over. */
   void timedOut(PendingCall call) {
     loop.count(Counter.CALL_TIMEOUTS);
+    breakers.timedOut(call);
     finish(call, WampUris.TIMEOUT, "no answer within the call's time limit");
     release(call, interruptOnce(call));
   }
@@ -449,6 +456,7 @@ final class Calls {
     if (call.done) {
       return;
     }
+    breakers.answered(call, answer);
     Peer caller = call.caller.peer;
     if (answer.unavailable()
         && call.callee != null

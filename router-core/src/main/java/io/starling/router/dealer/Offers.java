@@ -25,6 +25,7 @@ final class Offers {
   private final Calls calls;
   private final CallRerouting rerouting;
   private final CalleeChoice choice;
+  private final CalleeBreakers breakers;
 
   Offers(
       Loop loop,
@@ -40,6 +41,7 @@ final class Offers {
     this.calls = calls;
     this.rerouting = rerouting;
     this.choice = new CalleeChoice(loop.random());
+    this.breakers = calls.breakers();
   }
 
   /**
@@ -52,6 +54,10 @@ final class Offers {
       if (callee == null) {
         finishRejected(call);
         return;
+      }
+      if (!breakers.admit(call, callee)) {
+        call.extras().reject(callee, Rejection.CIRCUIT_OPEN);
+        continue;
       }
       prepare(call, callee);
       rerouting.prepare(call, registration, callee, payload);

@@ -64,6 +64,8 @@ public enum Counter {
   ERRORS,
   /** Calls that passed their time limit. */
   CALL_TIMEOUTS,
+  /** A callee's circuit breaker opened. */
+  CIRCUIT_BREAKERS_OPENED,
   /** A callee was unavailable, and its call offered to another one. */
   CALLS_REROUTED,
   /** Calls whose arguments were not kept for another callee because too many are. */

@@ -20,7 +20,9 @@ public enum Rejection {
   UNSUPPORTED(
       WampUris.FEATURE_NOT_SUPPORTED,
       "the callee did not announce what the call needs: payload_passthru_mode, or"
-          + " progressive_call_invocations with call_canceling");
+          + " progressive_call_invocations with call_canceling"),
+  /** Its calls keep timing out. Decided on the caller's node, so it is never sent to a node. */
+  CIRCUIT_OPEN(WampUris.UNAVAILABLE, "the callee's circuit breaker is open: its calls time out");
 
   private final Uri error;
   private final String text;

@@ -31,6 +31,7 @@ import java.util.regex.Pattern;
  * @param trustLevels how far callers and publishers are trusted
  * @param eventHistory the topics and patterns whose events are remembered; none twice
  * @param deduplicateByTransactionHash whether {@code transaction_hash} is a deduplication id
+ * @param circuitBreakers the first that matches a procedure applies
  */
 @BondyDocument
 public record RoutingSettings(
@@ -86,7 +87,13 @@ public record RoutingSettings(
             doc =
                 "Whether the PUBLISH option `transaction_hash` is a deduplication id, like `x_id`."
                     + " Autobahn for Python cannot send `x_id`.")
-        boolean deduplicateByTransactionHash)
+        boolean deduplicateByTransactionHash,
+    @Key(
+            fallback = "[]",
+            doc =
+                "[Circuit breakers](outbound.md#circuit-breakers-for-procedures) that skip callees"
+                    + " whose calls keep timing out.")
+        List<CircuitBreakerSettings> circuitBreakers)
     implements Checked {
 
   private static final Pattern CUSTOM_ATTRIBUTE =
@@ -126,9 +133,12 @@ public record RoutingSettings(
     }
     relayCustomAttributes = List.copyOf(relayCustomAttributes);
     eventHistory = List.copyOf(eventHistory);
+    circuitBreakers = List.copyOf(circuitBreakers);
   }
 
-  /** Settings in which {@code transaction_hash} is not a deduplication id. */
+  /**
+   * Settings in which {@code transaction_hash} is not a deduplication id, without circuit breakers.
+   */
   public RoutingSettings(
       Conformance conformance,
       Conformance requestIds,
@@ -149,7 +159,8 @@ public record RoutingSettings(
         callTimeoutMaximum,
         trustLevels,
         eventHistory,
-        false);
+        false,
+        List.of());
   }
 
   /** Refuses histories that are there twice, and names that no custom option can have. */
@@ -189,6 +200,7 @@ public record RoutingSettings(
         callTimeoutMaximum,
         trustLevels,
         others,
-        deduplicateByTransactionHash);
+        deduplicateByTransactionHash,
+        circuitBreakers);
   }
 }

@@ -26,7 +26,8 @@ class DeduplicationOptionsScenarioTest extends ScenarioTest {
             usual.callTimeoutMaximum(),
             usual.trustLevels(),
             List.of(),
-            /* deduplicateByTransactionHash= */ true);
+            /* deduplicateByTransactionHash= */ true,
+            List.of());
     scenario().put(new RealmSettings(Uri.of("hashes"), optedIn));
   }
 

@@ -1,5 +1,6 @@
 package io.starling.security.document;
 
+import io.starling.router.port.CircuitBreakerSettings;
 import io.starling.router.port.HistorySettings;
 import io.starling.router.port.HistorySettings.Full;
 import io.starling.router.port.HistorySettings.MissingCopies;
@@ -34,6 +35,7 @@ public final class RoutingDocument {
   private static final String AUTHIDS = "trust_levels_by_authid";
   private static final String AUTHROLES = "trust_levels_by_authrole";
   private static final String TRANSACTION_HASH = "deduplicate_by_transaction_hash";
+  private static final String BREAKERS = "circuit_breakers";
   private static final String HISTORY = "event_history";
   private static final String DURABLE_HISTORY = "durable_history";
   private static final String COPIES_MISSING = "copies_missing";
@@ -63,7 +65,27 @@ public final class RoutingDocument {
     all.put(HISTORY, histories(settings, false));
     all.put(DURABLE_HISTORY, histories(settings, true));
     all.put(TRANSACTION_HASH, settings.deduplicateByTransactionHash());
+    all.put(BREAKERS, settings.circuitBreakers().stream().map(RoutingDocument::breaker).toList());
     return all;
+  }
+
+  private static Map<String, Object> breaker(CircuitBreakerSettings breaker) {
+    Map<String, Object> form = new LinkedHashMap<>();
+    form.put("match", breaker.match().wireName());
+    form.put("uri", breaker.uri().text());
+    form.put("failures", breaker.failures());
+    form.put("open_time", breaker.openTime().toMillis());
+    form.put("min_timeout", breaker.minTimeout().toMillis());
+    return form;
+  }
+
+  private static CircuitBreakerSettings breaker(Map<?, ?> form) {
+    return new CircuitBreakerSettings(
+        constant(MatchPolicy.class, form, "match"),
+        Uri.of(String.valueOf(form.get("uri"))),
+        Math.toIntExact(number(form, "failures")),
+        Duration.ofMillis(number(form, "open_time")),
+        Duration.ofMillis(number(form, "min_timeout")));
   }
 
   /** Older versions pass over the durable ones, which they would keep in memory. */
@@ -116,7 +138,8 @@ public final class RoutingDocument {
             .flatMap(key -> ((List<?>) value(all, key)).stream())
             .map(history -> history((Map<?, ?>) history))
             .toList(),
-        Boolean.TRUE.equals(all.get(TRANSACTION_HASH)));
+        Boolean.TRUE.equals(all.get(TRANSACTION_HASH)),
+        ((List<?>) value(all, BREAKERS)).stream().map(form -> breaker((Map<?, ?>) form)).toList());
   }
 
   /**

@@ -3,6 +3,7 @@ package io.starling.security.document;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.starling.router.port.CircuitBreakerSettings;
 import io.starling.router.port.HistorySettings;
 import io.starling.router.port.RealmSettings.Disclosure;
 import io.starling.router.port.RoutingSettings;
@@ -47,7 +48,14 @@ class RoutingDocumentTest {
             List.of(
                 new HistorySettings(
                     MatchPolicy.PREFIX, Uri.of("com.shop."), 100, 1 << 20, Duration.ofDays(2))),
-            /* deduplicateByTransactionHash= */ true);
+            /* deduplicateByTransactionHash= */ true,
+            List.of(
+                new CircuitBreakerSettings(
+                    MatchPolicy.PREFIX,
+                    Uri.of("com.slow."),
+                    3,
+                    Duration.ofSeconds(7),
+                    Duration.ofMillis(250))));
 
     assertThat(stored(all)).isEqualTo(all);
   }
