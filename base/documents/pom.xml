@@ -12,7 +12,7 @@
 
   <artifactId>starling-documents</artifactId>
   <name>Starling :: documents</name>
-  <description>JSON documents that people load, and the expressions in them</description>
+  <description>JSON and YAML documents that people load, and the expressions in them</description>
 
   <dependencies>
     <dependency>
@@ -26,6 +26,10 @@
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.snakeyaml</groupId>
+      <artifactId>snakeyaml-engine</artifactId>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>

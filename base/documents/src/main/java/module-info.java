@@ -1,11 +1,12 @@
 /**
- * Documents that people load into a node: JSON with the lines of its faults, and the expressions in
- * it.
+ * Documents that people load into a node: JSON or YAML with the lines of its faults, and the
+ * expressions in it.
  */
 module io.starling.documents {
   requires static transitive org.jspecify;
   requires com.fasterxml.jackson.core;
   requires io.starling.settings;
+  requires org.snakeyaml.engine;
 
   exports io.starling.documents;
   exports io.starling.documents.expression;

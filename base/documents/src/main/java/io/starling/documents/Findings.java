@@ -1,6 +1,5 @@
 package io.starling.documents;
 
-import io.starling.documents.json.Json;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -19,10 +18,10 @@ public final class Findings {
   private static final int MOST = 100;
 
   /** By place and text: what several paths share is told once. */
-  private final Set<String> seen = new HashSet<>();
+  private final Set<String> seen;
 
-  private final Map<String, List<String>> faults = new LinkedHashMap<>();
-  private final Map<String, List<String>> warnings = new LinkedHashMap<>();
+  private final Map<String, List<String>> faults;
+  private final Map<String, List<String>> warnings;
 
   /** Where a document comes from: earlier versions may have taken what is a fault now. */
   private enum Source {
@@ -33,6 +32,9 @@ public final class Findings {
 
   private final Source source;
 
+  /** The pointer of the document that is being read, if the text has a list of them. */
+  private final String root;
+
   /** Makes one that has nothing yet. */
   public Findings() {
     this(Source.CALLER);
@@ -40,6 +42,23 @@ public final class Findings {
 
   private Findings(Source source) {
     this.source = source;
+    this.root = "";
+    this.seen = new HashSet<>();
+    this.faults = new LinkedHashMap<>();
+    this.warnings = new LinkedHashMap<>();
+  }
+
+  private Findings(Findings whole, String root) {
+    this.source = whole.source;
+    this.root = root;
+    this.seen = whole.seen;
+    this.faults = whole.faults;
+    this.warnings = whole.warnings;
+  }
+
+  /** Returns a view of these findings whose pointers are relative to {@code pointer}. */
+  public Findings below(String pointer) {
+    return new Findings(this, root + pointer);
   }
 
   /**
@@ -76,8 +95,9 @@ public final class Findings {
   }
 
   private void add(Map<String, List<String>> to, String pointer, String text) {
-    if (seen.size() < MOST && seen.add(pointer + " " + text)) {
-      to.computeIfAbsent(pointer, _ -> new ArrayList<>()).add(text);
+    // The first fault is always kept, so that many warnings cannot hide it.
+    if ((seen.size() < MOST || to.isEmpty()) && seen.add(root + pointer + " " + text)) {
+      to.computeIfAbsent(root + pointer, _ -> new ArrayList<>()).add(text);
     }
   }
 
@@ -100,7 +120,7 @@ public final class Findings {
     if (found.isEmpty()) {
       return List.of();
     }
-    Map<String, Integer> lines = Json.linesOf(source, found.keySet());
+    Map<String, Integer> lines = DocumentText.linesOf(source, found.keySet());
     List<String> told = new ArrayList<>();
     found.forEach(
         (pointer, texts) -> {

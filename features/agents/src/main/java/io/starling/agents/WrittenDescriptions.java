@@ -4,6 +4,7 @@ import io.starling.administration.AdminProcedure;
 import io.starling.agents.offer.Checks;
 import io.starling.agents.offer.DescriptionFaults;
 import io.starling.agents.offer.Names;
+import io.starling.documents.DocumentText;
 import io.starling.documents.json.Json;
 import io.starling.router.port.Descriptions;
 import io.starling.security.token.SecretStore;
@@ -167,7 +168,7 @@ public final class WrittenDescriptions implements Descriptions {
    * @throws IllegalArgumentException with all faults
    */
   List<String> load(Uri realm, @Nullable Object document) {
-    Object read = document instanceof String text ? Json.readDocument(text) : document;
+    Object read = document instanceof String text ? DocumentText.read(text) : document;
     List<?> several = read instanceof List<?> list ? list : List.of(read == null ? "" : read);
     Map<String, Map<String, Object>> byId = new LinkedHashMap<>();
     List<String> faults = new ArrayList<>();

@@ -4,12 +4,12 @@ import io.starling.client.ClientCertificate;
 import io.starling.client.HttpProxy;
 import io.starling.client.TlsTrust;
 import io.starling.client.auth.Authentication;
+import io.starling.documents.DocumentText;
 import io.starling.documents.Fields;
 import io.starling.documents.Findings;
 import io.starling.documents.expression.Compiler;
 import io.starling.documents.expression.Expression;
 import io.starling.documents.expression.MemoryLimit;
-import io.starling.documents.json.Json;
 import io.starling.wamp.uri.Uri;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -77,7 +77,7 @@ final class BridgeReader {
     String text = document instanceof String written ? written : "";
     BridgeDocument read =
         new BridgeReader(hasRealm, findings)
-            .bridge(document instanceof String ? Json.readDocument(text) : document);
+            .bridge(document instanceof String ? DocumentText.read(text) : document);
     if (read == null) {
       throw new IllegalArgumentException(String.join("\n", findings.faults(text)));
     }

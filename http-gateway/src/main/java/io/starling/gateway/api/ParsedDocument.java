@@ -1,7 +1,7 @@
 package io.starling.gateway.api;
 
+import io.starling.documents.DocumentText;
 import io.starling.documents.Findings;
-import io.starling.documents.json.Json;
 import io.starling.gateway.api.SpecificationReader.Surroundings;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -31,7 +31,7 @@ record ParsedDocument(List<Specification> specifications, List<String> warnings,
   static ParsedDocument of(
       @Nullable Object document, Surroundings surroundings, Findings findings) {
     String text = document instanceof String written ? written : "";
-    Object value = document instanceof String written ? Json.readDocument(written) : document;
+    Object value = document instanceof String written ? DocumentText.read(written) : document;
     boolean isList = value instanceof List;
     List<Specification> read = new ArrayList<>();
     List<?> all = value instanceof List<?> list ? list : Arrays.asList(value);

@@ -3,6 +3,7 @@ package io.starling.gateway.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.starling.documents.DocumentText;
 import io.starling.documents.json.Json;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.token.MemorySecrets;
@@ -164,7 +165,7 @@ class SpecificationsTest {
 
   @Test
   void whatWasLoadedByAnEarlierVersionIsServedOn() {
-    Map<?, ?> document = (Map<?, ?>) Json.readDocument(api("a", "r", "x").replace("get", "put"));
+    Map<?, ?> document = (Map<?, ?>) DocumentText.read(api("a", "r", "x").replace("get", "put"));
     Map<String, Object> misspelt = new LinkedHashMap<>();
     document.forEach((name, value) -> misspelt.put(String.valueOf(name), value));
     misspelt.put("hosts", "_");

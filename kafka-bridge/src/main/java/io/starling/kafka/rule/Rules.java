@@ -1,8 +1,8 @@
 package io.starling.kafka.rule;
 
+import io.starling.documents.DocumentText;
 import io.starling.documents.Findings;
 import io.starling.documents.Packed;
-import io.starling.documents.json.Json;
 import io.starling.kafka.feature.BrokerBridge.Loaded;
 import io.starling.kafka.rule.RuleReader.Surroundings;
 import io.starling.security.token.SecretStore;
@@ -146,7 +146,7 @@ public final class Rules {
   private static RuleDocument read(
       @Nullable Object document, Surroundings surroundings, Findings findings) {
     String text = document instanceof String written ? written : "";
-    Object value = document instanceof String written ? Json.readDocument(written) : document;
+    Object value = document instanceof String written ? DocumentText.read(written) : document;
     RuleDocument read = new RuleReader(surroundings, findings).read(value);
     if (read == null) {
       throw new IllegalArgumentException(String.join("\n", findings.faults(text)));

@@ -3,8 +3,8 @@ package io.starling.kafka.out;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.starling.documents.DocumentText;
 import io.starling.documents.Findings;
-import io.starling.documents.json.Json;
 import io.starling.kafka.rule.RuleDocument;
 import io.starling.kafka.rule.RuleReader;
 import io.starling.wamp.uri.Uri;
@@ -25,7 +25,7 @@ class WritingRightsTest {
     Findings findings = new Findings();
     RuleDocument document =
         new RuleReader(new RuleReader.Surroundings(realm -> true, connections, Map.of()), findings)
-            .read(Json.readDocument("{\"id\": \"a\", " + rules + "}"));
+            .read(DocumentText.read("{\"id\": \"a\", " + rules + "}"));
     assertThat(findings.faults("")).isEmpty();
     return new WritingRights(
             Uri.of("com.shop"), List.of(Objects.requireNonNull(document)), connections)

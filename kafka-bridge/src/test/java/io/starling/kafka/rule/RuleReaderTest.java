@@ -2,8 +2,8 @@ package io.starling.kafka.rule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.starling.documents.DocumentText;
 import io.starling.documents.Findings;
-import io.starling.documents.json.Json;
 import io.starling.kafka.rule.RuleReader.Surroundings;
 import io.starling.wamp.message.SerializerFormat;
 import io.starling.wamp.uri.MatchPolicy;
@@ -24,7 +24,7 @@ class RuleReaderTest {
   private final Findings findings = new Findings();
 
   private @Nullable RuleDocument read(String document) {
-    return new RuleReader(SURROUNDINGS, findings).read(Json.readDocument(document));
+    return new RuleReader(SURROUNDINGS, findings).read(DocumentText.read(document));
   }
 
   @ParameterizedTest

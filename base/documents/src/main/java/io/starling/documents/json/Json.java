@@ -10,8 +10,6 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
-import io.starling.documents.expression.ExpressionException;
-import io.starling.documents.expression.MemoryLimit;
 import io.starling.documents.expression.Sizes;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -117,20 +115,9 @@ public final class Json {
     return read(() -> FACTORY.createParser(text), memory);
   }
 
-  /**
-   * Reads a document, which may have comments as in Java.
-   *
-   * @throws IllegalArgumentException when {@code text} is something else, or takes a quarter of the
-   *     heap when it is read
-   */
-  public static @Nullable Object readDocument(String text) {
-    try {
-      return read(
-          () -> COMMENTED.createParser(unmarked(text)),
-          new MemoryLimit(Runtime.getRuntime().maxMemory() / 4));
-    } catch (ExpressionException tooLarge) {
-      throw new IllegalArgumentException("is too large: " + tooLarge.text(), tooLarge);
-    }
+  /** Reads one value as {@link #read(String, LongConsumer)} does, and allows Java's comments. */
+  public static @Nullable Object readWithComments(String text, LongConsumer memory) {
+    return read(() -> COMMENTED.createParser(unmarked(text)), memory);
   }
 
   /** Finds the lines on which the values of JSON pointers begin, in a text that is JSON. */

@@ -3,6 +3,7 @@ package io.starling.documents.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.starling.documents.DocumentText;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -19,7 +20,7 @@ class JsonTest {
     String marked = "\uFEFF{\"a\": 1}";
 
     assertThat(Json.read(marked)).isEqualTo(Map.of("a", 1L));
-    assertThat(Json.readDocument(marked)).isEqualTo(Map.of("a", 1L));
+    assertThat(DocumentText.read(marked)).isEqualTo(Map.of("a", 1L));
     assertThat(Json.read(marked.getBytes(StandardCharsets.UTF_8), _ -> {}))
         .isEqualTo(Map.of("a", 1L));
   }

@@ -1,0 +1,53 @@
+package io.starling.documents;
+
+import io.starling.documents.expression.ExpressionException;
+import io.starling.documents.expression.MemoryLimit;
+import io.starling.documents.json.Json;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the text of a document, which is JSON or YAML. Both can have {@code //} comments. */
+public final class DocumentText {
+
+  /**
+   * The start of JSON, after any comments. JSON is not retried as YAML, because YAML would accept
+   * many of its typing errors as strings.
+   */
+  private static final Pattern JSON =
+      Pattern.compile(
+          "\uFEFF?(?:\\s++|//.*+|\\[)*+(?:/\\*|]|\\{(?:\\s++|//.*+)*+(?:[\"}]|/\\*|\\z))");
+
+  private DocumentText() {}
+
+  /**
+   * Returns the maps, lists and scalars of a text. Several YAML documents become a list.
+   *
+   * @throws IllegalArgumentException if the text is malformed, or would take a quarter of the heap
+   */
+  public static @Nullable Object read(String text) {
+    MemoryLimit memory = new MemoryLimit(Runtime.getRuntime().maxMemory() / 4);
+    try {
+      return isJson(text)
+          ? Json.readWithComments(text, memory)
+          : new Yaml(text, Set.of(), memory).read();
+    } catch (ExpressionException tooLarge) {
+      throw new IllegalArgumentException("is too large: " + tooLarge.text(), tooLarge);
+    }
+  }
+
+  /** Returns the line of each JSON pointer that a well-formed text has. */
+  static Map<String, Integer> linesOf(String text, Set<String> pointers) {
+    if (text.isEmpty() || isJson(text)) {
+      return Json.linesOf(text, pointers);
+    }
+    Yaml yaml = new Yaml(text, pointers, _ -> {});
+    yaml.read();
+    return yaml.lines();
+  }
+
+  private static boolean isJson(String text) {
+    return JSON.matcher(text).lookingAt();
+  }
+}

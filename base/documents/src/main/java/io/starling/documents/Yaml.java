@@ -1,0 +1,215 @@
+package io.starling.documents;
+
+import io.starling.documents.expression.Compiler;
+import io.starling.documents.expression.Sizes;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.LongConsumer;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.events.AliasEvent;
+import org.snakeyaml.engine.v2.events.CollectionStartEvent;
+import org.snakeyaml.engine.v2.events.Event;
+import org.snakeyaml.engine.v2.events.MappingStartEvent;
+import org.snakeyaml.engine.v2.events.NodeEvent;
+import org.snakeyaml.engine.v2.events.ScalarEvent;
+import org.snakeyaml.engine.v2.exceptions.Mark;
+import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+import org.snakeyaml.engine.v2.parser.Parser;
+import org.snakeyaml.engine.v2.parser.ParserImpl;
+import org.snakeyaml.engine.v2.scanner.StreamReader;
+
+/**
+ * Reads YAML 1.2 into the same values as JSON. It builds them from the parser's events, so that
+ * every value, including each use of an alias, is charged before the next one is read.
+ *
+ * <p>Threads: one, for one text.
+ */
+final class Yaml {
+
+  private static final int NESTING_MAX = 64;
+  private static final LoadSettings SETTINGS =
+      LoadSettings.builder().setCodePointLimit(16 << 20).setBufferSize(1 << 16).build();
+
+  /** A line that starts with {@code //} is read as one that starts with this YAML comment. */
+  private static final String COMMENT = "#\uE000";
+
+  private static final Pattern SLASHES = Pattern.compile("(?m)^([ \\t]*+)//");
+  private static final Pattern INTEGER = Pattern.compile("-?(?:0|[1-9]\\d{0,99})");
+  private static final Pattern REAL =
+      Pattern.compile("-?(?:0|[1-9]\\d{0,99})(?:\\.\\d{1,99})?(?:[eE][-+]?\\d\\d?)?");
+
+  private record Anchored(@Nullable Object value, long size, int height) {}
+
+  private final Parser parser;
+  private final Set<String> pointers;
+  private final LongConsumer memory;
+  private final Map<String, Anchored> anchors = new HashMap<>();
+  private final Map<String, Integer> lines = new HashMap<>();
+  private long size;
+  private int deepest;
+
+  /**
+   * Prepares to read a text.
+   *
+   * @param pointers the JSON pointers whose {@link #lines} are wanted
+   * @param memory is charged with the size of each value, and may throw
+   */
+  Yaml(String text, Set<String> pointers, LongConsumer memory) {
+    String unmarked = text.startsWith("\uFEFF") ? text.substring(1) : text;
+    String commented = SLASHES.matcher(unmarked).replaceAll("$1" + COMMENT);
+    this.parser = new ParserImpl(SETTINGS, new StreamReader(SETTINGS, commented));
+    this.pointers = pointers;
+    this.memory = memory;
+  }
+
+  /** Returns the only document, or a list of several. */
+  @Nullable Object read() {
+    List<@Nullable Object> documents = new ArrayList<>();
+    try {
+      while (parser.hasNext()) {
+        if (parser.next().getEventId() == Event.ID.DocumentStart) {
+          Object document = value(documents.isEmpty() ? "" : "/" + documents.size(), 0);
+          if (document != null) {
+            documents.add(document);
+          }
+        }
+      }
+    } catch (MarkedYamlEngineException e) {
+      throw malformed(e.getProblem(), e.getProblemMark().orElse(null));
+    } catch (YamlEngineException e) {
+      throw malformed(String.valueOf(e.getMessage()), (Mark) null);
+    }
+    if (documents.isEmpty()) {
+      throw new IllegalArgumentException("is empty");
+    }
+    if (documents.size() == 1) {
+      return documents.getFirst();
+    }
+    Map.copyOf(lines).forEach((pointer, line) -> lines.putIfAbsent("/0" + pointer, line));
+    return documents;
+  }
+
+  /** Returns the lines of the wanted pointers, after {@link #read}. */
+  Map<String, Integer> lines() {
+    return lines;
+  }
+
+  private @Nullable Object value(String pointer, int depth) {
+    NodeEvent event = (NodeEvent) parser.next();
+    if (pointers.contains(pointer) || pointers.contains("/0" + pointer)) {
+      event.getStartMark().ifPresent(mark -> lines.putIfAbsent(pointer, mark.getLine() + 1));
+    }
+    if (event instanceof AliasEvent alias) {
+      Anchored anchored = anchors.get(alias.getAlias().getValue());
+      if (anchored == null) {
+        throw malformed("*" + alias.getAlias().getValue() + " has no anchor; quote it", event);
+      }
+      charge(anchored.size(), depth + anchored.height(), event);
+      return anchored.value();
+    }
+    long sizeBefore = size;
+    int deepestBefore = deepest;
+    deepest = depth;
+    Object value;
+    if (event instanceof CollectionStartEvent start) {
+      refuseTag(start.getTag().orElse(null), event);
+      charge(Sizes.object(1), depth, event);
+      value = start instanceof MappingStartEvent ? mapping(pointer, depth) : list(pointer, depth);
+      parser.next();
+    } else {
+      value = scalar((ScalarEvent) event);
+      charge(Sizes.MEMBER + Sizes.of(value), depth, event);
+    }
+    Anchored anchored = new Anchored(value, size - sizeBefore, deepest - depth);
+    event.getAnchor().ifPresent(anchor -> anchors.put(anchor.getValue(), anchored));
+    deepest = Math.max(deepest, deepestBefore);
+    return value;
+  }
+
+  private void charge(long bytes, int depth, Event event) {
+    if (depth > NESTING_MAX) {
+      throw malformed("nested deeper than " + NESTING_MAX, event);
+    }
+    deepest = Math.max(deepest, depth);
+    size += bytes;
+    memory.accept(bytes);
+  }
+
+  private List<@Nullable Object> list(String pointer, int depth) {
+    List<@Nullable Object> list = new ArrayList<>();
+    while (!parser.checkEvent(Event.ID.SequenceEnd)) {
+      list.add(value(below(pointer, String.valueOf(list.size())), depth + 1));
+    }
+    return list;
+  }
+
+  private Map<String, @Nullable Object> mapping(String pointer, int depth) {
+    Map<String, @Nullable Object> mapping = new LinkedHashMap<>(4);
+    while (!parser.checkEvent(Event.ID.MappingEnd)) {
+      Event event = parser.next();
+      if (!(event instanceof ScalarEvent key)) {
+        throw malformed("a key must be a string; put quotes around an {{expression}}", event);
+      }
+      String name = key.getValue();
+      if (key.isPlain() && name.equals("<<")) {
+        throw malformed("YAML 1.2 has no merge key <<; repeat the keys", key);
+      }
+      if (mapping.containsKey(name)) {
+        throw malformed("duplicate key '" + name + "'", key);
+      }
+      charge(Sizes.text(name.length()), depth, key);
+      mapping.put(name, value(below(pointer, name), depth + 1));
+    }
+    return mapping;
+  }
+
+  private String below(String pointer, String name) {
+    return pointers.isEmpty() ? "" : Compiler.pointer(pointer, name);
+  }
+
+  /** Only what JSON would call a number becomes one, so {@code 007} and {@code 0x1F} stay text. */
+  private static @Nullable Object scalar(ScalarEvent event) {
+    String text = event.getValue().replace(COMMENT, "//"); // Inside a string, it is no comment.
+    String tag = event.getTag().orElse(null);
+    if (!event.isPlain() || "tag:yaml.org,2002:str".equals(tag)) {
+      return text;
+    }
+    refuseTag(tag, event);
+    if (INTEGER.matcher(text).matches()) {
+      BigInteger number = new BigInteger(text);
+      return number.bitLength() < Long.SIZE ? (Object) number.longValue() : number;
+    }
+    return switch (text) {
+      case "", "~", "null", "Null", "NULL" -> null;
+      case "true", "True", "TRUE" -> true;
+      case "false", "False", "FALSE" -> false;
+      default -> REAL.matcher(text).matches() ? (Object) Double.valueOf(text) : text;
+    };
+  }
+
+  private static void refuseTag(@Nullable String tag, Event event) {
+    if (tag != null) {
+      throw malformed("tags such as " + tag + " are not supported; quote the value", event);
+    }
+  }
+
+  private static IllegalArgumentException malformed(String problem, Event event) {
+    return malformed(problem, event.getStartMark().orElse(null));
+  }
+
+  private static IllegalArgumentException malformed(String problem, @Nullable Mark mark) {
+    String place =
+        mark == null
+            ? ""
+            : " (line " + (mark.getLine() + 1) + ", column " + (mark.getColumn() + 1) + ")";
+    return new IllegalArgumentException("is not valid YAML: " + problem + place);
+  }
+}

@@ -1,0 +1,87 @@
+package io.starling.documents;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.starling.documents.json.Json;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class DocumentTextTest {
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "// first\n{\"a\": [1, 2.5, true, null], // second\n \"b\": \"ws://x\"}",
+        "{ // first\n\"a\": [1, 2.5, true, null], /* second */ \"b\": \"ws://x\"}",
+        "{a: [1, 2.5, true, null], b: \"ws://x\"}",
+        "\uFEFF// first\r\n"
+            + "a:\r\n"
+            + "  // second\r\n"
+            + "  - 1\r\n"
+            + "  - 2.5\r\n"
+            + "  - true\r\n"
+            + "  -\r\n"
+            + "b: ws://x\r\n",
+        "---\n# first\na: [1, 2.5, True, ~]\nb: ws://x\n---\n",
+      })
+  void jsonAndYamlGiveTheSameValues(String text) {
+    assertThat(DocumentText.read(text))
+        .isEqualTo(Json.read("{\"a\": [1, 2.5, true, null], \"b\": \"ws://x\"}"));
+  }
+
+  @Test
+  void textStaysText() {
+    assertThat(DocumentText.read("a: [007, 0x1F, no, 2026-11-20, .inf, '1']\nb: |\n  // kept\n"))
+        .isEqualTo(
+            Map.of("a", List.of("007", "0x1F", "no", "2026-11-20", ".inf", "1"), "b", "// kept\n"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          {"a": tru}                | is not JSON
+          a: 1\\nkey: {{event.id}}  | put quotes around an {{expression}} (line 2
+          a: 1\\na: 2               | duplicate key 'a' (line 2
+          a: *.example.com          | is not valid YAML
+          a: &x [*x]                | *x has no anchor
+          a: !env HOME              | tags such as !env
+          a: &x {b: 1}\\nc: {<<: *x} | no merge key
+          '# only a comment'        | is empty
+          """)
+  void errorsSayWhatToCorrect(String text, String expected) {
+    assertThatThrownBy(() -> DocumentText.read(text.replace("\\n", "\n")))
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageContaining(expected);
+  }
+
+  @Test
+  void aliasesCountAtTheirExpandedSizeAndDepth() {
+    StringBuilder wide = new StringBuilder("a0: &a0 [x, x]\n");
+    StringBuilder deep = new StringBuilder("a0: &a0 [x]\n");
+    for (int i = 1; i < 100; i++) {
+      String previous = "*a" + (i - 1);
+      wide.append("a" + i + ": &a" + i + " [" + previous + ", " + previous + "]\n");
+      deep.append("a" + i + ": &a" + i + " [" + previous + "]\n");
+    }
+
+    assertThatThrownBy(() -> DocumentText.read(wide.toString())).hasMessageContaining("too large");
+    assertThatThrownBy(() -> DocumentText.read(deep.toString())).hasMessageContaining("deeper");
+  }
+
+  @Test
+  void findingsHaveTheirLinesInEachOfSeveralYamlDocuments() {
+    Findings findings = new Findings();
+    findings.below("/0").fault("/b/1", "first");
+    findings.below("/1").fault("/c", "second");
+
+    assertThat(findings.faults("a: 1\nb:\n  - x\n  - y\n---\n// note\nc: 2\n"))
+        .containsExactly("/0/b/1 (line 4): first", "/1/c (line 7): second");
+  }
+}
