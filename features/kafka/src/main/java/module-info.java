@@ -13,7 +13,6 @@ module io.starling.kafka.feature {
   requires transitive io.starling.settings;
   requires transitive io.starling.store;
   requires transitive io.starling.wamp;
-  requires org.slf4j;
 
   exports io.starling.kafka.feature;
 }

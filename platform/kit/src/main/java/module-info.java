@@ -22,4 +22,6 @@ module io.starling.kit {
   exports io.starling.kit.http;
   exports io.starling.kit.endpoint;
   exports io.starling.kit.session;
+  exports io.starling.kit.document;
+  exports io.starling.kit.secret;
 }

@@ -3,6 +3,7 @@ package io.starling.kafka;
 import io.starling.kafka.call.Calls;
 import io.starling.kafka.feature.BrokerBridge;
 import io.starling.kafka.feature.KafkaMetrics;
+import io.starling.kafka.feature.RuleKind;
 import io.starling.kafka.in.Reader;
 import io.starling.kafka.link.Connection;
 import io.starling.kafka.link.Traffic;
@@ -13,9 +14,11 @@ import io.starling.kafka.out.WritingRights;
 import io.starling.kafka.rule.IncomingRule;
 import io.starling.kafka.rule.RuleDocument;
 import io.starling.kafka.rule.RuleReader;
-import io.starling.kafka.rule.Rules;
 import io.starling.kit.Condition;
 import io.starling.kit.Feature.Measure;
+import io.starling.kit.document.Document;
+import io.starling.kit.document.DocumentHandler;
+import io.starling.kit.document.DocumentStore;
 import io.starling.router.Router;
 import io.starling.router.port.Outlet;
 import io.starling.router.port.Services;
@@ -38,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threads: safe for all.
  */
-final class KafkaBridge implements BrokerBridge {
+final class KafkaBridge implements BrokerBridge, DocumentHandler<RuleDocument> {
 
   private final Surroundings surroundings;
   private final Map<String, Connection> connections = new TreeMap<>();
@@ -53,7 +56,7 @@ final class KafkaBridge implements BrokerBridge {
   private final Outgoing outgoing;
   private final Production production;
   private final Calls calls;
-  private final Rules rules;
+  private final DocumentStore<RuleDocument> rules;
   private volatile @Nullable Router router;
 
   KafkaBridge(Surroundings surroundings) {
@@ -77,22 +80,25 @@ final class KafkaBridge implements BrokerBridge {
     this.outgoing = new Outgoing(writers);
     this.production = new Production(connections);
     this.calls = new Calls(surroundings.node(), connections, this::trafficOf);
-    this.rules =
-        new Rules(
-            surroundings.store(),
-            surroundings.masterRealm(),
-            new RuleReader.Surroundings(
-                surroundings.hasRealm(), connections.keySet(), surroundings.topics()),
-            this::follow);
+    RuleKind<RuleDocument> kind =
+        new RuleKind<>(
+            (document, reading) ->
+                RuleReader.parse(document, reading, connections.keySet(), surroundings.topics()));
+    this.rules = new DocumentStore<>(kind, surroundings.documents(), this);
+    rules.open();
   }
 
   private Traffic trafficOf(String document) {
     return traffic.computeIfAbsent(document, _ -> new Traffic());
   }
 
-  private void follow(Map<String, Rules.Held> held) {
-    outgoing.follow(
-        held.values().stream().map(Rules.Held::rules).map(this::withConnections).toList());
+  private List<RuleDocument> allRules() {
+    return rules.all().stream().map(Document::content).toList();
+  }
+
+  @Override
+  public void changed(List<Change<RuleDocument>> changed) {
+    outgoing.follow(allRules().stream().map(this::withConnections).toList());
     if (router != null) {
       changes.execute(this::followFromKafka);
     }
@@ -111,8 +117,7 @@ final class KafkaBridge implements BrokerBridge {
 
   private void followFromKafka() {
     adjustReaders();
-    calls.follow(
-        rules.all().values().stream().flatMap(held -> held.rules().calls().stream()).toList());
+    calls.follow(allRules().stream().flatMap(document -> document.calls().stream()).toList());
   }
 
   private void adjustReaders() {
@@ -121,8 +126,8 @@ final class KafkaBridge implements BrokerBridge {
       return;
     }
     Map<IncomingRule, Boolean> wanted = new HashMap<>();
-    for (Rules.Held held : rules.all().values()) {
-      held.rules().incoming().forEach(rule -> wanted.put(rule, held.isPaused()));
+    for (Document<RuleDocument> held : rules.all()) {
+      held.content().incoming().forEach(rule -> wanted.put(rule, held.isPaused()));
     }
     closeReaders(rule -> !wanted.containsKey(rule));
     wanted.forEach(
@@ -177,51 +182,22 @@ final class KafkaBridge implements BrokerBridge {
   // ---------------------------------------------------------------------------- administration
 
   @Override
-  public Loaded load(@Nullable Object document, boolean isStrict) {
-    return rules.load(document, isStrict);
+  public DocumentStore<?> rules() {
+    return rules;
   }
 
   @Override
-  public Loaded loadFile(String text) {
-    return rules.loadFile(text);
-  }
-
-  @Override
-  public List<Map<String, @Nullable Object>> documents() {
-    return rules.documents();
-  }
-
-  @Override
-  public boolean delete(String id) {
-    return rules.delete(id);
-  }
-
-  @Override
-  public boolean setPaused(String id, boolean isPaused) {
-    return rules.setPaused(id, isPaused);
-  }
-
-  @Override
-  public List<Map<String, @Nullable Object>> status() {
-    List<Map<String, @Nullable Object>> all = new ArrayList<>();
-    rules
-        .all()
-        .forEach(
-            (id, held) -> {
-              Traffic counted = trafficOf(id);
-              Map<String, @Nullable Object> status = new LinkedHashMap<>();
-              status.put("id", id);
-              status.put("paused", held.isPaused());
-              status.put("sent", counted.get(Traffic.Count.SENT));
-              status.put("received", counted.get(Traffic.Count.RECEIVED));
-              status.put("send_errors", counted.get(Traffic.Count.SEND_ERRORS));
-              status.put("unreadable", counted.get(Traffic.Count.UNREADABLE));
-              status.put("last_error", counted.lastError());
-              status.put("consumers", consumers(id));
-              status.put("connections", connectionsOf(held.rules()));
-              all.add(status);
-            });
-    return all;
+  public Map<String, @Nullable Object> status(Document<RuleDocument> document) {
+    Traffic counted = trafficOf(document.id());
+    Map<String, @Nullable Object> status = new LinkedHashMap<>();
+    status.put("sent", counted.get(Traffic.Count.SENT));
+    status.put("received", counted.get(Traffic.Count.RECEIVED));
+    status.put("send_errors", counted.get(Traffic.Count.SEND_ERRORS));
+    status.put("unreadable", counted.get(Traffic.Count.UNREADABLE));
+    status.put("last_error", counted.lastError());
+    status.put("consumers", consumers(document.id()));
+    status.put("connections", connectionsOf(document.content()));
+    return status;
   }
 
   private List<Map<String, @Nullable Object>> consumers(String document) {
@@ -259,8 +235,7 @@ final class KafkaBridge implements BrokerBridge {
 
   @Override
   public Map<String, Object> produce(Uri realm, Map<String, ?> written) {
-    List<RuleDocument> documents = rules.all().values().stream().map(Rules.Held::rules).toList();
-    return production.produce(written, new WritingRights(realm, documents, connections.keySet()));
+    return production.produce(written, new WritingRights(realm, allRules(), connections.keySet()));
   }
 
   // ---------------------------------------------------------------------------- measures
@@ -268,9 +243,8 @@ final class KafkaBridge implements BrokerBridge {
   @Override
   public List<Measure> measures() {
     List<Measure> measures = new ArrayList<>();
-    rules
-        .all()
-        .keySet()
+    allRules().stream()
+        .map(RuleDocument::id)
         .forEach(
             id -> {
               Traffic counted = trafficOf(id);
@@ -280,10 +254,7 @@ final class KafkaBridge implements BrokerBridge {
             });
     Map<String, Long> lags = new HashMap<>();
     readers.forEach((rule, reader) -> lags.merge(rule.document(), reader.lag(), Long::sum));
-    rules
-        .all()
-        .keySet()
-        .forEach(id -> measures.add(KafkaMetrics.OPEN_CALLS.of(calls.open(id), id)));
+    rules.all().forEach(it -> measures.add(KafkaMetrics.OPEN_CALLS.of(calls.open(it.id()), it.id())));
     lags.forEach((id, lag) -> measures.add(KafkaMetrics.LAG.of(lag, id)));
     connections.forEach(
         (name, connection) -> {

@@ -1,11 +1,21 @@
 package io.starling.kafka;
 
+import io.starling.documents.json.Json;
 import io.starling.kafka.feature.BrokerBridge;
-import io.starling.kafka.rule.Rules;
-import java.util.List;
+import io.starling.kafka.rule.RuleDocument;
+import io.starling.kafka.rule.RuleReader;
+import io.starling.kit.document.Reading;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Makes the bridge; the node finds it when it is configured. */
 public final class KafkaBridgeProvider implements BrokerBridge.Provider {
+
+  /** A topic name that a node's configuration defines. */
+  private static final Pattern TOPIC_NAME = Pattern.compile("\\bkafka\\.topics\\.([\\w-]+)");
 
   /** Made by {@link java.util.ServiceLoader}. */
   public KafkaBridgeProvider() {}
@@ -16,7 +26,12 @@ public final class KafkaBridgeProvider implements BrokerBridge.Provider {
   }
 
   @Override
-  public List<String> check(String rules) {
-    return Rules.check(rules);
+  public @Nullable RuleDocument parse(Map<String, @Nullable Object> document, Reading reading) {
+    Map<String, String> topics = new HashMap<>();
+    TOPIC_NAME
+        .matcher(Json.write(document))
+        .results()
+        .forEach(name -> topics.put(name.group(1), name.group(1)));
+    return RuleReader.parse(document, reading, Set.of(), topics);
   }
 }

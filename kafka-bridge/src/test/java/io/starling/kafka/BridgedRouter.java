@@ -7,6 +7,10 @@ import io.starling.client.WampClient;
 import io.starling.kafka.feature.BrokerBridge;
 import io.starling.kafka.feature.SpoolSettings;
 import io.starling.kafka.feature.SpoolSettings.Full;
+import io.starling.kit.document.DocumentContext;
+import io.starling.kit.document.DocumentEditor.Request;
+import io.starling.kit.document.Edit.Action;
+import io.starling.kit.secret.NamedSecrets;
 import io.starling.router.port.Outlet;
 import io.starling.router.port.Ports;
 import io.starling.router.port.RealmDirectory;
@@ -35,6 +39,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /** A router with a bridge and a client that hears all events under {@code com.}. */
 final class BridgedRouter implements AutoCloseable {
+
+  private static final Uri MASTER = Uri.of("com.leapsight.bondy");
+  private static final Request REQUEST = new Request(null, MASTER, true, false);
 
   /** An event that the client has heard. */
   record Heard(String topic, List<Object> args) {}
@@ -75,9 +82,8 @@ final class BridgedRouter implements AutoCloseable {
             .open(
                 new BrokerBridge.Surroundings(
                     "node1",
-                    store,
-                    Uri.of("com.leapsight.bondy"),
-                    realm -> realm.text().equals("realm1"),
+                    new DocumentContext(
+                        store, MASTER, realm -> realm.text().equals("realm1"), NamedSecrets.NONE),
                     Map.of("default", connection),
                     Map.of("orders", "shop-orders"),
                     spool,
@@ -120,7 +126,11 @@ final class BridgedRouter implements AutoCloseable {
   }
 
   void load(String document) {
-    bridge.load(document, true);
+    bridge.rules().editor().load(document, REQUEST);
+  }
+
+  void setPaused(String id, boolean isPaused) {
+    bridge.rules().editor().change(isPaused ? Action.PAUSE : Action.RESUME, id, REQUEST);
   }
 
   /** A client of the realm. */
@@ -154,7 +164,7 @@ final class BridgedRouter implements AutoCloseable {
   /** How those read that bring in records for a document. */
   List<Map<?, ?>> consumers(String document) {
     List<Map<?, ?>> found = new ArrayList<>();
-    for (Map<?, ?> rules : bridge.status()) {
+    for (Map<?, ?> rules : bridge.rules().status(REQUEST)) {
       if (document.equals(rules.get("id")) && rules.get("consumers") instanceof List<?> all) {
         all.forEach(consumer -> found.add((Map<?, ?>) consumer));
       }

@@ -235,7 +235,7 @@ class KafkaBridgeTest {
     kafka.write(new ProducerRecord<>("tea", 0, null, json(1)));
     await().atMost(SOON).until(() -> router.eventsOf("com.tea").equals(List.of(1L)));
 
-    router.bridge().setPaused("tea", true);
+    router.setPaused("tea", true);
     await().atMost(SOON).until(() -> state("tea").equals("paused"));
     kafka.write(new ProducerRecord<>("tea", 0, null, json(2)));
     await().atMost(SOON).until(() -> router.measured("lag") == 1);
@@ -251,7 +251,7 @@ class KafkaBridgeTest {
           .hasSize(1);
     }
     assertThat(router.eventsOf("com.tea")).containsExactly(1L);
-    router.bridge().setPaused("tea", false);
+    router.setPaused("tea", false);
     kafka.write(new ProducerRecord<>("tea", 0, null, json(3)));
 
     await().atMost(SOON).until(() -> router.eventsOf("com.tea").equals(List.of(1L, 2L, 3L)));
@@ -269,7 +269,7 @@ class KafkaBridgeTest {
     await().atMost(SOON).until(() -> router.partitions("short") == 4);
     kafka.write(new ProducerRecord<>("short", 0, null, json(1)));
     await().atMost(SOON).until(() -> router.eventsOf("com.short").contains(1L));
-    router.bridge().setPaused("short", true);
+    router.setPaused("short", true);
     await().atMost(SOON).until(() -> state("short").equals("paused"));
     for (int i = 2; i < 6; i++) {
       kafka.write(new ProducerRecord<>("short", 0, null, json(i)));
@@ -279,7 +279,7 @@ class KafkaBridgeTest {
       RecordsToDelete first = RecordsToDelete.beforeOffset(4);
       admin.deleteRecords(Map.of(new TopicPartition("short", 0), first)).all().get();
     }
-    router.bridge().setPaused("short", false);
+    router.setPaused("short", false);
 
     await().atMost(SOON).until(() -> router.eventsOf("com.short").equals(List.of(1L, 4L, 5L)));
   }
@@ -321,14 +321,14 @@ class KafkaBridgeTest {
           "action": {"realm": "realm1", "topic": "com.grows"}}]}
         """);
     await().atMost(SOON).until(() -> router.partitions("grows") == 4);
-    router.bridge().setPaused("grows", true);
+    router.setPaused("grows", true);
     await().atMost(SOON).until(() -> state("grows").equals("paused"));
 
     try (Admin admin = Admin.create(Map.of("bootstrap.servers", broker.address()))) {
       admin.createPartitions(Map.of("grows", NewPartitions.increaseTo(5))).all().get();
     }
     kafka.write(new ProducerRecord<>("grows", 4, null, json(1)));
-    router.bridge().setPaused("grows", false);
+    router.setPaused("grows", false);
 
     await().atMost(SOON).until(() -> router.eventsOf("com.grows").equals(List.of(1L)));
   }

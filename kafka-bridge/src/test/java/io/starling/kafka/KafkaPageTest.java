@@ -49,7 +49,7 @@ class KafkaPageTest {
                 kafka.write(new ProducerRecord<>("prices", "{\"tea\":3}".getBytes(UTF_8)));
                 assertThat(router.eventsOf("com.prices.changed")).contains(Map.of("tea", 3L));
               });
-      assertThat(router.bridge().documents())
+      assertThat(router.bridge().rules().all())
           .extracting("id")
           .containsExactly("audit", "compose", "shop", "stock");
     }

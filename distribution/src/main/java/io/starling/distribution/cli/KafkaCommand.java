@@ -6,6 +6,7 @@ import io.starling.cli.Documents;
 import io.starling.cli.PayloadOptions;
 import io.starling.cli.Terminal;
 import io.starling.kafka.feature.KafkaProvider;
+import io.starling.kafka.feature.RuleKind;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,7 +39,7 @@ final class KafkaCommand {
       name = "check",
       description = "Validates the rules in a file, and lists all errors. Needs no node.")
   int check(@Mixin DocumentCheck check) {
-    return check.run(terminal, KafkaProvider.library()::check);
+    return check.run(terminal, new KafkaProvider().kinds().getFirst()::check);
   }
 
   @Command(

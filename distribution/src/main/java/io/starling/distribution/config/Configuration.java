@@ -2,6 +2,7 @@ package io.starling.distribution.config;
 
 import io.starling.cluster.port.ClusterSettings;
 import io.starling.distribution.feature.FeatureSettings;
+import io.starling.kit.secret.SecretSettings;
 import io.starling.security.document.DocumentException;
 import io.starling.security.document.DocumentProblem;
 import io.starling.security.document.RealmDocuments;
@@ -33,6 +34,8 @@ public record Configuration(
         Map<String, ListenerSettings> listeners,
     @Key(fallback = "[]", doc = "The realms that clients can join.") List<RealmEntry> realms,
     @Key(doc = "Authentication, tickets and the audit log.") SecuritySettings security,
+    @Key(fallback = "{}", doc = "[Secrets](documents.md#named-secrets) that documents use by name.")
+        Map<String, SecretSettings> secrets,
     @Key(doc = "Storage of realms, users and keys.") StorageSettings store,
     @Key(doc = "Clustering with other nodes.") ClusterSettings cluster,
     @Key(doc = "Resource limits for clients.") LimitSettings limits,
@@ -56,8 +59,8 @@ public record Configuration(
   /** Returns what is left when the realms have been taken over: they may be many. */
   public Configuration withoutRealms() {
     return new Configuration(
-        node, listeners, List.of(), security, store, cluster, limits, transport, log, metrics,
-        features);
+        node, listeners, List.of(), security, secrets, store, cluster, limits, transport, log,
+        metrics, features);
   }
 
   private static void checkListeners(Map<String, ListenerSettings> listeners) {

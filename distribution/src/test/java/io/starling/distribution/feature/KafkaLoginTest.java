@@ -10,6 +10,8 @@ import io.starling.distribution.config.Configurations;
 import io.starling.kafka.TestBroker;
 import io.starling.kafka.feature.BrokerBridge;
 import io.starling.kafka.feature.KafkaSettings;
+import io.starling.kit.document.DocumentContext;
+import io.starling.kit.secret.NamedSecrets;
 import io.starling.router.port.Tracer;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.token.MemorySecrets;
@@ -181,17 +183,22 @@ class KafkaLoginTest {
             .open(
                 new BrokerBridge.Surroundings(
                     "node1",
-                    new MemorySecrets(new SecurityDirectory()),
-                    Uri.of("master"),
-                    _ -> true,
+                    new DocumentContext(
+                        new MemorySecrets(new SecurityDirectory()),
+                        Uri.of("master"),
+                        _ -> true,
+                        NamedSecrets.NONE),
                     kafka.connections(),
                     Map.of(),
                     Files.createTempDirectory(directory, "spool"),
                     JournalKeys.NONE,
                     Tracer.NONE))) {
-      bridge.load(
-          "{\"id\": \"a\", \"producers\": [{\"realm\": \"realm1\", \"topics\": [\"logins\"]}]}",
-          true);
+      bridge
+          .rules()
+          .editor()
+          .loadFile(
+              "{\"id\": \"a\", \"producers\": [{\"realm\": \"realm1\", \"topics\": [\"logins\"]}]}",
+              "test");
       return bridge.produce(Uri.of("realm1"), Map.of("topic", "logins", "value", 1L));
     }
   }

@@ -1,5 +1,6 @@
 package io.starling.kafka.rule;
 
+import io.starling.kafka.feature.RuleKind;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -19,4 +20,5 @@ public record RuleDocument(
     List<OutgoingRule> outgoing,
     List<IncomingRule> incoming,
     List<CallRule> calls,
-    List<ProducerRule> producers) {}
+    List<ProducerRule> producers)
+    implements RuleKind.Rules {}

@@ -4,6 +4,7 @@ import static io.starling.documents.expression.Compiler.pointer;
 
 import io.starling.documents.Fields;
 import io.starling.documents.Findings;
+import io.starling.kit.document.Reading;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
@@ -54,6 +55,22 @@ public final class RuleReader {
   public RuleReader(Surroundings surroundings, Findings findings) {
     this.parts = new RuleParts(surroundings, findings);
     this.findings = findings;
+  }
+
+  /**
+   * Parses a document; null if it has errors. A stored document can name connections that only
+   * other nodes have.
+   *
+   * @param clients the names of this node's connections; empty to accept any
+   */
+  public static @Nullable RuleDocument parse(
+      Map<String, @Nullable Object> document,
+      Reading reading,
+      Set<String> clients,
+      Map<String, String> topics) {
+    Set<String> known = reading.source() == Reading.Source.STORE ? Set.of() : clients;
+    return new RuleReader(new Surroundings(reading.hasRealm(), known, topics), reading.findings())
+        .read(document);
   }
 
   /** Reads a document; null when it has faults. */

@@ -4,6 +4,7 @@ import io.starling.administration.AdminProcedure;
 import io.starling.administration.DurableLoss;
 import io.starling.administration.HistoryReader;
 import io.starling.administration.ProtectedProcedures;
+import io.starling.kit.document.DocumentStore;
 import io.starling.router.Router;
 import io.starling.router.history.api.HistoryStorage;
 import io.starling.router.port.Authorizer;
@@ -68,9 +69,14 @@ public interface Feature extends AutoCloseable {
     return Services.NONE;
   }
 
-  /** Returns the procedures that administrators call. */
-  default List<AdminProcedure> procedures() {
+  /** Returns the feature's documents, for {@code export}, {@code apply} and the console. */
+  default List<DocumentStore<?>> documents() {
     return List.of();
+  }
+
+  /** Returns the procedures that administrators call; by default, those of its documents. */
+  default List<AdminProcedure> procedures() {
+    return documents().stream().flatMap(store -> store.procedures().stream()).toList();
   }
 
   /**

@@ -3,6 +3,8 @@ package io.starling.kit;
 import io.netty.channel.EventLoop;
 import io.starling.administration.HistoryReader;
 import io.starling.kit.assignment.LiveNodes;
+import io.starling.kit.document.DocumentContext;
+import io.starling.kit.secret.NamedSecrets;
 import io.starling.kit.session.Door;
 import io.starling.router.port.MemoryBudget;
 import io.starling.router.port.Origin;
@@ -54,6 +56,17 @@ public interface FeatureContext {
 
   /** Returns what keeps the feature's own data, with the realms that they belong to. */
   SecretStore secrets();
+
+  /** Returns the secrets that the configuration defines for documents. */
+  default NamedSecrets namedSecrets() {
+    return NamedSecrets.NONE;
+  }
+
+  /** Returns what a {@link io.starling.kit.document.DocumentStore} needs of the node. */
+  default DocumentContext documents() {
+    return new DocumentContext(
+        secrets(), masterRealm(), realm -> directory().realm(realm) != null, namedSecrets());
+  }
 
   /** Returns what encrypts journals of the feature in {@link #data}. */
   JournalKeys journalKeys();

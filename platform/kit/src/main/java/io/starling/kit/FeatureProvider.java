@@ -1,5 +1,6 @@
 package io.starling.kit;
 
+import io.starling.kit.document.DocumentKind;
 import io.starling.settings.SectionProvider;
 import java.util.List;
 
@@ -54,6 +55,11 @@ public interface FeatureProvider<S extends Record> extends SectionProvider<S> {
    * @throws io.starling.settings.ConfigException if a file cannot be read or has errors
    */
   default List<String> check(S settings) {
+    return List.of();
+  }
+
+  /** Returns the kinds of the feature's {@link Feature#documents}, for use without a node. */
+  default List<DocumentKind<?>> kinds() {
     return List.of();
   }
 

@@ -1,14 +1,15 @@
 package io.starling.kafka.feature;
 
 import io.starling.kit.Feature;
+import io.starling.kit.document.DocumentContext;
+import io.starling.kit.document.DocumentStore;
+import io.starling.kit.document.Reading;
 import io.starling.router.port.Tracer;
-import io.starling.security.token.SecretStore;
 import io.starling.store.log.JournalKeys;
 import io.starling.wamp.uri.Uri;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,13 +35,8 @@ public interface BrokerBridge extends Feature {
      */
     BrokerBridge open(Surroundings surroundings);
 
-    /**
-     * Checks a document with rules without a node.
-     *
-     * @return warnings about what has no effect
-     * @throws IllegalArgumentException with all faults
-     */
-    List<String> check(String rules);
+    /** Parses rules without a node, as if all connections and topic names were defined. */
+    RuleKind.@Nullable Rules parse(Map<String, @Nullable Object> document, Reading reading);
   }
 
   /**
@@ -61,9 +57,7 @@ public interface BrokerBridge extends Feature {
    * What a bridge works with.
    *
    * @param node the name of the node
-   * @param store keeps the rules
-   * @param masterRealm the realm that they are kept with
-   * @param hasRealm whether there is a realm
+   * @param documents stores the rules
    * @param clients by the names of connections
    * @param topics names that rules have for topics of the broker
    * @param directory for what waits on disk
@@ -72,55 +66,15 @@ public interface BrokerBridge extends Feature {
    */
   record Surroundings(
       String node,
-      SecretStore store,
-      Uri masterRealm,
-      Predicate<Uri> hasRealm,
+      DocumentContext documents,
       Map<String, Client> clients,
       Map<String, String> topics,
       Path directory,
       JournalKeys keys,
       Tracer tracer) {}
 
-  /**
-   * What came of loading rules.
-   *
-   * @param id of the document
-   * @param warnings about what has no effect
-   */
-  record Loaded(String id, List<String> warnings) {}
-
-  /**
-   * Reads a document with rules and follows them.
-   *
-   * @param document as values or as text
-   * @param isStrict whether what is not known is a fault
-   * @throws IllegalArgumentException with all faults
-   */
-  Loaded load(@Nullable Object document, boolean isStrict);
-
-  /**
-   * Reads a file of the configuration and follows its rules. What earlier versions took is no fault
-   * when it does no harm: the node has to start after an upgrade.
-   *
-   * @throws IllegalArgumentException with all faults
-   */
-  Loaded loadFile(String text);
-
-  /** Returns all documents as they were loaded, in order of their ids. */
-  List<Map<String, @Nullable Object>> documents();
-
-  /** Follows the rules of a document no longer; false when there is none. */
-  boolean delete(String id);
-
-  /** Tells how the rules do on this node. */
-  List<Map<String, @Nullable Object>> status();
-
-  /**
-   * Stops or resumes bringing in what the broker has for the rules of a document, on all nodes.
-   *
-   * @return false when there is no such document
-   */
-  boolean setPaused(String id, boolean isPaused);
+  /** Returns the documents with rules. */
+  DocumentStore<?> rules();
 
   /** Tells what the rules would make of an event, and sends nothing. */
   List<Map<String, @Nullable Object>> test(Map<String, ?> event);

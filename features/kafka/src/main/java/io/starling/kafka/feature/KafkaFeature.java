@@ -1,35 +1,32 @@
 package io.starling.kafka.feature;
 
+import static io.starling.administration.AdminProcedure.ofMaster;
+import static io.starling.administration.AdminProcedure.ofRealm;
+import static io.starling.administration.Argument.object;
+
+import io.starling.administration.AdminCall;
+import io.starling.administration.AdminException;
 import io.starling.administration.AdminProcedure;
 import io.starling.kit.Condition;
+import io.starling.kit.DocumentFiles;
 import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
 import io.starling.kit.FeatureException;
+import io.starling.kit.document.DocumentStore;
 import io.starling.router.Router;
 import io.starling.router.port.Outlet;
 import io.starling.router.port.Services;
 import io.starling.router.port.Tracer;
-import io.starling.settings.FileTrouble;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The bridge to Kafka, which is loaded when a connection is configured. */
 public final class KafkaFeature implements Feature {
 
-  private static final Logger LOG = LoggerFactory.getLogger(KafkaFeature.class);
   private static final String FOLDER = "kafka";
 
   private final KafkaSettings settings;
-  private final @Nullable BrokerBridge bridge;
-
-  /** The bridge, or a feature that does nothing. */
-  private final Feature present;
+  private final BrokerBridge bridge;
 
   /**
    * Makes it.
@@ -45,8 +42,10 @@ public final class KafkaFeature implements Feature {
       Tracer tracer,
       Supplier<BrokerBridge.Provider> library) {
     this.settings = settings;
-    this.bridge = settings.clients().isEmpty() ? null : open(settings, node, tracer, library.get());
-    this.present = bridge == null ? new Feature() {} : bridge;
+    this.bridge =
+        settings.clients().isEmpty()
+            ? new AbsentBridge(node.documents())
+            : open(settings, node, tracer, library.get());
   }
 
   private static BrokerBridge open(
@@ -54,9 +53,7 @@ public final class KafkaFeature implements Feature {
     BrokerBridge.Surroundings surroundings =
         new BrokerBridge.Surroundings(
             node.name(),
-            node.secrets(),
-            node.masterRealm(),
-            realm -> node.directory().realm(realm) != null,
+            node.documents(),
             settings.connections(),
             settings.topics(),
             node.data().resolve(FOLDER),
@@ -71,17 +68,40 @@ public final class KafkaFeature implements Feature {
 
   @Override
   public Outlet outlet() {
-    return present.outlet();
+    return bridge.outlet();
   }
 
   @Override
   public Services services() {
-    return present.services();
+    return bridge.services();
+  }
+
+  @Override
+  public List<DocumentStore<?>> documents() {
+    return List.of(bridge.rules());
   }
 
   @Override
   public List<AdminProcedure> procedures() {
-    return new KafkaProcedures(bridge).all();
+    return procedures(bridge);
+  }
+
+  /** Any realm can call {@code produce}, for the topics that a rule allows. */
+  static List<AdminProcedure> procedures(BrokerBridge bridge) {
+    return bridge
+        .rules()
+        .procedures(
+            ofMaster("kafka.test", call -> bridge.test(call.dict(0)), object("event"))
+                .at("POST /services/kafka_test"),
+            ofRealm("kafka.produce", call -> produce(bridge, call), object("record")));
+  }
+
+  private static Object produce(BrokerBridge bridge, AdminCall call) {
+    try {
+      return bridge.produce(call.realm().uri(), call.dict(0));
+    } catch (IllegalStateException refused) {
+      throw new AdminException("kafka_failed", String.valueOf(refused.getMessage()));
+    }
   }
 
   /**
@@ -91,36 +111,24 @@ public final class KafkaFeature implements Feature {
    */
   @Override
   public void start(Router router) {
-    if (bridge == null) {
-      return;
-    }
-    for (Path file : settings.rules()) {
-      try {
-        for (String warning : bridge.loadFile(Files.readString(file)).warnings()) {
-          LOG.atWarn()
-              .addKeyValue("file", file)
-              .addKeyValue("warning", warning)
-              .log("a file of kafka.rules may not do what it seems to");
-        }
-      } catch (IOException | IllegalArgumentException e) {
-        throw new FeatureException("kafka.rules: " + file + ": " + FileTrouble.reason(e), e);
-      }
+    if (!settings.clients().isEmpty()) {
+      new DocumentFiles("kafka.rules", settings.rules()).loadInto(bridge.rules());
     }
     bridge.start(router);
   }
 
   @Override
   public List<Measure> measures() {
-    return present.measures();
+    return bridge.measures();
   }
 
   @Override
   public List<Condition> conditions() {
-    return present.conditions();
+    return bridge.conditions();
   }
 
   @Override
   public void close() {
-    present.close();
+    bridge.close();
   }
 }

@@ -1,5 +1,11 @@
 package io.starling.kafka.feature;
 
+import io.starling.kit.DocumentFiles;
+import io.starling.kit.document.DocumentKind;
+import io.starling.kit.document.Reading;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
 import io.starling.kit.FeatureLibrary;
@@ -27,6 +33,23 @@ public final class KafkaProvider implements FeatureProvider<KafkaSettings> {
   @Override
   public Metrics metrics() {
     return KafkaMetrics.ALL;
+  }
+
+  @Override
+  public List<DocumentKind<?>> kinds() {
+    return List.of(new RuleKind<>(KafkaProvider::parse));
+  }
+
+  @Override
+  public List<String> check(KafkaSettings settings) {
+    return settings.clients().isEmpty()
+        ? List.of()
+        : new DocumentFiles("kafka.rules", settings.rules()).check(kinds().getFirst());
+  }
+
+  private static RuleKind.@Nullable Rules parse(
+      Map<String, @Nullable Object> document, Reading reading) {
+    return library().parse(document, reading);
   }
 
   /**

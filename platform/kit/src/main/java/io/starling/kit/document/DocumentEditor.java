@@ -1,0 +1,329 @@
+package io.starling.kit.document;
+
+import io.starling.administration.AdminCall;
+import io.starling.administration.AdminException;
+import io.starling.documents.Findings;
+import io.starling.kit.document.DocumentKind.Scope;
+import io.starling.kit.document.DocumentStore.Key;
+import io.starling.kit.document.Edit.Action;
+import io.starling.security.token.SecretStore;
+import io.starling.security.token.SecretStore.Entry;
+import io.starling.wamp.uri.Uri;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Loads, pauses and deletes documents. Each operation plans its edits without a lock, and stores
+ * all or none. If a document has changed in between, the operation is planned again.
+ *
+ * <p>All methods block. They throw {@link IllegalArgumentException} or {@link AdminException} if
+ * they refuse an edit.
+ */
+public final class DocumentEditor<T> {
+
+  private static final Logger LOG = LoggerFactory.getLogger(DocumentEditor.class);
+  private static final String CONFLICT = "conflict";
+  private static final int ATTEMPTS = 10;
+
+  private static final SecretStore.Writing DISCARDED =
+      new SecretStore.Writing() {
+        @Override
+        public void put(Entry entry) {}
+
+        @Override
+        public void remove(Uri realm, String kind, String id) {}
+      };
+
+  /**
+   * Who asks for a change, and how.
+   *
+   * @param call null for the node's configuration
+   * @param realm the realm that the change is about
+   * @param isStrict whether warnings about a document's text are errors
+   * @param isForced whether the change may discard data or break dependents
+   */
+  public record Request(@Nullable AdminCall call, Uri realm, boolean isStrict, boolean isForced) {
+
+    /** Returns the request of a call, with its keywords {@code strict} and {@code force}. */
+    public static Request of(AdminCall call) {
+      return new Request(
+          call, call.realm().uri(), call.flagKeyword("strict"), call.flagKeyword("force"));
+    }
+  }
+
+  /**
+   * The edits of one operation.
+   *
+   * @param isList whether the input was a list
+   */
+  public record Plan<T>(List<Edit<T>> edits, List<String> warnings, boolean isList) {
+
+    /** Returns the documents after the edits. */
+    public List<Document<T>> documents() {
+      return edits.stream().map(Edit::document).toList();
+    }
+  }
+
+  /** A planned document has been changed by another call. */
+  private static final class Conflict extends RuntimeException {
+    private static final long serialVersionUID = 1;
+  }
+
+  private final DocumentStore<T> store;
+  private final DocumentKind<T> kind;
+  private final DocumentContext context;
+  private final DocumentHandler<T> handler;
+
+  DocumentEditor(DocumentStore<T> store, DocumentContext context, DocumentHandler<T> handler) {
+    this.store = store;
+    this.kind = store.kind();
+    this.context = context;
+    this.handler = handler;
+  }
+
+  /** Returns the realms whose documents a request can see and change. */
+  public Predicate<Uri> realmsOf(Request request) {
+    boolean isAboutMaster = request.realm().equals(context.masterRealm());
+    return isAboutMaster && kind.scope() == Scope.REALM_IN_DOCUMENT
+        ? _ -> true
+        : request.realm()::equals;
+  }
+
+  /**
+   * Creates or replaces documents.
+   *
+   * @param input one document or a list, as values or as text
+   */
+  public Plan<T> load(@Nullable Object input, Request request) {
+    return apply(() -> requireHarmless(plan(input, request, new Findings()), request));
+  }
+
+  /** Refuses what {@link #load} would refuse, and stores nothing. */
+  public Plan<T> check(@Nullable Object input, Request request) {
+    Plan<T> plan = requireHarmless(plan(input, request, new Findings()), request);
+    handler.commit(plan.edits(), DISCARDED);
+    return plan;
+  }
+
+  /** Loads a file of the configuration; see {@link #loadDeclared}. */
+  public Plan<T> loadFile(String text, String origin) {
+    return loadDeclared(text, context.masterRealm(), origin);
+  }
+
+  /**
+   * Loads documents of the configuration. So that a node starts after an upgrade, harmless errors
+   * that earlier releases accepted are warnings. If an edit needs to be forced, the stored document
+   * stays and gets a {@linkplain DocumentStore#problems problem}.
+   *
+   * @param origin names the documents in the log
+   */
+  public Plan<T> loadDeclared(@Nullable Object input, Uri realm, String origin) {
+    Request request = new Request(null, realm, false, false);
+    Plan<T> applied =
+        apply(
+            () -> {
+              Plan<T> plan = plan(input, request, Findings.ofFile());
+              for (Edit<T> edit : List.copyOf(plan.edits())) {
+                String objection = edit.objection();
+                if (objection != null) {
+                  plan.edits().remove(edit);
+                  plan.warnings().add(objection);
+                  store.report(Key.of(edit.document()), origin + " is ignored: " + objection);
+                }
+              }
+              return plan;
+            });
+    for (String warning : applied.warnings()) {
+      LOG.atWarn()
+          .addKeyValue("file", origin)
+          .addKeyValue("warning", warning)
+          .log("a document of the configuration may not work as intended");
+    }
+    return applied;
+  }
+
+  /** Pauses, resumes or deletes the documents that a name stands for. */
+  public Plan<T> change(Action action, String name, Request request) {
+    return apply(
+        () -> {
+          List<Document<T>> found = named(name, request);
+          if (found.isEmpty() && !(action == Action.DELETE && deleteUnreadable(name, request))) {
+            throw missing(name);
+          }
+          List<String> realms = found.stream().map(it -> it.realm().text()).distinct().toList();
+          if (realms.size() > 1) {
+            throw AdminException.invalid("say of which realm: " + String.join(", ", realms));
+          }
+          Plan<T> plan = new Plan<>(new ArrayList<>(), new ArrayList<>(), false);
+          for (Document<T> before : found) {
+            Document<T> after =
+                action == Action.DELETE ? before : before.withPaused(action == Action.PAUSE);
+            prepare(new Edit<>(action, request.call(), before, after), plan);
+          }
+          return requireHarmless(plan, request);
+        });
+  }
+
+  /** Returns the documents that a name stands for, in the realms that a request can see. */
+  public List<Document<T>> named(String name, Request request) {
+    List<Document<T>> found = new ArrayList<>();
+    if (kind.scope() == Scope.REALM_IN_DOCUMENT) {
+      visible(request).stream().filter(it -> it.id().equals(name)).forEach(found::add);
+      return found;
+    }
+    for (String id : kind.ids(name)) {
+      Document<T> document = store.find(request.realm(), id);
+      if (document != null) {
+        found.add(document);
+      }
+    }
+    return found;
+  }
+
+  /** Returns the error for an unknown name. */
+  public AdminException missing(String name) {
+    return new AdminException(kind.missingError(), "there is no " + kind.noun() + " " + name);
+  }
+
+  List<Document<T>> visible(Request request) {
+    Predicate<Uri> realms = realmsOf(request);
+    return kind.scope() == Scope.REALM_IN_DOCUMENT
+        ? store.all().stream().filter(document -> realms.test(document.realm())).toList()
+        : store.in(request.realm());
+  }
+
+  private boolean deleteUnreadable(String name, Request request) {
+    Predicate<Uri> realms = realmsOf(request);
+    List<Key> keys =
+        store.problems().keySet().stream()
+            .filter(key -> realms.test(key.realm()) && kind.ids(name).contains(key.id()))
+            .toList();
+    for (Key key : keys) {
+      store.write(Map.of(), writing -> writing.remove(key.realm(), kind.storeType(), key.id()));
+    }
+    return !keys.isEmpty();
+  }
+
+  // ---------------------------------------------------------------------------- planning
+
+  ParsedDocuments<T> parse(@Nullable Object input, Request request, Findings findings) {
+    Reading reading =
+        new Reading(
+            Reading.Source.LOAD,
+            findings,
+            request.realm(),
+            realm -> realm.equals(request.realm()) || context.hasRealm().test(realm),
+            realmsOf(request),
+            context.secretsOf(request.realm()));
+    return ParsedDocuments.of(
+        kind,
+        input,
+        reading,
+        id -> {
+          List<Document<T>> stored = named(id, request);
+          return stored.size() == 1 ? stored.getFirst().content() : null;
+        });
+  }
+
+  private Plan<T> plan(@Nullable Object input, Request request, Findings findings) {
+    ParsedDocuments<T> parsed = parse(input, request, findings);
+    if (request.isStrict() && !parsed.warnings().isEmpty()) {
+      throw new IllegalArgumentException(String.join("\n", parsed.warnings()));
+    }
+    Plan<T> plan =
+        new Plan<>(new ArrayList<>(), new ArrayList<>(parsed.warnings()), parsed.isList());
+    for (ParsedDocuments.Item<T> item : parsed.items()) {
+      Uri realm = kind.realm(item.content(), request.realm());
+      String id = kind.id(item.content());
+      if (!realmsOf(request).test(realm)) {
+        String document = "the " + kind.noun() + " " + id;
+        throw new IllegalArgumentException(
+            document + " belongs to the realm " + realm + ", which you may not administer");
+      }
+      Document<T> before = store.find(realm, id);
+      Boolean paused = item.paused();
+      boolean isPaused = paused == null ? before != null && before.isPaused() : paused;
+      Document<T> after = new Document<>(realm, id, item.content(), isPaused);
+      prepare(new Edit<>(Action.LOAD, request.call(), before, after), plan);
+    }
+    return plan;
+  }
+
+  private void prepare(Edit<T> edit, Plan<T> plan) {
+    handler.prepare(edit);
+    plan.edits().add(edit);
+    plan.warnings().addAll(edit.warnings);
+  }
+
+  private Plan<T> requireHarmless(Plan<T> plan, Request request) {
+    for (Edit<T> edit : plan.edits()) {
+      String objection = edit.objection();
+      if (objection != null && !request.isForced()) {
+        String prefix = plan.isList() ? kind.noun() + " " + edit.document().id() + ": " : "";
+        throw new IllegalArgumentException(prefix + objection);
+      }
+    }
+    return plan;
+  }
+
+  // ---------------------------------------------------------------------------- storing
+
+  private Plan<T> apply(Supplier<Plan<T>> planner) {
+    for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+      Plan<T> plan = planner.get();
+      try {
+        store(plan.edits());
+      } catch (Conflict _) {
+        continue;
+      }
+      for (Edit<T> edit : plan.edits()) {
+        store.report(Key.of(edit.document()), null);
+        for (Edit.Discard discard : edit.discards) {
+          plan.warnings().add("discarded " + discard.description());
+          discard.count().run();
+        }
+      }
+      return plan;
+    }
+    throw new AdminException(CONFLICT, "other calls keep changing this document; try again");
+  }
+
+  /** An unchanged document is not written, so that it keeps running undisturbed. */
+  private void store(List<Edit<T>> edits) {
+    Map<Entry, Document<T>> written = new LinkedHashMap<>();
+    for (Edit<T> edit : edits) {
+      Document<T> before = edit.before();
+      if (edit.action() != Action.DELETE) {
+        Entry entry = store.entry(edit.document());
+        if (before == null || !entry.equals(store.entry(before))) {
+          written.put(entry, edit.document());
+        }
+      }
+    }
+    store.write(
+        written,
+        writing -> {
+          edits.forEach(this::requireCurrent);
+          handler.commit(edits, writing);
+          for (Edit<T> edit : edits) {
+            if (edit.action() == Action.DELETE) {
+              writing.remove(edit.document().realm(), kind.storeType(), edit.document().id());
+            }
+          }
+        });
+  }
+
+  @SuppressWarnings("ReferenceEquality") // Every change replaces the instance.
+  private void requireCurrent(Edit<T> edit) {
+    if (store.find(edit.document().realm(), edit.document().id()) != edit.before()) {
+      throw new Conflict();
+    }
+  }
+}

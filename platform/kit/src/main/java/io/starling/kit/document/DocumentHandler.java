@@ -1,0 +1,56 @@
+package io.starling.kit.document;
+
+import io.starling.administration.AdminCall;
+import io.starling.security.token.SecretStore;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** What a running feature does with its documents. Only {@link #changed} is required. */
+@FunctionalInterface
+public interface DocumentHandler<T> {
+
+  /**
+   * A document that was created, replaced, paused, resumed or deleted.
+   *
+   * @param before null if it is new
+   * @param after null if it was deleted, or if this node cannot read its new version
+   */
+  record Change<T>(@Nullable Document<T> before, @Nullable Document<T> after) {}
+
+  /**
+   * Starts and stops work, on every node. It is called with all stored documents, and then with
+   * each change, one call at a time. It runs on the store's thread, so it must not block.
+   */
+  void changed(List<Change<T>> changes);
+
+  /**
+   * Examines and completes an edit on the node that was asked. It may block. It must have no side
+   * effects, because {@code check} and {@code diff} call it too, and a concurrent change repeats
+   * it.
+   *
+   * @throws RuntimeException to refuse the edit, even if it is forced
+   */
+  default void prepare(Edit<T> edit) {}
+
+  /**
+   * Runs inside the transaction that stores the edits, to check conditions that involve other
+   * documents, and to write or remove related entries. {@code check} calls it with a transaction
+   * that is discarded. It must not block.
+   *
+   * @throws RuntimeException to refuse all edits
+   */
+  default void commit(List<Edit<T>> edits, SecretStore.Writing writing) {}
+
+  /** Returns the columns that {@code status} adds to a document's id and pause state. */
+  default Map<String, @Nullable Object> status(Document<T> document) {
+    return Map.of();
+  }
+
+  /**
+   * Returns the {@linkplain DocumentKind#statusKeys keys} that {@code get} and {@code list} add.
+   */
+  default Map<String, @Nullable Object> view(Document<T> document, AdminCall call) {
+    return Map.of();
+  }
+}

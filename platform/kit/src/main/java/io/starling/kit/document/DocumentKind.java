@@ -1,0 +1,170 @@
+package io.starling.kit.document;
+
+import io.starling.documents.DocumentText;
+import io.starling.documents.Packed;
+import io.starling.wamp.uri.Uri;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The declaration of a kind of document: its names, its parser and its stored form. It needs no
+ * running node, so commands use it to check files. A new kind implements the abstract methods; most
+ * defaults exist to be overridden by kinds whose names or stored form were released earlier.
+ *
+ * @param <T> a parsed document; immutable
+ */
+public interface DocumentKind<T> {
+
+  /** Who administers the documents, and which realm stores them. */
+  enum Scope {
+    /** The master realm administers and stores them. */
+    CLUSTER,
+    /** Each belongs to the realm that the call is about. */
+    REALM,
+    /** Each names {@linkplain #realm its realm}. The master realm lists those of all realms. */
+    REALM_IN_DOCUMENT
+  }
+
+  /** Returns the word in {@code starling NAME load} and {@code starling.NAME.load}. */
+  String name();
+
+  /** Returns who administers the documents. */
+  Scope scope();
+
+  /**
+   * Parses and validates one document. It must not block.
+   *
+   * @return null after reporting an error to {@link Reading#findings}
+   * @throws IllegalArgumentException as another way to report an error. A message that starts with
+   *     {@code KEY: } gets the line of that key
+   */
+  @Nullable T parse(Map<String, @Nullable Object> document, Reading reading);
+
+  /** Returns a document's id, usually the value of its {@link #key}. */
+  String id(T content);
+
+  /** Returns the document in a form that {@link #parse} accepts, with any inline secrets. */
+  Map<String, @Nullable Object> write(T content);
+
+  /** Returns valid documents as text, for the contract test and the console. */
+  List<String> examples();
+
+  // ---------------------------------------------------------------------------- names
+
+  /** Returns what one document is called in messages. */
+  default String noun() {
+    return name();
+  }
+
+  /** Returns the key that holds a document's id. */
+  default String key() {
+    return "name";
+  }
+
+  /** Returns the name of the argument of {@code load} and {@code check}. */
+  default String argument() {
+    return name();
+  }
+
+  /** Returns the key of the list of these documents in an exported realm. */
+  default String section() {
+    return name() + "s";
+  }
+
+  /** Returns the HTTP path of the collection. */
+  default String path() {
+    return (scope() == Scope.REALM ? "/realms/{realm}/" : "/") + section();
+  }
+
+  /** Returns the code of the error for an unknown id. */
+  default String missingError() {
+    return "no_such_" + name();
+  }
+
+  /** Returns Bondy's names for the procedures, by verb such as {@code load}. */
+  default Map<String, String> aliases() {
+    return Map.of();
+  }
+
+  /** Returns the keys that {@code list} shows as columns. The first names the document. */
+  default List<String> columns() {
+    return List.of(key());
+  }
+
+  /** Returns whether the kind has {@code pause} and {@code resume}. */
+  default boolean isPausable() {
+    return true;
+  }
+
+  // ---------------------------------------------------------------------------- reading, showing
+
+  /**
+   * Converts a text into one document or a list. A kind with its own syntax, such as a GraphQL
+   * schema, wraps the text in an object here.
+   */
+  default @Nullable Object read(String text) {
+    return DocumentText.read(text);
+  }
+
+  /** Returns the keys that {@link DocumentHandler#view} adds. They are ignored when loading. */
+  default Set<String> statusKeys() {
+    return Set.of();
+  }
+
+  /** Returns the realm of a document, for {@link Scope#REALM_IN_DOCUMENT}. */
+  default Uri realm(T content, Uri addressed) {
+    return addressed;
+  }
+
+  /** Returns the ids that a name in a call can stand for. */
+  default List<String> ids(String name) {
+    return List.of(name);
+  }
+
+  /** Returns the keys, at any depth, whose strings are inline secrets. URLs are always redacted. */
+  default Set<String> secretKeys() {
+    return Set.of();
+  }
+
+  // ---------------------------------------------------------------------------- storage
+
+  /** Returns the type of the store's entries. */
+  default String storeType() {
+    return name();
+  }
+
+  /** Returns the value of a document's store entry. */
+  default String encode(Document<T> document) {
+    Map<String, Object> value = new LinkedHashMap<>();
+    value.put("document", write(document.content()));
+    value.put("paused", document.isPaused());
+    return Packed.write(value);
+  }
+
+  /**
+   * Reads what {@link #encode} has written, on any node and in any release.
+   *
+   * @throws IllegalArgumentException if this node cannot use the document
+   */
+  default Document<T> decode(String id, String value, Reading reading) {
+    Map<?, ?> stored = Packed.read(value) instanceof Map<?, ?> map ? map : Map.of();
+    return new Document<>(
+        reading.realm(),
+        id,
+        reading.parse(this, stored.get("document")),
+        Boolean.TRUE.equals(stored.get("paused")));
+  }
+
+  /**
+   * Validates a text without a node, with the parser that {@code load} uses.
+   *
+   * @return warnings
+   * @throws IllegalArgumentException with all errors
+   */
+  default List<String> check(String text) {
+    return ParsedDocuments.of(this, text, Reading.offline(), _ -> null).warnings();
+  }
+}

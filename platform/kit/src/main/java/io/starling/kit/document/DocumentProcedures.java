@@ -1,0 +1,128 @@
+package io.starling.kit.document;
+
+import static io.starling.administration.Argument.document;
+import static io.starling.administration.Argument.flag;
+import static io.starling.administration.Argument.text;
+
+import io.starling.administration.AdminCall;
+import io.starling.administration.AdminProcedure;
+import io.starling.administration.Argument;
+import io.starling.administration.Pages;
+import io.starling.kit.document.DocumentEditor.Plan;
+import io.starling.kit.document.DocumentEditor.Request;
+import io.starling.kit.document.DocumentKind.Scope;
+import io.starling.kit.document.Edit.Action;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The standard procedures of a kind, with their HTTP paths and audit events. */
+final class DocumentProcedures<T> {
+
+  private final DocumentStore<T> store;
+  private final DocumentKind<T> kind;
+  private final DocumentEditor<T> editor;
+  private final DocumentHandler<T> handler;
+  private final Map<String, AdminProcedure> byName = new LinkedHashMap<>();
+
+  DocumentProcedures(DocumentStore<T> store, DocumentHandler<T> handler) {
+    this.store = store;
+    this.kind = store.kind();
+    this.editor = store.editor();
+    this.handler = handler;
+  }
+
+  /** Returns the standard procedures and a feature's own, which win if they have the same name. */
+  List<AdminProcedure> with(List<AdminProcedure> own) {
+    String all = kind.path();
+    String one = all + "/{" + kind.key() + "}";
+    String service =
+        (kind.scope() == Scope.REALM ? "/realms/{realm}" : "") + "/services/" + kind.name();
+    Argument id = text(kind.key());
+    add("load", this::load, document(kind.argument()))
+        .keywords(flag("strict"), flag("force"))
+        .tells(kind.name() + ".loaded")
+        .at("POST " + all + "?strict&force", kind.key(), kind.scope() == Scope.REALM ? "" : all);
+    add("check", this::check, document(kind.argument()))
+        .keywords(flag("strict"), flag("force"))
+        .at("POST " + service + "_check?strict&force");
+    add("list", this::list).inPages().at("GET " + all);
+    add("get", this::get, id).at("GET " + one);
+    add("delete", call -> change(Action.DELETE, call), id)
+        .keywords(flag("force"))
+        .tells(kind.name() + ".deleted")
+        .at("DELETE " + one + "?force");
+    add("status", call -> store.status(Request.of(call))).at("GET " + service + "_status");
+    if (kind.isPausable()) {
+      add("pause", call -> change(Action.PAUSE, call), id)
+          .tells(kind.name() + ".paused")
+          .at("PUT " + one + "/paused");
+      add("resume", call -> change(Action.RESUME, call), id)
+          .tells(kind.name() + ".resumed")
+          .at("DELETE " + one + "/paused");
+    }
+    own.forEach(procedure -> byName.put(procedure.name(), procedure));
+    return List.copyOf(byName.values());
+  }
+
+  private AdminProcedure add(String verb, AdminProcedure.Work work, Argument... arguments) {
+    String name = kind.name() + "." + verb;
+    AdminProcedure procedure =
+        kind.scope() == Scope.CLUSTER
+            ? AdminProcedure.ofMaster(name, work, arguments)
+            : AdminProcedure.ofRealm(name, work, arguments);
+    String alias = kind.aliases().get(verb);
+    byName.put(name, alias == null ? procedure : procedure.formerly(alias));
+    return procedure;
+  }
+
+  private Object load(AdminCall call) {
+    call.about(""); // The default would put the text, with any secrets, into the audit log.
+    Plan<T> plan = editor.load(call.value(0), Request.of(call));
+    List<String> ids = plan.documents().stream().map(Document::id).toList();
+    call.about(String.join(", ", ids));
+    List<Object> answers = new ArrayList<>();
+    for (String id : ids) {
+      Map<String, Object> answer = new LinkedHashMap<>();
+      answer.put(kind.key(), id);
+      answer.put("warnings", plan.warnings());
+      answers.add(answer);
+    }
+    return plan.isList() ? answers : answers.getFirst();
+  }
+
+  private Object check(AdminCall call) {
+    return Map.of("warnings", editor.check(call.value(0), Request.of(call)).warnings());
+  }
+
+  private Object list(AdminCall call) {
+    List<Map<String, @Nullable Object>> views =
+        editor.visible(Request.of(call)).stream()
+            .sorted(Comparator.comparing(Document::id))
+            .map(document -> view(document, call))
+            .toList();
+    return Pages.ofFew(call, views, kind.columns().toArray(String[]::new));
+  }
+
+  private Object get(AdminCall call) {
+    List<Document<T>> found = editor.named(call.text(0), Request.of(call));
+    if (found.isEmpty()) {
+      throw editor.missing(call.text(0));
+    }
+    return view(found.getFirst(), call);
+  }
+
+  private Map<String, @Nullable Object> view(Document<T> document, AdminCall call) {
+    Map<String, @Nullable Object> view = store.redacted(document);
+    view.putAll(handler.view(document, call));
+    return view;
+  }
+
+  private @Nullable Object change(Action action, AdminCall call) {
+    editor.change(action, call.text(0), Request.of(call)).warnings().forEach(call::warn);
+    return null;
+  }
+}

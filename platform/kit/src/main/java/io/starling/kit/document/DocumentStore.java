@@ -1,0 +1,218 @@
+package io.starling.kit.document;
+
+import io.starling.administration.AdminProcedure;
+import io.starling.documents.Findings;
+import io.starling.kit.document.DocumentEditor.Request;
+import io.starling.kit.document.DocumentHandler.Change;
+import io.starling.security.token.SecretStore;
+import io.starling.security.token.SecretStore.Entry;
+import io.starling.wamp.uri.Uri;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentNavigableMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The documents of one kind in a cluster. Each is an entry of the replicated store.
+ *
+ * <pre>{@code
+ * documents = new DocumentStore<>(new GreetingKind(), node.documents(), this::changed);
+ * documents.open();
+ * }</pre>
+ *
+ * <p>The feature returns it from {@code Feature.documents()}. Reads take no lock.
+ */
+public final class DocumentStore<T> {
+
+  private static final Logger LOG = LoggerFactory.getLogger(DocumentStore.class);
+
+  /** Identifies a document among those of its kind. */
+  public record Key(Uri realm, String id) {
+    private static final Comparator<Key> ORDER =
+        Comparator.comparing((Key key) -> key.realm().text()).thenComparing(Key::id);
+
+    static Key of(Document<?> document) {
+      return new Key(document.realm(), document.id());
+    }
+  }
+
+  private final DocumentKind<T> kind;
+  private final DocumentContext context;
+  private final DocumentHandler<T> handler;
+  private final ConcurrentNavigableMap<Key, Document<T>> documents =
+      new ConcurrentSkipListMap<>(Key.ORDER);
+  private final Map<Key, String> problems = new ConcurrentSkipListMap<>(Key.ORDER);
+
+  /** Documents that this node is writing, so that the store's thread need not parse them again. */
+  private final Map<Entry, Document<T>> parsed = new ConcurrentHashMap<>();
+
+  /** Creates an empty store; {@link #open} fills it. */
+  public DocumentStore(DocumentKind<T> kind, DocumentContext context, DocumentHandler<T> handler) {
+    this.kind = kind;
+    this.context = context;
+    this.handler = handler;
+  }
+
+  /** Passes the stored documents to the handler before it returns, and later changes afterwards. */
+  public void open() {
+    context.store().follow(kind.storeType(), this::take);
+  }
+
+  /** Returns the declaration. */
+  public DocumentKind<T> kind() {
+    return kind;
+  }
+
+  /** Returns a document; null if there is none that this node can read. */
+  public @Nullable Document<T> find(Uri realm, String id) {
+    return documents.get(new Key(realm, id));
+  }
+
+  /** Returns a live view of all documents, sorted by realm and id. */
+  public Collection<Document<T>> all() {
+    return Collections.unmodifiableCollection(documents.values());
+  }
+
+  /** Returns a realm's documents, sorted by id. */
+  public List<Document<T>> in(Uri realm) {
+    return documents.tailMap(new Key(realm, "")).values().stream()
+        .takeWhile(document -> document.realm().equals(realm))
+        .toList();
+  }
+
+  /** Returns why this node cannot read a stored document, or has not applied its file. */
+  public Map<Key, String> problems() {
+    return Collections.unmodifiableMap(problems);
+  }
+
+  /** Returns a row for each document, including those that this node cannot read. */
+  public List<Map<String, @Nullable Object>> status(Request request) {
+    Map<Key, Map<String, @Nullable Object>> rows = new LinkedHashMap<>();
+    for (Document<T> document : editor().visible(request)) {
+      Map<String, @Nullable Object> row = rows.computeIfAbsent(Key.of(document), this::row);
+      if (kind.isPausable()) {
+        row.put(ParsedDocuments.PAUSED, document.isPaused());
+      }
+      row.putAll(handler.status(document));
+    }
+    Predicate<Uri> realms = editor().realmsOf(request);
+    for (Map.Entry<Key, String> problem : problems.entrySet()) {
+      if (realms.test(problem.getKey().realm())) {
+        rows.computeIfAbsent(problem.getKey(), this::row).put("problem", problem.getValue());
+      }
+    }
+    return List.copyOf(rows.values());
+  }
+
+  private Map<String, @Nullable Object> row(Key key) {
+    Map<String, @Nullable Object> row = new LinkedHashMap<>();
+    row.put(kind.key(), key.id());
+    if (kind.scope() == DocumentKind.Scope.REALM_IN_DOCUMENT) {
+      row.put("realm", key.realm().text());
+    }
+    return row;
+  }
+
+  /** Returns the operations that change documents. */
+  public DocumentEditor<T> editor() {
+    return new DocumentEditor<>(this, context, handler);
+  }
+
+  /**
+   * Returns the procedures {@code check}, {@code load}, {@code list}, {@code get}, {@code status},
+   * {@code pause}, {@code resume} and {@code delete}.
+   *
+   * @param own further procedures; each replaces a standard one with the same name
+   */
+  public List<AdminProcedure> procedures(AdminProcedure... own) {
+    return new DocumentProcedures<>(this, handler).with(List.of(own));
+  }
+
+  /** Returns a document without its inline secrets. */
+  public Map<String, @Nullable Object> redacted(Document<T> document) {
+    return new Redaction(kind.secretKeys()).hide(kind.write(document.content()));
+  }
+
+  /** Returns a document's store entry, for a feature that changes it in its own transaction. */
+  public Entry entry(Document<T> document) {
+    return new Entry(
+        document.realm(), kind.storeType(), document.id(), kind.encode(document), null);
+  }
+
+  void report(Key key, @Nullable String problem) {
+    problems.compute(key, (_, _) -> problem);
+  }
+
+  /** Runs a transaction that writes these documents. */
+  void write(Map<Entry, Document<T>> written, Consumer<SecretStore.Writing> transaction) {
+    parsed.putAll(written);
+    try {
+      context
+          .store()
+          .change(
+              writing -> {
+                transaction.accept(writing);
+                written.keySet().forEach(writing::put);
+                return true;
+              });
+    } finally {
+      parsed.keySet().removeAll(written.keySet());
+    }
+  }
+
+  private synchronized void take(List<SecretStore.Kept> together) {
+    List<Change<T>> changes = new ArrayList<>();
+    for (SecretStore.Kept kept : together) {
+      Entry entry = Objects.requireNonNull(kept.after() == null ? kept.before() : kept.after());
+      Key key = new Key(entry.realm(), entry.id());
+      problems.remove(key);
+      Document<T> after = kept.after() == null ? null : decode(key, entry);
+      Document<T> before = after == null ? documents.remove(key) : documents.put(key, after);
+      if (before != null || after != null) {
+        changes.add(new Change<>(before, after));
+      }
+    }
+    handler.changed(changes);
+  }
+
+  private @Nullable Document<T> decode(Key key, Entry entry) {
+    Document<T> known = parsed.get(entry);
+    if (known != null) {
+      return known;
+    }
+    Reading reading =
+        new Reading(
+            Reading.Source.STORE,
+            Findings.ofStored(),
+            key.realm(),
+            _ -> true,
+            _ -> true,
+            context.secretsOf(key.realm()));
+    try {
+      return kind.decode(key.id(), entry.value(), reading);
+    } catch (IllegalArgumentException | UncheckedIOException unreadable) {
+      String reason = Redaction.hideInUrls(String.valueOf(unreadable.getMessage()));
+      problems.put(key, "it cannot run: " + reason);
+      LOG.atWarn()
+          .addKeyValue("kind", kind.name())
+          .addKeyValue("realm", key.realm())
+          .addKeyValue("document", key.id())
+          .addKeyValue("error", reason)
+          .log("this node cannot use a stored document");
+      return null;
+    }
+  }
+}

@@ -1,0 +1,110 @@
+package io.starling.kit.document;
+
+import io.starling.administration.AdminCall;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A planned change of one document. {@link DocumentHandler#prepare} completes it, and reports its
+ * consequences.
+ *
+ * <p>Threads: belongs to the thread that makes the change.
+ */
+public final class Edit<T> {
+
+  /** What an administrator has asked for. */
+  public enum Action {
+    /** Creates or replaces the document. */
+    LOAD,
+    /** Pauses the document. */
+    PAUSE,
+    /** Resumes the document. */
+    RESUME,
+    /** Deletes the document. */
+    DELETE
+  }
+
+  record Discard(String description, Runnable count) {}
+
+  final List<String> warnings = new ArrayList<>();
+  final List<String> dependents = new ArrayList<>();
+  final List<Discard> discards = new ArrayList<>();
+  private final Action action;
+  private final @Nullable AdminCall call;
+  private final @Nullable Document<T> before;
+  private Document<T> document;
+
+  Edit(
+      Action action, @Nullable AdminCall call, @Nullable Document<T> before, Document<T> document) {
+    this.action = action;
+    this.call = call;
+    this.before = before;
+    this.document = document;
+  }
+
+  /** Returns what was asked for. */
+  public Action action() {
+    return action;
+  }
+
+  /**
+   * Returns the call; null for a file of the configuration. The realm to use is that of {@link
+   * #document}, because {@code apply} calls from the master realm.
+   */
+  public @Nullable AdminCall call() {
+    return call;
+  }
+
+  /** Returns the stored document; null if the document is new. */
+  public @Nullable Document<T> before() {
+    return before;
+  }
+
+  /** Returns the document that will be stored, or deleted. */
+  public Document<T> document() {
+    return document;
+  }
+
+  /** Replaces the document that will be stored, for example to add a start position. */
+  public void store(Document<T> completed) {
+    document = completed;
+  }
+
+  /** Adds a warning to the response. */
+  public void warn(String warning) {
+    warnings.add(warning);
+  }
+
+  /** Names something that the edit would break. The edit is refused unless it is forced. */
+  public void breaks(String dependent) {
+    dependents.add(dependent);
+  }
+
+  /**
+   * Reports data that the edit would discard. The edit is refused unless it is forced.
+   *
+   * @param description says how much, such as "12 waiting events of com.shop.orders"
+   * @param count counts the loss; runs after a forced edit has been stored
+   */
+  public void discards(String description, Runnable count) {
+    discards.add(new Discard(description, count));
+  }
+
+  /** Returns why the edit needs to be forced; null if it does not. */
+  @Nullable String objection() {
+    List<String> effects = new ArrayList<>();
+    if (!discards.isEmpty()) {
+      effects.add(
+          "discard " + String.join("; ", discards.stream().map(Discard::description).toList()));
+    }
+    if (!dependents.isEmpty()) {
+      effects.add("break " + String.join(", ", dependents));
+    }
+    return effects.isEmpty()
+        ? null
+        : (action == Action.DELETE ? "this deletion would " : "this edit would ")
+            + String.join(", and ", effects)
+            + ". Use --force to do it anyway";
+  }
+}

@@ -1,0 +1,96 @@
+package io.starling.kit.document;
+
+import io.starling.documents.Findings;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The documents of one text or call. Every way to check or load documents goes through {@link #of}.
+ *
+ * @param isList whether the input is a list, even if it has only one document
+ */
+public record ParsedDocuments<T>(List<Item<T>> items, List<String> warnings, boolean isList) {
+
+  static final String PAUSED = "paused";
+
+  /**
+   * One document.
+   *
+   * @param paused the value of its key {@code paused}; null to keep the present state
+   */
+  public record Item<T>(T content, @Nullable Boolean paused) {}
+
+  /**
+   * Parses one document or a list of them.
+   *
+   * @param input values, or a text
+   * @param stored returns the stored document with an id, whose secrets replace hidden ones
+   * @throws IllegalArgumentException with all errors
+   */
+  public static <T> ParsedDocuments<T> of(
+      DocumentKind<T> kind,
+      @Nullable Object input,
+      Reading reading,
+      Function<String, @Nullable T> stored) {
+    String text = input instanceof String written ? written : "";
+    Object value = input instanceof String ? kind.read(text) : input;
+    List<?> values = value instanceof List<?> list ? list : Collections.singletonList(value);
+    List<Item<T>> items = new ArrayList<>();
+    Set<Object> ids = new HashSet<>();
+    for (int i = 0; i < values.size(); i++) {
+      Reading one = reading.below(value instanceof List ? "/" + i : "");
+      Item<T> item = item(kind, values.get(i), one, stored);
+      if (item != null) {
+        items.add(item);
+        String id = kind.id(item.content());
+        if (!ids.add(id)) {
+          one.findings().fault("", "another " + kind.noun() + " has the " + kind.key() + " " + id);
+        }
+      }
+    }
+    Findings findings = reading.findings();
+    // A wrapped text has no lines for JSON pointers.
+    String source = value instanceof Map<?, ?> map && map.containsValue(text) ? "" : text;
+    if (findings.hasFaults()) {
+      String faults = String.join("\n", findings.faults(source));
+      throw new IllegalArgumentException(Redaction.hideInUrls(faults));
+    }
+    if (items.isEmpty()) {
+      throw new IllegalArgumentException("the document has no " + kind.noun());
+    }
+    List<String> warnings = findings.warnings(source).stream().map(Redaction::hideInUrls).toList();
+    return new ParsedDocuments<>(items, warnings, value instanceof List);
+  }
+
+  private static <T> @Nullable Item<T> item(
+      DocumentKind<T> kind,
+      @Nullable Object value,
+      Reading reading,
+      Function<String, @Nullable T> stored) {
+    Object paused = null;
+    Object document = value;
+    if (value instanceof Map<?, ?> map) {
+      Map<?, ?> own = new LinkedHashMap<>(map);
+      own.keySet().removeAll(kind.statusKeys());
+      paused = kind.isPausable() ? own.remove(PAUSED) : null;
+      if (paused != null && !(paused instanceof Boolean)) {
+        reading.findings().fault("/" + PAUSED, "expected true or false");
+      }
+      T before = own.get(kind.key()) instanceof String id ? stored.apply(id) : null;
+      document =
+          new Redaction(kind.secretKeys())
+              .restore(own, before == null ? null : kind.write(before), reading);
+    }
+    T content = reading.tryParse(kind, document);
+    return content == null
+        ? null
+        : new Item<>(content, paused instanceof Boolean flag ? flag : null);
+  }
+}

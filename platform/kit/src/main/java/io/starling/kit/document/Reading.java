@@ -1,0 +1,105 @@
+package io.starling.kit.document;
+
+import io.starling.documents.Findings;
+import io.starling.documents.expression.Compiler;
+import io.starling.kit.secret.NamedSecrets;
+import io.starling.settings.Secret;
+import io.starling.wamp.uri.Uri;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a parser works with. It belongs to the parsing thread.
+ *
+ * @param findings collects errors and warnings, by JSON pointer within the document
+ * @param realm the realm that the document is loaded for; a placeholder without a node
+ * @param hasRealm whether a realm exists; always true without a node, and for stored documents
+ * @param administers whether the caller may administer a realm
+ * @param secrets those that the realm can use; null without a node
+ */
+public record Reading(
+    Source source,
+    Findings findings,
+    Uri realm,
+    Predicate<Uri> hasRealm,
+    Predicate<Uri> administers,
+    @Nullable NamedSecrets secrets) {
+
+  /** Where a document comes from. */
+  public enum Source {
+    /** A command that checks a file without a node. */
+    OFFLINE,
+    /** A call, or a file of the configuration. */
+    LOAD,
+    /** The store. Another node or release may have written it, so only parse what it says. */
+    STORE
+  }
+
+  /** Returns a reading without a node, in which every realm and secret exists. */
+  public static Reading offline() {
+    return new Reading(
+        Source.OFFLINE, new Findings(), Uri.of("realm1"), _ -> true, _ -> true, null);
+  }
+
+  /**
+   * Resolves {@code {secret: NAME}}. Any other value is reported as an error, and so is a name that
+   * the realm cannot use. The result is then a placeholder, as it is without a node.
+   */
+  public Secret secret(@Nullable Object value, String pointer) {
+    if (!(value instanceof Map<?, ?> map
+        && map.size() == 1
+        && map.get("secret") instanceof String name)) {
+      findings.fault(
+          pointer,
+          "write {\"secret\": \"NAME\"}, and define secrets.NAME with its file or env in the"
+              + " node's configuration");
+    } else if (secrets != null) {
+      try {
+        return secrets.get(name);
+      } catch (IllegalArgumentException unknown) {
+        findings.fault(pointer, String.valueOf(unknown.getMessage()));
+      }
+    }
+    return Secret.of("unresolved");
+  }
+
+  /**
+   * Parses one document, for {@link DocumentKind#decode}.
+   *
+   * @throws IllegalArgumentException with all errors
+   */
+  public <T> T parse(DocumentKind<T> kind, @Nullable Object value) {
+    T content = tryParse(kind, value);
+    if (content == null || findings.hasFaults()) {
+      throw new IllegalArgumentException(String.join("\n", findings.faults("")));
+    }
+    return content;
+  }
+
+  /** Parses one document; null after reporting its errors. */
+  <T> @Nullable T tryParse(DocumentKind<T> kind, @Nullable Object value) {
+    if (!(value instanceof Map<?, ?> map)) {
+      findings.fault("", "has to be an object with " + kind.key() + " and other keys");
+      return null;
+    }
+    Map<String, @Nullable Object> document = new LinkedHashMap<>();
+    map.forEach((key, member) -> document.put(String.valueOf(key), member));
+    try {
+      return kind.parse(document, this);
+    } catch (IllegalArgumentException wrong) {
+      String[] parts = String.valueOf(wrong.getMessage()).split(": ", 2);
+      if (parts.length == 2 && document.containsKey(parts[0])) {
+        findings.fault(Compiler.pointer("", parts[0]), parts[1]);
+      } else {
+        findings.fault("", String.valueOf(wrong.getMessage()));
+      }
+      return null;
+    }
+  }
+
+  Reading below(String pointer) {
+    return new Reading(source, findings.below(pointer), realm, hasRealm, administers, secrets);
+  }
+}

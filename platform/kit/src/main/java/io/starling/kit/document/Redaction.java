@@ -1,0 +1,120 @@
+package io.starling.kit.document;
+
+import io.starling.documents.expression.Compiler;
+import io.starling.settings.Secret;
+import io.starling.settings.UrlSecrets;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Hides the inline secrets of a document, and puts them back when the redacted document is loaded.
+ *
+ * @param keys whose strings are secrets, at any depth
+ */
+record Redaction(Set<String> keys) {
+
+  private static final String HIDDEN = Secret.of("").toString();
+
+  static String hideInUrls(String text) {
+    return UrlSecrets.hiddenIn(text);
+  }
+
+  Map<String, @Nullable Object> hide(Map<?, ?> document) {
+    Map<String, @Nullable Object> shown = new LinkedHashMap<>();
+    document.forEach((key, value) -> shown.put(String.valueOf(key), hide(key, value)));
+    return shown;
+  }
+
+  private @Nullable Object hide(Object key, @Nullable Object value) {
+    return switch (value) {
+      case null -> null;
+      case Map<?, ?> map -> hide(map);
+      case List<?> list -> list.stream().map(item -> hide(key, item)).toList();
+      case Object _ when keys.contains(key) -> HIDDEN;
+      case String text -> hideInUrls(text);
+      default -> value;
+    };
+  }
+
+  /** Replaces hidden values with the stored ones, and reports those that have none. */
+  @Nullable Object restore(Map<?, ?> document, @Nullable Object stored, Reading reading) {
+    return reading.source() == Reading.Source.OFFLINE
+        ? document
+        : restore("", document, stored, "", reading);
+  }
+
+  private @Nullable Object restore(
+      String key, @Nullable Object value, @Nullable Object stored, String at, Reading reading) {
+    switch (value) {
+      case Map<?, ?> map -> {
+        Map<?, ?> before = stored instanceof Map<?, ?> old ? old : Map.of();
+        Map<String, @Nullable Object> restored = new LinkedHashMap<>();
+        for (Map.Entry<?, ?> member : map.entrySet()) {
+          String name = String.valueOf(member.getKey());
+          String below = Compiler.pointer(at, name);
+          restored.put(name, restore(name, member.getValue(), before.get(name), below, reading));
+        }
+        return restored;
+      }
+      case List<?> list -> {
+        List<?> before = stored instanceof List<?> old ? old : List.of();
+        List<@Nullable Object> restored = new ArrayList<>();
+        for (Object item : list) {
+          Object old = hasHidden(key, item) ? counterpart(key, item, before) : null;
+          restored.add(restore(key, item, old, at + "/" + restored.size(), reading));
+        }
+        return restored;
+      }
+      case String text when hasHidden(key, text) -> {
+        if (text.equals(hide(key, stored))) {
+          return stored;
+        }
+        reading
+            .findings()
+            .fault(
+                at,
+                "is hidden, and no stored document has its value; write the secret, or export"
+                    + " with --secrets");
+        return text;
+      }
+      case null, default -> {
+        return value;
+      }
+    }
+  }
+
+  private boolean hasHidden(Object key, @Nullable Object value) {
+    return switch (value) {
+      case Map<?, ?> map ->
+          map.entrySet().stream().anyMatch(member -> hasHidden(member.getKey(), member.getValue()));
+      case List<?> list -> list.stream().anyMatch(item -> hasHidden(key, item));
+      case String text ->
+          keys.contains(key) ? text.equals(HIDDEN) : text.contains(":/") && text.contains(HIDDEN);
+      case null, default -> false;
+    };
+  }
+
+  /** Matches list items by identity, not by index: a secret must not move to another item. */
+  private @Nullable Object counterpart(String key, @Nullable Object item, List<?> stored) {
+    Object identity = identity(item);
+    List<?> matches =
+        stored.stream().filter(old -> Objects.equals(identity, identity(hide(key, old)))).toList();
+    return matches.size() == 1 ? matches.getFirst() : null;
+  }
+
+  private static @Nullable Object identity(@Nullable Object item) {
+    return item instanceof Map<?, ?> map
+        ? Stream.of("name", "id", "uri")
+            .<Object>map(map::get)
+            .filter(Objects::nonNull)
+            .findFirst()
+            .orElse(map)
+        : item;
+  }
+}

@@ -1,0 +1,61 @@
+package io.starling.kit.secret;
+
+import io.starling.settings.ConfigException;
+import io.starling.settings.FileTrouble;
+import io.starling.settings.Key;
+import io.starling.settings.Secret;
+import io.starling.settings.binding.TextFile;
+import io.starling.wamp.uri.Uri;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** One entry of the section {@code secrets}. */
+public record SecretSettings(
+    @Key(unset = "none", doc = "File that contains the secret. A final line break is ignored.")
+        @Nullable Path file,
+    @Key(unset = "none", doc = "Environment variable that contains the secret.")
+        @Nullable String env,
+    @Key(
+            fallback = "[]",
+            doc =
+                "Realms whose documents can use the secret. Documents of the master realm, such as"
+                    + " bridges, can use every secret.")
+        List<Uri> realms) {
+
+  /** Requires exactly one source. */
+  public SecretSettings {
+    realms = List.copyOf(realms);
+    if ((file == null) == (env == null)) {
+      throw ConfigException.of("file", "set either file or env");
+    }
+  }
+
+  /**
+   * Reads the value.
+   *
+   * @param key this entry's key in the configuration, for errors
+   * @throws ConfigException if the value is missing or empty
+   */
+  Secret read(String key, Map<String, String> environment) {
+    if (file == null) {
+      String value = environment.getOrDefault(env, "");
+      if (value.isBlank()) {
+        throw ConfigException.of(key + ".env", "the variable " + env + " is not set, or is empty");
+      }
+      return Secret.of(value);
+    }
+    try {
+      String value = TextFile.read(file).replaceFirst("\\r?\\n\\z", "");
+      if (value.isBlank()) {
+        throw ConfigException.of(key + ".file", "'" + file + "' is empty");
+      }
+      return Secret.from(file, value);
+    } catch (IOException e) {
+      throw ConfigException.of(
+          key + ".file", "'" + file + "' cannot be read: " + FileTrouble.reason(e));
+    }
+  }
+}
