@@ -212,6 +212,14 @@ listeners:
   #   type: cluster
   #   bind: 0.0.0.0:18086
 
+# Secrets that documents refer to as {secret: NAME}: docs/documents.md.
+secrets: {}
+#  centre-login:
+#    file: /run/secrets/centre-login
+#  billing-token:
+#    env: BILLING_TOKEN
+#    realms: [com.shop]
+
 # How the node keeps realms and all that belongs to them: docs/store.md.
 store:
   # What a node does whose store is damaged: refuse to start, or cut-off what was written later.

@@ -296,9 +296,14 @@ class ArchitectureTest {
 
   @Test
   void yamlStaysOutOfTheNodesModules() {
-    checkUsedOnlyIn("org.snakeyaml..", "io.starling.settings.binding..", CLI);
     checkUsedOnlyIn(
-        "io.starling.settings.binding..", "io.starling.settings.binding..", CLI, DISTRIBUTION);
+        "org.snakeyaml..", "io.starling.settings.binding..", "io.starling.documents", CLI);
+    checkUsedOnlyIn(
+        "io.starling.settings.binding..",
+        "io.starling.settings.binding..",
+        "io.starling.kit..",
+        CLI,
+        DISTRIBUTION);
   }
 
   @Test

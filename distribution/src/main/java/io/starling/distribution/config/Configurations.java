@@ -72,7 +72,10 @@ public final class Configurations {
     }
     EffectiveConfiguration loaded =
         new EffectiveConfiguration(
-            layers.checkRealms("realms").bind(Configuration.class), hostEnvironment, firstUser);
+            layers.checkRealms("realms").bind(Configuration.class),
+            hostEnvironment,
+            firstUser,
+            sources.environment());
     if (sources.strict() && !loaded.unknownInRealms().isEmpty()) {
       throw new ConfigException(loaded.unknownInRealms());
     }

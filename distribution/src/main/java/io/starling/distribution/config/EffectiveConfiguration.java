@@ -1,11 +1,13 @@
 package io.starling.distribution.config;
 
+import io.starling.kit.secret.NamedSecrets;
 import io.starling.settings.ConfigProblem;
 import io.starling.settings.Origin;
 import io.starling.settings.binding.Bound;
 import io.starling.transport.ProxySettings.Header;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** A loaded configuration, which knows where each of its values was written. */
@@ -13,11 +15,16 @@ public final class EffectiveConfiguration {
   private final Bound<Configuration> bound;
   private final HostEnvironment hostEnvironment;
   private final @Nullable FirstUser firstUser;
+  private final Map<String, String> environment;
   private final List<ConfigProblem> unknownInRealms;
   private final List<ConfigProblem> warnings;
 
   EffectiveConfiguration(
-      Bound<Configuration> bound, HostEnvironment hostEnvironment, @Nullable FirstUser firstUser) {
+      Bound<Configuration> bound,
+      HostEnvironment hostEnvironment,
+      @Nullable FirstUser firstUser,
+      Map<String, String> environment) {
+    this.environment = environment;
     this.bound = bound;
     this.hostEnvironment = hostEnvironment;
     this.firstUser = firstUser;
@@ -42,6 +49,15 @@ public final class EffectiveConfiguration {
   /** Returns the values. */
   public Configuration configuration() {
     return bound.value();
+  }
+
+  /**
+   * Reads the named secrets. Only a node and {@code config check} need their values.
+   *
+   * @throws io.starling.settings.ConfigException if a value is missing
+   */
+  public NamedSecrets readSecrets() {
+    return NamedSecrets.read(configuration().secrets(), environment);
   }
 
   /** Returns whether no file was given: the realms are open to anonymous clients. */

@@ -120,6 +120,7 @@ public final class Node {
             this::loop,
             logins.origin(),
             values,
+            effective.readSecrets(),
             data.path(),
             version,
             effective.developmentMode(),

@@ -8,6 +8,7 @@ import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
 import io.starling.kit.FeatureProvider;
 import io.starling.kit.assignment.LiveNodes;
+import io.starling.kit.secret.NamedSecrets;
 import io.starling.kit.session.ActingSession;
 import io.starling.kit.session.Door;
 import io.starling.router.port.Origin;
@@ -49,6 +50,7 @@ record NodeContext(
     Supplier<EventLoop> loops,
     Origin origin,
     ValueMemory values,
+    NamedSecrets namedSecrets,
     Path data,
     String version,
     boolean isDevelopment,
