@@ -19,6 +19,7 @@ import io.starling.kit.Feature.Measure;
 import io.starling.kit.document.Document;
 import io.starling.kit.document.DocumentHandler;
 import io.starling.kit.document.DocumentStore;
+import io.starling.kit.document.Reading;
 import io.starling.router.Router;
 import io.starling.router.port.Outlet;
 import io.starling.router.port.Services;
@@ -80,12 +81,12 @@ final class KafkaBridge implements BrokerBridge, DocumentHandler<RuleDocument> {
     this.outgoing = new Outgoing(writers);
     this.production = new Production(connections);
     this.calls = new Calls(surroundings.node(), connections, this::trafficOf);
-    RuleKind<RuleDocument> kind =
-        new RuleKind<>(
-            (document, reading) ->
-                RuleReader.parse(document, reading, connections.keySet(), surroundings.topics()));
-    this.rules = new DocumentStore<>(kind, surroundings.documents(), this);
+    this.rules = new DocumentStore<>(new RuleKind<>(this::parse), surroundings.documents(), this);
     rules.open();
+  }
+
+  private @Nullable RuleDocument parse(Map<String, @Nullable Object> document, Reading reading) {
+    return RuleReader.parse(document, reading, connections.keySet(), surroundings.topics());
   }
 
   private Traffic trafficOf(String document) {
@@ -254,7 +255,9 @@ final class KafkaBridge implements BrokerBridge, DocumentHandler<RuleDocument> {
             });
     Map<String, Long> lags = new HashMap<>();
     readers.forEach((rule, reader) -> lags.merge(rule.document(), reader.lag(), Long::sum));
-    rules.all().forEach(it -> measures.add(KafkaMetrics.OPEN_CALLS.of(calls.open(it.id()), it.id())));
+    rules
+        .all()
+        .forEach(it -> measures.add(KafkaMetrics.OPEN_CALLS.of(calls.open(it.id()), it.id())));
     lags.forEach((id, lag) -> measures.add(KafkaMetrics.LAG.of(lag, id)));
     connections.forEach(
         (name, connection) -> {

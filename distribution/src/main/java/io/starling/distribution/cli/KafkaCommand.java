@@ -6,7 +6,6 @@ import io.starling.cli.Documents;
 import io.starling.cli.PayloadOptions;
 import io.starling.cli.Terminal;
 import io.starling.kafka.feature.KafkaProvider;
-import io.starling.kafka.feature.RuleKind;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,17 +1,17 @@
 package io.starling.kafka.feature;
 
 import io.starling.kit.DocumentFiles;
-import io.starling.kit.document.DocumentKind;
-import io.starling.kit.document.Reading;
-import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
 import io.starling.kit.FeatureLibrary;
 import io.starling.kit.FeatureProvider;
 import io.starling.kit.Metrics;
+import io.starling.kit.document.DocumentKind;
+import io.starling.kit.document.Reading;
 import io.starling.settings.Key;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Declares the Kafka bridge. */
 @Key(name = "kafka", doc = "The Kafka bridge.")

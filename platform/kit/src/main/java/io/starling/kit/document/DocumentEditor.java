@@ -4,7 +4,6 @@ import io.starling.administration.AdminCall;
 import io.starling.administration.AdminException;
 import io.starling.documents.Findings;
 import io.starling.kit.document.DocumentKind.Scope;
-import io.starling.kit.document.DocumentStore.Key;
 import io.starling.kit.document.Edit.Action;
 import io.starling.security.token.SecretStore;
 import io.starling.security.token.SecretStore.Entry;
@@ -135,7 +134,8 @@ public final class DocumentEditor<T> {
                 if (objection != null) {
                   plan.edits().remove(edit);
                   plan.warnings().add(objection);
-                  store.report(Key.of(edit.document()), origin + " is ignored: " + objection);
+                  store.report(
+                      DocumentId.of(edit.document()), origin + " is ignored: " + objection);
                 }
               }
               return plan;
@@ -201,11 +201,11 @@ public final class DocumentEditor<T> {
 
   private boolean deleteUnreadable(String name, Request request) {
     Predicate<Uri> realms = realmsOf(request);
-    List<Key> keys =
+    List<DocumentId> keys =
         store.problems().keySet().stream()
             .filter(key -> realms.test(key.realm()) && kind.ids(name).contains(key.id()))
             .toList();
-    for (Key key : keys) {
+    for (DocumentId key : keys) {
       store.write(Map.of(), writing -> writing.remove(key.realm(), kind.storeType(), key.id()));
     }
     return !keys.isEmpty();
@@ -284,7 +284,7 @@ public final class DocumentEditor<T> {
         continue;
       }
       for (Edit<T> edit : plan.edits()) {
-        store.report(Key.of(edit.document()), null);
+        store.report(DocumentId.of(edit.document()), null);
         for (Edit.Discard discard : edit.discards) {
           plan.warnings().add("discarded " + discard.description());
           discard.count().run();

@@ -11,7 +11,6 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,22 +38,12 @@ public final class DocumentStore<T> {
 
   private static final Logger LOG = LoggerFactory.getLogger(DocumentStore.class);
 
-  /** Identifies a document among those of its kind. */
-  public record Key(Uri realm, String id) {
-    private static final Comparator<Key> ORDER =
-        Comparator.comparing((Key key) -> key.realm().text()).thenComparing(Key::id);
-
-    static Key of(Document<?> document) {
-      return new Key(document.realm(), document.id());
-    }
-  }
-
   private final DocumentKind<T> kind;
   private final DocumentContext context;
   private final DocumentHandler<T> handler;
-  private final ConcurrentNavigableMap<Key, Document<T>> documents =
-      new ConcurrentSkipListMap<>(Key.ORDER);
-  private final Map<Key, String> problems = new ConcurrentSkipListMap<>(Key.ORDER);
+  private final ConcurrentNavigableMap<DocumentId, Document<T>> documents =
+      new ConcurrentSkipListMap<>(DocumentId.ORDER);
+  private final Map<DocumentId, String> problems = new ConcurrentSkipListMap<>(DocumentId.ORDER);
 
   /** Documents that this node is writing, so that the store's thread need not parse them again. */
   private final Map<Entry, Document<T>> parsed = new ConcurrentHashMap<>();
@@ -78,7 +67,7 @@ public final class DocumentStore<T> {
 
   /** Returns a document; null if there is none that this node can read. */
   public @Nullable Document<T> find(Uri realm, String id) {
-    return documents.get(new Key(realm, id));
+    return documents.get(new DocumentId(realm, id));
   }
 
   /** Returns a live view of all documents, sorted by realm and id. */
@@ -88,28 +77,28 @@ public final class DocumentStore<T> {
 
   /** Returns a realm's documents, sorted by id. */
   public List<Document<T>> in(Uri realm) {
-    return documents.tailMap(new Key(realm, "")).values().stream()
+    return documents.tailMap(new DocumentId(realm, "")).values().stream()
         .takeWhile(document -> document.realm().equals(realm))
         .toList();
   }
 
   /** Returns why this node cannot read a stored document, or has not applied its file. */
-  public Map<Key, String> problems() {
+  public Map<DocumentId, String> problems() {
     return Collections.unmodifiableMap(problems);
   }
 
   /** Returns a row for each document, including those that this node cannot read. */
   public List<Map<String, @Nullable Object>> status(Request request) {
-    Map<Key, Map<String, @Nullable Object>> rows = new LinkedHashMap<>();
+    Map<DocumentId, Map<String, @Nullable Object>> rows = new LinkedHashMap<>();
     for (Document<T> document : editor().visible(request)) {
-      Map<String, @Nullable Object> row = rows.computeIfAbsent(Key.of(document), this::row);
+      Map<String, @Nullable Object> row = rows.computeIfAbsent(DocumentId.of(document), this::row);
       if (kind.isPausable()) {
         row.put(ParsedDocuments.PAUSED, document.isPaused());
       }
       row.putAll(handler.status(document));
     }
     Predicate<Uri> realms = editor().realmsOf(request);
-    for (Map.Entry<Key, String> problem : problems.entrySet()) {
+    for (Map.Entry<DocumentId, String> problem : problems.entrySet()) {
       if (realms.test(problem.getKey().realm())) {
         rows.computeIfAbsent(problem.getKey(), this::row).put("problem", problem.getValue());
       }
@@ -117,7 +106,7 @@ public final class DocumentStore<T> {
     return List.copyOf(rows.values());
   }
 
-  private Map<String, @Nullable Object> row(Key key) {
+  private Map<String, @Nullable Object> row(DocumentId key) {
     Map<String, @Nullable Object> row = new LinkedHashMap<>();
     row.put(kind.key(), key.id());
     if (kind.scope() == DocumentKind.Scope.REALM_IN_DOCUMENT) {
@@ -152,7 +141,7 @@ public final class DocumentStore<T> {
         document.realm(), kind.storeType(), document.id(), kind.encode(document), null);
   }
 
-  void report(Key key, @Nullable String problem) {
+  void report(DocumentId key, @Nullable String problem) {
     problems.compute(key, (_, _) -> problem);
   }
 
@@ -177,7 +166,7 @@ public final class DocumentStore<T> {
     List<Change<T>> changes = new ArrayList<>();
     for (SecretStore.Kept kept : together) {
       Entry entry = Objects.requireNonNull(kept.after() == null ? kept.before() : kept.after());
-      Key key = new Key(entry.realm(), entry.id());
+      DocumentId key = new DocumentId(entry.realm(), entry.id());
       problems.remove(key);
       Document<T> after = kept.after() == null ? null : decode(key, entry);
       Document<T> before = after == null ? documents.remove(key) : documents.put(key, after);
@@ -188,7 +177,7 @@ public final class DocumentStore<T> {
     handler.changed(changes);
   }
 
-  private @Nullable Document<T> decode(Key key, Entry entry) {
+  private @Nullable Document<T> decode(DocumentId key, Entry entry) {
     Document<T> known = parsed.get(entry);
     if (known != null) {
       return known;

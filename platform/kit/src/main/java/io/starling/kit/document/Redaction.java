@@ -51,7 +51,7 @@ record Redaction(Set<String> keys) {
 
   private @Nullable Object restore(
       String key, @Nullable Object value, @Nullable Object stored, String at, Reading reading) {
-    switch (value) {
+    return switch (value) {
       case Map<?, ?> map -> {
         Map<?, ?> before = stored instanceof Map<?, ?> old ? old : Map.of();
         Map<String, @Nullable Object> restored = new LinkedHashMap<>();
@@ -60,7 +60,7 @@ record Redaction(Set<String> keys) {
           String below = Compiler.pointer(at, name);
           restored.put(name, restore(name, member.getValue(), before.get(name), below, reading));
         }
-        return restored;
+        yield restored;
       }
       case List<?> list -> {
         List<?> before = stored instanceof List<?> old ? old : List.of();
@@ -69,11 +69,11 @@ record Redaction(Set<String> keys) {
           Object old = hasHidden(key, item) ? counterpart(key, item, before) : null;
           restored.add(restore(key, item, old, at + "/" + restored.size(), reading));
         }
-        return restored;
+        yield restored;
       }
       case String text when hasHidden(key, text) -> {
         if (text.equals(hide(key, stored))) {
-          return stored;
+          yield stored;
         }
         reading
             .findings()
@@ -81,12 +81,10 @@ record Redaction(Set<String> keys) {
                 at,
                 "is hidden, and no stored document has its value; write the secret, or export"
                     + " with --secrets");
-        return text;
+        yield text;
       }
-      case null, default -> {
-        return value;
-      }
-    }
+      case null, default -> value;
+    };
   }
 
   private boolean hasHidden(Object key, @Nullable Object value) {

@@ -1,0 +1,15 @@
+package io.starling.kit.document;
+
+import io.starling.wamp.uri.Uri;
+import java.util.Comparator;
+
+/** Identifies a document among those of its kind. */
+public record DocumentId(Uri realm, String id) {
+
+  static final Comparator<DocumentId> ORDER =
+      Comparator.comparing((DocumentId key) -> key.realm().text()).thenComparing(DocumentId::id);
+
+  static DocumentId of(Document<?> document) {
+    return new DocumentId(document.realm(), document.id());
+  }
+}
