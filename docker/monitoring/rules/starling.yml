@@ -211,6 +211,10 @@ groups:
         expr: starling_alarm{name="bridge_events_lost"} == 1
         labels: {severity: critical}
         annotations: {summary: "The bridge {{ $labels.subject }} has lost durable events: starling alarm list shows how many and why"}
+      - alert: StarlingDurableDataLost
+        expr: starling_alarm{name="durable_data_lost"} == 1
+        labels: {severity: critical}
+        annotations: {summary: "The {{ $labels.subject }} has lost durable messages: starling why dropped shows how many and why"}
       - alert: StarlingCollectorAway
         expr: starling_alarm{name="collector_away"} == 1
         for: 5m

@@ -36,6 +36,7 @@ export interface Alarm {
   name: string
   subject: string
   severity: string
+  nodes: string[]
   raised_at: number
   text: string
 }

@@ -53,20 +53,20 @@ function Wrong({
   /** Whether the node has just told all of them. */
   isKnown: boolean
 }) {
-  const others = warnings.filter((text) => !alarms.some((alarm) => alarm.text === text))
+  const others = warnings.filter((text) => !alarms.some((alarm) => text.endsWith(alarm.text)))
   if (!alarms.length && !others.length) {
-    return isKnown ? <p class="note good">This node has no alarms.</p> : null
+    return isKnown ? <p class="note good">No node has an alarm.</p> : null
   }
   return (
     <ul class="alarms" aria-label="Alarms">
       {alarms.map((alarm) => (
-        <li key={`${alarm.name} ${alarm.subject}`} class={`note ${mood(alarm.severity)}`}>
+        <li key={`${alarm.name} ${alarm.subject} ${alarm.nodes}`} class={`note ${mood(alarm.severity)}`}>
           <p>
             <Tag mood={mood(alarm.severity)}>{alarm.severity}</Tag> <strong>{sentence(alarm.text)}</strong>
           </p>
           <p>{advice[alarm.name]}</p>
           <p class="quiet">
-            {alarm.name} of {alarm.subject}, since {time(alarm.raised_at)}
+            {alarm.name} of {alarm.subject} on {alarm.nodes.join(', ')}, since {time(alarm.raised_at)}
           </p>
         </li>
       ))}

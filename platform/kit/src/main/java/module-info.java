@@ -21,6 +21,7 @@ module io.starling.kit {
   exports io.starling.kit.assignment;
   exports io.starling.kit.http;
   exports io.starling.kit.endpoint;
+  exports io.starling.kit.report;
   exports io.starling.kit.session;
   exports io.starling.kit.document;
   exports io.starling.kit.secret;

@@ -26,6 +26,7 @@ import io.starling.router.port.RealmDirectory;
 import io.starling.router.port.RealmSettings;
 import io.starling.router.port.RemoteNode;
 import io.starling.router.port.RemoteRoutes;
+import io.starling.router.port.Reporter;
 import io.starling.router.port.Route;
 import io.starling.router.quota.Parties;
 import io.starling.router.session.LoadShedding;
@@ -197,6 +198,11 @@ public final class Router {
   /** Says what other nodes and administrators are told of refused logins; from any thread. */
   public void tellRefusedLogins(Supplier<List<?>> views) {
     observers.setRefusedLogins(views);
+  }
+
+  /** Sets what answers when other nodes ask for a report; from any thread. */
+  public void reportWith(Reporter reporter) {
+    observers.setReporter(reporter);
   }
 
   Observers observers() {

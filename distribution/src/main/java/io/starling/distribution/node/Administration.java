@@ -213,7 +213,8 @@ final class Administration implements AutoCloseable {
         : settings.withShared(key -> !UNSHARED.contains(key.type()));
   }
 
-  private CallOutcome ask(Uri realm, Uri procedure, List<?> args, Map<String, ?> kwargs) {
+  /** Calls one of the router's own procedures, and waits for the outcome. */
+  CallOutcome ask(Uri realm, Uri procedure, List<?> args, Map<String, ?> kwargs) {
     CompletableFuture<CallOutcome> outcome = new CompletableFuture<>();
     asked
         .join()

@@ -6,6 +6,7 @@ import io.starling.administration.HistoryReader;
 import io.starling.administration.ProtectedProcedures;
 import io.starling.kit.Condition;
 import io.starling.kit.Feature;
+import io.starling.kit.report.Status;
 import io.starling.router.Router;
 import io.starling.router.history.api.HistoryStorage;
 import io.starling.router.port.Authorizer;
@@ -16,6 +17,9 @@ import io.starling.router.port.Tracer;
 import io.starling.transport.http.HttpRoutes;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** All features of a node as one. */
 final class Features implements Feature {
@@ -112,6 +116,18 @@ final class Features implements Feature {
   @Override
   public List<Measure> measures() {
     return all.stream().flatMap(feature -> feature.measures().stream()).toList();
+  }
+
+  @Override
+  public List<Status> statuses() {
+    return all.stream().flatMap(feature -> feature.statuses().stream()).toList();
+  }
+
+  @Override
+  public Map<String, Supplier<Object>> reports() {
+    return all.stream()
+        .flatMap(feature -> feature.reports().entrySet().stream())
+        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
   }
 
   @Override

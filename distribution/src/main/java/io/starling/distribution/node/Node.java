@@ -111,6 +111,12 @@ public final class Node {
             System::nanoTime);
     this.values = administration.values();
     this.news = new MemberNews(administration.masterRealm(), configuration.node().name());
+    String name = configuration.node().name();
+    NodeReports reports =
+        new NodeReports(
+            name,
+            administration.masterRealm(),
+            administration.procedures().ofAllNodes(administration::ask));
     NodeContext context =
         new NodeContext(
             configuration,
@@ -124,6 +130,8 @@ public final class Node {
             data.path(),
             version,
             effective.developmentMode(),
+            LossReports.open(name, administration),
+            reports,
             new HashMap<>());
     this.features = context.openFeatures();
     administration.procedures().with(features.procedures());
@@ -169,15 +177,17 @@ public final class Node {
             conditions(issuers),
             InstantSource.system(),
             new AlarmNews(router, administration.masterRealm(), configuration.node().name()));
-    NodeStatus status =
-        new NodeStatus(configuration, version, router, administration, readiness, alarms);
+    NodeStatus status = new NodeStatus(configuration, version, router, administration, readiness);
+    ClusterHealth health = new ClusterHealth(name, reports, alarms::now, features);
+    reports.add(features.reports());
+    router.reportWith(reports);
     Supplier<Map<String, Object>> view = () -> status.view(listeners(), transport.connections());
     this.lastHour = new LastHour(view, new CallQuantiles(this::showCallTimes));
     administration
         .procedures()
         .with(new ClusterProcedures(cluster, features.histories()).all())
         .with(new ListenerProcedures(listeners).all())
-        .with(new NodeProcedures(view, lastHour, alarms, reload).all());
+        .with(new NodeProcedures(view, lastHour, health, reload).all());
     try {
       AdminApi api = adminApi();
       HttpRoutes.Handler metricsPage =

@@ -8,6 +8,8 @@ import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
 import io.starling.kit.FeatureProvider;
 import io.starling.kit.assignment.LiveNodes;
+import io.starling.kit.report.Losses;
+import io.starling.kit.report.NodeAnswers;
 import io.starling.kit.secret.NamedSecrets;
 import io.starling.kit.session.ActingSession;
 import io.starling.kit.session.Door;
@@ -24,6 +26,8 @@ import io.starling.store.log.JournalKeys;
 import io.starling.transport.LocalClient;
 import io.starling.wamp.uri.Uri;
 import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -54,12 +58,21 @@ record NodeContext(
     Path data,
     String version,
     boolean isDevelopment,
+    Losses losses,
+    NodeReports reports,
     Map<FeatureProvider<?>, Feature> opened)
     implements FeatureContext {
 
   /** Opens all features, and returns them as one. */
   Feature openFeatures() {
-    return new Features(configuration.features().providers().stream().map(this::open).toList());
+    List<Feature> all = new ArrayList<>(List.of(new LossReports(losses, InstantSource.system())));
+    configuration.features().providers().forEach(provider -> all.add(open(provider)));
+    return new Features(all);
+  }
+
+  @Override
+  public NodeAnswers ask(String report) {
+    return reports.ask(report);
   }
 
   private Feature open(FeatureProvider<?> provider) {

@@ -18,17 +18,16 @@ import java.util.function.Supplier;
  * @param status tells how the node is
  */
 record NodeProcedures(
-    Supplier<Map<String, Object>> status, LastHour lastHour, Alarms alarms, Reload reload) {
+    Supplier<Map<String, Object>> status, LastHour lastHour, ClusterHealth health, Reload reload) {
 
   /** Returns the procedures. */
   List<AdminProcedure> all() {
     return List.of(
-        ofMaster("node.status", _ -> status.get()).at("GET /status"),
+        ofMaster("node.status", _ -> health.status(status)).at("GET /status"),
         ofMaster("node.last_hour", call -> lastHour.behind(call.numberKeyword("after", 0)))
             .keywords(number("after"))
             .at("GET /status/last_hour?after"),
-        ofMaster("alarm.list", _ -> alarms.now().stream().map(Alarm::view).toList())
-            .at("GET /alarms"),
+        ofMaster("alarm.list", health::alarms).at("GET /alarms"),
         ofMaster("node.reload", _ -> reloaded()).at("POST /reload"),
         ofMaster("log.levels", _ -> Logging.levels()).at("GET /log"),
         ofMaster("log.set_levels", this::setLevels, object("levels")).at("PUT /log"));

@@ -24,21 +24,18 @@ final class NodeStatus {
   private final Router router;
   private final Administration administration;
   private final Readiness readiness;
-  private final Alarms alarms;
 
   NodeStatus(
       Configuration configuration,
       String version,
       Router router,
       Administration administration,
-      Readiness readiness,
-      Alarms alarms) {
+      Readiness readiness) {
     this.configuration = configuration;
     this.version = version;
     this.router = router;
     this.administration = administration;
     this.readiness = readiness;
-    this.alarms = alarms;
   }
 
   /** Returns the answer at this time. */
@@ -84,7 +81,6 @@ final class NodeStatus {
 
   private List<String> warnings() {
     List<String> warnings = new ArrayList<>();
-    alarms.now().forEach(alarm -> warnings.add(alarm.text()));
     if (administration.auditFailures() > 0) {
       warnings.add("actions are missing from the audit log: " + administration.auditFailures());
     }

@@ -118,6 +118,27 @@ class ClusterTest {
       assertThat(String.valueOf(administrator.call("starling.alarm.list").join().value()))
           .contains("name=node_down, subject=b, severity=critical")
           .contains("b is down: start it");
+      assertThat(String.valueOf(administrator.call("starling.alarm.list").join().kwargs()))
+          .contains("node b did not answer");
+    }
+  }
+
+  @Test
+  void everyNodeReportsTheAlarmsOfAllNodes() {
+    Node first = start("a", SECRET);
+    Node second = start("b", SECRET, "cluster.join=" + address(first));
+    try (WampClient onFirst = bootstrap(first);
+        WampClient onSecond = bootstrap(second)) {
+      onSecond.call("starling.listener.suspend", "http").join();
+
+      await()
+          .untilAsserted(
+              () ->
+                  assertThat(String.valueOf(onFirst.call("starling.alarm.list").join().value()))
+                      .containsPattern("name=listener_suspended, [^}]*nodes=\\[b]"));
+      assertThat(String.valueOf(onFirst.call("starling.node.status").join().value()))
+          .contains("nodes=[a, b]")
+          .containsPattern("on b: [^,]*suspended");
     }
   }
 

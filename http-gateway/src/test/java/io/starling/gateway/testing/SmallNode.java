@@ -17,6 +17,8 @@ import io.starling.gateway.api.GatewaySettings;
 import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
 import io.starling.kit.FeatureProvider;
+import io.starling.kit.report.Losses;
+import io.starling.kit.report.NodeAnswers;
 import io.starling.kit.session.Door;
 import io.starling.router.Router;
 import io.starling.router.port.CallOutcome;
@@ -73,6 +75,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -114,6 +117,8 @@ public final class SmallNode implements FeatureContext, AutoCloseable {
   private static final Uri MASTER = Uri.of("starling.master");
   private static final String ROOT = "root";
   private static final String PASSWORD = "open sesame";
+
+  private Losses losses;
   private static final Duration ASK_TIMEOUT = Duration.ofSeconds(30);
   private static final int MESSAGE_SIZE = 4 << 20;
   private static final int BODY_SIZE = 32 << 20;
@@ -511,6 +516,21 @@ public final class SmallNode implements FeatureContext, AutoCloseable {
   @Override
   public int messageSize() {
     return MESSAGE_SIZE;
+  }
+
+  @Override
+  public synchronized Losses losses() {
+    if (losses == null) {
+      losses =
+          new Losses(
+              name(), secrets(), _ -> true, InstantSource.system(), Thread::startVirtualThread);
+    }
+    return losses;
+  }
+
+  @Override
+  public NodeAnswers ask(String report) {
+    return NodeAnswers.of(name(), feature.reports().get(report).get());
   }
 
   @Override

@@ -157,7 +157,8 @@ public final class AdminProcedures implements Services {
     return with(new WhyProcedures(all, rights, quotas).all()).with(added.all());
   }
 
-  private MetaApi ofAllNodes(MetaApi meta) {
+  /** Returns a meta API whose results also name the unlinked nodes as {@code unreachable}. */
+  public MetaApi ofAllNodes(MetaApi meta) {
     return new AllNodes(meta, () -> absentNodes.get());
   }
 

@@ -5,13 +5,15 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code starling alarm}. */
-@Command(name = "alarm", description = "Lists a node's active alarms.")
+@Command(name = "alarm", description = "Lists the active alarms of all nodes.")
 final class AlarmCommand {
 
   @Command(
       name = "list",
-      description = "Lists a node's active alarms, with when each was raised and what to do.")
+      description =
+          "Lists the active alarms of all nodes, with when each was raised and what to do.")
   int list(@Mixin AdminOptions admin) {
-    return admin.run("alarm.list", List.of(), "name", "subject", "severity", "raised_at", "text");
+    return admin.run(
+        "alarm.list", List.of(), "name", "subject", "severity", "nodes", "raised_at", "text");
   }
 }

@@ -1,5 +1,7 @@
 package io.starling.cli;
 
+import static java.util.stream.Collectors.joining;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -16,7 +18,7 @@ import picocli.CommandLine.Mixin;
     name = "status",
     description =
         "Shows a running node's version, listeners, sessions, message rates,"
-            + " memory and problems. Rates are measured over one second.")
+            + " and memory, and the problems of all nodes. Rates are measured over one second.")
 final class StatusCommand implements Callable<Integer> {
   private static final Duration LOOK = Duration.ofSeconds(1);
   private static final String STATUS = "node.status";
@@ -98,11 +100,41 @@ final class StatusCommand implements Callable<Integer> {
     if (after.get("memory_budget") instanceof Map<?, ?> budget) {
       addBudget(budget, cells);
     }
+    addCluster(after, cells);
     lines.addAll(Table.aligned(cells));
     if (after.get("warnings") instanceof List<?> warnings) {
       warnings.forEach(warning -> lines.add("warning: " + warning));
     }
     return lines;
+  }
+
+  /** Adds the rows that cover all nodes. */
+  private static void addCluster(Map<?, ?> status, List<List<String>> cells) {
+    if (status.get("nodes") instanceof List<?> nodes && nodes.size() > 1) {
+      cells.add(List.of("nodes", nodes.stream().map(String::valueOf).collect(joining(", "))));
+    }
+    if (status.get("features") instanceof Map<?, ?> features) {
+      features.forEach((kind, states) -> cells.add(List.of("" + kind, states((Map<?, ?>) states))));
+    }
+    if (status.get("lost") instanceof List<?> lost) {
+      lost.forEach(total -> cells.add(List.of("lost", loss((Map<?, ?>) total))));
+    }
+  }
+
+  private static String states(Map<?, ?> states) {
+    return states.keySet().stream()
+        .map(state -> count(number(states, "" + state)) + " " + state)
+        .collect(joining(", "));
+  }
+
+  private static String loss(Map<?, ?> total) {
+    return count(number(total, "messages"))
+        + " by "
+        + total.get("subject")
+        + " in "
+        + total.get("realm")
+        + ": "
+        + total.get("cause");
   }
 
   private static void addBudget(Map<?, ?> budget, List<List<String>> cells) {

@@ -5,6 +5,7 @@ import io.starling.administration.DurableLoss;
 import io.starling.administration.HistoryReader;
 import io.starling.administration.ProtectedProcedures;
 import io.starling.kit.document.DocumentStore;
+import io.starling.kit.report.Status;
 import io.starling.router.Router;
 import io.starling.router.history.api.HistoryStorage;
 import io.starling.router.port.Authorizer;
@@ -16,6 +17,7 @@ import io.starling.transport.http.HttpRoutes;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /**
  * Something that a node offers around the router, such as a bridge to another system. A node has a
@@ -117,6 +119,20 @@ public interface Feature extends AutoCloseable {
   /** Returns the current values of the {@linkplain FeatureProvider#metrics declared metrics}. */
   default List<Measure> measures() {
     return List.of();
+  }
+
+  /** Returns the state of each thing that the feature runs on this node, for {@code status}. */
+  default List<Status> statuses() {
+    return List.of();
+  }
+
+  /**
+   * Returns this node's reports for {@link FeatureContext#ask}, by a name such as {@code
+   * bridge.status}. It is called once. A report consists of JSON values, and its supplier may block
+   * briefly.
+   */
+  default Map<String, Supplier<Object>> reports() {
+    return Map.of();
   }
 
   /** Returns what can be wrong with it; asked once. */

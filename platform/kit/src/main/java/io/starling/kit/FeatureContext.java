@@ -4,6 +4,8 @@ import io.netty.channel.EventLoop;
 import io.starling.administration.HistoryReader;
 import io.starling.kit.assignment.LiveNodes;
 import io.starling.kit.document.DocumentContext;
+import io.starling.kit.report.Losses;
+import io.starling.kit.report.NodeAnswers;
 import io.starling.kit.secret.NamedSecrets;
 import io.starling.kit.session.Door;
 import io.starling.router.port.MemoryBudget;
@@ -102,6 +104,15 @@ public interface FeatureContext {
 
   /** Returns the longest message, in bytes. */
   int messageSize();
+
+  /** Returns where features count the messages that they lose. */
+  Losses losses();
+
+  /**
+   * Collects one of the {@linkplain Feature#reports reports} from all nodes. It waits up to two
+   * seconds for them, so never call it on an event loop.
+   */
+  NodeAnswers ask(String report);
 
   /** Returns the tracer that records spans. It records nothing if trace export is off. */
   Tracer tracer();

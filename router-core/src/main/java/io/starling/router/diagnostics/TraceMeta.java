@@ -5,19 +5,24 @@ import io.starling.router.loop.Observers;
 import io.starling.router.meta.MetaCall;
 import io.starling.router.meta.MetaProcedures;
 import io.starling.router.meta.NodeQuestions.Reply;
+import io.starling.router.meta.Refusal;
 import io.starling.router.meta.Signature;
 import io.starling.wamp.message.Payload;
+import io.starling.wamp.message.WampUris;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What administration asks all nodes: which messages pass, which were lost, and which logins were
- * refused. No client can call this, and it is about all realms.
+ * What administration asks all nodes: which messages pass, which were lost, which logins were
+ * refused, and the reports of each node's {@link io.starling.router.port.Reporter}. No client can
+ * call this, and it is about all realms.
  *
  * <p>Threads: belongs to one loop.
  */
@@ -26,6 +31,7 @@ public final class TraceMeta {
   private static final String TRACE = "starling.nodes.trace";
   private static final String LOSSES = "starling.nodes.losses";
   private static final String LOGINS = "starling.nodes.refused_logins";
+  private static final String REPORT = "starling.nodes.report";
 
   private final Observers observers;
 
@@ -43,6 +49,49 @@ public final class TraceMeta {
     add(procedures, TRACE, this::passages);
     add(procedures, LOSSES, _ -> observers.losses().stream().map(Views::of).toList());
     add(procedures, LOGINS, _ -> observers.refusedLogins());
+    procedures.addPart(REPORT, Signature.NONE, this::report);
+    procedures.addInside(REPORT, Signature.NONE, call -> collectReports(procedures, call));
+  }
+
+  private void report(MetaCall call) {
+    String name = String.valueOf(call.textKeyword("name"));
+    CompletionStage<Object> report = observers.reporter().report(name);
+    if (report == null) {
+      call.refuse(WampUris.NO_SUCH_PROCEDURE, "there is no report " + name);
+      return;
+    }
+    Loop loop = call.loop();
+    CompletionStage<?> _ =
+        report.whenComplete(
+            (value, failure) ->
+                Loop.postFromOutside(
+                    loop, failure == null ? () -> call.result(value) : call::fail, 0));
+  }
+
+  /** The result is the other nodes' reports by node name. */
+  private static void collectReports(MetaProcedures procedures, MetaCall call) {
+    procedures.<Object>askOthers(
+        call,
+        REPORT,
+        call.forOthers(List.of()),
+        result -> Objects.requireNonNull(result.getFirst()),
+        replies -> {
+          Map<String, Object> reports = new HashMap<>();
+          List<String> silent = new ArrayList<>();
+          List<String> outdated = new ArrayList<>();
+          for (Reply<Object> reply : replies) {
+            Refusal refusal = reply.refusal();
+            if (reply.result() != null) {
+              reports.put(reply.node(), reply.result());
+            } else if (refusal != null && refusal.error().equals(WampUris.NO_SUCH_PROCEDURE)) {
+              outdated.add(reply.node());
+            } else {
+              silent.add(reply.node());
+            }
+          }
+          call.result(
+              Payload.of(List.of(reports), Map.of("unreachable", silent, "outdated", outdated)));
+        });
   }
 
   /**

@@ -252,6 +252,7 @@ public final class Loop {
 
   /** Tells of a message that does not reach whom it is for, which is remembered. */
   public void lost(Passage passage) {
+    counters().add(passage.fate());
     losses.add(passage, now, unixMillis());
     tell(passage);
   }

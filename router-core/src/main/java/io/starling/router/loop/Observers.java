@@ -3,6 +3,7 @@ package io.starling.router.loop;
 import io.starling.router.loop.Losses.Loss;
 import io.starling.router.port.Observer;
 import io.starling.router.port.Passage;
+import io.starling.router.port.Reporter;
 import io.starling.wamp.uri.Uri;
 import java.util.Comparator;
 import java.util.List;
@@ -29,6 +30,7 @@ public final class Observers {
   private final Map<Uri, List<Observer>> byRealm = new ConcurrentHashMap<>();
   private boolean hasAny;
   private volatile Supplier<List<?>> refusedLogins = List::of;
+  private volatile Reporter reporter = Reporter.NONE;
 
   /** Nobody looks on yet. */
   public Observers() {}
@@ -104,6 +106,16 @@ public final class Observers {
   /** Returns the last logins that were refused, as administrators are told. */
   public List<?> refusedLogins() {
     return refusedLogins.get();
+  }
+
+  /** Sets what answers when other nodes ask for a report. */
+  public void setReporter(Reporter reporter) {
+    this.reporter = reporter;
+  }
+
+  /** Returns what answers when other nodes ask for a report. */
+  public Reporter reporter() {
+    return reporter;
   }
 
   /** Returns the messages that all loops have lost, the latest first. */

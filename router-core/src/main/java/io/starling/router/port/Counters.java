@@ -16,6 +16,7 @@ public final class Counters {
   private final long[] counts = new long[Counter.values().length];
   private final long[] reachedLimits = new long[Quota.values().length];
   private final long[] callErrors = new long[KnownErrors.ALL.size() + 1];
+  private final long[] lost = new long[Fate.values().length];
 
   public Counters() {}
 
@@ -40,6 +41,17 @@ public final class Counters {
   public void addCallError(Uri error) {
     int i = KnownErrors.placeOf(error);
     ELEMENT.setOpaque(callErrors, i, callErrors[i] + 1);
+  }
+
+  /** Counts a message that was dropped or refused; on the loop's thread. */
+  public void add(Fate cause) {
+    int i = cause.ordinal();
+    ELEMENT.setOpaque(lost, i, lost[i] + 1);
+  }
+
+  /** Returns how many messages were dropped or refused for a cause; from any thread. */
+  public long get(Fate cause) {
+    return (long) ELEMENT.getOpaque(lost, cause.ordinal());
   }
 
   /** Returns how often callers got an error, or any that is not known; from any thread. */

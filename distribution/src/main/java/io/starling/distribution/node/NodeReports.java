@@ -1,0 +1,70 @@
+package io.starling.distribution.node;
+
+import io.starling.administration.MetaApi;
+import io.starling.kit.report.NodeAnswers;
+import io.starling.router.port.CallOutcome;
+import io.starling.router.port.Reporter;
+import io.starling.wamp.uri.Uri;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Serves this node's reports to other nodes, and collects theirs.
+ *
+ * <p>Threads: safe for all.
+ */
+final class NodeReports implements Reporter {
+
+  private static final Uri REPORT = Uri.of("starling.nodes.report");
+
+  private final String node;
+  private final Uri masterRealm;
+  private final MetaApi allNodes;
+  private final Map<String, Supplier<Object>> reports = new ConcurrentHashMap<>();
+
+  NodeReports(String node, Uri masterRealm, MetaApi allNodes) {
+    this.node = node;
+    this.masterRealm = masterRealm;
+    this.allNodes = allNodes;
+  }
+
+  void add(Map<String, Supplier<Object>> added) {
+    reports.putAll(added);
+  }
+
+  @Override
+  public @Nullable CompletionStage<Object> report(String name) {
+    Supplier<Object> report = reports.get(name);
+    return report == null
+        ? null
+        : CompletableFuture.supplyAsync(report, Thread::startVirtualThread);
+  }
+
+  /** Collects a report from all nodes, including this one. It blocks. */
+  NodeAnswers ask(String name) {
+    CallOutcome outcome = allNodes.call(masterRealm, REPORT, List.of(), Map.of("name", name));
+    if (outcome instanceof CallOutcome.Failure
+        || !(outcome.args().getFirst() instanceof Map<?, ?> others)) {
+      throw new IllegalStateException("the report " + name + " cannot be collected: " + outcome);
+    }
+    Map<String, Object> byNode = new TreeMap<>();
+    others.forEach((other, report) -> byNode.put(String.valueOf(other), report));
+    byNode.put(node, Objects.requireNonNull(reports.get(name), name).get());
+    List<String> silent =
+        names(outcome, "unreachable").stream().filter(other -> !byNode.containsKey(other)).toList();
+    return new NodeAnswers(byNode, silent, names(outcome, "outdated"));
+  }
+
+  private static List<String> names(CallOutcome outcome, String keyword) {
+    return outcome.kwargs().get(keyword) instanceof List<?> names
+        ? names.stream().map(String::valueOf).sorted().toList()
+        : List.of();
+  }
+}

@@ -1,0 +1,22 @@
+package io.starling.kit.report;
+
+/**
+ * Why messages were dropped, refused, skipped or expired.
+ *
+ * @param label its one name in status tables, metrics and {@code why dropped}
+ * @param isDurable whether the messages were acknowledged as durable, so the loss raises an alarm
+ * @param text the cause in words
+ * @param remedy what prevents further losses
+ */
+public record LossCause(String label, boolean isDurable, String text, String remedy) {
+
+  /** Returns a cause that affects messages without a delivery guarantee. */
+  public static LossCause live(String label, String text, String remedy) {
+    return new LossCause(label, false, text, remedy);
+  }
+
+  /** Returns a cause that affects acknowledged, durable messages. */
+  public static LossCause durable(String label, String text, String remedy) {
+    return new LossCause(label, true, text, remedy);
+  }
+}

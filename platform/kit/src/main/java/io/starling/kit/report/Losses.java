@@ -1,0 +1,254 @@
+package io.starling.kit.report;
+
+import io.starling.documents.json.Json;
+import io.starling.security.token.SecretStore;
+import io.starling.security.token.SecretStore.Entry;
+import io.starling.wamp.uri.Uri;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.Executor;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Counts the messages that features lose. A feature only calls {@link #count}. The node derives a
+ * metric, {@code why dropped}, {@code starling status} and an alarm from the counts.
+ *
+ * <p>Each node saves its own counts in the replicated store, and a total is the sum over all nodes.
+ * Totals therefore survive restarts and failover, and need no coordination. A crash loses only the
+ * counts that were not saved yet.
+ *
+ * <p>Threads: safe for all. Only {@link #close} blocks.
+ */
+public final class Losses implements AutoCloseable {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Losses.class);
+  private static final String KIND = "losses";
+
+  /**
+   * What one node has counted for one subject and cause.
+   *
+   * @param latestMillis the Unix time of the latest loss
+   */
+  public record Count(
+      Subject subject, LossCause cause, String node, long messages, long latestMillis) {
+
+    private Key key() {
+      return new Key(node, cause.label());
+    }
+
+    private String id() {
+      return Json.write(List.of(subject.kind(), subject.name(), cause.label(), node));
+    }
+
+    private Entry toEntry() {
+      List<?> value =
+          List.of(messages, latestMillis, cause.isDurable(), cause.text(), cause.remedy());
+      return new Entry(subject.realm(), KIND, id(), Json.write(value), null);
+    }
+
+    private static Count of(Entry entry) {
+      List<?> id = (List<?>) Objects.requireNonNull(Json.read(entry.id()));
+      List<?> value = (List<?>) Objects.requireNonNull(Json.read(entry.value()));
+      return new Count(
+          new Subject(entry.realm(), (String) id.get(0), (String) id.get(1)),
+          new LossCause(
+              (String) id.get(2),
+              (Boolean) value.get(2),
+              (String) value.get(3),
+              (String) value.get(4)),
+          (String) id.get(3),
+          (Long) value.get(0),
+          (Long) value.get(1));
+    }
+  }
+
+  /** The labels of one time series of the metric. */
+  public record Series(Uri realm, String kind, String cause) {}
+
+  private record Key(String node, String cause) {}
+
+  private final String node;
+  private final SecretStore store;
+  private final Predicate<Uri> hasRealm;
+  private final InstantSource clock;
+  private final Executor later;
+  private final Object saving = new Object();
+
+  private final Map<Subject, Map<Key, Count>> counts = new HashMap<>();
+  private final Map<Series, Long> sinceStart = new HashMap<>();
+
+  /** The subjects whose counts on this node are newer than those in the store. */
+  private final Set<Subject> unsaved = new HashSet<>();
+
+  /** The counts that the next save removes from the store. */
+  private final List<Count> forgotten = new ArrayList<>();
+
+  private boolean isScheduled;
+  private boolean isClosed;
+
+  /**
+   * Loads the saved counts.
+   *
+   * @param later runs a save after a pause, on a thread that may block
+   */
+  public Losses(
+      String node,
+      SecretStore store,
+      Predicate<Uri> hasRealm,
+      InstantSource clock,
+      Executor later) {
+    this.node = node;
+    this.store = store;
+    this.hasRealm = hasRealm;
+    this.clock = clock;
+    this.later = later;
+    store.follow(KIND, changes -> changes.forEach(this::apply));
+  }
+
+  /** Counts lost messages. */
+  public synchronized void count(Subject subject, LossCause cause, long messages) {
+    if (messages <= 0) {
+      return;
+    }
+    Map<Key, Count> ofSubject = counts.computeIfAbsent(subject, _ -> new HashMap<>());
+    Key key = new Key(node, cause.label());
+    Count before = ofSubject.get(key);
+    long total = messages + (before == null ? 0 : before.messages);
+    ofSubject.put(key, new Count(subject, cause, node, total, clock.millis()));
+    sinceStart.merge(
+        new Series(subject.realm(), subject.kind(), cause.label()), messages, Long::sum);
+    unsaved.add(subject);
+    schedule();
+  }
+
+  /** Deletes a subject's counts on all nodes. Call it when the subject is deleted. */
+  public synchronized void forget(Subject subject) {
+    Map<Key, Count> removed = counts.remove(subject);
+    if (removed != null) {
+      forgotten.addAll(removed.values());
+      schedule();
+    }
+  }
+
+  /** Drops the unsaved counts of a deleted realm. The store deletes the saved ones. */
+  public synchronized void realmRemoved(Uri realm) {
+    counts.keySet().removeIf(subject -> subject.realm().equals(realm));
+    sinceStart.keySet().removeIf(series -> series.realm.equals(realm));
+  }
+
+  /** Returns a subject's totals in the whole cluster, by cause label. */
+  public synchronized Map<String, Long> byCause(Subject subject) {
+    Map<String, Long> totals = new TreeMap<>();
+    for (Count count : counts.getOrDefault(subject, Map.of()).values()) {
+      totals.merge(count.cause.label(), count.messages, Long::sum);
+    }
+    return totals;
+  }
+
+  /** Returns the counts of all nodes. */
+  public synchronized List<Count> all() {
+    return counts.values().stream().flatMap(ofSubject -> ofSubject.values().stream()).toList();
+  }
+
+  /** Returns what this process has counted. {@link #forget} does not lower these counters. */
+  public synchronized Map<Series, Long> sinceStart() {
+    return Map.copyOf(sinceStart);
+  }
+
+  private synchronized void apply(SecretStore.Kept change) {
+    Entry after = change.after();
+    Count stored = Count.of(after == null ? Objects.requireNonNull(change.before()) : after);
+    Map<Key, Count> ofSubject = counts.computeIfAbsent(stored.subject, _ -> new HashMap<>());
+    Count known = ofSubject.get(stored.key());
+    boolean isAhead = known != null && known.node.equals(node) && known.messages > stored.messages;
+    if (after == null) {
+      ofSubject.remove(stored.key());
+    } else if (!isAhead) {
+      ofSubject.put(stored.key(), stored);
+    }
+    if (ofSubject.isEmpty()) {
+      counts.remove(stored.subject);
+    }
+  }
+
+  private void schedule() {
+    if (!isScheduled && !isClosed) {
+      isScheduled = true;
+      later.execute(this::save);
+    }
+  }
+
+  private void save() {
+    synchronized (saving) {
+      Batch batch = takeBatch();
+      if (batch.removed.isEmpty() && batch.changed.isEmpty()) {
+        return;
+      }
+      try {
+        store.change(batch::writeTo);
+      } catch (RuntimeException failure) {
+        LOG.atDebug().setCause(failure).log("counts of lost messages cannot be saved yet");
+        retry(batch); // The store's own alarms report the failure.
+      }
+    }
+  }
+
+  private record Batch(List<Count> removed, List<Count> changed) {
+
+    /** A count that starts again after its subject was forgotten replaces the old one. */
+    boolean writeTo(SecretStore.Writing writing) {
+      Set<List<?>> replaced = new HashSet<>();
+      for (Count count : changed) {
+        writing.put(count.toEntry());
+        replaced.add(List.of(count.subject, count.key()));
+      }
+      for (Count count : removed) {
+        if (!replaced.contains(List.of(count.subject, count.key()))) {
+          writing.remove(count.subject.realm(), KIND, count.id());
+        }
+      }
+      return true;
+    }
+  }
+
+  private synchronized Batch takeBatch() {
+    isScheduled = false;
+    counts
+        .keySet()
+        .removeIf(subject -> unsaved.contains(subject) && !hasRealm.test(subject.realm()));
+    Batch batch =
+        new Batch(
+            forgotten.stream().filter(count -> hasRealm.test(count.subject.realm())).toList(),
+            unsaved.stream()
+                .flatMap(subject -> counts.getOrDefault(subject, Map.of()).values().stream())
+                .filter(count -> count.node.equals(node))
+                .toList());
+    forgotten.clear();
+    unsaved.clear();
+    return batch;
+  }
+
+  private synchronized void retry(Batch batch) {
+    forgotten.addAll(batch.removed);
+    batch.changed.forEach(count -> unsaved.add(count.subject));
+    schedule();
+  }
+
+  /** Saves the latest counts. Later counts are not saved. */
+  @Override
+  public void close() {
+    synchronized (this) {
+      isClosed = true;
+    }
+    save();
+  }
+}

@@ -1,0 +1,19 @@
+package io.starling.kit.report;
+
+import io.starling.wamp.uri.Uri;
+
+/**
+ * One thing that a feature runs, such as a consumer or a bridge.
+ *
+ * @param realm the realm whose messages it handles, and whose administrators see its losses
+ * @param kind a word such as {@code consumer}; it is also a metric label
+ * @param name unique among the subjects of this kind in the realm
+ */
+public record Subject(Uri realm, String kind, String name) {
+
+  /** Returns it as in {@code consumer billing in com.shop}. */
+  @Override
+  public String toString() {
+    return kind + " " + name + " in " + realm;
+  }
+}
