@@ -56,7 +56,7 @@ final class CallMetrics {
             return;
           }
           if (isNamed(realm)) {
-            add(series, Exposition.escaped(realm.text()), numbers);
+            add(series, Samples.escaped(realm.text()), numbers);
           } else {
             addToOthers(realm, numbers);
           }
@@ -64,7 +64,7 @@ final class CallMetrics {
     add(series, OTHERS, others);
     StringBuilder text = new StringBuilder();
     if (!series.isEmpty()) {
-      text.append(Exposition.header(NAME, "histogram", "Duration of calls."));
+      text.append(Samples.header(NAME, "histogram", "Duration of calls."));
     }
     series.forEach((labels, numbers) -> append(text, labels, numbers));
     return text.toString();

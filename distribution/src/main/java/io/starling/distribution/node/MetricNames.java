@@ -1,242 +1,366 @@
 package io.starling.distribution.node;
 
 import io.starling.cluster.port.ClusterCounter;
+import io.starling.kit.Feature.Measure;
+import io.starling.kit.Metric;
 import io.starling.router.port.Counter;
 import io.starling.store.StoreCounter;
 import io.starling.transport.metrics.TransportCounter;
-import java.util.Locale;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What counters are called for Prometheus; {@code docs/metrics.md} says what each means. A counter
- * that is new in the router or the transport does not compile before it has a name here.
+ * The Prometheus name and help text of each counter. A new counter of the router, the transport,
+ * the cluster or the store does not compile until it has a case here.
  *
- * <p>Micrometer's form is used: {@code starling.calls} is exposed as {@code starling_calls_total}.
- *
- * @param name the name
- * @param label the key of the label, or null when there is none
- * @param value the label's value
+ * @param label the value of the metric's only label; null if it has none
  */
-record MetricNames(String name, @Nullable String label, String value) {
-  static final String ALARM = "starling.alarm";
-  static final String BUILD = "starling.build";
-  static final String SESSIONS = "starling.sessions";
-  static final String CONNECTIONS = "starling.connections";
-  static final String UNFINISHED_BYTES = "starling.unfinished.bytes";
-  static final String OUTBOUND_BYTES = "starling.outbound.bytes";
-  static final String MEMORY_SHORTAGE = "starling.memory.shortage";
-  static final String CLOCK_JUMPS = "starling.clock.jumps";
-  static final String ROUTING_BYTES = "starling.routing.bytes";
-  static final String REGISTRATIONS = "starling.registrations";
-  static final String SUBSCRIPTIONS = "starling.subscriptions";
-  static final String METHOD = "method";
-  static final String RETAINED_EVENTS = "starling.retained.events";
-  static final String RETAINED_BYTES = "starling.retained.bytes";
-  static final String HISTORY_EVENTS = "starling.history.events";
-  static final String HISTORY_BYTES = "starling.history.bytes";
-  static final String DETACHED_SESSIONS = "starling.sessions.detached";
-  static final String DETACHED_BYTES = "starling.sessions.detached.bytes";
+record MetricNames(Metric metric, @Nullable String label) {
+  private static final Metric CALLS_REFUSED =
+      counter("calls.refused", "Calls that the router refused.", "cause");
+  private static final Metric CLUSTER_DROPPED =
+      counter("cluster.dropped", "Events and calls lost between nodes.", "cause");
+  private static final Metric CLUSTER_REFUSED =
+      counter("cluster.refused", "Refused connections between nodes.", "cause");
+  private static final Metric CONNECTIONS_REFUSED =
+      counter(
+          "connections.refused",
+          "Connections refused because of a connection limit."
+              + " limits.connections-per-address (connections_per_address).",
+          "cause");
+  private static final Metric EVENTS_DROPPED =
+      counter("events.dropped", "Events dropped before they reached a subscriber.", "cause");
+  private static final Metric HANDSHAKES_FAILED =
+      counter("handshakes.failed", "Failed handshakes.", "cause");
+  private static final Metric HISTORY_FORGOTTEN =
+      counter(
+          "history.events.forgotten",
+          "Events evicted from a history because of its events, size or time limit.",
+          "cause");
+  private static final Metric INTERNAL_ERRORS =
+      counter("internal.errors", "Exceptions caused by bugs.", "part");
+  private static final Metric MEMORY_RELIEFS =
+      counter("memory.reliefs", "Actions taken under memory pressure.", "by");
 
-  static final String CALL_ERRORS = "starling.call.errors";
-  static final String LIMITS_REACHED = "starling.limits.reached";
-
-  static final String LOGINS = "starling.logins";
-  static final String LOGINS_REFUSED = "starling.logins.refused";
-  static final String LOGINS_WAITING = "starling.logins.waiting";
-  static final String LOGINS_WAITING_FOR_SIGNATURES = "starling.logins.waiting.for.signatures";
-  static final String LOGINS_WAITING_FOR_PROCEDURES = "starling.logins.waiting.for.procedures";
-  static final String PASSWORD_UPGRADES = "starling.password.upgrades";
-  static final String LOCKOUTS = "starling.lockouts";
-  static final String LOCKOUT_ENTRIES = "starling.lockout.entries";
-  static final String LOCKOUT_ENTRIES_FORGOTTEN = "starling.lockout.entries.forgotten";
-  static final String STORE_ENTRIES = "starling.store.entries";
-  static final String STORE_WRITABLE = "starling.store.writable";
-  static final String STORE_DISK_FULL = "starling.store.disk.full";
-  static final String STORE_UNWRITTEN = "starling.store.unwritten";
-  static final String AUDIT_FAILURES = "starling.audit.failures";
-  static final String VALUES_BYTES = "starling.values.bytes";
-  static final String VALUES_REFUSED = "starling.values.refused";
-  static final String UPLOADED_BYTES = "starling.uploaded.bytes";
-  static final String UPLOADS_REFUSED = "starling.uploads.refused";
-  static final String REALMS = "starling.realms";
-
-  /** Returns the name of what a store counts. */
-  static String of(StoreCounter counter) {
-    return "starling.store." + counter.name().toLowerCase(Locale.ROOT).replace('_', '.');
+  private static Metric counter(String name, String help, String... labels) {
+    return new Metric("starling." + name, Metric.Kind.COUNTER, help, List.of(labels));
   }
 
-  static final String CLUSTER_LINKS = "starling.cluster.links";
-  static final String CLUSTER_TUNNELS = "starling.cluster.tunnels";
-  static final String CLUSTER_MEMBERS = "starling.cluster.members";
-  static final String STATE = "state";
-  static final String CLUSTER_BEHIND = "starling.cluster.behind";
-  static final String CLUSTER_QUEUED_BYTES = "starling.cluster.queued.bytes";
-
-  static final String BY = "by";
-  static final String CAUSE = "cause";
-  static final String ERROR = "error";
-  static final String LIMIT = "limit";
-
-  static final String NAME = "name";
-  static final String PART = "part";
-  static final String REALM = "realm";
-  static final String REASON = "reason";
-  static final String SUBJECT = "subject";
-  static final String VERSION = "version";
-
-  private static final String CALLS_REFUSED = "starling.calls.refused";
-  private static final String CLUSTER_DROPPED = "starling.cluster.dropped";
-  private static final String CLUSTER_REFUSED = "starling.cluster.refused";
-  private static final String CONNECTIONS_REFUSED = "starling.connections.refused";
-  private static final String EVENTS_DROPPED = "starling.events.dropped";
-  private static final String HANDSHAKES_FAILED = "starling.handshakes.failed";
-  private static final String HISTORY_FORGOTTEN = "starling.history.events.forgotten";
-  private static final String MEMORY_RELIEFS = "starling.memory.reliefs";
-  private static final String INTERNAL_ERRORS = "starling.internal.errors";
-
-  private static MetricNames of(String name) {
-    return new MetricNames(name, null, "");
+  private static MetricNames of(String name, String help) {
+    return new MetricNames(counter(name, help), null);
   }
 
-  private static MetricNames because(String name, String cause) {
-    return new MetricNames(name, CAUSE, cause);
+  /** Returns the counter's time series with a value. */
+  Measure at(long count) {
+    return label == null ? metric.of(count) : metric.of(count, label);
   }
 
   /** Returns the name of a counter of the router. */
   static MetricNames of(Counter counter) {
     return switch (counter) {
-      case CONNECTIONS_OPENED -> of("starling.connections.opened");
-      case CONNECTIONS_CLOSED -> of("starling.connections.closed");
-      case SESSIONS_OPENED -> of("starling.sessions.opened");
-      case SESSIONS_CLOSED -> of("starling.sessions.closed");
-      case SESSIONS_REFUSED -> of("starling.sessions.refused");
-      case MESSAGES_RECEIVED -> of("starling.messages.received");
-      case MESSAGES_SENT -> of("starling.messages.sent");
-      case INTEGERS_ROUNDED -> of("starling.integers.rounded");
-      case MESSAGES_MALFORMED -> of("starling.messages.malformed");
-      case PUBLICATIONS -> of("starling.publications");
-      case EVENTS_RETAINED -> of("starling.events.retained");
-      case RETENTIONS_REFUSED -> of("starling.retentions.refused");
-      case PUBLICATIONS_REPEATED -> of("starling.publications.repeated");
-      case DEDUPLICATION_IDS_EVICTED -> of("starling.deduplication.ids.evicted");
-      case HISTORY_EVENTS -> of("starling.history.events.recorded");
-      case HISTORY_EVENTS_REFUSED -> of("starling.history.events.refused");
-      case HISTORY_EVENTS_FORGOTTEN_NUMBER -> because(HISTORY_FORGOTTEN, "events");
-      case HISTORY_EVENTS_FORGOTTEN_SIZE -> because(HISTORY_FORGOTTEN, "size");
-      case HISTORY_EVENTS_FORGOTTEN_TIME -> because(HISTORY_FORGOTTEN, "time");
-      case EVENTS -> of("starling.events");
-      case CALLS -> of("starling.calls");
-      case INVOCATIONS -> of("starling.invocations");
-      case RESULTS -> of("starling.results");
-      case ERRORS -> of("starling.errors");
-      case CALL_TIMEOUTS -> of("starling.calls.timed.out");
-      case CIRCUIT_BREAKERS_OPENED -> of("starling.circuit.breakers.opened");
-      case CALLS_REROUTED -> of("starling.calls.rerouted");
-      case CALLS_NOT_KEPT -> of("starling.calls.not.kept");
-      case CALLS_LOST -> of("starling.calls.lost");
-      case CALLS_CANCELED -> of("starling.calls.canceled");
-      case PROTOCOL_VIOLATIONS -> of("starling.protocol.violations");
-      case EVENTS_DROPPED_SLOW_RECEIVER -> because(EVENTS_DROPPED, "slow_receiver");
-      case EVENTS_DROPPED_MAILBOX -> because(EVENTS_DROPPED, "mailbox");
-      case EVENTS_DROPPED_LINK -> because(EVENTS_DROPPED, "link");
-      case EVENTS_DROPPED_TOO_LONG -> because(EVENTS_DROPPED, "too_long");
-      case EVENTS_DROPPED_UNREPRESENTABLE -> because(EVENTS_DROPPED, "unrepresentable");
-      case EVENTS_DROPPED_REPLAY -> because(EVENTS_DROPPED, "replay");
-      case PUBLICATIONS_REFUSED -> of("starling.publications.refused");
-      case PROGRESS_DROPPED -> of("starling.progress.dropped");
-      case PUBLISHERS_PAUSED -> of("starling.publishers.paused");
-      case SLOW_RECEIVERS_CLOSED -> of("starling.slow.receivers.closed");
-      case MEMORY_SESSIONS_REFUSED -> new MetricNames(MEMORY_RELIEFS, BY, "refused_session");
-      case MEMORY_PUBLISHERS_SLOWED -> new MetricNames(MEMORY_RELIEFS, BY, "slowed_publisher");
-      case MEMORY_SESSIONS_CLOSED -> new MetricNames(MEMORY_RELIEFS, BY, "closed_session");
-      case CALLS_REFUSED_PENDING -> because(CALLS_REFUSED, "pending_calls");
-      case CALLS_REFUSED_UNAVAILABLE -> because(CALLS_REFUSED, "unavailable");
-      case REGISTRATIONS_REFUSED_LIMIT -> of("starling.registrations.refused");
-      case SUBSCRIPTIONS_REFUSED_LIMIT -> of("starling.subscriptions.refused");
-      case TESTAMENTS_REFUSED_LIMIT -> of("starling.testaments.refused");
-      case SUBSCRIPTIONS_REVOKED -> of("starling.subscriptions.revoked");
-      case REGISTRATIONS_REVOKED -> of("starling.registrations.revoked");
-      case NOT_AUTHORIZED -> of("starling.requests.not.authorized");
-      case SESSIONS_DETACHED -> of("starling.sessions.detachments");
-      case SESSIONS_RESUMED -> of("starling.sessions.resumed");
-      case SESSIONS_ABANDONED -> of("starling.sessions.abandoned");
-      case SESSIONS_DETACHED_DROPPED -> of("starling.sessions.detached.dropped");
-      case RESUMES_REFUSED -> of("starling.resumes.refused");
-      case SESSIONS_FLOODING -> of("starling.sessions.flooding.closed");
-      case SESSIONS_DELAYED -> of("starling.sessions.delayed");
-      case SESSIONS_IDLE -> of("starling.sessions.idle.closed");
-      case AUTHORIZER_FAILURES -> of("starling.authorizer.failures");
-      case AUTHORIZATIONS_ASKED -> of("starling.authorizations.asked");
-      case INTERNAL_ERRORS -> new MetricNames(INTERNAL_ERRORS, PART, "router");
+      case CONNECTIONS_OPENED ->
+          of("connections.opened", "WAMP connections that completed their handshake.");
+      case CONNECTIONS_CLOSED ->
+          of(
+              "connections.closed",
+              "WAMP connections that closed after completing their handshake.");
+      case SESSIONS_OPENED -> of("sessions.opened", "Sessions opened with WELCOME.");
+      case SESSIONS_CLOSED -> of("sessions.closed", "Sessions closed for any reason.");
+      case SESSIONS_REFUSED -> of("sessions.refused", "Sessions refused with ABORT.");
+      case MESSAGES_RECEIVED ->
+          of("messages.received", "WAMP messages from clients that the router handled.");
+      case MESSAGES_SENT -> of("messages.sent", "WAMP messages queued for clients.");
+      case INTEGERS_ROUNDED ->
+          of("integers.rounded", "Integers converted to floats for MessagePack.");
+      case MESSAGES_MALFORMED ->
+          of("messages.malformed", "Malformed messages that did not close the session.");
+      case PUBLICATIONS -> of("publications", "PUBLISH messages accepted.");
+      case EVENTS_RETAINED ->
+          of("events.retained", "Publications kept as the retained event of their topic.");
+      case RETENTIONS_REFUSED ->
+          of(
+              "retentions.refused",
+              "Publications not retained because of limits.retained-events or"
+                  + " limits.retained-size.");
+      case PUBLICATIONS_REPEATED ->
+          of(
+              "publications.repeated",
+              "Duplicate publications that were recognized and not delivered again.");
+      case DEDUPLICATION_IDS_EVICTED ->
+          of(
+              "deduplication.ids.evicted",
+              "Deduplication ids that were evicted before they expired.");
+      case HISTORY_EVENTS ->
+          of(
+              "history.events.recorded",
+              "Publications stored in a history, counted once per history.");
+      case HISTORY_EVENTS_REFUSED ->
+          of(
+              "history.events.refused",
+              "Publications not stored because they exceed the history's size.");
+      case HISTORY_EVENTS_FORGOTTEN_NUMBER -> new MetricNames(HISTORY_FORGOTTEN, "events");
+      case HISTORY_EVENTS_FORGOTTEN_SIZE -> new MetricNames(HISTORY_FORGOTTEN, "size");
+      case HISTORY_EVENTS_FORGOTTEN_TIME -> new MetricNames(HISTORY_FORGOTTEN, "time");
+      case EVENTS -> of("events", "EVENT messages sent.");
+      case CALLS -> of("calls", "Calls accepted for routing.");
+      case INVOCATIONS -> of("invocations", "INVOCATION messages sent.");
+      case RESULTS -> of("results", "RESULT messages sent, including progressive results.");
+      case ERRORS -> of("errors", "ERROR messages sent.");
+      case CALL_TIMEOUTS -> of("calls.timed.out", "Calls that timed out.");
+      case CIRCUIT_BREAKERS_OPENED ->
+          of("circuit.breakers.opened", "Times that the circuit breaker of a callee opened.");
+      case CALLS_REROUTED ->
+          of(
+              "calls.rerouted",
+              "Calls rerouted to another callee because the first was unavailable.");
+      case CALLS_NOT_KEPT ->
+          of(
+              "calls.not.kept",
+              "Calls that could not be rerouted because there was no memory to keep their"
+                  + " arguments.");
+      case CALLS_LOST ->
+          of(
+              "calls.lost",
+              "Calls that failed because the callee's node was lost before it responded.");
+      case CALLS_CANCELED -> of("calls.canceled", "Calls canceled by their callers.");
+      case PROTOCOL_VIOLATIONS ->
+          of("protocol.violations", "Sessions closed with ABORT wamp.error.protocol_violation.");
+      case EVENTS_DROPPED_SLOW_RECEIVER -> new MetricNames(EVENTS_DROPPED, "slow_receiver");
+      case EVENTS_DROPPED_MAILBOX -> new MetricNames(EVENTS_DROPPED, "mailbox");
+      case EVENTS_DROPPED_LINK -> new MetricNames(EVENTS_DROPPED, "link");
+      case EVENTS_DROPPED_TOO_LONG -> new MetricNames(EVENTS_DROPPED, "too_long");
+      case EVENTS_DROPPED_UNREPRESENTABLE -> new MetricNames(EVENTS_DROPPED, "unrepresentable");
+      case EVENTS_DROPPED_REPLAY -> new MetricNames(EVENTS_DROPPED, "replay");
+      case PUBLICATIONS_REFUSED ->
+          of(
+              "publications.refused",
+              "Publications without acknowledge that were dropped because of a missing permission,"
+                  + " an invalid topic, refused disclosure or a rate limit.");
+      case PROGRESS_DROPPED ->
+          of(
+              "progress.dropped",
+              "Progressive results dropped because the caller did not request them.");
+      case PUBLISHERS_PAUSED ->
+          of(
+              "publishers.paused",
+              "Times that a slow receiver paused reading from a publisher (limits.slow-receiver.");
+      case SLOW_RECEIVERS_CLOSED ->
+          of(
+              "slow.receivers.closed",
+              "Sessions closed because of limits.outbound-hard, limits.outbound-size, or"
+                  + " limits.slow-receiver.");
+      case MEMORY_SESSIONS_REFUSED -> new MetricNames(MEMORY_RELIEFS, "refused_session");
+      case MEMORY_PUBLISHERS_SLOWED -> new MetricNames(MEMORY_RELIEFS, "slowed_publisher");
+      case MEMORY_SESSIONS_CLOSED -> new MetricNames(MEMORY_RELIEFS, "closed_session");
+      case CALLS_REFUSED_PENDING -> new MetricNames(CALLS_REFUSED, "pending_calls");
+      case CALLS_REFUSED_UNAVAILABLE -> new MetricNames(CALLS_REFUSED, "unavailable");
+      case REGISTRATIONS_REFUSED_LIMIT ->
+          of(
+              "registrations.refused",
+              "Registrations refused because the session, user or realm has too many.");
+      case SUBSCRIPTIONS_REFUSED_LIMIT ->
+          of(
+              "subscriptions.refused",
+              "Subscriptions refused because the session, user or realm has too many.");
+      case TESTAMENTS_REFUSED_LIMIT ->
+          of(
+              "testaments.refused",
+              "Testaments refused because of limits.testaments-per-session or"
+                  + " limits.testament-size.");
+      case SUBSCRIPTIONS_REVOKED ->
+          of("subscriptions.revoked", "Subscribers removed because they lost their permission.");
+      case REGISTRATIONS_REVOKED ->
+          of("registrations.revoked", "Callees removed because they lost their permission.");
+      case NOT_AUTHORIZED ->
+          of("requests.not.authorized", "Requests refused because of a missing permission.");
+      case SESSIONS_DETACHED ->
+          of(
+              "sessions.detachments",
+              "Sessions that lost their connection and were kept for resumption.");
+      case SESSIONS_RESUMED -> of("sessions.resumed", "Sessions resumed.");
+      case SESSIONS_ABANDONED ->
+          of(
+              "sessions.abandoned",
+              "Detached sessions that were not resumed within limits.resume-timeout, or whose"
+                  + " client had missed more than limits.resume-buffer.");
+      case SESSIONS_DETACHED_DROPPED ->
+          of(
+              "sessions.detached.dropped",
+              "Detached sessions closed because of limits.resume-buffer, limits.detached-sessions"
+                  + " or limits.detached-size.");
+      case RESUMES_REFUSED -> of("resumes.refused", "Refused attempts to resume a session.");
+      case SESSIONS_FLOODING ->
+          of(
+              "sessions.flooding.closed",
+              "Sessions closed because their refused traffic reached flood_factor times their rate"
+                  + " limit.");
+      case SESSIONS_DELAYED ->
+          of(
+              "sessions.delayed",
+              "Times that a rate limit paused reading from a session (on_rate_limit.");
+      case SESSIONS_IDLE ->
+          of("sessions.idle.closed", "Sessions closed because of limits.idle-timeout.");
+      case AUTHORIZER_FAILURES ->
+          of(
+              "authorizer.failures",
+              "Requests refused because the dynamic_authorizer procedure failed.");
+      case AUTHORIZATIONS_ASKED ->
+          of("authorizations.asked", "Calls to dynamic_authorizer procedures.");
+      case INTERNAL_ERRORS -> new MetricNames(INTERNAL_ERRORS, "router");
     };
   }
 
   /** Returns the name of a counter of the transport. */
   static MetricNames of(TransportCounter counter) {
     return switch (counter) {
-      case CONNECTIONS_ACCEPTED -> of("starling.sockets.accepted");
-      case CONNECTIONS_CLOSED -> of("starling.sockets.closed");
-      case CONNECTIONS_REFUSED_TOTAL -> because(CONNECTIONS_REFUSED, "connections");
-      case CONNECTIONS_REFUSED_ADDRESS -> because(CONNECTIONS_REFUSED, "connections_per_address");
-      case ACCEPTS_PAUSED -> of("starling.accepts.paused");
-      case BYTES_IN -> of("starling.bytes.received");
-      case BYTES_OUT -> of("starling.bytes.sent");
-      case FRAMES_IN -> of("starling.frames.received");
-      case FRAMES_OUT -> of("starling.frames.sent");
-      case FLUSHES -> of("starling.flushes");
-      case INFLATERS_OPENED -> of("starling.inflaters.opened");
-      case INFLATERS_CLOSED -> of("starling.inflaters.closed");
-      case HANDSHAKES_REFUSED_RAWSOCKET -> because(HANDSHAKES_FAILED, "rawsocket");
-      case HANDSHAKES_REFUSED_WEBSOCKET -> because(HANDSHAKES_FAILED, "websocket");
-      case HANDSHAKES_REFUSED_HTTP_TRANSPORT -> because(HANDSHAKES_FAILED, "http_transport");
-      case HANDSHAKES_TIMED_OUT -> because(HANDSHAKES_FAILED, "timeout");
-      case HANDSHAKES_FAILED_TLS -> because(HANDSHAKES_FAILED, "tls");
-      case HANDSHAKES_FAILED_PROXY -> because(HANDSHAKES_FAILED, "proxy_protocol");
-      case FRAMING_VIOLATIONS -> of("starling.framing.violations");
-      case MESSAGES_TOO_LONG -> of("starling.messages.too.long");
-      case UNFINISHED_REFUSED -> of("starling.unfinished.refused");
-      case UNFINISHED_DELAYED -> of("starling.unfinished.delayed");
-      case UNFINISHED_STALLED -> of("starling.unfinished.stalled");
-      case DEAD_PEERS -> of("starling.dead.peers");
-      case UNREAD_REPLIES -> of("starling.unread.replies.closed");
-      case CLOSES_FORCED -> of("starling.closes.forced");
-      case IO_ERRORS -> of("starling.io.errors");
-      case INTERNAL_ERRORS -> new MetricNames(INTERNAL_ERRORS, PART, "transport");
-      case HTTP_TRANSPORTS_OPENED -> of("starling.http.transports.opened");
-      case HTTP_TRANSPORTS_CLOSED -> of("starling.http.transports.closed");
-      case HTTP_TRANSPORTS_EXPIRED -> of("starling.http.transports.expired");
-      case HTTP_TRANSPORTS_REFUSED_ADDRESS -> of("starling.http.transports.refused");
-      case HTTP_TRANSPORT_REQUESTS_REFUSED -> of("starling.http.transport.requests.refused");
-      case HTTP_PAGES_REFUSED -> of("starling.http.pages.refused");
-      case HTTP2_CONNECTIONS -> of("starling.http2.connections");
-      case HTTP2_WEBSOCKETS_OPENED -> of("starling.http2.websockets.opened");
-      case HTTP2_WEBSOCKETS_CLOSED -> of("starling.http2.websockets.closed");
-      case HTTP_REQUESTS -> of("starling.http.requests");
+      case CONNECTIONS_ACCEPTED -> of("sockets.accepted", "Connections accepted by all listeners.");
+      case CONNECTIONS_CLOSED -> of("sockets.closed", "Accepted connections that have closed.");
+      case CONNECTIONS_REFUSED_TOTAL -> new MetricNames(CONNECTIONS_REFUSED, "connections");
+      case CONNECTIONS_REFUSED_ADDRESS ->
+          new MetricNames(CONNECTIONS_REFUSED, "connections_per_address");
+      case ACCEPTS_PAUSED ->
+          of("accepts.paused", "Times that limits.accept-rate paused accepting connections.");
+      case BYTES_IN -> of("bytes.received", "Frame bytes read from clients.");
+      case BYTES_OUT -> of("bytes.sent", "Frame bytes written to the network.");
+      case FRAMES_IN -> of("frames.received", "WAMP messages read from clients.");
+      case FRAMES_OUT -> of("frames.sent", "WAMP messages written to clients.");
+      case FLUSHES -> of("flushes", "Network writes.");
+      case INFLATERS_OPENED ->
+          of(
+              "inflaters.opened",
+              "Decompressors created for WebSocket clients that keep their compression window"
+                  + " between messages.");
+      case INFLATERS_CLOSED ->
+          of("inflaters.closed", "Decompressors released when their connection closed.");
+      case HANDSHAKES_REFUSED_RAWSOCKET -> new MetricNames(HANDSHAKES_FAILED, "rawsocket");
+      case HANDSHAKES_REFUSED_WEBSOCKET -> new MetricNames(HANDSHAKES_FAILED, "websocket");
+      case HANDSHAKES_REFUSED_HTTP_TRANSPORT ->
+          new MetricNames(HANDSHAKES_FAILED, "http_transport");
+      case HANDSHAKES_TIMED_OUT -> new MetricNames(HANDSHAKES_FAILED, "timeout");
+      case HANDSHAKES_FAILED_TLS -> new MetricNames(HANDSHAKES_FAILED, "tls");
+      case HANDSHAKES_FAILED_PROXY -> new MetricNames(HANDSHAKES_FAILED, "proxy_protocol");
+      case FRAMING_VIOLATIONS ->
+          of("framing.violations", "Connections closed because of invalid framing.");
+      case MESSAGES_TOO_LONG ->
+          of(
+              "messages.too.long",
+              "Connections closed because a message exceeded limits.message-size, or"
+                  + " limits.hello-size before login.");
+      case UNFINISHED_REFUSED ->
+          of(
+              "unfinished.refused",
+              "Clients refused because there was no memory for the rest of their message"
+                  + " (limits.unfinished-size).");
+      case UNFINISHED_DELAYED ->
+          of(
+              "unfinished.delayed",
+              "Clients that had to wait for memory for the rest of their message.");
+      case UNFINISHED_STALLED ->
+          of("unfinished.stalled", "Connections closed because of limits.unfinished-timeout.");
+      case DEAD_PEERS ->
+          of(
+              "dead.peers",
+              "Connections closed because the client did not respond to pings or TCP keepalives.");
+      case UNREAD_REPLIES ->
+          of(
+              "unread.replies.closed",
+              "Connections closed because the client sent requests without reading the responses.");
+      case CLOSES_FORCED -> of("closes.forced", "Connections cut without a closing handshake.");
+      case IO_ERRORS -> of("io.errors", "Connections closed by an I/O error.");
+      case INTERNAL_ERRORS -> new MetricNames(INTERNAL_ERRORS, "transport");
+      case HTTP_TRANSPORTS_OPENED ->
+          of(
+              "http.transports.opened",
+              "HTTP transports (long-poll and server-sent events) opened.");
+      case HTTP_TRANSPORTS_CLOSED -> of("http.transports.closed", "HTTP transports closed.");
+      case HTTP_TRANSPORTS_EXPIRED ->
+          of(
+              "http.transports.expired",
+              "HTTP transports that expired because the client stopped polling.");
+      case HTTP_TRANSPORTS_REFUSED_ADDRESS ->
+          of(
+              "http.transports.refused",
+              "HTTP transports refused because of limits.http-transports-per-address.");
+      case HTTP_TRANSPORT_REQUESTS_REFUSED ->
+          of(
+              "http.transport.requests.refused",
+              "HTTP transport requests refused because of an unknown transport, a disallowed"
+                  + " origin, or a stream position that has left the buffer.");
+      case HTTP_PAGES_REFUSED ->
+          of(
+              "http.pages.refused",
+              "HTTP requests that were refused, or whose password was ignored, because they came"
+                  + " from a foreign web page.");
+      case HTTP2_CONNECTIONS -> of("http2.connections", "Connections that used HTTP/2.");
+      case HTTP2_WEBSOCKETS_OPENED ->
+          of("http2.websockets.opened", "WebSockets opened over HTTP/2.");
+      case HTTP2_WEBSOCKETS_CLOSED ->
+          of("http2.websockets.closed", "WebSockets over HTTP/2 that have closed.");
+      case HTTP_REQUESTS -> of("http.requests", "HTTP requests served on all listeners.");
     };
   }
 
   /** Returns the name of a counter of the cluster. */
   static MetricNames of(ClusterCounter counter) {
     return switch (counter) {
-      case LINKS_OPENED -> of("starling.cluster.links.opened");
-      case LINKS_CLOSED -> of("starling.cluster.links.closed");
-      case EVENTS_SENT -> of("starling.cluster.events.sent");
-      case EVENTS_RECEIVED -> of("starling.cluster.events.received");
-      case EVENTS_LOST -> because(CLUSTER_DROPPED, "link_lost");
-      case DROPPED -> because(CLUSTER_DROPPED, "queue");
-      case CALLS_SENT -> of("starling.cluster.calls.sent");
-      case CALLS_RECEIVED -> of("starling.cluster.calls.received");
-      case BYTES_SENT -> of("starling.cluster.bytes.sent");
-      case BYTES_RECEIVED -> of("starling.cluster.bytes.received");
-      case CHANGES_SENT -> of("starling.cluster.changes.sent");
-      case REPLICATION_BYTES_SENT -> of("starling.cluster.replication.bytes.sent");
-      case REFUSED_SECRET -> because(CLUSTER_REFUSED, "secret");
-      case REFUSED_TLS -> because(CLUSTER_REFUSED, "tls");
-      case REFUSED_CLUSTER -> because(CLUSTER_REFUSED, "cluster");
-      case TUNNELS_REFUSED -> of("starling.cluster.tunnels.refused");
-      case REFUSED_VERSION -> because(CLUSTER_REFUSED, "version");
-      case REFUSED_IDENTITY -> because(CLUSTER_REFUSED, "identity");
-      case REFUSED_FOREIGN -> because(CLUSTER_REFUSED, "foreign");
+      case LINKS_OPENED -> of("cluster.links.opened", "Links opened.");
+      case LINKS_CLOSED -> of("cluster.links.closed", "Links closed for any reason.");
+      case EVENTS_SENT ->
+          of("cluster.events.sent", "Events sent to other nodes, counted once per node.");
+      case EVENTS_RECEIVED -> of("cluster.events.received", "Events received from other nodes.");
+      case EVENTS_LOST -> new MetricNames(CLUSTER_DROPPED, "link_lost");
+      case DROPPED -> new MetricNames(CLUSTER_DROPPED, "queue");
+      case CALLS_SENT -> of("cluster.calls.sent", "Calls sent to callees on other nodes.");
+      case CALLS_RECEIVED -> of("cluster.calls.received", "Calls received from other nodes.");
+      case BYTES_SENT -> of("cluster.bytes.sent", "Bytes sent to other nodes, before encryption.");
+      case BYTES_RECEIVED ->
+          of("cluster.bytes.received", "Bytes received from other nodes, after decryption.");
+      case CHANGES_SENT ->
+          of(
+              "cluster.changes.sent",
+              "Changes to realms, users and permissions sent to other nodes, counted once per"
+                  + " node.");
+      case REPLICATION_BYTES_SENT ->
+          of(
+              "cluster.replication.bytes.sent",
+              "Bytes sent to replicate realms, users and permissions.");
+      case REFUSED_SECRET -> new MetricNames(CLUSTER_REFUSED, "secret");
+      case REFUSED_TLS -> new MetricNames(CLUSTER_REFUSED, "tls");
+      case REFUSED_CLUSTER -> new MetricNames(CLUSTER_REFUSED, "cluster");
+      case TUNNELS_REFUSED ->
+          of("cluster.tunnels.refused", "Relay requests refused because of cluster.link.tunnels.");
+      case REFUSED_VERSION -> new MetricNames(CLUSTER_REFUSED, "version");
+      case REFUSED_IDENTITY -> new MetricNames(CLUSTER_REFUSED, "identity");
+      case REFUSED_FOREIGN -> new MetricNames(CLUSTER_REFUSED, "foreign");
+    };
+  }
+
+  /** Returns the name of a counter of the store. */
+  static MetricNames of(StoreCounter counter) {
+    return switch (counter) {
+      case COMMITS -> of("store.commits", "Changes written to disk.");
+      case CONFLICTS ->
+          of("store.conflicts", "Changes refused because an entry was modified concurrently.");
+      case REFUSALS ->
+          of("store.refusals", "Changes refused because too many were queued or the write failed.");
+      case SYNCS -> of("store.syncs", "Calls to fsync.");
+      case LOG_BYTES -> of("store.log.bytes", "Bytes appended to the log.");
+      case CHECKPOINTS -> of("store.checkpoints", "Checkpoints written.");
+      case CHECKPOINT_FAILURES ->
+          of("store.checkpoint.failures", "Checkpoints that could not be written.");
+      case EXPIRED -> of("store.expired", "Entries that expired.");
+      case HEALED ->
+          of("store.healed", "Entries that differed from other nodes and were repaired.");
+      case LISTENER_FAILURES ->
+          of("store.listener.failures", "Exceptions in store listeners, which indicate a bug.");
+      case TORN_TAILS ->
+          of(
+              "store.torn.tails",
+              "1 if startup truncated an incomplete write, for example after a power failure.");
+      case DAMAGE_CUT_OFF ->
+          of("store.damage.cut.off", "1 if startup truncated damaged data (store.on-damage).");
+      case SPOILED_CHECKPOINTS ->
+          of("store.spoiled.checkpoints", "Damaged checkpoints skipped at startup.");
     };
   }
 }

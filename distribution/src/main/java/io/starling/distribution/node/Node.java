@@ -332,26 +332,20 @@ public final class Node {
 
   /** Metrics are made when they are first asked for: that saves time at the start. */
   private synchronized String writeMetrics() {
-    NodeMetrics present = metrics;
-    if (present == null) {
-      present =
-          new NodeMetrics(
-                  router,
-                  transport.counters(),
-                  transport::connections,
-                  transport::unfinishedBytes,
-                  transport::outboundBytes,
-                  authenticator,
-                  administration,
-                  cluster == null ? null : cluster.counters(),
-                  version)
-              .with(resourceMonitor)
-              .with(values)
-              .with(alarms)
-              .with(features);
-      metrics = present;
+    if (metrics == null) {
+      metrics = new NodeMetrics(router, version);
     }
-    return present.write();
+    Samples all = new Samples();
+    NodeMetrics.addTransport(all, transport);
+    NodeMetrics.addStore(all, administration);
+    NodeMetrics.addLogins(all, authenticator);
+    NodeMetrics.addResources(all, resourceMonitor, values);
+    NodeMetrics.addAlarms(all, alarms);
+    if (cluster != null) {
+      NodeMetrics.addCluster(all, cluster.counters());
+    }
+    features.measures().forEach(all::add);
+    return metrics.write(all);
   }
 
   /**

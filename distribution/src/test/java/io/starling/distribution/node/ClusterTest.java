@@ -138,7 +138,7 @@ class ClusterTest {
                       .containsPattern("name=listener_suspended, [^}]*nodes=\\[b]"));
       assertThat(String.valueOf(onFirst.call("starling.node.status").join().value()))
           .contains("nodes=[a, b]")
-          .containsPattern("on b: [^,]*suspended");
+          .contains("on b: the listener http accepts no new clients");
     }
   }
 

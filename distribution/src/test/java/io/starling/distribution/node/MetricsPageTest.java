@@ -1,36 +1,23 @@
 package io.starling.distribution.node;
 
+import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.starling.cluster.port.ClusterCounter;
-import io.starling.cluster.port.ClusterCounters;
-import io.starling.distribution.config.Configurations;
+import io.starling.distribution.HttpGet;
 import io.starling.distribution.feature.FeatureSettings;
 import io.starling.kit.FeatureProvider;
 import io.starling.kit.Metric;
-import io.starling.router.Router;
-import io.starling.router.port.Limits;
-import io.starling.router.port.Ports;
-import io.starling.router.port.RealmDirectory;
-import io.starling.router.port.ValueLimits;
-import io.starling.router.port.ValueMemory;
-import io.starling.security.authentication.AuthenticationSettings;
-import io.starling.security.authentication.LoginSecret;
-import io.starling.security.authentication.RealmAuthenticator;
-import io.starling.security.directory.SecurityDirectory;
 import io.starling.settings.Schema;
-import io.starling.transport.metrics.TransportCounters;
-import io.starling.wamp.uri.Uri;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,6 +27,43 @@ class MetricsPageTest {
   private static final Pattern ROW = Pattern.compile("\\| `(starling_\\w+)` \\|(.*?)\\| .* \\|");
   private static final Pattern SAMPLE =
       Pattern.compile("(starling_\\w+)(?:\\{(\\w+)=\"(.*?)\"})? .*");
+
+  private static String scraped;
+
+  @BeforeAll
+  static void scrape(@TempDir Path data) throws IOException {
+    try (TestNode node = TestNode.start(data, "", TestNode.clustered("a"))) {
+      String admin = node.node().listeners().get("admin-http").getFirst();
+      scraped = HttpGet.of("http://" + admin + "/metrics").body();
+    }
+  }
+
+  @Test
+  void everyMetricHasHelpText() {
+    List<String> help =
+        scraped.lines().filter(line -> line.startsWith("# HELP starling_")).toList();
+
+    assertThat(help).allMatch(line -> line.matches("# HELP \\w+ .{8,}\\."));
+    assertThat(help.stream().map(line -> line.split(" ", -1)[2]))
+        .doesNotHaveDuplicates()
+        .containsAll(lines().map(line -> line.split("[ {]", -1)[0]).toList());
+  }
+
+  @Test
+  void exactlyTheCountersEndInTotal() {
+    assertThat(scraped.lines().filter(line -> line.startsWith("# TYPE starling_")))
+        .allMatch(line -> line.endsWith(" counter") == line.contains("_total "));
+  }
+
+  @Test
+  void aReleasedNameIsAnAliasOfItsCounter() {
+    assertThat(scraped.lines())
+        .contains(
+            "# TYPE starling_gateway_answers_too_long_total counter",
+            "starling_gateway_answers_too_long_total 0.0",
+            "# TYPE starling_gateway_answers_too_long gauge",
+            "starling_gateway_answers_too_long 0.0");
+  }
 
   @Test
   void everyMetricIsOnThePageAndTheReverse() throws IOException {
@@ -70,6 +94,7 @@ class MetricsPageTest {
         new TreeSet<>(
             List.of(
                 "starling_alarm name, subject",
+                "starling_lost_messages_total kind, realm, cause",
                 "starling_call_seconds realm, outcome, part",
                 "starling_memory_budget_used_bytes realm, holder",
                 "starling_memory_budget_waiting realm, holder",
@@ -86,7 +111,10 @@ class MetricsPageTest {
         series.add((metric.exportedName() + " " + String.join(", ", metric.labels())).strip());
       }
     }
+    Set<String> listed = series.stream().map(each -> each.split(" ", -1)[0]).collect(toSet());
     lines()
+        .filter(line -> !listed.contains(line.split("[ {]", -1)[0]))
+        .filter(line -> !listed.contains(line.split("[ {]", -1)[0] + "_total"))
         .forEach(
             line -> {
               Matcher sample = SAMPLE.matcher(line);
@@ -103,79 +131,8 @@ class MetricsPageTest {
     return series;
   }
 
-  @TempDir Path data;
-
-  private Stream<String> lines() {
-    Router router =
-        new Router(
-            Limits.DEFAULT,
-            Ports.open(RealmDirectory.of(List.of())),
-            Router.Randomness.ofSeed(1),
-            2,
-            0);
-    try (ResourceMonitor resourceMonitor =
-            new ResourceMonitor(0, Uri.of("starling.master"), router);
-        RealmAuthenticator authenticator =
-            new RealmAuthenticator(
-                new SecurityDirectory(),
-                AuthenticationSettings.DEFAULT,
-                Clock.systemUTC(),
-                LoginSecret.of(new byte[LoginSecret.BYTES]));
-        Administration administration =
-            Administration.open(Configurations.parse("test", "{}").configuration(), data)) {
-      return new NodeMetrics(
-              router,
-              List.of(new TransportCounters()),
-              () -> 0,
-              () -> 0,
-              () -> 0,
-              authenticator,
-              administration,
-              new NoLinks(),
-              "test")
-          .with(resourceMonitor)
-          .with(new ValueMemory(ValueLimits.DEFAULT))
-          .write()
-          .lines()
-          .filter(line -> line.startsWith("starling_"));
-    }
-  }
-
-  private static final class NoLinks implements ClusterCounters {
-    @Override
-    public long behind() {
-      return 0;
-    }
-
-    @Override
-    public long get(ClusterCounter counter) {
-      return 0;
-    }
-
-    @Override
-    public int links() {
-      return 0;
-    }
-
-    @Override
-    public int tunnels() {
-      return 0;
-    }
-
-    @Override
-    public int membersUp() {
-      return 0;
-    }
-
-    @Override
-    public int membersDown() {
-      return 0;
-    }
-
-    @Override
-    public long queuedBytes() {
-      return 0;
-    }
+  private static Stream<String> lines() {
+    return scraped.lines().filter(line -> line.startsWith("starling_"));
   }
 
   /** The row of a series that has all values of its label, or says where they are. */

@@ -59,6 +59,22 @@ class StatusCommandTest {
             "             1 KiB for requests");
   }
 
+  @Test
+  void showsTheFeaturesAndLossesOfAllNodes() {
+    Map<?, ?> status =
+        read(
+            """
+            {"nodes": ["a", "b"], "features": {"consumer": {"blocked": 1, "idle": 1200}}, "lost": [
+              {"realm": "com.shop", "subject": "bridge site", "cause": "refused", "messages": 7}]}
+            """);
+
+    assertThat(StatusCommand.lines(status, status))
+        .endsWith(
+            "nodes        a, b",
+            "consumer     1 blocked, 1,200 idle",
+            "lost         7 by bridge site in com.shop: refused");
+  }
+
   private static Map<?, ?> read(String json) {
     return (Map<?, ?>) Json.read(json);
   }

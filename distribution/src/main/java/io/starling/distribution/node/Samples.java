@@ -2,7 +2,7 @@ package io.starling.distribution.node;
 
 import io.starling.kit.Feature.Measure;
 import io.starling.kit.Metric;
-import java.util.Collection;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -10,17 +10,42 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Writes measures in the Prometheus text format. Micrometer cannot do it, because it refuses a
- * counter and its alias as two metrics with one name.
+ * The samples of one scrape, and their Prometheus text format. Micrometer cannot write them,
+ * because it refuses a counter and its alias as two metrics with one name.
+ *
+ * <p>Threads: belongs to one thread.
  */
-final class Exposition {
+final class Samples {
 
-  private Exposition() {}
+  private final Map<Metric, List<Measure>> byMetric =
+      new TreeMap<>(Comparator.comparing(Metric::exportedName));
 
-  /** Returns the lines for the measures, sorted by metric. */
-  static String write(Collection<Measure> measures) {
-    Map<Metric, List<Measure>> byMetric = new TreeMap<>(Comparator.comparing(Metric::name));
-    byMetric.putAll(measures.stream().collect(Collectors.groupingBy(Measure::metric)));
+  void add(Measure measure) {
+    byMetric.computeIfAbsent(measure.metric(), _ -> new ArrayList<>()).add(measure);
+  }
+
+  /** Adds a gauge's sample. The labels are pairs of name and value. */
+  void gauge(String name, String help, Number value, String... labels) {
+    add(name, Metric.Kind.GAUGE, help, value, labels);
+  }
+
+  /** Adds a counter's sample. The labels are pairs of name and value. */
+  void counter(String name, String help, Number value, String... labels) {
+    add(name, Metric.Kind.COUNTER, help, value, labels);
+  }
+
+  private void add(String name, Metric.Kind kind, String help, Number value, String... labels) {
+    Map<String, String> tags = new TreeMap<>();
+    for (int i = 0; i < labels.length; i += 2) {
+      tags.put(labels[i], labels[i + 1]);
+    }
+    add(
+        new Measure(
+            new Metric("starling." + name, kind, help, List.copyOf(tags.keySet())), tags, value));
+  }
+
+  /** Returns the text, sorted by metric. */
+  String write() {
     StringBuilder text = new StringBuilder();
     byMetric.forEach(
         (metric, series) -> {
