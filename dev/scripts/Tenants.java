@@ -23,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.IntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -98,6 +99,10 @@ final class Tenants {
     loads.put("tenant: 160,000 deduplication ids", new Load(Tenants::deduplicationIds, false));
     loads.put("tenant: an in-memory history of 1 GiB", new Load(Tenants::hugeHistory, false));
     loads.put("tenant: histories without end", new Load(Tenants::manyHistories, true));
+    loads.put("tenant: users with 900 kB of meta", new Load(Tenants::largeUsers, true));
+    loads.put("tenant: users with many small values", new Load(Tenants::denseUsers, true));
+    loads.put("tenant: grants with huge URIs", new Load(Tenants::largeGrants, true));
+    loads.put("tenant: histories with huge URIs", new Load(Tenants::largeHistoryNames, true));
     loads.put("tenant: 70 HTTP traces", new Load(Tenants::traces, false));
     loads.put("tenant: 3 MB of options", new Load(Tenants::largeOptions, false));
     return loads;
@@ -325,6 +330,39 @@ final class Tenants {
           for (int i = 0; i < 2_000; i++) {
             await(eve.call("starling.history.set", Map.of("uri", "com.h" + i, "durable", true)));
             await(eve.publish(PublishRequest.to("com.h" + i).withAcknowledge()));
+          }
+        });
+  }
+
+  private void largeUsers() throws Exception {
+    Map<String, ?> meta = Map.of("note", "x".repeat(900_000));
+    fillStore("starling.user.add", i -> Map.of("username", "u" + i, "meta", meta));
+  }
+
+  private void denseUsers() throws Exception {
+    Map<String, ?> meta = Map.of("lists", Collections.nCopies(50_000, List.of(1_000)));
+    fillStore("starling.user.add", i -> Map.of("username", "u" + i, "meta", meta));
+  }
+
+  private void largeGrants() throws Exception {
+    String uri = "com." + "x".repeat(300_000);
+    fillStore(
+        "starling.grant.add",
+        i -> Map.of("permissions", List.of("wamp.call"), "roles", List.of("eve"), "uri", uri + i));
+  }
+
+  private void largeHistoryNames() throws Exception {
+    String uri = "com." + "x".repeat(300_000);
+    fillStore("starling.history.set", i -> Map.of("uri", uri + i, "events", 1));
+  }
+
+  private void fillStore(String procedure, IntFunction<Map<String, ?>> document) throws Exception {
+    WampClient eve = eve();
+    expectRefusal(
+        "limits.store-per-realm",
+        _ -> {
+          for (int i = 0; i < 1_000; i++) {
+            await(eve.call(procedure, document.apply(i)));
           }
         });
   }

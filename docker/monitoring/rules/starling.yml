@@ -106,6 +106,10 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations: {summary: "The memory budget of {{ $labels.instance }} refuses memory for {{ $labels.subject }}"}
+      - alert: StarlingStoreQuotaReached
+        expr: starling_alarm{name="store_quota_reached"} == 1
+        labels: {severity: warning}
+        annotations: {summary: "The stored data of {{ $labels.subject }} uses at least 90% of its quota"}
       - alert: StarlingTooManyHistories
         expr: starling_alarm{name="too_many_histories"} == 1
         labels: {severity: warning}

@@ -291,6 +291,9 @@ limits:
   trace-rate: 200
   trace-time: 10m
   traces-per-realm: 16                 # per user in the master realm
+  # Memory for the users, grants, tickets and documents of one realm, and of all realms together.
+  store-per-realm: 0                   # a quarter of the heap
+  store-size: 0                        # three eighths of the heap
   # Event histories in one realm, and in all realms together.
   histories-per-realm: 1000
   histories: 10000

@@ -3,7 +3,11 @@ package io.starling.store;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -104,6 +108,45 @@ public final class Transaction {
     if (!StandardCharsets.UTF_8.newEncoder().canEncode(name)) {
       throw new IllegalArgumentException("a key has half of a surrogate pair, not UTF-8: " + name);
     }
+  }
+
+  /**
+   * Returns the fields that each changed entry would have if this transaction were applied to a
+   * view. A removed entry has none. Callers must not modify the values.
+   */
+  public Map<Key, Map<String, byte[]>> outcome(View before) {
+    Map<Key, Map<String, byte[]>> outcome = new HashMap<>();
+    List<String> dropped = new ArrayList<>();
+    for (Step step : steps) {
+      switch (step) {
+        case Expect _ -> {}
+        case Drop(String realm) -> {
+          dropped.add(realm);
+          outcome.keySet().removeIf(key -> key.realm().equals(realm));
+        }
+        case Set set -> {
+          Map<String, byte[]> fields =
+              outcome.computeIfAbsent(
+                  set.key, key -> fieldsOf(dropped.contains(key.realm()) ? null : before.get(key)));
+          if (set.value != null) {
+            fields.put(set.field, set.value);
+          } else if (set.field.equals(Cell.WHOLE)) {
+            fields.clear();
+          } else {
+            fields.remove(set.field);
+          }
+        }
+      }
+    }
+    return outcome;
+  }
+
+  private static Map<String, byte[]> fieldsOf(@Nullable Entry entry) {
+    Map<String, byte[]> fields = new TreeMap<>();
+    if (entry != null) {
+      entry.fields().forEach(name -> fields.put(name, Objects.requireNonNull(entry.value(name))));
+    }
+    return fields;
   }
 
   List<Step> steps() {

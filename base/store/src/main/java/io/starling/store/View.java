@@ -96,6 +96,11 @@ public final class View {
         .filter(entry -> entry.isLive() && !entry.key().equals(Agreement.KEY));
   }
 
+  /** Returns the keys of deleted entries that are still in memory as tombstones. */
+  public Stream<Key> tombstones() {
+    return all(index.iterator()).filter(entry -> !entry.isLive()).map(Entry::key);
+  }
+
   private static Stream<Entry> all(Iterator<Entry> entries) {
     return StreamSupport.stream(
         Spliterators.spliteratorUnknownSize(

@@ -1,9 +1,9 @@
 package io.starling.distribution.config;
 
-import io.starling.administration.HistoryLimits;
 import io.starling.administration.TraceSettings;
 import io.starling.router.port.Limits;
 import io.starling.router.port.ValueLimits;
+import io.starling.security.durable.StoreLimits;
 import io.starling.settings.ByteSize;
 import io.starling.settings.ConfigException;
 import io.starling.settings.Key;
@@ -46,7 +46,7 @@ public record LimitSettings(
                     + " then closes the sessions that use the most memory.")
         int memoryShort,
     @Key(inline = true, doc = "What administrators see of messages.") TraceSettings traces,
-    @Key(inline = true, doc = "The number of event histories.") HistoryLimits histories,
+    @Key(inline = true, doc = "What can be stored.") StoreLimits store,
     @Key(inline = true, doc = "How long a client may be silent.") SilenceLimits silence,
     @Key(
             fallback = "11m",

@@ -14,6 +14,7 @@ import io.starling.administration.bootstrap.DeclaredRealms;
 import io.starling.distribution.config.Configuration;
 import io.starling.distribution.config.SecuritySettings;
 import io.starling.distribution.config.StorageSettings;
+import io.starling.kit.Condition;
 import io.starling.router.Router;
 import io.starling.router.port.CallOutcome;
 import io.starling.router.port.ValueMemory;
@@ -24,6 +25,8 @@ import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.document.DocumentException;
 import io.starling.security.durable.DurableDirectory;
 import io.starling.security.durable.DurableSecrets;
+import io.starling.security.durable.StoreLimits;
+import io.starling.security.durable.StoreQuota;
 import io.starling.security.oauth.RevokedTokens;
 import io.starling.security.password.Passwords;
 import io.starling.security.sealing.Resealing;
@@ -83,6 +86,8 @@ final class Administration implements AutoCloseable {
   private final @Nullable AuditWitness auditing;
   private final SecurityDirectory directory = new SecurityDirectory();
   private final DurableDirectory durable;
+  private final StoreLimits limits;
+  private final StoreQuota quota;
   private final Passwords passwords;
   private final LoginSecret loginSecret;
   private final DurableSecrets secrets;
@@ -112,6 +117,8 @@ final class Administration implements AutoCloseable {
     this.declared = new DeclaredRealms(masterRealm);
     declared.announce(configuration.realmDocuments());
     this.durable = DurableDirectory.open(store, directory, declared::routing);
+    this.limits = configuration.limits().store();
+    this.quota = durable.limit(limits);
     this.secrets = new DurableSecrets(durable);
     this.revoked = new RevokedTokens(secrets, Clock.systemUTC());
     this.loginSecret = LoginSecretFile.moveTo(secrets, data);
@@ -124,7 +131,7 @@ final class Administration implements AutoCloseable {
         new AdminProcedures(
                 new AdminContext(
                     directory,
-                    configuration.limits().histories().guard(durable, directory),
+                    durable,
                     passwords,
                     (user, password) -> Passwords.verify(password, user.passwords()),
                     declared::routing,
@@ -261,6 +268,16 @@ final class Administration implements AutoCloseable {
   /** Returns the realms. */
   SecurityDirectory directory() {
     return directory;
+  }
+
+  /** Returns the alarms about the limits of the store. */
+  List<Condition> limitConditions() {
+    return List.of(
+        new Condition(
+            "too_many_histories",
+            Condition.Severity.WARNING,
+            () -> limits.histories().exceeded(directory)),
+        new Condition("store_quota_reached", Condition.Severity.WARNING, quota::nearlyFull));
   }
 
   /** Returns what users who do not exist are made from. */

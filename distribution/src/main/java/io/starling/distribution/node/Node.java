@@ -259,11 +259,7 @@ public final class Node {
                     configuration.node().name(), data.path(), administration, resourceMonitor)
                 .all());
     all.add(BudgetReport.condition(values.budget()));
-    all.add(
-        new Condition(
-            "too_many_histories",
-            Condition.Severity.WARNING,
-            () -> configuration.limits().histories().exceeded(administration.directory())));
+    all.addAll(administration.limitConditions());
     all.add(ListenerProcedures.condition(listeners));
     all.add(reload.condition());
     all.addAll(new CertificateConditions(this::certificates, InstantSource.system()).all());

@@ -702,6 +702,8 @@ class ConfigurationsTest {
               trace-rate: 200
               trace-time: 10m
               traces-per-realm: 16
+              store-per-realm: "0"
+              store-size: "0"
               histories-per-realm: 1000
               histories: 10000
               tls-handshake-timeout: 10s

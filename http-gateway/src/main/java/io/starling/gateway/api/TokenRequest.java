@@ -11,6 +11,7 @@ import io.starling.kit.session.Credential;
 import io.starling.kit.session.SessionPool;
 import io.starling.router.port.Origin;
 import io.starling.router.port.ValueMemory;
+import io.starling.security.durable.QuotaExceeded;
 import io.starling.transport.http.HttpExchange;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
@@ -77,6 +78,8 @@ final class TokenRequest {
       };
     } catch (OAuthException refusal) {
       return refused(refusal);
+    } catch (QuotaExceeded full) {
+      return refused(new OAuthException("temporarily_unavailable", "the realm cannot store more tokens"));
     } catch (RuntimeException failure) {
       return ApiError.of(
               failure,

@@ -16,6 +16,7 @@ import io.starling.security.directory.Findings;
 import io.starling.security.directory.Realm;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.document.DocumentException;
+import io.starling.security.durable.QuotaExceeded;
 import io.starling.security.ticket.Tickets;
 import io.starling.store.StoreException;
 import io.starling.wamp.message.WampUris;
@@ -310,6 +311,8 @@ public final class AdminProcedures implements Services {
     } catch (ValueMemory.Refusal full) {
       acting.ended(full.error().text());
       call.error(full.error(), full.text());
+    } catch (QuotaExceeded full) {
+      refuse(named, acting, call, "limit_exceeded", full.getMessage());
     } catch (DocumentException wrong) {
       refuse(named, acting, call, AdminException.INVALID_ARGUMENT, wrong.getMessage());
     } catch (IllegalArgumentException unsound) {

@@ -14,6 +14,7 @@ import io.starling.store.Insistence;
 import io.starling.store.Key;
 import io.starling.store.Store;
 import io.starling.store.StoreException;
+import io.starling.store.Transaction;
 import io.starling.store.View;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
@@ -65,6 +66,8 @@ public final class DurableDirectory implements Changes {
   private final List<BiConsumer<Change, SecretStore.Writing>> consequences =
       new CopyOnWriteArrayList<>();
 
+  private volatile @Nullable StoreQuota quota;
+
   /** The present change; null outside of changes. Guarded by the lock. */
   private @Nullable Present present;
 
@@ -94,6 +97,13 @@ public final class DurableDirectory implements Changes {
     DurableDirectory made = new DurableDirectory(store, directory);
     made.follower.start();
     return made;
+  }
+
+  /** Refuses later changes that exceed the limits with {@link QuotaExceeded}. Call it once. */
+  public StoreQuota limit(StoreLimits limits) {
+    StoreQuota enforced = new StoreQuota(store, limits);
+    quota = enforced;
+    return enforced;
   }
 
   // ---------------------------------------------------------------------------- declarations
@@ -214,7 +224,12 @@ public final class DurableDirectory implements Changes {
     draft.onChange(made -> follows(made, proposal));
     present = new Present(draft, proposal);
     try {
-      return change.apply(draft, proposal);
+      T result = change.apply(draft, proposal);
+      StoreQuota enforced = quota;
+      if (enforced != null && Changer.present() != null && proposal.changesDefinitions()) {
+        enforced.checkHistories(directory, draft);
+      }
+      return result;
     } finally {
       present = null;
     }
@@ -225,9 +240,14 @@ public final class DurableDirectory implements Changes {
     if (proposal.isEmpty()) {
       return true;
     }
+    Transaction transaction = proposal.transaction();
+    StoreQuota enforced = quota;
+    if (enforced != null) {
+      enforced.check(proposal, transaction, Changer.present() != null);
+    }
     follower.expect(Changer.present());
     try {
-      store.commit(proposal.transaction()).join();
+      store.commit(transaction).join();
       return true;
     } catch (CompletionException e) {
       if (e.getCause() instanceof StoreException.Conflict) {
@@ -268,6 +288,7 @@ public final class DurableDirectory implements Changes {
   public void deleteEvents(Uri realm, MatchPolicy match, Uri history) {
     call(
         (_, proposal) -> {
+          proposal.markAsDeletion();
           proposal.put(HistoryGeneration.next(store, realm, match, history));
           return true;
         });

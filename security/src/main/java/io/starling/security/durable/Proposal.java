@@ -58,6 +58,7 @@ final class Proposal implements Edits, SecretStore.Writing {
   private final Map<Key, EditedUser> users = new LinkedHashMap<>();
   private final List<RealmUpdate> unkept = new ArrayList<>();
   private boolean isYielding;
+  private boolean isDeletion;
 
   /**
    * Makes one that changes nothing, yet.
@@ -187,6 +188,37 @@ final class Proposal implements Edits, SecretStore.Writing {
   /** What changes of users who are not kept. */
   List<RealmUpdate> unkept() {
     return unkept;
+  }
+
+  /** Exempts the change from the quota: it deletes something, even if it writes a marker. */
+  void markAsDeletion() {
+    isDeletion = true;
+  }
+
+  boolean isDeletion() {
+    return isDeletion;
+  }
+
+  boolean changesDefinitions() {
+    return !definitions.isEmpty();
+  }
+
+  boolean hasExpiringEntries() {
+    return entries.values().stream().anyMatch(value -> value.expires != null);
+  }
+
+  /** Returns whether the change writes an entry with an expiry time under a key. */
+  boolean expires(Key key) {
+    return entries.getOrDefault(key, NOTHING).expires != null;
+  }
+
+  Set<String> removedRealms() {
+    return removedRealms;
+  }
+
+  /** Returns the state of the store that the change starts from. */
+  View seen() {
+    return seen;
   }
 
   boolean isEmpty() {

@@ -3,12 +3,14 @@ package io.starling.security.durable;
 import io.starling.router.port.HistorySettings;
 import io.starling.security.document.RoutingDocument;
 import io.starling.security.model.Histories;
+import io.starling.store.Cell;
 import io.starling.store.Entry;
 import io.starling.store.Key;
 import io.starling.store.Store;
 import io.starling.wamp.message.SerializerFormat;
 import io.starling.wamp.serializer.Dicts;
 import io.starling.wamp.uri.Uri;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +35,11 @@ final class StoredHistories {
 
   static Key key(Uri realm, String name) {
     return new Key(realm.text(), EntryForms.HISTORY, name);
+  }
+
+  /** Returns whether an entry marks a history that the realm was created with as deleted. */
+  static boolean isDeletionMarker(Key key, Map<String, byte[]> fields) {
+    return key.type().equals(EntryForms.HISTORY) && Arrays.equals(fields.get(Cell.WHOLE), GONE);
   }
 
   /**

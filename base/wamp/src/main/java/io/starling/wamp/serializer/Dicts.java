@@ -1,6 +1,7 @@
 package io.starling.wamp.serializer;
 
 import io.netty.buffer.Unpooled;
+import io.starling.wamp.message.EncodedPayload;
 import io.starling.wamp.message.SerializerFormat;
 import io.starling.wamp.message.ValuePayload;
 import java.util.Arrays;
@@ -40,5 +41,16 @@ public final class Dicts {
   public static Map<String, Object> read(SerializerFormat format, byte[] bytes) {
     return new PayloadReader(NESTING_MAX)
         .dict(format, Unpooled.wrappedBuffer(bytes), ignored -> {});
+  }
+
+  /**
+   * Returns about how many bytes of memory {@link #read} would allocate, without creating values.
+   *
+   * @throws io.starling.wamp.message.ProtocolViolation if the bytes are not a dict
+   */
+  public static long parsedSize(SerializerFormat format, byte[] bytes) {
+    EncodedPayload asKeywords =
+        new EncodedPayload(format, Unpooled.wrappedBuffer(bytes), 0, 0, 0, bytes.length);
+    return new PayloadReader(NESTING_MAX).parsedSize(asKeywords);
   }
 }

@@ -1,15 +1,10 @@
-package io.starling.administration;
+package io.starling.security.durable;
 
-import io.starling.security.directory.Changes;
 import io.starling.security.directory.Realm;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.settings.Key;
-import io.starling.wamp.uri.MatchPolicy;
-import io.starling.wamp.uri.Uri;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,43 +28,10 @@ public record HistoryLimits(
             doc = "Maximum number of event histories in all realms together.")
         int total) {
 
-  private static final String ALL_REALMS = "all realms";
+  static final String ALL_REALMS = "all realms";
 
-  /**
-   * Returns changes that are refused if they add histories beyond a limit.
-   *
-   * @param changes must edit a draft, so that {@code current} shows the state before the change
-   */
-  public Changes guard(Changes changes, SecurityDirectory current) {
-    return new Changes() {
-      @Override
-      public <T extends @Nullable Object> T call(Function<SecurityDirectory, T> change) {
-        return changes.call(
-            draft -> {
-              T result = change.apply(draft);
-              check(current, draft);
-              return result;
-            });
-      }
-
-      @Override
-      public void deleteEvents(Uri realm, MatchPolicy match, Uri history) {
-        changes.deleteEvents(realm, match, history);
-      }
-
-      @Override
-      public List<String> overruled() {
-        return changes.overruled();
-      }
-
-      @Override
-      public boolean keeps(Uri realm, String username) {
-        return changes.keeps(realm, username);
-      }
-    };
-  }
-
-  private void check(SecurityDirectory before, SecurityDirectory after) {
+  /** Refuses a change that adds histories beyond a limit. */
+  void check(SecurityDirectory before, SecurityDirectory after) {
     int sum = 0;
     for (Realm realm : after.realms()) {
       int count = count(realm);
@@ -83,9 +45,8 @@ public record HistoryLimits(
     }
   }
 
-  private static AdminException refusal(String limit, String key) {
-    return new AdminException(
-        "limit_exceeded",
+  private static QuotaExceeded refusal(String limit, String key) {
+    return new QuotaExceeded(
         limit + " histories; use one history for a prefix, delete one, or raise limits." + key);
   }
 

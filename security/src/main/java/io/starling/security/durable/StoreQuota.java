@@ -1,0 +1,152 @@
+package io.starling.security.durable;
+
+import io.starling.security.directory.SecurityDirectory;
+import io.starling.security.durable.StoreUsage.Size;
+import io.starling.store.Entry;
+import io.starling.store.Key;
+import io.starling.store.Store;
+import io.starling.store.Transaction;
+import io.starling.store.View;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Refuses changes that would make the store use more memory than {@link StoreLimits} allow.
+ *
+ * <p>The quota refuses only growth that a client asks for: changes made by a session, and entries
+ * that expire, such as refresh tokens. The configuration, the node's own progress records and
+ * writes from other nodes are counted, but never refused.
+ *
+ * <p>Threads: safe for all.
+ */
+public final class StoreQuota {
+
+  /** Entries that expire can always use this part of a limit, so a full realm can still log in. */
+  private static final int EXPIRING_PART = 4;
+
+  private static final int WARNING_PERCENT = 90;
+
+  private final StoreLimits limits;
+  private final StoreUsage usage;
+
+  StoreQuota(Store store, StoreLimits limits) {
+    this.limits = limits.ofHeap();
+    this.usage = StoreUsage.of(store);
+  }
+
+  /**
+   * Checks a change before it is committed.
+   *
+   * @param transaction what the proposal would write
+   * @param isOfSession whether a session makes the change
+   * @throws QuotaExceeded if the change must not be committed
+   */
+  void check(Proposal proposal, Transaction transaction, boolean isOfSession) {
+    if (proposal.isDeletion() || !(isOfSession || proposal.hasExpiringEntries())) {
+      return;
+    }
+    Map<String, Size> growth = growth(proposal, transaction);
+    if (refusal(growth) != null) {
+      usage.recountTombstones();
+      String refusal = refusal(growth);
+      if (refusal != null) {
+        throw new QuotaExceeded(refusal);
+      }
+    }
+  }
+
+  /** Checks the number of histories after a session's change. */
+  void checkHistories(SecurityDirectory before, SecurityDirectory after) {
+    limits.histories().check(before, after);
+  }
+
+  private Map<String, Size> growth(Proposal proposal, Transaction transaction) {
+    View seen = proposal.seen();
+    Map<String, Size> growth = new HashMap<>();
+    proposal.removedRealms().forEach(realm -> growth.put(realm, Size.ZERO.minus(usage.of(realm))));
+    transaction
+        .outcome(seen)
+        .forEach(
+            (key, fields) -> {
+              Entry before = proposal.removedRealms().contains(key.realm()) ? null : seen.get(key);
+              Size after = Size.of(sizeOf(key, fields), proposal.expires(key));
+              growth.merge(key.realm(), after.minus(sizeOf(before)), Size::plus);
+            });
+    return growth;
+  }
+
+  private static Size sizeOf(@Nullable Entry entry) {
+    return entry == null
+        ? Size.ZERO
+        : Size.of(sizeOf(entry.key(), EntryForms.fields(entry)), StoreUsage.expires(entry));
+  }
+
+  /** Deleting a history that the realm was created with writes a marker, which is not growth. */
+  private static long sizeOf(Key key, Map<String, byte[]> fields) {
+    return StoredHistories.isDeletionMarker(key, fields) ? 0 : EntrySize.of(key, fields);
+  }
+
+  private @Nullable String refusal(Map<String, Size> growth) {
+    for (Map.Entry<String, Size> realm : growth.entrySet()) {
+      if (exceeds(usage.of(realm.getKey()), realm.getValue(), limits.perRealm())) {
+        return refusal("realm " + realm.getKey(), limits.perRealm(), "store-per-realm");
+      }
+    }
+    Size sum = growth.values().stream().reduce(Size.ZERO, Size::plus);
+    return exceeds(usage.total(), sum, limits.total())
+        ? refusal("all realms together", limits.total(), "store-size")
+        : null;
+  }
+
+  private static String refusal(String whose, long limit, String key) {
+    return "the stored data of "
+        + whose
+        + " would need more than "
+        + limit
+        + " bytes of memory; delete users, grants or documents, or raise limits."
+        + key;
+  }
+
+  private static boolean exceeds(Size used, Size growth, long limit) {
+    Size after = used.plus(growth);
+    if (growth.bytes() <= 0 || after.bytes() <= limit) {
+      return false;
+    }
+    boolean onlyExpiring = growth.bytes() <= growth.expiring();
+    return !onlyExpiring || after.expiring() > limit / EXPIRING_PART;
+  }
+
+  /** Returns a message for each realm that is near or above its limit, and one for the total. */
+  public Map<String, String> nearlyFull() {
+    if (!warnings().isEmpty()) {
+      usage.recountTombstones();
+    }
+    return warnings();
+  }
+
+  private Map<String, String> warnings() {
+    Map<String, String> messages = new TreeMap<>();
+    usage
+        .byRealm()
+        .forEach(
+            (realm, size) -> warn(messages, realm, size, limits.perRealm(), "store-per-realm"));
+    warn(messages, HistoryLimits.ALL_REALMS, usage.total(), limits.total(), "store-size");
+    return messages;
+  }
+
+  private static void warn(
+      Map<String, String> messages, String whose, Size used, long limit, String key) {
+    if (100 * used.bytes() >= WARNING_PERCENT * limit) {
+      messages.put(
+          whose,
+          "stored data uses "
+              + used.bytes()
+              + " of "
+              + limit
+              + " bytes; delete some, or raise limits."
+              + key);
+    }
+  }
+}

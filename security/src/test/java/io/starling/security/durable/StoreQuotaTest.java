@@ -1,0 +1,174 @@
+package io.starling.security.durable;
+
+import io.starling.security.document.RealmDocuments.Document;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.starling.router.port.RealmSettings;
+import io.starling.security.directory.Changer;
+import io.starling.security.directory.SecurityDirectory;
+import io.starling.security.document.RealmDocuments;
+import io.starling.security.model.User;
+import io.starling.security.token.SecretStore;
+import io.starling.store.Key;
+import io.starling.store.Store;
+import io.starling.store.StoreSettings;
+import io.starling.store.Transaction;
+import io.starling.wamp.uri.MatchPolicy;
+import io.starling.wamp.uri.Uri;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class StoreQuotaTest {
+
+  private static final Uri SHOP = Uri.of("com.shop");
+  private static final Uri HOME = Uri.of("com.home");
+  private static final int PER_REALM = 100_000;
+  private static final Map<String, Object> NOTE = Map.of("note", "x".repeat(10_000));
+
+  private final SecurityDirectory directory = new SecurityDirectory();
+  private Store store;
+  private DurableDirectory durable;
+  private StoreQuota quota;
+
+  /** The store is shared, as in a cluster, so deletions leave tombstones. */
+  @BeforeEach
+  void open(@TempDir Path folder) throws IOException {
+    store = Store.open(folder, StoreSettings.defaults().withShared(_ -> true));
+    durable = DurableDirectory.open(store, directory, RealmSettings::lenient);
+    for (Uri realm : List.of(SHOP, HOME)) {
+      Document document = new Document(Map.of("uri", realm.text()), RealmSettings.lenient(realm));
+      durable.declare(RealmDocuments.read(List.of(document), (_, _) -> List.of()).realms());
+    }
+    quota = durable.limit(new StoreLimits(PER_REALM, 150_000, new HistoryLimits(10, 10)));
+  }
+
+  @AfterEach
+  void close() throws IOException {
+    store.close();
+  }
+
+  private static User user(String name, Map<String, Object> meta) {
+    return new User(name, List.of(), Set.of(), Set.of(), Set.of(), true, meta, null);
+  }
+
+  private void inSession(Consumer<SecurityDirectory> change) {
+    Changer.as(1, () -> durable.run(change));
+  }
+
+  private void addUsers(Uri realm, int count) {
+    for (int i = 0; i < count; i++) {
+      User user = user("user" + i, NOTE);
+      inSession(draft -> draft.putUser(realm, user));
+    }
+  }
+
+  /** Exceeds the limit the way that a configuration or an older release can. */
+  private void overfill() {
+    for (int i = 0; i < 20; i++) {
+      User user = user("user" + i, NOTE);
+      durable.run(draft -> draft.putUser(SHOP, user));
+    }
+  }
+
+  private void put(String kind, String id, String value, @Nullable Instant expires) {
+    new DurableSecrets(durable)
+        .change(
+            writing -> {
+              writing.put(new SecretStore.Entry(SHOP, kind, id, value, expires));
+              return true;
+            });
+  }
+
+  @Test
+  void aRealmStopsAtItsLimitAndOtherRealmsContinue() {
+    assertThatThrownBy(() -> addUsers(SHOP, 10))
+        .isInstanceOf(QuotaExceeded.class)
+        .hasMessageContainingAll("com.shop", "limits.store-per-realm");
+
+    addUsers(HOME, 1);
+    assertThat(directory.realm(SHOP).user("user2")).isNotNull();
+    assertThat(directory.realm(SHOP).user("user3")).isNull();
+    assertThat(quota.nearlyFull()).containsOnlyKeys("com.shop");
+  }
+
+  @Test
+  void realmsTogetherStopAtTheNodesLimit() {
+    addUsers(SHOP, 3);
+
+    assertThatThrownBy(() -> addUsers(HOME, 3)).hasMessageContaining("limits.store-size");
+  }
+
+  @Test
+  void valuesAreChargedByTheirParsedSize() {
+    List<?> small = Collections.nCopies(2_000, Map.of());
+    String json = "{\"a\":[" + "{},".repeat(2_000) + "{}]}";
+
+    assertThatThrownBy(() -> inSession(it -> it.putUser(SHOP, user("ann", Map.of("a", small)))))
+        .isInstanceOf(QuotaExceeded.class);
+    assertThatThrownBy(() -> Changer.as(1, () -> put("document", "d", json, null)))
+        .isInstanceOf(QuotaExceeded.class);
+  }
+
+  @Test
+  void aRealmAboveItsLimitCanDeleteAndDisableAndGetsItsRoomBack() {
+    overfill();
+    assertThatThrownBy(() -> inSession(draft -> draft.putUser(SHOP, User.of("ann"))))
+        .isInstanceOf(QuotaExceeded.class);
+
+    inSession(draft -> draft.putUser(SHOP, user("user0", NOTE).withEnabled(false)));
+    Changer.as(1, () -> durable.deleteEvents(SHOP, MatchPolicy.EXACT, Uri.of("com.orders")));
+    for (int i = 0; i < 20; i++) {
+      String name = "user" + i;
+      inSession(draft -> draft.removeUser(SHOP, name));
+    }
+
+    inSession(draft -> draft.putUser(SHOP, user("ann", NOTE)));
+    assertThat(quota.nearlyFull()).isEmpty();
+  }
+
+  @Test
+  void aRealmAboveItsLimitSavesProgressAndIssuesABoundedNumberOfTickets() {
+    overfill();
+    Instant expires = Instant.now().plus(Duration.ofHours(1));
+
+    put("progress", "p", "x".repeat(10_000), null);
+    put("ticket", "first", "x".repeat(10_000), expires);
+
+    assertThatThrownBy(() -> put("ticket", "second", "x".repeat(10_000), expires))
+        .isInstanceOf(QuotaExceeded.class);
+  }
+
+  @Test
+  void writesThatBypassTheDirectoryAreCountedButNotRefused() {
+    Key key = new Key(SHOP.text(), "document", "replicated");
+    store.commit(new Transaction().put(key, new byte[PER_REALM])).join();
+
+    assertThatThrownBy(() -> addUsers(SHOP, 1)).isInstanceOf(QuotaExceeded.class);
+  }
+
+  @Test
+  void tombstonesWithLongNamesAreCharged() {
+    assertThatThrownBy(
+            () -> {
+              for (int i = 0; i < 20; i++) {
+                String id = "x".repeat(10_000) + i;
+                Changer.as(1, () -> put("document", id, "{}", null));
+                store.commit(new Transaction().remove(new Key("com.shop", "document", id))).join();
+              }
+            })
+        .isInstanceOf(QuotaExceeded.class);
+  }
+}
