@@ -12,6 +12,7 @@ import io.starling.router.node.OtherNodes;
 import io.starling.router.port.Authorizer;
 import io.starling.router.port.CallOutcome;
 import io.starling.router.port.CallTimes;
+import io.starling.router.port.ClusterNames;
 import io.starling.router.port.IngressEvent;
 import io.starling.router.port.IngressWait;
 import io.starling.router.port.Limits;
@@ -264,14 +265,14 @@ public final class Router {
     if (present != null) {
       return present;
     }
-    RealmSettings settings = directory.find(uri);
-    return settings == null ? null : make(uri, settings, now);
+    return directory.find(uri) == null ? null : make(uri, now);
   }
 
   /** One at a time, since a realm takes up what is kept of it. */
-  private synchronized Realm make(Uri uri, RealmSettings settings, long now) {
+  private synchronized @Nullable Realm make(Uri uri, long now) {
     Realm present = realms.get(uri);
-    if (present != null) {
+    RealmSettings settings = directory.find(uri); // Again: the realm may just have been deleted.
+    if (present != null || settings == null) {
       return present;
     }
     Realm made =
@@ -285,7 +286,7 @@ public final class Router {
             loops.size(),
             now);
     realms.put(uri, made);
-    routes.opened(uri);
+    routes.opened(made.clusterName());
     if (!routes.nodes().isEmpty()) {
       otherNodes.opened(uri);
     }
@@ -432,16 +433,18 @@ public final class Router {
    * thread at a time. It holds up other changes of the realm, so some hundred routes are enough for
    * one call.
    *
+   * @param realm one of the {@link ClusterNames}
    * @param now the present time in nanoseconds
    * @return false when there is no such realm here, and nothing was taken up
    */
   public boolean install(
       RemoteNode owner, Uri realm, List<Route> come, List<Route> gone, long now) {
-    Realm present = realm(realm, now);
-    if (present != null) {
-      present.install(owner, come, gone);
+    Realm present = realm(ClusterNames.realm(realm), now);
+    if (present == null || !ClusterNames.matches(owner, realm, present.clusterName())) {
+      return false;
     }
-    return present != null;
+    present.install(owner, come, gone);
+    return true;
   }
 
   /** Takes what the cluster tells of other nodes. */
@@ -521,11 +524,11 @@ public final class Router {
    * Ends a realm, soon: its sessions with GOODBYE, and all that it remembers. If the directory
    * still has a realm of this name, clients may join it anew. From any thread.
    */
-  public void closeRealm(Uri realm, GoodbyeNotice goodbyeNotice) {
+  public synchronized void closeRealm(Uri realm, GoodbyeNotice goodbyeNotice) {
     Realm closed = realms.remove(realm);
     if (closed != null) {
       closed.release();
-      routes.closed(realm);
+      routes.closed(closed.clusterName());
     }
     loops.forEach(loop -> loop.post(realm, local -> loop.close(local, goodbyeNotice)));
   }

@@ -535,6 +535,7 @@ public final class RouterLoop {
   /** Forgets a realm: ends its sessions and refuses those who are joining. */
   void close(LocalRealm local, GoodbyeNotice goodbyeNotice) {
     realms.values().remove(local);
+    inbox.closed(local);
     local.close();
     sessions.forEachConnection(
         connection -> {

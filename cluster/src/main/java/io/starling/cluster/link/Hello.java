@@ -102,8 +102,8 @@ record Hello(
       return max >= KNOWS_HISTORY_GENERATIONS;
     }
 
-    /** Returns whether a node that speaks these reads the realm incarnation of retained events. */
-    boolean checkIncarnations() {
+    /** Returns whether a node that speaks these adds the incarnation to realm names. */
+    boolean knowRealmIncarnations() {
       return max >= KNOWS_HISTORY_GENERATIONS;
     }
 

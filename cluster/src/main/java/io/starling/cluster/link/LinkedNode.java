@@ -2,17 +2,17 @@ package io.starling.cluster.link;
 
 import io.starling.cluster.link.Hello.Versions;
 import io.starling.cluster.port.ClusterCounter;
+import io.starling.router.port.ClusterNames;
 import io.starling.router.port.NodeMessage;
+import io.starling.router.port.NodeMessage.Asked;
 import io.starling.router.port.NodeMessage.Published;
 import io.starling.router.port.RemoteNode;
-import io.starling.router.port.Retained;
 import io.starling.transport.link.Flushable;
 import io.starling.transport.link.NettyLoop;
+import io.starling.wamp.uri.Uri;
 import java.util.List;
-import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Another node, as the router sees it: for as long as one link to it works.
@@ -135,6 +135,11 @@ final class LinkedNode implements RemoteNode {
   }
 
   @Override
+  public boolean knowsRealmIncarnations() {
+    return versions.knowRealmIncarnations();
+  }
+
+  @Override
   public boolean replacesDamagedEvents() {
     return versions.replaceDamagedEvents();
   }
@@ -160,31 +165,31 @@ final class LinkedNode implements RemoteNode {
 
   @Override
   public void send(int loop, NodeMessage message) {
-    senders.get(loop).send(message instanceof Published event ? understood(event) : message);
+    senders.get(loop).send(versions.knowRealmIncarnations() ? message : understood(message));
   }
 
-  /** Returns an event without what a node with an older program does not understand. */
-  private Published understood(Published event) {
-    Retained retained = event.retained() == null ? null : understood(event.retained());
-    boolean isAwaited = event.awaited() != null && versions.awaitSubscribers();
-    return Objects.equals(retained, event.retained()) && isAwaited == (event.awaited() != null)
-        ? event
-        : new Published(
-            event.realm(),
-            event.id(),
-            event.topic(),
-            event.receivers(),
-            event.told(),
-            retained,
-            isAwaited ? event.awaited() : null,
-            event.payload());
+  /** Returns a message without what a node with an older protocol does not understand. */
+  private NodeMessage understood(NodeMessage message) {
+    return switch (message) {
+      case Published event ->
+          new Published(
+              nameOf(event.realm()),
+              event.id(),
+              event.topic(),
+              event.receivers(),
+              event.told(),
+              versions.keepEvents() ? event.retained() : null,
+              versions.awaitSubscribers() ? event.awaited() : null,
+              event.payload());
+      case Asked asked ->
+          new Asked(asked.question(), nameOf(asked.realm()), asked.procedure(), asked.payload());
+      default -> message;
+    };
   }
 
-  private @Nullable Retained understood(Retained retained) {
-    if (!versions.keepEvents()) {
-      return null;
-    }
-    return versions.checkIncarnations() ? retained : retained.withIncarnation(Retained.UNKNOWN);
+  /** Returns the name that the node knows a realm by. */
+  Uri nameOf(Uri clusterName) {
+    return knowsRealmIncarnations() ? clusterName : ClusterNames.realm(clusterName);
   }
 
   @Override

@@ -368,6 +368,9 @@ final class NodeLink implements FrameChannel.Owner, Lane.Owner, Admission.Presen
       case RealmWanted wanted -> {
         if (feed != null) {
           feed.wanted(wanted.realm());
+          if (!node.knowsRealmIncarnations()) {
+            home.routes().namesOf(wanted.realm()).forEach(feed::wanted);
+          }
           feed();
         }
       }
@@ -427,7 +430,7 @@ final class NodeLink implements FrameChannel.Owner, Lane.Owner, Admission.Presen
       if (next == null) {
         return;
       }
-      control.send(next);
+      control.send(next instanceof Routes routes ? routes.in(node.nameOf(routes.realm())) : next);
     }
   }
 
@@ -440,7 +443,8 @@ final class NodeLink implements FrameChannel.Owner, Lane.Owner, Admission.Presen
    * Called when this node has begun to use a realm, or has given it up with the routes of others.
    */
   void changed(Uri realm, boolean opened) {
-    RealmWanted wanted = opened ? intake.opened(realm) : intake.closed(realm);
+    Uri name = node.nameOf(realm);
+    RealmWanted wanted = opened ? intake.opened(name) : intake.closed(name);
     if (wanted != null && isUp()) {
       control.send(wanted);
     }

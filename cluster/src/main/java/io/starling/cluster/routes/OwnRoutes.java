@@ -1,10 +1,12 @@
 package io.starling.cluster.routes;
 
+import io.starling.router.port.ClusterNames;
 import io.starling.router.port.Route;
 import io.starling.wamp.uri.Uri;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -60,6 +62,13 @@ public final class OwnRoutes {
     RouteSet routes = realms.get(realm);
     if (routes != null && routes.remove(route) && routes.isEmpty()) {
       realms.remove(realm);
+    }
+  }
+
+  /** Returns the {@link ClusterNames} under which a realm has routes. */
+  public List<Uri> namesOf(Uri realm) {
+    synchronized (lock) {
+      return realms.keySet().stream().filter(it -> ClusterNames.realm(it).equals(realm)).toList();
     }
   }
 

@@ -33,7 +33,6 @@ final class Frames {
   static final int PROGRESS = 2;
   static final int ERROR = 1;
   static final int NEWS = 1;
-  static final int INCARNATION = 2;
   static final int TO_CLIENT = 1;
 
   /** The slots for names that the receiver of a lane has. */

@@ -2,7 +2,6 @@ package io.starling.cluster.wire;
 
 import static io.starling.cluster.wire.Frames.AWAITED;
 import static io.starling.cluster.wire.Frames.ERROR;
-import static io.starling.cluster.wire.Frames.INCARNATION;
 import static io.starling.cluster.wire.Frames.INTERRUPT;
 import static io.starling.cluster.wire.Frames.MORE;
 import static io.starling.cluster.wire.Frames.NEWS;
@@ -138,21 +137,8 @@ public final class LaneReader {
 
   private Retained retained() {
     int flags = frame.octet();
-    check(flags, NEWS | INCARNATION);
-    return new Retained(
-        frame.id(),
-        frame.varint(),
-        frame.varint(),
-        (flags & NEWS) != 0,
-        (flags & INCARNATION) == 0 ? Retained.UNKNOWN : incarnation());
-  }
-
-  private int incarnation() {
-    long number = frame.varint();
-    if (number < 0 || number > Integer.MAX_VALUE) {
-      throw new WireViolation("expected a realm's incarnation, found " + number);
-    }
-    return (int) number;
+    check(flags, NEWS);
+    return new Retained(frame.id(), frame.varint(), frame.varint(), (flags & NEWS) != 0);
   }
 
   private Offered offered(int flags) {

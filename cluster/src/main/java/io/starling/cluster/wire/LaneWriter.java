@@ -2,7 +2,6 @@ package io.starling.cluster.wire;
 
 import static io.starling.cluster.wire.Frames.AWAITED;
 import static io.starling.cluster.wire.Frames.ERROR;
-import static io.starling.cluster.wire.Frames.INCARNATION;
 import static io.starling.cluster.wire.Frames.INTERRUPT;
 import static io.starling.cluster.wire.Frames.MORE;
 import static io.starling.cluster.wire.Frames.NEWS;
@@ -198,14 +197,10 @@ public final class LaneWriter {
       ToldCodec.write(m.told(), frame);
     }
     if (retained != null) {
-      boolean hasIncarnation = retained.incarnation() != Retained.UNKNOWN;
-      frame.octet(flag(NEWS, retained.isNews()) | flag(INCARNATION, hasIncarnation));
+      frame.octet(flag(NEWS, retained.isNews()));
       frame.id(retained.stamp());
       frame.varint(retained.millis());
       frame.varint(retained.publisher());
-      if (hasIncarnation) {
-        frame.varint(retained.incarnation());
-      }
     }
     if (ingressWait != null) {
       frame.varint(ingressWait.intake());

@@ -61,14 +61,7 @@ final class RandomMessages {
               uri(),
               receivers(),
               told(),
-              maybe(
-                  () ->
-                      new Retained(
-                          number(),
-                          number(),
-                          id(),
-                          random.nextBoolean(),
-                          random.nextInt(Retained.UNKNOWN, 300))),
+              maybe(() -> new Retained(number(), number(), id(), random.nextBoolean())),
               maybe(() -> new IngressWait(number(), number())),
               payload());
       case 1 ->

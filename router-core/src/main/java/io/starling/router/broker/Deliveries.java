@@ -148,7 +148,7 @@ final class Deliveries {
           continue;
         }
         if (message == null) {
-          message = publication.toNodes(rules.settings().uri());
+          message = publication.toNodes(topics.clusterName());
           sent = new ArrayList<>();
         }
         sent.add(node);
@@ -164,7 +164,7 @@ final class Deliveries {
   private void sendToKeepers(Publication publication, List<RemoteNode> sent, long bytes) {
     for (RemoteNode node : loop.nodes().nodes()) {
       if (node.keepsEvents() && !sent.contains(node)) {
-        send(node, publication.toNodes(rules.settings().uri()), publication, bytes);
+        send(node, publication.toNodes(topics.clusterName()), publication, bytes);
       }
     }
   }

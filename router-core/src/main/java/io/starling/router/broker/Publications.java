@@ -326,9 +326,6 @@ final class Publications implements MetaEvents {
       deliveries.receive(publication, 0, false);
       return;
     }
-    if (!how.mayBelongTo(retained.incarnation())) {
-      return; // The event belongs to another realm of this name, which has no receivers here.
-    }
     long before = retained.position();
     long millis = Retention.millis(how, limits.events().retainedTime());
     long position = retain(publication.kept(), how, millis);
@@ -412,8 +409,7 @@ final class Publications implements MetaEvents {
         retained.stamp(loop.unixMillis()),
         Retention.millis(options.attributes(), limits.events().retainedTime()),
         excluded,
-        true,
-        retained.incarnation());
+        true);
   }
 
   // ---------------------------------------------------------------- events of the router's own

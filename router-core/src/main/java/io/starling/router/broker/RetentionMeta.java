@@ -17,7 +17,6 @@ import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
-import java.util.Map;
 
 /**
  * The procedures {@code starling.retained...}: WAMP has no way to see which topics have a retained
@@ -28,9 +27,6 @@ import java.util.Map;
 final class RetentionMeta {
 
   static final String CLEAR_UP_TO = "starling.nodes.clear_retained";
-
-  /** A keyword of {@link #CLEAR_UP_TO}. Older nodes neither send nor read it. */
-  private static final String INCARNATION = "incarnation";
 
   private final Rules rules;
   private final RetainedEvents retained;
@@ -48,7 +44,7 @@ final class RetentionMeta {
     procedures.addPart(
         CLEAR_UP_TO,
         Signature.of(Argument.TEXT, Argument.DICT, Argument.ID),
-        call -> call.result(isOfAnotherIncarnation(call) ? 0L : clear(call, call.id(2))));
+        call -> call.result(clear(call, call.id(2))));
     procedures.add(
         "starling.retained.list",
         Signature.of(Argument.TEXT).optionally(Argument.DICT),
@@ -84,18 +80,9 @@ final class RetentionMeta {
     procedures.askOthers(
         call,
         CLEAR_UP_TO,
-        clearing(retained, call.text(0), call.dict(1), stamp),
+        Payload.of(call.text(0), call.dict(1), stamp),
         result -> (Long) result.getFirst(),
         replies -> call.result(mostOf(here, Reply.results(replies)), replies));
-  }
-
-  /** Returns the payload of {@link #CLEAR_UP_TO}. */
-  static Payload clearing(RetainedEvents of, String uri, Map<String, ?> options, long stamp) {
-    return Payload.of(List.of(uri, options, stamp), Map.of(INCARNATION, (long) of.incarnation()));
-  }
-
-  private boolean isOfAnotherIncarnation(MetaCall call) {
-    return call.keyword(INCARNATION) instanceof Long other && other != retained.incarnation();
   }
 
   private long clear(MetaCall call, long stamp) {

@@ -12,6 +12,7 @@ import io.starling.router.meta.Signature;
 import io.starling.router.port.Authorizer.Action;
 import io.starling.router.realm.Rules;
 import io.starling.wamp.message.Ids;
+import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
@@ -98,9 +99,7 @@ final class RetentionMirrorMeta {
         long stamp = retained.stamp(call.loop().unixMillis());
         cleared += retained.clear(MatchPolicy.EXACT, topic, stamp, call.loop().now());
         procedures.tellOthers(
-            call.loop(),
-            RetentionMeta.CLEAR_UP_TO,
-            RetentionMeta.clearing(retained, topic.text(), Map.of(), stamp));
+            call.loop(), RetentionMeta.CLEAR_UP_TO, Payload.of(topic.text(), Map.of(), stamp));
       }
     }
     call.result(cleared);

@@ -73,6 +73,11 @@ public final class Topics {
     return snapshot.byUri.matchesAny(topic);
   }
 
+  /** Returns the realm's name for other nodes. */
+  Uri clusterName() {
+    return realm;
+  }
+
   /** Does something that shall have one order with all other changes of the realm. */
   void inWriteSection(Runnable work) {
     synchronized (writeSection) {

@@ -145,18 +145,13 @@ public record KeptEvent(
    * @param millis for how long it is retained, 0 for ever
    */
   public Published toNodes(Uri realm, long stamp, long millis) {
-    return toNodes(realm, Retained.UNKNOWN, stamp, millis);
-  }
-
-  /** Like {@link #toNodes(Uri, long, long)}, for one incarnation of the realm only. */
-  public Published toNodes(Uri realm, int incarnation, long stamp, long millis) {
     return new Published(
         realm,
         id,
         topic,
         receivers,
         Told.of(disclosed, trustlevel, passthru, attributes),
-        new Retained(stamp, millis, excludePublisher ? publisher : 0, false, incarnation),
+        new Retained(stamp, millis, excludePublisher ? publisher : 0, false),
         null,
         payload);
   }

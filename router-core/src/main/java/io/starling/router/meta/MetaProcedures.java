@@ -3,6 +3,7 @@ package io.starling.router.meta;
 import io.starling.router.loop.Loop;
 import io.starling.router.loop.Peer;
 import io.starling.router.meta.NodeQuestions.Reply;
+import io.starling.router.port.ClusterNames;
 import io.starling.router.port.Origin;
 import io.starling.router.port.Principal.Rights;
 import io.starling.router.port.RemoteNode;
@@ -47,6 +48,7 @@ public final class MetaProcedures {
   private record Entry(Signature signature, ScatterGather spread, MetaProcedure procedure) {}
 
   private final Uri realm;
+  private final Uri clusterName;
   private final Services services;
   private final Function<Peer, Origin> origins;
   private final NodeQuestions questions;
@@ -58,18 +60,20 @@ public final class MetaProcedures {
   /**
    * Makes a collection without procedures of the core.
    *
+   * @param clusterName the realm's name for other nodes
    * @param services the procedures of others
    * @param origins tells where an open session's connection comes from
    * @param questions asks other nodes
    * @param mayEndAll whether somebody may end sessions of administrators, too
    */
   public MetaProcedures(
-      Uri realm,
+      Uri clusterName,
       Services services,
       Function<Peer, Origin> origins,
       NodeQuestions questions,
       Predicate<Rights> mayEndAll) {
-    this.realm = realm;
+    this.realm = ClusterNames.realm(clusterName);
+    this.clusterName = clusterName;
     this.services = services;
     this.origins = origins;
     this.questions = questions;
@@ -131,13 +135,13 @@ public final class MetaProcedures {
     if (others.isEmpty()) {
       then.accept(List.of());
     } else {
-      questions.ask(others, realm, Uri.of(part), arguments, reader, then);
+      questions.ask(others, clusterName, Uri.of(part), arguments, reader, then);
     }
   }
 
   /** Tells all other nodes something that needs no answer. */
   public void tellOthers(Loop loop, String part, Payload arguments) {
-    questions.tell(loop.nodes().nodes(), realm, Uri.of(part), arguments);
+    questions.tell(loop.nodes().nodes(), clusterName, Uri.of(part), arguments);
   }
 
   /** Returns whether there is a procedure of this name. */
@@ -196,7 +200,7 @@ public final class MetaProcedures {
     NodePoll poll =
         new NodePoll(
             questions,
-            realm,
+            clusterName,
             request.procedure(),
             entry.procedure,
             mayEndAll.test(call.ender()) ? request.payload().onHeap() : call.sparing(),

@@ -5,6 +5,7 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.starling.router.port.Principal;
 import io.starling.router.port.Principal.Rights;
+import io.starling.router.session.LocalRealm;
 import io.starling.router.session.Session;
 import io.starling.wamp.message.Publish;
 import io.starling.wamp.message.SerializerFormat;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * What another node has to know of a session to tell of its end.
  *
  * @param testaments what is to be published then, as PUBLISH in CBOR
+ * @param clusterName identifies the realm's incarnation; null if the session's node is older
  * @param clientId of an MQTT session. It comes last, where older nodes ignore it
  */
 record GuardedSession(
@@ -32,6 +35,7 @@ record GuardedSession(
     Set<String> roles,
     boolean isVouched,
     List<byte[]> testaments,
+    @Nullable Uri clusterName,
     @Nullable String clientId) {
 
   static GuardedSession of(Session session, Serializer cbor) {
@@ -52,6 +56,7 @@ record GuardedSession(
         principal.rights().roles(),
         principal.rights().isVouched(),
         testaments,
+        session.realm().clusterName(),
         principal.rights().clientId());
   }
 
@@ -69,7 +74,8 @@ record GuardedSession(
         roles,
         (Boolean) values.get(6),
         ((List<?>) values.get(7)).stream().map(byte[].class::cast).toList(),
-        values.size() > 8 ? (String) values.get(8) : null);
+        values.size() > 8 ? Uri.of((String) values.get(8)) : null,
+        values.size() > 9 ? (String) values.get(9) : null);
   }
 
   /** Returns the same as values for another node. */
@@ -77,10 +83,16 @@ record GuardedSession(
     List<Object> values =
         new ArrayList<>(
             List.of(session, realm, authid, authrole, subject, roles, isVouched, testaments));
+    values.add(Objects.requireNonNull(clusterName));
     if (clientId != null) {
       values.add(clientId);
     }
     return values;
+  }
+
+  /** Returns false if the session belonged to another realm with the same URI. */
+  boolean wasIn(LocalRealm local) {
+    return clusterName == null || clusterName.equals(local.clusterName());
   }
 
   /** About how many bytes the testaments take. */

@@ -259,15 +259,13 @@ final class MemoryExchange {
   }
 
   private void tell(RemoteNode to, LocalRealm realm, Part part, long question) {
-    Uri name = realm.settings().uri();
-    int incarnation = realm.retained().incarnation();
     List<List<Object>> marks = new ArrayList<>();
     for (Change change : part.changes()) {
       KeptEvent event = change.event();
       if (event == null) {
         marks.add(List.of(change.topic(), change.stamp(), millis(change)));
       } else {
-        to.send(loop.index(), event.toNodes(name, incarnation, change.stamp(), millis(change)));
+        to.send(loop.index(), event.toNodes(realm.clusterName(), change.stamp(), millis(change)));
       }
     }
     to.send(loop.index(), new Replied(question, null, Payload.of(marks, part.next())));

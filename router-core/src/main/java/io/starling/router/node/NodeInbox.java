@@ -8,6 +8,7 @@ import io.starling.router.loop.Mail;
 import io.starling.router.loop.SessionIds;
 import io.starling.router.meta.MetaCall;
 import io.starling.router.meta.NodeQuestions;
+import io.starling.router.port.ClusterNames;
 import io.starling.router.port.NodeMessage;
 import io.starling.router.port.NodeMessage.Accepted;
 import io.starling.router.port.NodeMessage.Asked;
@@ -29,6 +30,8 @@ import io.starling.router.session.Sessions;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.Uri;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +49,7 @@ public final class NodeInbox {
   private final Loop loop;
   private final Sessions sessions;
   private final Function<Uri, @Nullable LocalRealm> realms;
+  private final Map<Uri, LocalRealm> byClusterName = new HashMap<>();
   private final RemoteCalls calls;
   private final NodeIngress intakes;
   final MemoryExchange exchange;
@@ -123,7 +127,7 @@ public final class NodeInbox {
   private void handle(RemoteNode from, NodeMessage message) {
     switch (message) {
       case Published published -> {
-        LocalRealm realm = realms.apply(published.realm());
+        LocalRealm realm = realm(from, published.realm());
         if (realm != null) {
           realm.broker().receive(published, intakes.of(from, published));
         }
@@ -140,6 +144,25 @@ public final class NodeInbox {
       case Replied replied -> calls.questions().replied(from, replied);
       case Relayed relayed -> sessions.relays().take(from, relayed);
     }
+  }
+
+  /** Returns the realm that another node means; null if this node has none or another one. */
+  private @Nullable LocalRealm realm(RemoteNode from, Uri name) {
+    LocalRealm known = byClusterName.get(name);
+    if (known != null) {
+      return known;
+    }
+    LocalRealm local = realms.apply(ClusterNames.realm(name));
+    if (local == null || !ClusterNames.matches(from, name, local.clusterName())) {
+      return null;
+    }
+    byClusterName.put(local.clusterName(), local);
+    return local;
+  }
+
+  /** Called when a realm was deleted. */
+  public void closed(LocalRealm realm) {
+    byClusterName.remove(realm.clusterName());
   }
 
   private void answer(RemoteNode from, Asked asked) {
@@ -161,9 +184,9 @@ public final class NodeInbox {
             from.send(loop.index(), new Replied(asked.question(), error, payload));
           }
         };
-    LocalRealm realm = realms.apply(asked.realm());
+    LocalRealm realm = realm(from, asked.realm());
     if (realm == null) {
-      answers.error(WampUris.NO_SUCH_REALM, "no such realm: " + asked.realm());
+      answers.error(WampUris.NO_SUCH_REALM, "no such realm: " + ClusterNames.realm(asked.realm()));
     } else {
       realm.answer(asked.procedure(), asked.payload(), answers);
     }

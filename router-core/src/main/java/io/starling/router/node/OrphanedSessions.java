@@ -111,7 +111,7 @@ final class OrphanedSessions {
 
   private void bury(GuardedSession guardedSession) {
     LocalRealm realm = realms.apply(guardedSession.realm());
-    if (realm != null) {
+    if (realm != null && guardedSession.wasIn(realm)) {
       RouterPeer ghost = new RouterPeer(guardedSession.session(), loop, guardedSession.principal());
       guardedSession
           .testaments(cbor)

@@ -35,6 +35,11 @@ public interface RemoteNode {
     return true;
   }
 
+  /** Returns whether the node uses {@link ClusterNames} for realms. */
+  default boolean knowsRealmIncarnations() {
+    return true;
+  }
+
   /** Returns whether the node exchanges replacements for damaged events. */
   default boolean replacesDamagedEvents() {
     return true;

@@ -14,6 +14,8 @@ import java.util.List;
  *   a call to such a route -> RemoteNode.send              -> RouterLoop.receive there
  * </pre>
  *
+ * <p>Realms are identified by their {@link ClusterNames}.
+ *
  * <p>Threads: called on any loop; never blocks.
  */
 public interface RemoteRoutes {

@@ -100,7 +100,7 @@ public final class LocalRealm {
     this.services = ports.services();
     this.meta =
         new MetaProcedures(
-            settings.uri(), services, this::origin, calls.questions(), permissions::mayEndAll);
+            realm.clusterName(), services, this::origin, calls.questions(), permissions::mayEndAll);
     new TestamentMeta(rules).addTo(meta);
     new TraceMeta(loop.observers()).addTo(meta);
     broker.addTo(meta, ports.descriptions());
@@ -249,6 +249,11 @@ public final class LocalRealm {
   /** Returns what tells the realm from all others, those of other clusters too. */
   long id() {
     return realm.id();
+  }
+
+  /** See {@link Realm#clusterName}. */
+  public Uri clusterName() {
+    return realm.clusterName();
   }
 
   /** Returns the settings that hold on this loop. */

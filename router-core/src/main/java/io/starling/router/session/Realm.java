@@ -11,6 +11,7 @@ import io.starling.router.memory.NamedPublications;
 import io.starling.router.memory.RetainedEvents;
 import io.starling.router.memory.RetainedInMemory;
 import io.starling.router.port.CallTimes;
+import io.starling.router.port.ClusterNames;
 import io.starling.router.port.Limits;
 import io.starling.router.port.MemoryBudget;
 import io.starling.router.port.MemoryHolder;
@@ -37,6 +38,7 @@ import org.jspecify.annotations.Nullable;
 public final class Realm {
 
   private volatile RealmSettings settings;
+  private final Uri clusterName;
   private final RoutingIds ids;
   private final Topics topics;
   private final Procedures procedures;
@@ -69,6 +71,8 @@ public final class Realm {
       int loops,
       long now) {
     this.settings = settings;
+    int incarnation = storage.retained().incarnation(settings.uri());
+    this.clusterName = ClusterNames.of(settings.uri(), incarnation);
     Object writeSection = new Object();
     this.ids = new RoutingIds(key, settings.uri());
     Stamps stamps = new Stamps(nodes);
@@ -82,12 +86,10 @@ public final class Realm {
             storage,
             named,
             budget.account(settings.uri(), MemoryHolder.HISTORIES));
-    this.topics = new Topics(writeSection, settings.uri(), ids, nodes, histories);
+    this.topics = new Topics(writeSection, clusterName, ids, nodes, histories);
     topics.setHistories(settings.histories());
-    this.procedures = new Procedures(writeSection, settings.uri(), ids, nodes);
-    RetainedInMemory events =
-        new RetainedInMemory(
-            limits.events(), stamps, storage.retained().incarnation(settings.uri()));
+    this.procedures = new Procedures(writeSection, clusterName, ids, nodes);
+    RetainedInMemory events = new RetainedInMemory(limits.events(), stamps, incarnation);
     events.tell(storage.retained().open(settings.uri(), events, now));
     events.chargeTo(budget.account(settings.uri(), MemoryHolder.RETAINED_EVENTS));
     this.retained = events;
@@ -108,6 +110,11 @@ public final class Realm {
   /** Returns what tells the realm from all others, those of other clusters too. */
   public long id() {
     return ids.realm();
+  }
+
+  /** Returns the name that other nodes know this incarnation of the realm by. */
+  public Uri clusterName() {
+    return clusterName;
   }
 
   /** Returns the settings. */

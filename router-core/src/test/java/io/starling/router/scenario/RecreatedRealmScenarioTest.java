@@ -13,11 +13,12 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Retained events of a realm that is deleted and created again while node 2 is offline. */
+/** A realm is deleted and created again, and node 2 learns of it late. */
 @ParameterizedClass(name = "{0}")
 @EnumSource(names = {"TWO_NODES", "THREE_NODES_ENCODED"})
 class RecreatedRealmScenarioTest extends ScriptedTest {
@@ -56,6 +57,14 @@ class RecreatedRealmScenarioTest extends ScriptedTest {
     }
   }
 
+  @BeforeEach
+  void countDeletions() {
+    for (int node = 0; node < scenario().cluster().nodes(); node++) {
+      storages.add(new Storage());
+      scenario().cluster().router(node).router().keepHistories(storages.getLast());
+    }
+  }
+
   private void recreateOn(int node) {
     storages.get(node - 1).deletions++;
     scenario()
@@ -68,10 +77,6 @@ class RecreatedRealmScenarioTest extends ScriptedTest {
   @Test
   void nodesExchangeRetainedEventsOnlyWithinOneIncarnation() {
     int nodes = scenario().cluster().nodes();
-    for (int node = 0; node < nodes; node++) {
-      storages.add(new Storage());
-      scenario().cluster().router(node).router().keepHistories(storages.getLast());
-    }
     play(
         """
         A joins
@@ -109,11 +114,6 @@ class RecreatedRealmScenarioTest extends ScriptedTest {
 
   @Test
   void aNodeThatStillHasTheDeletedRealmCannotChangeTheRetainedEventsOfTheNewOne() {
-    int nodes = scenario().cluster().nodes();
-    for (int node = 0; node < nodes; node++) {
-      storages.add(new Storage());
-      scenario().cluster().router(node).router().keepHistories(storages.getLast());
-    }
     play(
         """
         A joins
@@ -133,6 +133,77 @@ class RecreatedRealmScenarioTest extends ScriptedTest {
         B <- [50, 2, {}, [1]]
         D -> [48, 3, {}, 'starling.retained.list', ['com.', {'match': 'prefix'}]]
         D <- [50, 3, {}, [['com.new']]]
+        """);
+  }
+
+  /** A is the deleted tenant's session on node 1, B is on node 2, and D is the new tenant's. */
+  private void recreateOnlyOnNodeOne() {
+    play(
+        """
+        A joins
+        B joins
+        """);
+    recreateOn(1);
+    play(
+        """
+        A <- [6, *, 'wamp.close.close_realm']
+        D connects to node 1
+        D joins
+        """);
+  }
+
+  @Test
+  void eventsAndCallsStayWithinOneIncarnation() {
+    recreateOnlyOnNodeOne();
+    play(
+        """
+        D -> [32, 1, {}, 'com.news']
+        D <- [33, 1, *]
+        B -> [32, 1, {}, 'com.news']
+        B <- [33, 1, *]
+        B -> [16, 2, {'acknowledge': true}, 'com.news', ['old']]
+        B <- [17, 2, *]
+        D -> [16, 2, {'acknowledge': true}, 'com.news', ['new']]
+        D <- [17, 2, *]
+        B -> [64, 3, {}, 'com.old']
+        B <- [65, 3, *]
+        D -> [48, 3, {}, 'com.old']
+        D <- [8, 48, 3, {}, 'wamp.error.no_such_procedure', *, *]
+        D -> [64, 4, {}, 'com.new']
+        D <- [65, 4, *]
+        B -> [48, 4, {}, 'com.new']
+        B <- [8, 48, 4, {}, 'wamp.error.no_such_procedure', *, *]
+        B -> [48, 5, {}, 'wamp.session.count']
+        B <- [50, 5, {}, [1]]
+        """);
+
+    recreateOn(2);
+    play(
+        """
+        B <- [6, *, 'wamp.close.close_realm']
+        E connects to node 2
+        E joins
+        E -> [16, 1, {}, 'com.news', ['both']]
+        D <- [36, *, *, {}, ['both']]
+        E -> [48, 2, {}, 'wamp.session.count']
+        E <- [50, 2, {}, [2]]
+        E -> [48, 3, {}, 'com.new']
+        D <- [68, *, *, {}]
+        """);
+  }
+
+  @Test
+  void testamentsOfTheDeletedRealmAreNotPublishedInTheNewOne() {
+    recreateOnlyOnNodeOne();
+    play(
+        """
+        D -> [32, 1, {}, 'com.will']
+        D <- [33, 1, *]
+        B -> [48, 1, {}, 'wamp.session.add_testament', ['com.will', ['secret'], {}]]
+        B <- [50, 1, {}]
+        node 2 dies
+        node 2 is dead
+        D <- nothing
         """);
   }
 }
