@@ -447,6 +447,11 @@ public final class Router {
     return true;
   }
 
+  /** Returns how far the fastest clock of a linked node is ahead of this node's; at least 0. */
+  public long clockLeadMillis() {
+    return routes.nodes().stream().mapToLong(RemoteNode::clockOffsetMillis).reduce(0, Math::max);
+  }
+
   /** Takes what the cluster tells of other nodes. */
   public NodeListener nodes() {
     return otherNodes;

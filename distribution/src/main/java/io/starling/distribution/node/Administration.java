@@ -348,6 +348,7 @@ final class Administration implements AutoCloseable {
   /** Publishes changes by a router, and asks it about sessions. */
   void follow(Router router) {
     asked.complete(router);
+    durable.followClocks(router::clockLeadMillis);
     witnesses.add(new ActEvents(router, masterRealm));
   }
 

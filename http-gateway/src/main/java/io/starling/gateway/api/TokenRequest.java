@@ -79,7 +79,11 @@ final class TokenRequest {
     } catch (OAuthException refusal) {
       return refused(refusal);
     } catch (QuotaExceeded full) {
-      return refused(new OAuthException("temporarily_unavailable", "the realm cannot store more tokens"));
+      return new ApiError(
+              503,
+              "temporarily_unavailable",
+              "the realm cannot store more tokens: limits.store-per-realm")
+          .answer();
     } catch (RuntimeException failure) {
       return ApiError.of(
               failure,

@@ -131,7 +131,9 @@ final class LoginPolicy {
             claim.method().wireName(),
             "dynamic",
             admitted.extra(),
-            rights.ofVouched(claim.realm().uri(), admitted.authid(), roles)));
+            rights.ofVouched(claim.realm().uri(), admitted.authid(), roles),
+            null,
+            directory.createdMillis(claim.realm().uri(), admitted.authid())));
   }
 
   private void accepted(Claim claim) {
@@ -228,7 +230,8 @@ final class LoginPolicy {
             PROVIDER,
             proof.authextra(),
             rights.ofVouched(realm.uri(), claim.authid(), found),
-            proof.credential()),
+            proof.credential(),
+            directory.createdMillis(realm.uri(), claim.authid())),
         proof.validFor());
   }
 

@@ -69,7 +69,10 @@ public final class SecurityDirectory implements RealmDirectory {
     return realm != null || draft == null ? realm : draft.take(uri, realms, this::realm);
   }
 
-  /** Returns when a user was created, in milliseconds since 1970; 0 if that is not recorded. */
+  /**
+   * Returns since when a name has belonged to its present holder, in milliseconds since 1970: the
+   * later of the user's creation and an earlier user's deletion. Returns 0 if neither is recorded.
+   */
   public long createdMillis(Uri realm, String username) {
     return creationTimes.applyAsLong(realm, username);
   }

@@ -30,6 +30,7 @@ import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -67,6 +68,7 @@ public final class DurableDirectory implements Changes {
       new CopyOnWriteArrayList<>();
 
   private volatile @Nullable StoreQuota quota;
+  private volatile LongSupplier clockLeadMillis = () -> 0;
 
   /** The present change; null outside of changes. Guarded by the lock. */
   private @Nullable Present present;
@@ -97,6 +99,11 @@ public final class DurableDirectory implements Changes {
     DurableDirectory made = new DurableDirectory(store, directory);
     made.follower.start();
     return made;
+  }
+
+  /** Sets the source of how far the fastest clock in the cluster is ahead of this node's. */
+  public void followClocks(LongSupplier leadMillis) {
+    clockLeadMillis = leadMillis;
   }
 
   /** Refuses later changes that exceed the limits with {@link QuotaExceeded}. Call it once. */
@@ -272,6 +279,11 @@ public final class DurableDirectory implements Changes {
   }
 
   private void follows(Change change, SecretStore.Writing writing) {
+    if (change instanceof Change.UserChanged user
+        && user.after() == null
+        && keeps(user.realm(), user.username())) {
+      writing.put(DeletedUsers.record(user.realm(), user.username(), clockLeadMillis.getAsLong()));
+    }
     consequences.forEach(each -> each.accept(change, writing));
   }
 

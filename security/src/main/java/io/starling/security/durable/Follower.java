@@ -92,8 +92,10 @@ final class Follower implements Listener {
   }
 
   private long createdMillis(Uri realm, String username) {
-    Entry user = store.view().get(EntryForms.userKey(realm, username));
-    return user == null ? 0 : Incarnation.createdMillis(user.value(Cell.WHOLE));
+    View view = store.view();
+    Entry user = view.get(EntryForms.userKey(realm, username));
+    long created = user == null ? 0 : Incarnation.createdMillis(user.value(Cell.WHOLE));
+    return Math.max(created, DeletedUsers.deletedMillis(view, realm, username));
   }
 
   /** Takes all that there is, and each change from then on. */

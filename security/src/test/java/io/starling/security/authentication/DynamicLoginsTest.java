@@ -132,6 +132,15 @@ class DynamicLoginsTest {
   }
 
   @Test
+  void aDynamicIdentityIsDatedAfterADeletedUserOfItsName() {
+    logins.directory.follow().readCreationTimesFrom((_, name) -> name.equals("ann") ? 1234 : 0);
+
+    Principal principal = accepted(login(Client.of("ann", "ticket"), returns("staff")));
+
+    assertThat(principal.createdMillis()).isEqualTo(1234);
+  }
+
+  @Test
   void theProcedureIsToldWhoWantsToLogIn() {
     Principal principal =
         accepted(

@@ -237,4 +237,22 @@ class DurableSecretsTest {
   private static String key(int digit) {
     return Integer.toString(digit).repeat(64);
   }
+
+  @Test
+  void aDeletedUsersNameIsDatedByTheFastestClockWhoeverHoldsItNext() throws IOException {
+    addRealms();
+    Uri shop = SHOPS.getFirst();
+    long lead = Duration.ofHours(1).toMillis();
+    long onTheFastestNode = System.currentTimeMillis() + lead;
+    durable.followClocks(() -> lead);
+    durable.run(draft -> draft.putUser(shop, user("leaver")));
+
+    durable.run(draft -> draft.removeUser(shop, "leaver"));
+    restart();
+
+    assertThat(directory.createdMillis(shop, "leaver")).isGreaterThan(onTheFastestNode);
+    durable.run(draft -> draft.putUser(shop, user("leaver")));
+    assertThat(directory.createdMillis(shop, "leaver")).isGreaterThan(onTheFastestNode);
+    assertThat(directory.createdMillis(shop, "unknown")).isZero();
+  }
 }

@@ -1,6 +1,5 @@
 package io.starling.security.durable;
 
-import io.starling.security.document.RealmDocuments.Document;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,6 +7,7 @@ import io.starling.router.port.RealmSettings;
 import io.starling.security.directory.Changer;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.document.RealmDocuments;
+import io.starling.security.document.RealmDocuments.Document;
 import io.starling.security.model.User;
 import io.starling.security.token.SecretStore;
 import io.starling.store.Key;

@@ -1,0 +1,45 @@
+package io.starling.security.durable;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.starling.security.token.SecretStore;
+import io.starling.store.Entry;
+import io.starling.store.Key;
+import io.starling.store.View;
+import io.starling.wamp.uri.Uri;
+import java.time.Duration;
+import java.time.Instant;
+
+/**
+ * Records when users were deleted. Stored events that were addressed to a name before then are
+ * hidden from the name's next holder, even if that is a dynamic identity with no creation time.
+ */
+final class DeletedUsers {
+
+  private static final String KIND = "deleted_user";
+
+  /** Records expire, or a realm whose users come and go would fill its quota with them. */
+  private static final Duration KEPT = Duration.ofDays(30);
+
+  private DeletedUsers() {}
+
+  /**
+   * Returns the record of a deletion that happens now.
+   *
+   * @param clockLeadMillis how far the fastest clock in the cluster is ahead of this node's. Events
+   *     carry the time of their publisher's node
+   */
+  static SecretStore.Entry record(Uri realm, String username, long clockLeadMillis) {
+    Instant afterAllEvents = Instant.now().plusMillis(clockLeadMillis + 1);
+    String value = Long.toString(afterAllEvents.toEpochMilli());
+    return new SecretStore.Entry(realm, KIND, username, value, afterAllEvents.plus(KEPT));
+  }
+
+  /**
+   * Returns when a user of this name was last deleted, in milliseconds since 1970; 0 if unknown.
+   */
+  static long deletedMillis(View view, Uri realm, String username) {
+    Entry entry = view.get(new Key(realm.text(), KIND, username));
+    return entry == null ? 0 : Long.parseLong(new String(entry.value(), UTF_8));
+  }
+}
