@@ -427,13 +427,13 @@ class AdminCommandsTest extends NodeCommands {
     String[] keys = {"--role", "all", "--permission", "wamp.call", "--uri", "com.keys.*"};
     List<String> denial = new ArrayList<>(List.of("grant", "create", "com.shop", "--deny"));
     denial.addAll(List.of(keys));
-    failed("write match: prefix, uri: com.keys. (wamp", denial.toArray(String[]::new));
+    failed("write 'com.keys.' with match: prefix (wamp", denial.toArray(String[]::new));
     denial.remove("--deny");
     CommandRun granted = run(denial.toArray(String[]::new));
 
     assertThat(granted.code()).isEqualTo(ExitCode.DONE);
     assertThat(granted.err())
-        .startsWith("starling: warning: uri: 'com.keys.*': a * inside a URI is matched literally");
+        .startsWith("starling: warning: uri: 'com.keys.*' matches only a literal '*'");
     assertThat(run("doctor").out()).contains("a grant for all opens nothing: 'com.keys.*'");
     denial.set(1, "revoke");
     done(denial.toArray(String[]::new));

@@ -97,7 +97,7 @@ class ConfigurationErrorsTest {
           {realms: [{uri: a, users: [{username: u, enable: false}]}]} | c:1:50: realms[0].users[0].enable: unknown key; did you mean 'enabled'?
           {realms: [{uri: a, sources: [{usernames: all, authmethod: trust, network: 10.0.0.0/8}]}]} | c:1:75: realms[0].sources[0].network: unknown key; did you mean 'cidr'?
           {realms: [{uri: a, grants: [{permissions: wamp.call, roles: all, uri: b, deny: true}]}]} | c:1:80: realms[0].grants[0].deny: unknown key; did you mean 'effect: deny'?
-          {realms: [{uri: a, grants: [{permissions: wamp.call, roles: all, uri: b.*, effect: deny}]}]} | c:1:71: realms[0].grants[0].uri: 'b.*': a * inside a URI is matched literally; write match: prefix, uri: b.
+          {realms: [{uri: a, grants: [{permissions: wamp.call, roles: all, uri: b.*, effect: deny}]}]} | c:1:71: realms[0].grants[0].uri: 'b.*' matches only a literal '*'; write 'b.' with match: prefix
           {realms: [{uri: a, grants: [{permissions: call, roles: all, uri: b, effect: deny}]}]} | c:1:43: realms[0].grants[0].permissions: 'call' is not a permission; did you mean 'wamp.call'?
           {realms: [{uri: a, users: [{username: u, password: "${PW}"}]}]} | c:1:52: realms[0].users[0].password: '${PW}' is not expanded as a variable here; it is used as the secret itself
           {cluster: {name: c, secret: "${CLUSTER_SECRET}"}} | c:1:29: cluster.secret: '${CLUSTER_SECRET}' is not expanded as a variable here; it is used as the secret itself

@@ -21,8 +21,8 @@ public final class UriPatterns {
    */
   public static @Nullable String mistake(MatchPolicy match, Uri uri) {
     String text = uri.text();
-    if (text.contains("*")) {
-      return "'" + text + "' matches only a literal '*'; " + withoutStars(text);
+    if (hasStar(text)) {
+      return starMistake(text);
     }
     if (uri.isValid(match.rule(false))) {
       return null;
@@ -36,14 +36,29 @@ public final class UriPatterns {
     return "'" + text + "' is not a valid URI for match: " + match.wireName();
   }
 
+  /** Returns whether a URI contains a star, which its author probably meant as a pattern. */
+  public static boolean hasStar(String uri) {
+    return uri.contains("*");
+  }
+
+  /** Returns what {@link #mistake} returns for a URI with a star. */
+  public static String starMistake(String uri) {
+    return "'" + uri + "' matches only a literal '*'; " + withoutStars(uri);
+  }
+
   private static String withoutStars(String text) {
-    String prefix = text.replaceFirst("\\*+$", "");
-    if (!prefix.contains("*")) {
+    String prefix = text.replaceFirst("\\*+$", "").replaceFirst("(\\.\\*+)+\\.$", ".");
+    if (!hasStar(prefix)) {
       return "write '" + prefix + "' with match: prefix";
     }
+    String[] components = text.split("\\.", -1);
+    if (Arrays.stream(components).anyMatch(part -> hasStar(part) && !part.equals("*"))) {
+      // Emptying that component would match more than its author meant.
+      return "use match: prefix, or match: wildcard with an empty component for any value";
+    }
     String wildcard =
-        Arrays.stream(text.split("\\.", -1))
-            .map(component -> component.contains("*") ? "" : component)
+        Arrays.stream(components)
+            .map(component -> hasStar(component) ? "" : component)
             .collect(Collectors.joining("."));
     return "write '" + wildcard + "' with match: wildcard";
   }

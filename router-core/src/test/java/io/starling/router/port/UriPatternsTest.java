@@ -21,6 +21,8 @@ class UriPatternsTest {
           EXACT    | *              | write '' with match: prefix
           WILDCARD | com.*.orders   | write 'com..orders' with match: wildcard
           EXACT    | com.*.orders.* | write 'com..orders.' with match: wildcard
+          PREFIX   | com.shop.*.    | write 'com.shop.' with match: prefix
+          EXACT    | com.a*b.orders | with an empty component for any value
           EXACT    | com.shop.      | add match: prefix, or remove the dot
           EXACT    | com..orders    | needs match: wildcard
           PREFIX   | com..orders    | needs match: wildcard

@@ -4,7 +4,7 @@ import io.starling.security.model.Grant;
 import io.starling.security.model.Group;
 import io.starling.security.model.RealmDefinition;
 import io.starling.security.model.Role;
-import io.starling.security.model.StarredUri;
+import io.starling.router.port.UriPatterns;
 import io.starling.security.model.User;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
@@ -146,14 +146,14 @@ public final class Findings {
   /** Earlier versions took it. */
   private void lookAt(Grant grant) {
     String uri = grant.resource().uri().text();
-    if (StarredUri.is(uri)) {
+    if (UriPatterns.hasStar(uri)) {
       boolean isDenial = grant.effect() == Grant.Effect.DENY;
       add(
           (isDenial ? "a denial" : "a grant")
               + " for "
               + grant.role()
               + (isDenial ? " closes nothing: " : " opens nothing: ")
-              + StarredUri.advice(uri),
+              + UriPatterns.starMistake(uri),
           uri);
     }
   }

@@ -1,11 +1,11 @@
 package io.starling.security.document;
 
+import io.starling.router.port.UriPatterns;
 import io.starling.security.model.Grant;
 import io.starling.security.model.Permission;
 import io.starling.security.model.Placeholders;
 import io.starling.security.model.Resource;
 import io.starling.security.model.Role;
-import io.starling.security.model.StarredUri;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import io.starling.wamp.uri.UriRule;
@@ -115,7 +115,7 @@ final class GrantDocument {
         to.add(new Resource(Uri.of(""), MatchPolicy.PREFIX));
         return;
       }
-      if (StarredUri.is(text) && !isPresent.test(text)) {
+      if (UriPatterns.hasStar(text) && !isPresent.test(text)) {
         warnOfStar(resource, text);
       }
       Uri uri = Uri.of(text);
@@ -146,7 +146,7 @@ final class GrantDocument {
 
     /** WAMP compares a prefix character by character, so it can end inside a component. */
     private void warnOfOpenPrefix(Section resource, String prefix) {
-      if (!prefix.endsWith(".") && !StarredUri.is(prefix) && !isPresent.test(prefix)) {
+      if (!prefix.endsWith(".") && !UriPatterns.hasStar(prefix) && !isPresent.test(prefix)) {
         resource.remark(
             "uri",
             "the prefix '"
@@ -162,9 +162,9 @@ final class GrantDocument {
     /** A grant with a star gives nothing, but a denial takes nothing away. */
     private void warnOfStar(Section resource, String uri) {
       if (effect == Grant.Effect.DENY) {
-        resource.mistake("uri", StarredUri.advice(uri));
+        resource.mistake("uri", UriPatterns.starMistake(uri));
       } else {
-        resource.remark("uri", StarredUri.advice(uri));
+        resource.remark("uri", UriPatterns.starMistake(uri));
       }
     }
   }

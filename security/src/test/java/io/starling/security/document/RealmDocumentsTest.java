@@ -391,17 +391,17 @@ class RealmDocumentsTest {
   void aStarInsideAUriClosesNothingSoADenialWithOneIsRefused() {
     assertThatThrownBy(() -> readOne(shop("grants", grantOn("com.secret.*", "deny"))))
         .hasMessage(
-            "[0].grants[0].uri: 'com.secret.*': a * inside a URI is matched literally;"
-                + " write match: prefix, uri: com.secret.");
+            "[0].grants[0].uri: 'com.secret.*' matches only a literal '*';"
+                + " write 'com.secret.' with match: prefix");
     assertThatThrownBy(() -> readOne(shop("grants", grantOn("com.*.name", "deny"))))
-        .hasMessageEndingWith("write match: wildcard, uri: com..name");
+        .hasMessageEndingWith("write 'com..name' with match: wildcard");
 
     RealmDocuments granted = read(List.of(shop("grants", grantOn("com.shop*", "allow"))));
     assertThat(granted.remarks())
         .extracting(DocumentProblem::message)
         .singleElement()
         .asString()
-        .endsWith("write match: prefix, uri: com.shop");
+        .endsWith("write 'com.shop' with match: prefix");
     assertThat(read(List.of(shop("grants", grantOn("*", "deny")))).remarks()).isEmpty();
   }
 
