@@ -3,6 +3,7 @@ package io.starling.distribution;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /** Compares the guards of {@code docs/internals/guards.md} with the tests that they name. */
 class GuardsPageTest {
   private static final Pattern ROW = Pattern.compile("\\| (\\d+)\\. .+ \\| .+ \\|(.*)\\|");
-  private static final Pattern TEST = Pattern.compile("`(\\w+(?:Test|IT))\\.(\\w+)`");
+  private static final Pattern TEST = Pattern.compile("`(\\w+(?:Test|IT)|test_\\w+)\\.(\\w+)`");
 
   @Test
   void everyGuardNamesTestsThatExist() throws IOException {
@@ -36,16 +37,22 @@ class GuardsPageTest {
         assertThat(test.matches()).as(name).isTrue();
         assertThat(sources.getOrDefault(test.group(1), ""))
             .as(name)
-            .contains("\n  void " + test.group(2) + "(");
+            .containsAnyOf("\n  void " + test.group(2) + "(", "\ndef " + test.group(2) + "(");
       }
     }
   }
 
-  private static Map<String, String> testSources() {
+  private static Map<String, String> testSources() throws IOException {
     Map<String, String> sources = new HashMap<>();
     for (Path file : Sources.tests()) {
       String name = file.getFileName().toString().replace(".java", "");
       sources.merge(name, Sources.read(file), String::concat);
+    }
+    try (DirectoryStream<Path> packaging =
+        Files.newDirectoryStream(Path.of("../dev/e2e/containers"), "test_*.py")) {
+      for (Path file : packaging) {
+        sources.put(file.getFileName().toString().replace(".py", ""), Sources.read(file));
+      }
     }
     return sources;
   }

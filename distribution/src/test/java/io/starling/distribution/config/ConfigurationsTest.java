@@ -176,7 +176,7 @@ class ConfigurationsTest {
             "c:4:3: realms[0].x-owner: unknown key, treated as a comment",
             "c:5:36: realms[0].users[0].comment: unknown key, treated as a comment",
             "c:7:47: realms[0].grants[0].uri: 'com.shop.*' matches only"
- + " a literal '*'; write 'com.shop.' with match: prefix",
+                + " a literal '*'; write 'com.shop.' with match: prefix",
             "c:8:47: realms[0].grants[1].uri: 'com.keys.' means URIs with as many components;"
                 + " write match: prefix for all that begin so, or match: wildcard");
   }

@@ -1,10 +1,10 @@
 package io.starling.security.directory;
 
+import io.starling.router.port.UriPatterns;
 import io.starling.security.model.Grant;
 import io.starling.security.model.Group;
 import io.starling.security.model.RealmDefinition;
 import io.starling.security.model.Role;
-import io.starling.router.port.UriPatterns;
 import io.starling.security.model.User;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
