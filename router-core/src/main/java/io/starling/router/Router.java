@@ -11,6 +11,7 @@ import io.starling.router.loop.WallClock;
 import io.starling.router.node.OtherNodes;
 import io.starling.router.port.Authorizer;
 import io.starling.router.port.CallOutcome;
+import io.starling.router.port.CallRequest;
 import io.starling.router.port.CallTimes;
 import io.starling.router.port.ClusterNames;
 import io.starling.router.port.IngressEvent;
@@ -408,9 +409,12 @@ public final class Router {
    */
   public void call(
       Uri realm, Uri procedure, Payload payload, Duration timeout, Consumer<CallOutcome> then) {
-    loops
-        .get(Math.floorMod(nextCaller.getAndIncrement(), loops.size()))
-        .postCall(realm, procedure, payload, timeout, then);
+    call(realm, CallRequest.of(procedure, payload, timeout), then);
+  }
+
+  /** Like {@link #call(Uri, Uri, Payload, Duration, Consumer)}, with options. */
+  public void call(Uri realm, CallRequest request, Consumer<CallOutcome> then) {
+    loops.get(Math.floorMod(nextCaller.getAndIncrement(), loops.size())).postCall(realm, request, then);
   }
 
   /**

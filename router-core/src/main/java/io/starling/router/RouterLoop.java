@@ -10,6 +10,7 @@ import io.starling.router.loop.RoutingShare;
 import io.starling.router.loop.TimerWheel;
 import io.starling.router.node.NodeInbox;
 import io.starling.router.port.CallOutcome;
+import io.starling.router.port.CallRequest;
 import io.starling.router.port.Counter;
 import io.starling.router.port.Counters;
 import io.starling.router.port.DisconnectMode;
@@ -447,25 +448,18 @@ public final class RouterLoop {
 
   /** Calls a procedure as the router itself; from any thread. */
   void postCall(
-      Uri realm, Uri procedure, Payload payload, Duration timeout, Consumer<CallOutcome> then) {
-    Loop.postFromOutside(loop, new CallFromInside(realm, procedure, payload, timeout, then), 0);
+      Uri realm, CallRequest request, Consumer<CallOutcome> then) { Loop.postFromOutside(loop, new CallFromInside(realm, request, then), 0);
   }
 
   private final class CallFromInside implements Mail {
 
     private final Uri realm;
-    private final Uri procedure;
-    private final Payload payload;
-    private final Duration timeout;
+    private final CallRequest request;
     private @Nullable Consumer<CallOutcome> then;
     private boolean delivered;
 
     CallFromInside(
-        Uri realm, Uri procedure, Payload payload, Duration timeout, Consumer<CallOutcome> then) {
-      this.realm = realm;
-      this.procedure = procedure;
-      this.payload = payload;
-      this.timeout = timeout;
+        Uri realm, CallRequest request, Consumer<CallOutcome> then) { this.realm = realm; this.request = request;
       this.then = then;
     }
 
@@ -476,7 +470,7 @@ public final class RouterLoop {
       if (local == null) {
         answer(WampUris.NO_SUCH_REALM, "no such realm: " + realm);
       } else {
-        local.call(procedure, payload, timeout, this::answer);
+        local.call(request, this::answer);
       }
     }
 

@@ -405,6 +405,14 @@ final class Calls {
     release(call, mode == CancelMode.SKIP ? null : mode);
   }
 
+  void interrupt(Participant caller, long request) {
+    PendingCall call = caller.call(request);
+    if (call != null && !call.killed && canInterrupt(call)) {
+      call.killed = true;
+      release(call, CancelMode.KILL);
+    }
+  }
+
   private static boolean canInterrupt(PendingCall call) {
     return call.callee != null && call.callee.has(Feature.CALL_CANCELING);
   }

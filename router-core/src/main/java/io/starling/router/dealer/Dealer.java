@@ -140,6 +140,11 @@ public final class Dealer {
     calls.cancel(caller, request);
   }
 
+  /** Interrupts a call's callee if it supports that. The call stays open until it answers. */
+  public void interrupt(Participant caller, long request) {
+    calls.interrupt(caller, request);
+  }
+
   /** Handles YIELD. */
   public void yielded(Participant callee, Yield message) {
     invocations.yielded(callee, message);

@@ -1,5 +1,6 @@
 package io.starling.router.session;
 
+import io.starling.router.port.CallRequest;
 import io.starling.router.loop.Loop;
 import io.starling.router.loop.Mail;
 import io.starling.router.loop.Peer;
@@ -209,14 +210,14 @@ final class DynamicRights implements DynamicPermissions {
       then.accept(CallOutcome.Failure.of(WampUris.NO_SUCH_REALM, "no such realm"));
       return;
     }
-    where.call(
+    where.call(CallRequest.of(
         authorizer.procedure(),
         Payload.of(
             session.details(),
             question.uri().text(),
             question.action().name().toLowerCase(Locale.ROOT),
             Map.of("match", question.match().wireName())),
-        authorizer.timeout(),
+        authorizer.timeout()),
         then);
   }
 

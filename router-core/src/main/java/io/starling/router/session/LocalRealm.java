@@ -11,6 +11,7 @@ import io.starling.router.meta.MetaCall;
 import io.starling.router.meta.MetaProcedures;
 import io.starling.router.port.CallOutcome;
 import io.starling.router.port.CallOutcome.Failure;
+import io.starling.router.port.CallRequest;
 import io.starling.router.port.DynamicAuthorizer;
 import io.starling.router.port.IngressEvent;
 import io.starling.router.port.Origin;
@@ -219,7 +220,7 @@ public final class LocalRealm {
    *
    * @param then takes the one outcome, on this loop
    */
-  public void call(Uri procedure, Payload payload, Duration timeout, Consumer<CallOutcome> then) {
+  public void call(CallRequest request, Consumer<CallOutcome> then) {
     if (insideCalls == INSIDE_CALLS_MAX) {
       then.accept(
           new Failure(
@@ -230,7 +231,7 @@ public final class LocalRealm {
       return;
     }
     insideCalls++;
-    new RouterCall(this, loop, then).begin(procedure, payload, timeout);
+    new RouterCall(this, loop, request, then).begin(request);
   }
 
   void insideCallEnded() {

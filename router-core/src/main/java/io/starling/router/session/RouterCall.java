@@ -1,5 +1,6 @@
 package io.starling.router.session;
 
+import io.starling.router.port.CallRequest;
 import io.starling.router.dealer.Participant;
 import io.starling.router.loop.Loop;
 import io.starling.router.loop.Timer;
@@ -45,27 +46,48 @@ final class RouterCall extends Timer implements Link {
   private final LocalRealm realm;
   private final Loop loop;
   private final Participant caller;
+  private final Duration timeout;
+  private final Duration grace;
+  private final Runnable onGrace;
   private @Nullable Consumer<CallOutcome> then;
+  private boolean hasTimedOut;
 
-  RouterCall(LocalRealm realm, Loop loop, Consumer<CallOutcome> then) {
+  RouterCall(LocalRealm realm, Loop loop, CallRequest request, Consumer<CallOutcome> then) {
     this.realm = realm;
     this.loop = loop;
     this.then = then;
     this.caller = new Participant(new RouterPeer(loop, this));
+    this.timeout = request.timeout();
+    this.grace = request.grace();
+    this.onGrace = request.onGrace();
   }
 
-  void begin(Uri procedure, Payload payload, Duration timeout) {
-    loop.timers().schedule(this, loop.now() + timeout.toNanos());
+  void begin(CallRequest request) {
+    expireAfter(timeout);
     realm
         .dealer()
-        .callFromInside(caller, new Call(REQUEST, CallOptions.DEFAULT, procedure, payload));
+        .callFromInside(
+            caller, new Call(REQUEST, request.options(), request.procedure(), request.payload()));
+  }
+
+  private void expireAfter(Duration time) {
+    loop.timers().schedule(this, loop.now() + time.toNanos());
   }
 
   @Override
   public void expired(long nowNanos) {
-    loop.count(Counter.CALL_TIMEOUTS);
+    if (!hasTimedOut) {
+      hasTimedOut = true;
+      loop.count(Counter.CALL_TIMEOUTS);
+      if (grace.isPositive()) {
+        expireAfter(grace);
+        realm.dealer().interrupt(caller, REQUEST);
+        onGrace.run();
+        return;
+      }
+    }
     realm.dealer().leave(caller);
-    answer(Failure.of(WampUris.TIMEOUT, "no answer within the call's time limit"));
+    answer(CallRequest.TIMED_OUT);
   }
 
   private void answer(CallOutcome outcome) {
@@ -89,6 +111,11 @@ final class RouterCall extends Timer implements Link {
   @Override
   public SendResult send(Message message, @Nullable SharedFrames frames) {
     switch (message) {
+      case Result result when result.details().progress() -> {
+        if (!hasTimedOut && then != null) {
+          expireAfter(timeout);
+        }
+      }
       case Result result -> answer(read(null, false, result.payload()));
       case Error error ->
           answer(read(error.error(), error.details().isUndelivered(), error.payload()));
