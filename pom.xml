@@ -80,6 +80,7 @@
     <opentelemetry-proto.version>1.10.0-alpha</opentelemetry-proto.version>
     <picocli.version>4.7.7</picocli.version>
     <protobuf.version>4.34.0</protobuf.version>
+    <roaringbitmap.version>1.3.0</roaringbitmap.version>
     <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <testcontainers.version>2.0.5</testcontainers.version>
@@ -330,6 +331,11 @@
             <artifactId>error_prone_annotations</artifactId>
           </exclusion>
         </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.roaringbitmap</groupId>
+        <artifactId>RoaringBitmap</artifactId>
+        <version>${roaringbitmap.version}</version>
       </dependency>
       <dependency>
         <groupId>com.nimbusds</groupId>

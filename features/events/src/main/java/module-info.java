@@ -18,6 +18,7 @@ module io.starling.events {
   requires io.starling.security;
   requires io.starling.store;
   requires org.slf4j;
+  requires roaringbitmap;
 
   exports io.starling.events;
   exports io.starling.events.consumer;

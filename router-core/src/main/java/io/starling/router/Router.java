@@ -414,7 +414,9 @@ public final class Router {
 
   /** Like {@link #call(Uri, Uri, Payload, Duration, Consumer)}, with options. */
   public void call(Uri realm, CallRequest request, Consumer<CallOutcome> then) {
-    loops.get(Math.floorMod(nextCaller.getAndIncrement(), loops.size())).postCall(realm, request, then);
+    loops
+        .get(Math.floorMod(nextCaller.getAndIncrement(), loops.size()))
+        .postCall(realm, request, then);
   }
 
   /**

@@ -35,7 +35,6 @@ import io.starling.wamp.message.ProtocolViolation;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -447,8 +446,8 @@ public final class RouterLoop {
   }
 
   /** Calls a procedure as the router itself; from any thread. */
-  void postCall(
-      Uri realm, CallRequest request, Consumer<CallOutcome> then) { Loop.postFromOutside(loop, new CallFromInside(realm, request, then), 0);
+  void postCall(Uri realm, CallRequest request, Consumer<CallOutcome> then) {
+    Loop.postFromOutside(loop, new CallFromInside(realm, request, then), 0);
   }
 
   private final class CallFromInside implements Mail {
@@ -458,8 +457,9 @@ public final class RouterLoop {
     private @Nullable Consumer<CallOutcome> then;
     private boolean delivered;
 
-    CallFromInside(
-        Uri realm, CallRequest request, Consumer<CallOutcome> then) { this.realm = realm; this.request = request;
+    CallFromInside(Uri realm, CallRequest request, Consumer<CallOutcome> then) {
+      this.realm = realm;
+      this.request = request;
       this.then = then;
     }
 

@@ -23,7 +23,7 @@ final class ConsumerCommand {
       name = "create",
       description =
           "Creates a consumer, or changes the given settings of an existing one and keeps its"
-              + " position. An empty value removes --key, --dead-letter or --details-arg.")
+              + " position. An empty value resets a setting.")
   int create(
       @Mixin AdminOptions admin,
       @Mixin Named consumer,
@@ -79,6 +79,21 @@ final class ConsumerCommand {
               description = "Attempts before an event goes to --dead-letter; default 10.")
           @Nullable Integer attempts,
       @Option(
+              names = "--backoff",
+              paramLabel = "DELAYS",
+              description = "Delays between attempts: 1s,1m,1h or initial=1s,factor=2,max=1h.")
+          @Nullable String backoff,
+      @Option(
+              names = "--delay",
+              paramLabel = "TIME",
+              description = "Holds each event for this time after its publication.")
+          @Nullable String delay,
+      @Option(
+              names = "--not-before",
+              paramLabel = "EXPRESSION",
+              description = "Holds each event until a time in it. Example: {{event.kwargs.due}}.")
+          @Nullable String notBefore,
+      @Option(
               names = "--details-arg",
               paramLabel = "NAME",
               description = "Keyword argument in which the procedure receives the event's details.")
@@ -109,6 +124,9 @@ final class ConsumerCommand {
                 "timeout", timeout,
                 "dead_letter", deadLetter,
                 "attempts", attempts,
+                "backoff", backoff,
+                "delay", delay,
+                "not_before", notBefore,
                 "details_arg", detailsArg)),
         AdminOptions.given("take_over", takeOver ? true : null, "force", force ? true : null));
   }

@@ -84,7 +84,10 @@ public final class KnownErrors {
                   not_resumable
                   not_sent
                   others
+                  pause
                   rate_limited
+                  reject
+                  retry
                   storage_failed
                   wrong_payload
                   """))

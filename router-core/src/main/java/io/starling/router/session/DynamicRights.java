@@ -1,11 +1,11 @@
 package io.starling.router.session;
 
-import io.starling.router.port.CallRequest;
 import io.starling.router.loop.Loop;
 import io.starling.router.loop.Mail;
 import io.starling.router.loop.Peer;
 import io.starling.router.port.Authorizer.Action;
 import io.starling.router.port.CallOutcome;
+import io.starling.router.port.CallRequest;
 import io.starling.router.port.Counter;
 import io.starling.router.port.DynamicAuthorizer;
 import io.starling.router.port.Principal.Rights;
@@ -210,14 +210,15 @@ final class DynamicRights implements DynamicPermissions {
       then.accept(CallOutcome.Failure.of(WampUris.NO_SUCH_REALM, "no such realm"));
       return;
     }
-    where.call(CallRequest.of(
-        authorizer.procedure(),
-        Payload.of(
-            session.details(),
-            question.uri().text(),
-            question.action().name().toLowerCase(Locale.ROOT),
-            Map.of("match", question.match().wireName())),
-        authorizer.timeout()),
+    where.call(
+        CallRequest.of(
+            authorizer.procedure(),
+            Payload.of(
+                session.details(),
+                question.uri().text(),
+                question.action().name().toLowerCase(Locale.ROOT),
+                Map.of("match", question.match().wireName())),
+            authorizer.timeout()),
         then);
   }
 

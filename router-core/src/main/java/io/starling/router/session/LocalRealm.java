@@ -28,7 +28,6 @@ import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.serializer.Conformance;
 import io.starling.wamp.uri.Uri;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,18 +1,17 @@
 package io.starling.router.session;
 
-import io.starling.router.port.CallRequest;
 import io.starling.router.dealer.Participant;
 import io.starling.router.loop.Loop;
 import io.starling.router.loop.Timer;
 import io.starling.router.port.CallOutcome;
 import io.starling.router.port.CallOutcome.Failure;
+import io.starling.router.port.CallRequest;
 import io.starling.router.port.CloseCause;
 import io.starling.router.port.Counter;
 import io.starling.router.port.Link;
 import io.starling.router.port.SendResult;
 import io.starling.router.port.SharedFrames;
 import io.starling.wamp.message.Call;
-import io.starling.wamp.message.CallOptions;
 import io.starling.wamp.message.Error;
 import io.starling.wamp.message.Message;
 import io.starling.wamp.message.Payload;

@@ -1,93 +1,116 @@
 package io.starling.events.consumer;
 
 import io.starling.router.history.api.Place;
-import java.util.Collections;
+import io.starling.router.history.api.PlacedEvent;
+import io.starling.wamp.retry.Backoff;
+import java.io.DataInput;
+import java.io.DataOutput;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.NavigableSet;
-import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /**
- * Which events a consumer is done with: all up to a place, but for some. So an event that fails for
- * hours does not bring back all that came after it. Immutable.
+ * The events that a consumer has processed: all up to a position, except the open ones. An event
+ * that waits for days therefore does not bring back the events after it. Immutable.
  *
- * @param read how far events were handed out
- * @param open the numbers of those events up to there that are not done, by their sequence
+ * @param read the position up to which events were read
+ * @param open the events up to there that are not processed; never changed afterwards
  * @param retries the open events that have failed
+ * @param readMillis the latest publication time up to {@code read}. If an event up to there is
+ *     newer, its log was restored and has reused the number.
  */
-record Acknowledged(
-    Place read, SortedMap<Long, SortedSet<Long>> open, Map<EventNumber, Retry> retries) {
+record Acknowledged(Place read, EventSet open, Map<EventNumber, Retry> retries, long readMillis) {
 
-  /** Copies what is open. */
+  /** Drops what matters only for open events. */
   Acknowledged {
-    TreeMap<Long, SortedSet<Long>> copy = new TreeMap<>();
-    open.forEach(
-        (sequence, numbers) -> {
-          if (!numbers.isEmpty()) {
-            copy.put(sequence, Collections.unmodifiableSortedSet(new TreeSet<>(numbers)));
-          }
-        });
-    open = Collections.unmodifiableSortedMap(copy);
     Map<EventNumber, Retry> ofOpen = new HashMap<>(retries);
-    ofOpen.keySet().removeIf(event -> !contains(copy, event.sequence(), event.number()));
+    ofOpen.keySet().removeIf(event -> !open.contains(event));
     retries = Map.copyOf(ofOpen);
+    readMillis = open.isEmpty() ? 0 : readMillis;
   }
 
-  /** Creates a state in which no event has failed. */
-  Acknowledged(Place read, SortedMap<Long, SortedSet<Long>> open) {
-    this(read, open, Map.of());
+  /** Creates a state without failed events, whose publication times are unknown. */
+  Acknowledged(Place read, EventSet open) {
+    this(read, open, Map.of(), Long.MAX_VALUE);
   }
 
-  private static boolean contains(Map<Long, SortedSet<Long>> open, long sequence, long number) {
-    return open.getOrDefault(sequence, Collections.emptySortedSet()).contains(number);
-  }
-
-  /** Returns what somebody is done with who has done all up to a place. */
+  /** Returns the state in which all events up to a position are processed. */
   static Acknowledged upTo(Place place) {
-    return new Acknowledged(place, Collections.emptySortedMap());
+    return new Acknowledged(place, new EventSet());
   }
 
-  /** Returns the place behind the last event before which all are done: to read on from there. */
+  /** Returns the position before the first open event, from which reading restarts. */
   Place place() {
     TreeMap<Long, Long> numbers = new TreeMap<>(read.numbers());
-    open.forEach((sequence, left) -> numbers.put(sequence, left.first() - 1));
+    open.sequences().forEach(sequence -> numbers.put(sequence, open.first(sequence) - 1));
     return read.withNumbers(numbers);
   }
 
-  /** Returns what is done when either has done it. Of two generations, the later one wins. */
+  /** Returns what either side has processed. Of two generations, the later one wins. */
   Acknowledged merged(Acknowledged other) {
     if (read.generation() != other.read.generation()) {
       return read.generation() > other.read.generation() ? this : other;
     }
-    TreeMap<Long, SortedSet<Long>> left = new TreeMap<>();
-    keep(left, other);
-    other.keep(left, this);
+    EventSet left = open.intersection(other.open);
+    left.addAll(unreadBy(other));
+    left.addAll(other.unreadBy(this));
     Map<EventNumber, Retry> failed = new HashMap<>(retries);
     other.retries.forEach((event, retry) -> failed.merge(event, retry, Retry::latest));
-    return new Acknowledged(read.merged(other.read), left, failed);
+    return new Acknowledged(
+        read.merged(other.read), left, failed, Math.max(readMillis, other.readMillis));
   }
 
-  /** Limits the retry times, which another node's clock may have set far in the future. */
-  Acknowledged dueBy(long millis) {
+  /** Returns the open events that the other side has not read. */
+  private EventSet unreadBy(Acknowledged other) {
+    EventSet unread = open.copy();
+    other.read.numbers().forEach((sequence, last) -> unread.removeRange(sequence, 1, last));
+    return unread;
+  }
+
+  /** Returns the state in which some open events count as processed. */
+  Acknowledged without(EventSet closed) {
+    return closed.isEmpty()
+        ? this
+        : new Acknowledged(read, open.minus(closed), retries, readMillis);
+  }
+
+  /**
+   * Returns the state for a log whose numbers have changed their meaning. Everything after the
+   * first open event is delivered again.
+   */
+  Acknowledged rewound() {
+    return open.isEmpty() ? this : upTo(place().succeeding(read));
+  }
+
+  /** See {@link Retry#limitedBy}. */
+  Acknowledged limitedBy(Backoff schedule, long nowMillis) {
     Map<EventNumber, Retry> limited = new HashMap<>(retries);
-    limited.replaceAll((_, retry) -> retry.dueBy(millis));
-    return new Acknowledged(read, open, limited);
+    limited.replaceAll((_, retry) -> retry.limitedBy(schedule, nowMillis));
+    return new Acknowledged(read, open, limited, readMillis);
   }
 
-  /** Keeps what is open here, unless the other one has done it. */
-  private void keep(Map<Long, SortedSet<Long>> left, Acknowledged other) {
-    open.forEach(
-        (sequence, numbers) -> {
-          NavigableSet<Long> here = new TreeSet<>(numbers);
-          here.removeIf(number -> other.isDone(sequence, number));
-          left.computeIfAbsent(sequence, _ -> new TreeSet<>()).addAll(here);
-        });
+  boolean isDone(PlacedEvent event) {
+    return event.number() <= read.of(event.sequence()) && !open.contains(EventNumber.of(event));
   }
 
-  boolean isDone(long sequence, long number) {
-    return number <= read.of(sequence) && !contains(open, sequence, number);
+  void write(DataOutput out) throws IOException {
+    byte[] position = read.text().getBytes(StandardCharsets.US_ASCII);
+    out.writeInt(position.length);
+    out.write(position);
+    open.write(out);
+    Retry.writeAll(retries, out);
+    out.writeLong(readMillis);
+  }
+
+  static Acknowledged read(DataInput in) throws IOException {
+    byte[] position = new byte[in.readInt()];
+    in.readFully(position);
+    Place read = Place.of(new String(position, StandardCharsets.US_ASCII));
+    if (read == null) {
+      throw new IOException("invalid position");
+    }
+    return new Acknowledged(read, EventSet.read(in), Retry.readAll(in), in.readLong());
   }
 }

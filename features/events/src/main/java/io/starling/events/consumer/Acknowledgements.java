@@ -1,19 +1,16 @@
 package io.starling.events.consumer;
 
 import io.starling.router.history.api.Place;
-import io.starling.router.history.api.PlaceTracker;
+import io.starling.router.history.api.Place.Mark;
 import io.starling.router.history.api.PlacedEvent;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.function.Function;
+import java.util.function.ToLongFunction;
 
 /**
- * Takes down which events have come and which are done.
+ * Records which events of a history have been read, have failed, and are processed.
  *
  * <p>Threads: one at a time.
  */
@@ -21,13 +18,19 @@ final class Acknowledgements {
 
   private static final class Sequence {
 
-    /** The last event that was ever handed out. */
+    /** The last number that was ever read. */
     private long read;
 
-    /** The last one that has come since reading began anew, with events that are not done. */
-    private long come;
+    /** The last number that has arrived since reading restarted. */
+    private long received;
 
-    private final TreeSet<Long> open = new TreeSet<>();
+    private final MarkTrail marks;
+
+    Sequence(long read, long received, MarkTrail marks) {
+      this.read = read;
+      this.received = received;
+      this.marks = marks;
+    }
   }
 
   /**
@@ -41,74 +44,105 @@ final class Acknowledgements {
     static final Gaps NONE = new Gaps(0, 0);
   }
 
-  private final PlaceTracker tracker;
   private final Map<Long, Sequence> sequences = new HashMap<>();
+  private final EventSet open;
   private final Map<EventNumber, Retry> retries;
+
+  /** Supplies the start time and scope of positions. */
+  private Place passed;
+
+  private long readMillis;
   private Gaps gaps = Gaps.NONE;
 
-  /** Goes on with what was done before; events come from its {@link Acknowledged#place}. */
+  /** Continues from a saved state. Events must arrive from its {@link Acknowledged#place}. */
   Acknowledgements(Acknowledged before) {
-    tracker = new PlaceTracker(before.read());
+    open = before.open().copy();
     retries = new HashMap<>(before.retries());
-    Place place = before.place();
-    before
-        .read()
+    readMillis = before.readMillis();
+    passed = before.place();
+    passed
         .numbers()
         .forEach(
-            (id, number) -> {
-              Sequence sequence = new Sequence();
-              sequence.read = number;
-              sequence.come = place.of(id);
-              SortedSet<Long> open = before.open().get(id);
-              if (open != null) {
-                sequence.open.addAll(open);
-              }
-              sequences.put(id, sequence);
-            });
+            (id, number) ->
+                sequences.put(
+                    id,
+                    new Sequence(
+                        before.read().of(id),
+                        number,
+                        new MarkTrail(number, passed.marks().get(id)))));
   }
 
-  /** An event has come; returns whether it has to be handed out. */
+  private Sequence sequence(long id) {
+    return sequences.computeIfAbsent(id, _ -> new Sequence(0, 0, new MarkTrail(0, null)));
+  }
+
+  /** Returns whether an event has a number that was read before, but is a newer event. */
+  boolean reusesNumber(PlacedEvent event) {
+    Sequence sequence = sequence(event.sequence());
+    return event.number() > sequence.received
+        && event.number() <= sequence.read
+        && event.unixMillis() > readMillis;
+  }
+
+  /** Records that an event has arrived, and returns whether it must be processed. */
   boolean isNew(PlacedEvent event) {
-    Sequence sequence = sequences.computeIfAbsent(event.sequence(), _ -> new Sequence());
+    Sequence sequence = sequence(event.sequence());
     long number = event.number();
-    if (number <= sequence.come) {
+    if (number <= sequence.received) {
       return false;
     }
-    tracker.came(event);
-    skipTo(sequence, number - 1);
-    sequence.come = number;
+    skipTo(event.sequence(), number - 1);
+    sequence.received = number;
     if (number > sequence.read) {
       sequence.read = number;
-      sequence.open.add(number);
+      open.add(EventNumber.of(event));
+      readMillis = Math.max(readMillis, event.unixMillis());
     }
-    return sequence.open.contains(number);
+    sequence.marks.add(event);
+    trimMarks(event.sequence());
+    return isOpen(EventNumber.of(event));
   }
 
-  /** All events up to a place have come that ever will; returns whether that is new. */
+  /** Records that no more events arrive up to a position, and returns whether that is new. */
   boolean passed(Place place) {
-    tracker.passed(place);
+    passed = place;
     boolean hasMoved = false;
     for (Map.Entry<Long, Long> reached : place.numbers().entrySet()) {
-      hasMoved |= !sequences.containsKey(reached.getKey());
-      Sequence sequence = sequences.computeIfAbsent(reached.getKey(), _ -> new Sequence());
+      long id = reached.getKey();
       long number = reached.getValue();
-      if (number > sequence.come) {
-        skipTo(sequence, number);
-        sequence.come = number;
+      hasMoved |= !sequences.containsKey(id);
+      Sequence sequence = sequence(id);
+      Mark mark = place.marks().get(id);
+      if (mark != null && number >= sequence.received) {
+        sequence.marks.add(number, mark);
+        readMillis = number > sequence.read ? Math.max(readMillis, mark.unixMillis()) : readMillis;
+      }
+      if (number > sequence.received) {
+        skipTo(id, number);
+        sequence.received = number;
         sequence.read = Math.max(sequence.read, number);
         hasMoved = true;
       }
+      trimMarks(id);
     }
     return hasMoved;
   }
 
+  private void trimMarks(long id) {
+    MarkTrail marks = sequence(id).marks;
+    if (marks.isFull()) {
+      marks.advanceTo(open.first(id) - 1);
+      marks.thinOut();
+    }
+  }
+
   /** Closes the open events up to a number, which the history no longer delivers. */
-  private void skipTo(Sequence sequence, long last) {
-    long seen = Math.min(last, sequence.read) - sequence.come;
+  private void skipTo(long id, long last) {
+    Sequence sequence = sequence(id);
+    long seen = Math.min(last, sequence.read) - sequence.received;
     if (seen > 0) {
-      SortedSet<Long> lost = sequence.open.subSet(sequence.come, false, last, true);
-      gaps = new Gaps(gaps.unprocessed + lost.size(), gaps.processed + seen - lost.size());
-      lost.clear();
+      long lost = open.removeRange(id, sequence.received + 1, last);
+      gaps = new Gaps(gaps.unprocessed + lost, gaps.processed + seen - lost);
     }
   }
 
@@ -119,38 +153,54 @@ final class Acknowledgements {
     return taken;
   }
 
-  /** Returns the position after the last event that has arrived. */
-  Place received() {
-    return tracker.at(bySequence(sequence -> sequence.come), bySequence(sequence -> sequence.open));
+  boolean isOpen(EventNumber event) {
+    return open.contains(event);
   }
 
-  /** An event is done. */
-  void done(PlacedEvent event) {
-    Objects.requireNonNull(sequences.get(event.sequence())).open.remove(event.number());
-    if (!retries.isEmpty()) {
-      retries.remove(EventNumber.of(event));
-    }
+  /** Returns whether some open events have not arrived since reading restarted. */
+  boolean awaitsOpenEvents() {
+    return open.sequences().stream().anyMatch(id -> open.hasAfter(id, sequence(id).received));
+  }
+
+  /** See {@link EventSet#bytes}. */
+  long openBytes() {
+    return open.bytes();
+  }
+
+  /** Records that an event needs no further work. */
+  void done(EventNumber event) {
+    open.remove(event);
+    retries.remove(event);
   }
 
   /** Records a failed attempt. */
-  void failed(PlacedEvent event, Retry retry) {
-    retries.put(EventNumber.of(event), retry);
+  void failed(EventNumber event, Retry retry) {
+    retries.put(event, retry);
   }
 
   /** Returns how often an event has failed, on this node or an earlier owner. */
-  Retry retryOf(PlacedEvent event) {
-    return retries.isEmpty() ? Retry.NONE : retries.getOrDefault(EventNumber.of(event), Retry.NONE);
+  Retry retryOf(EventNumber event) {
+    return retries.getOrDefault(event, Retry.NONE);
   }
 
-  /** Returns what is done now. */
+  /** Returns the position after the last event that has arrived. */
+  Place received() {
+    return at(sequence -> sequence.received);
+  }
+
+  /** Returns the current state. */
   Acknowledged now() {
-    SortedMap<Long, SortedSet<Long>> open = bySequence(sequence -> sequence.open);
-    return new Acknowledged(tracker.at(bySequence(sequence -> sequence.read), open), open, retries);
+    return new Acknowledged(at(sequence -> sequence.read), open.copy(), retries, readMillis);
   }
 
-  private <T> SortedMap<Long, T> bySequence(Function<Sequence, T> value) {
-    SortedMap<Long, T> values = new TreeMap<>();
-    sequences.forEach((id, sequence) -> values.put(id, value.apply(sequence)));
-    return values;
+  private Place at(ToLongFunction<Sequence> number) {
+    SortedMap<Long, Long> numbers = new TreeMap<>();
+    SortedMap<Long, Mark> marks = new TreeMap<>();
+    sequences.forEach(
+        (id, sequence) -> {
+          numbers.put(id, number.applyAsLong(sequence));
+          marks.compute(id, (_, _) -> sequence.marks.advanceTo(open.first(id) - 1));
+        });
+    return new Place(passed.since(), numbers, marks, passed.scope());
   }
 }

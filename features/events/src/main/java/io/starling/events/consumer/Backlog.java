@@ -64,7 +64,7 @@ final class Backlog implements EventReader {
   @Override
   public void take(List<PlacedEvent> events, Runnable proceed) {
     for (PlacedEvent event : events) {
-      boolean isDone = done != null && done.isDone(event.sequence(), event.number());
+      boolean isDone = done != null && done.isDone(event);
       if (!isDone && !TopicMatch.matches(next.match(), next.topic(), event.event().topic())) {
         count++;
       }

@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
 /** The alarms of consumers. Those about progress come from the node that runs the consumer. */
 final class ConsumerAlarms {
 
+  static final String PAUSED_BY_WORKER =
+      "a worker has paused the consumer; see last_error, and then use consumer resume";
+
   private final Consumers consumers;
   private final String node;
   private final ConsumerSettings settings;
@@ -54,6 +57,9 @@ final class ConsumerAlarms {
 
   /** A consumer that is blocked before it has read any event raises the alarm at once. */
   private @Nullable String behind(Definition definition, State state) {
+    if (definition.pause() == Definition.Pause.BY_WORKER) {
+      return PAUSED_BY_WORKER;
+    }
     long limit = System.currentTimeMillis() - settings.lateAfter().toMillis();
     boolean isBehind =
         state.behindSince() == 0 ? state.waits() != null : state.behindSince() < limit;

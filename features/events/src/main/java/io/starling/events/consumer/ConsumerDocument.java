@@ -7,6 +7,7 @@ import io.starling.settings.Key;
 import io.starling.settings.KeySpec;
 import io.starling.settings.Schema;
 import io.starling.settings.UnknownKey;
+import io.starling.wamp.retry.Backoff;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import io.starling.wamp.uri.UriRule;
@@ -32,6 +33,9 @@ import org.jspecify.annotations.Nullable;
  * @param timeout how long a call may take
  * @param attempts how often an event is tried; zero for no bound, and in the constructor for what
  *     is usual
+ * @param backoff the delays between attempts; null for the default
+ * @param delay how long each event is held after its publication; null for no delay
+ * @param notBefore an expression for the time until which an event is held; null for none
  * @param deadLetter the topic of events that were tried so often; null for none
  * @param detailsArg the keyword argument with the details of the event; null for none
  */
@@ -74,6 +78,23 @@ public record ConsumerDocument(
             doc = "Number of attempts before an event goes to `dead_letter`.")
         int attempts,
     @Key(
+            unset = "`{initial: 200ms, factor: 2, max: 1m}`",
+            doc =
+                "Delays between attempts: a list such as `[1s, 1m, 1h]`, or `initial`, `factor`"
+                    + " and `max`.")
+        @Nullable RetrySchedule backoff,
+    @Key(
+            unset = "none",
+            min = "1ms",
+            max = "366d",
+            doc = "Time for which each event is held after its publication.")
+        @Nullable Duration delay,
+    @Key(
+            name = "not_before",
+            unset = "none",
+            doc = "Expression such as `{{event.kwargs.due}}`. An event is held until that time.")
+        @Nullable String notBefore,
+    @Key(
             name = "dead_letter",
             unset = "none",
             doc = "Topic for events that have used all their attempts. It needs a durable history.")
@@ -115,9 +136,28 @@ public record ConsumerDocument(
     require(
         attempts == 0 || deadLetter != null,
         "attempts: needs dead_letter, the topic for events that have used all attempts");
-    if (key != null) {
-      EventKey _ = new EventKey(key);
-    }
+    EventExpression _ = keyExpression();
+    EventExpression _ = notBeforeExpression();
+  }
+
+  /** Compiles {@code key}; null if it is not set. */
+  @Nullable EventExpression keyExpression() {
+    return key == null ? null : new EventExpression("key", key);
+  }
+
+  /** Compiles {@code not_before}; null if it is not set. */
+  @Nullable EventExpression notBeforeExpression() {
+    return notBefore == null ? null : new EventExpression("not_before", notBefore);
+  }
+
+  /** Returns the delays between attempts. */
+  Backoff schedule() {
+    return (backoff == null ? RetrySchedule.DEFAULT : backoff).backoff();
+  }
+
+  /** Returns whether a node that speaks cluster protocol 4 can read this document. */
+  boolean suitsLegacyNodes() {
+    return backoff == null && delay == null && notBefore == null;
   }
 
   /**
@@ -135,15 +175,25 @@ public record ConsumerDocument(
     if (mistake == null && deadLetter != null) {
       mistake = mistake("dead_letter", MatchPolicy.EXACT, deadLetter);
     }
-    if (mistake == null && key != null && new EventKey(key).isConstant()) {
-      String example = key.startsWith("event.") ? key : "event.kwargs.customer";
-      return "key: '"
-          + key
-          + "' is the same for every event; write an expression in braces, such as {{"
-          + example
-          + "}}";
+    if (mistake == null && key != null) {
+      mistake = constant("key", key, "event.kwargs.customer");
+    }
+    if (mistake == null && notBefore != null) {
+      mistake = constant("not_before", notBefore, "event.kwargs.due");
     }
     return mistake;
+  }
+
+  private static @Nullable String constant(String field, String expression, String example) {
+    if (!new EventExpression(field, expression).isConstant()) {
+      return null;
+    }
+    return field
+        + ": '"
+        + expression
+        + "' is the same for every event; write an expression in braces, such as {{"
+        + (expression.startsWith("event.") ? expression : example)
+        + "}}";
   }
 
   private static @Nullable String mistake(String field, MatchPolicy match, Uri uri) {
@@ -258,6 +308,13 @@ public record ConsumerDocument(
   }
 
   private static Object value(KeySpec key, Object written) {
+    if (key.type() == RetrySchedule.class) {
+      try {
+        return RetrySchedule.of(written);
+      } catch (IllegalArgumentException wrong) {
+        throw new IllegalArgumentException(key.name() + ": " + wrong.getMessage(), wrong);
+      }
+    }
     Object value;
     try {
       value = key.form().parse().apply(String.valueOf(written));
@@ -274,10 +331,15 @@ public record ConsumerDocument(
   Map<String, @Nullable Object> write() {
     Map<String, @Nullable Object> document = new LinkedHashMap<>();
     for (int i = 0; i < SCHEMA.keys().size(); i++) {
-      Object value = Schema.read(this, i);
+      KeySpec key = SCHEMA.keys().get(i);
       document.put(
-          SCHEMA.keys().get(i).name(),
-          value == null || value instanceof Integer ? value : SCHEMA.keys().get(i).format(value));
+          key.name(),
+          switch (Schema.read(this, i)) {
+            case null -> null;
+            case Integer number -> number;
+            case RetrySchedule schedule -> schedule.write();
+            case Object other -> key.format(other);
+          });
     }
     return document;
   }

@@ -55,7 +55,7 @@ record ConsumerPosition(
 
   @Override
   public boolean hasProcessed(PlacedEvent event) {
-    return done != null && done.isDone(event.sequence(), event.number());
+    return done != null && done.isDone(event);
   }
 
   @Override

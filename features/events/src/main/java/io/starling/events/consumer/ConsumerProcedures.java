@@ -128,7 +128,7 @@ final class ConsumerProcedures {
                 false,
                 drawMade(),
                 null,
-                false,
+                Definition.Pause.NONE,
                 Missed.NONE)
             : edited(call, before, fields);
     next =
@@ -138,6 +138,11 @@ final class ConsumerProcedures {
           default -> throw AdminException.invalid("paused: expected true or false");
         };
     check(call.realm(), next.document());
+    if (consumers.hasLegacyNodes() && !next.document().suitsLegacyNodes()) {
+      throw AdminException.invalid(
+          "backoff, delay and not_before need the current version on all nodes; finish the upgrade"
+              + " first");
+    }
     if (before == null || !before.creator().equals(next.creator())) {
       checkLimits(realm, next.creator(), before == null);
     }
@@ -345,7 +350,13 @@ final class ConsumerProcedures {
     Missed missed = consumers.missed(definition);
     view.put("missed", missed.total());
     view.put("missed_by_cause", missed.byCause());
-    view.put("waits", definition.isPaused() ? "until it is resumed" : state.waits());
+    view.put(
+        "waits",
+        switch (definition.pause()) {
+          case NONE -> state.waits();
+          case BY_OPERATOR -> "until it is resumed";
+          case BY_WORKER -> ConsumerAlarms.PAUSED_BY_WORKER;
+        });
     view.put(
         "last_error",
         error == null || access.maySeeErrorMessages(call, definition)

@@ -18,6 +18,7 @@ import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.token.SecretStore;
 import io.starling.security.token.SecretStore.Kept;
 import io.starling.wamp.uri.Uri;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -65,6 +66,8 @@ final class Consumers implements Surroundings, AutoCloseable {
   private static final Duration PARTING = Duration.ofSeconds(2);
 
   private final String node;
+  private final SecretStore store;
+  private final Supplier<Path> data;
   private final Supplier<Set<String>> members;
   private final ProgressWriter progress;
   private final MemoryBudget budget;
@@ -107,12 +110,14 @@ final class Consumers implements Surroundings, AutoCloseable {
   /** Done when the node stops and drives none any more. */
   private final CompletableFuture<@Nullable Void> hasStopped = new CompletableFuture<>();
 
+  private volatile boolean hasLegacyNodes;
   private volatile @Nullable Router router;
   private volatile @Nullable Source source;
 
   /** Follows the consumers in a node's store. */
   Consumers(FeatureContext context) {
-    SecretStore store = context.secrets();
+    this.store = context.secrets();
+    this.data = context::data;
     this.directory = context.directory();
     this.node = context.name();
     this.members = context::nodes;
@@ -123,6 +128,7 @@ final class Consumers implements Surroundings, AutoCloseable {
     store.follow(Definition.KIND, this::takeDefinitions);
     store.follow(Report.KIND, this::takeReports);
     store.alongWith(this::follow);
+    context.followNodes(live -> hasLegacyNodes = live.hasLegacyNodes());
   }
 
   /** Who has the name of a removed user has nothing of them. */
@@ -186,7 +192,8 @@ final class Consumers implements Surroundings, AutoCloseable {
     Report ours = consumer.reports().get(node);
     Definition said = consumer.definition();
     boolean hasLost = said != null && said.missed().isRecent(System.currentTimeMillis());
-    if (!hasLost && (ours == null || ours.state().isResting())) {
+    boolean needsResume = said != null && said.pause() == Definition.Pause.BY_WORKER;
+    if (!hasLost && !needsResume && (ours == null || ours.state().isResting())) {
       busy.remove(consumer);
     } else {
       busy.add(consumer);
@@ -217,6 +224,10 @@ final class Consumers implements Surroundings, AutoCloseable {
   /** Returns those that may be behind: who looks every second need not look at the rest. */
   Collection<DurableConsumer> busy() {
     return busy;
+  }
+
+  boolean hasLegacyNodes() {
+    return hasLegacyNodes;
   }
 
   Definitions definitions() {
@@ -306,7 +317,7 @@ final class Consumers implements Surroundings, AutoCloseable {
       if (!present.isOver()) {
         return;
       }
-      present.end();
+      present.close();
       consumer.end(present);
       changed.add(consumer);
       driven--;
@@ -452,6 +463,28 @@ final class Consumers implements Surroundings, AutoCloseable {
   @Override
   public MemoryAccount memoryIn(Uri realm) {
     return budget.account(realm, MemoryHolder.CONSUMERS);
+  }
+
+  @Override
+  public Path scratchFolder() {
+    return data.get().resolve("consumers");
+  }
+
+  @Override
+  public void pauseForWorker(Definition definition) {
+    later(
+        () -> writer.execute(guarded(() -> store.change(writing -> pause(definition, writing)))),
+        0);
+  }
+
+  /** The request is void if the consumer has changed since the call. */
+  private boolean pause(Definition called, SecretStore.Writing writing) {
+    DurableConsumer consumer = find(called.realm(), called.name());
+    boolean isCurrent = consumer != null && called.equals(consumer.definition());
+    if (isCurrent) {
+      writing.put(called.withPause(Definition.Pause.BY_WORKER).entry());
+    }
+    return isCurrent;
   }
 
   @Override

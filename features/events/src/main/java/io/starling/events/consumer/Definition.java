@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param protects whether others need an exact grant to call its procedure
  * @param made changes with each seek; progress that was saved under another number is ignored
  * @param position what the document's {@code start} meant when it was set; null if not resolved
- * @param isPaused whether it waits to be resumed
+ * @param pause whether it waits to be resumed
  * @param missed its losses up to the last seek or history deletion; reports continue from these
  *     counts
  */
@@ -32,7 +32,7 @@ record Definition(
     boolean protects,
     long made,
     @Nullable Place position,
-    boolean isPaused,
+    Pause pause,
     Missed missed) {
 
   static final String KIND = "consumer";
@@ -57,6 +57,13 @@ record Definition(
     }
   }
 
+  /** Who has paused a consumer. */
+  enum Pause {
+    NONE,
+    BY_OPERATOR,
+    BY_WORKER
+  }
+
   String name() {
     return document.name();
   }
@@ -66,32 +73,39 @@ record Definition(
     return position == null ? document.firstEvent() : new Start.After(position);
   }
 
+  boolean isPaused() {
+    return pause != Pause.NONE;
+  }
+
   Definition withPaused(boolean paused) {
+    return paused == isPaused() ? this : withPause(paused ? Pause.BY_OPERATOR : Pause.NONE);
+  }
+
+  Definition withPause(Pause paused) {
     return new Definition(realm, document, creator, role, protects, made, position, paused, missed);
   }
 
   Definition withMissed(Missed counts) {
-    return new Definition(
-        realm, document, creator, role, protects, made, position, isPaused, counts);
+    return new Definition(realm, document, creator, role, protects, made, position, pause, counts);
   }
 
   Definition withDocument(ConsumerDocument other) {
-    return new Definition(realm, other, creator, role, protects, made, position, isPaused, missed);
+    return new Definition(realm, other, creator, role, protects, made, position, pause, missed);
   }
 
   Definition withCreator(Creator other, String otherRole) {
     return new Definition(
-        realm, document, other, otherRole, protects, made, position, isPaused, missed);
+        realm, document, other, otherRole, protects, made, position, pause, missed);
   }
 
   Definition withProtection(boolean isOn) {
-    return new Definition(realm, document, creator, role, isOn, made, position, isPaused, missed);
+    return new Definition(realm, document, creator, role, isOn, made, position, pause, missed);
   }
 
   /** Returns the consumer at a new position, without its earlier progress. */
   Definition restartedAt(Place other, long otherMade) {
     return new Definition(
-        realm, document, creator, role, protects, otherMade, other, isPaused, missed);
+        realm, document, creator, role, protects, otherMade, other, pause, missed);
   }
 
   /** Returns the same, when its creator is removed. */
@@ -113,7 +127,8 @@ record Definition(
     form.put("creator_role", role);
     form.put("protects", protects);
     form.put("made", made);
-    form.put("paused", isPaused);
+    form.put("paused", isPaused());
+    form.put("paused_by_worker", pause == Pause.BY_WORKER);
     missed.writeTo(form);
     return new Entry(realm, KIND, name(), Json.write(form), null);
   }
@@ -143,7 +158,14 @@ record Definition(
         !Boolean.FALSE.equals(kept.get("protects")),
         (Long) Objects.requireNonNull(kept.get("made")),
         position,
-        Boolean.TRUE.equals(kept.get("paused")),
+        readPause(kept),
         Missed.read(kept));
+  }
+
+  private static Pause readPause(Map<?, ?> kept) {
+    if (!Boolean.TRUE.equals(kept.get("paused"))) {
+      return Pause.NONE;
+    }
+    return Boolean.TRUE.equals(kept.get("paused_by_worker")) ? Pause.BY_WORKER : Pause.BY_OPERATOR;
   }
 }

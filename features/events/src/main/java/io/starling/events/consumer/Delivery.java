@@ -2,34 +2,46 @@ package io.starling.events.consumer;
 
 import io.starling.router.history.api.PlacedEvent;
 import io.starling.router.port.CallOutcome.Failure;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** An event that a consumer has to do, and how often it was tried. */
+/** An unprocessed event in a {@link Window}. The event itself is loaded only while it is needed. */
 final class Delivery {
 
-  private final PlacedEvent event;
-  private final @Nullable Object key;
+  private final EventRef ref;
 
-  /** Tells which of two came first. */
+  /** Orders the deliveries of one window. */
   private final long turn;
 
   private Retry retry;
+  private @Nullable PlacedEvent event;
   private @Nullable Failure defect;
 
-  Delivery(PlacedEvent event, @Nullable Object key, long turn, Retry retry) {
-    this.event = event;
-    this.key = key;
+  Delivery(EventRef ref, long turn, Retry retry) {
+    this.ref = ref;
     this.turn = turn;
     this.retry = retry;
   }
 
-  PlacedEvent event() {
-    return event;
+  EventRef ref() {
+    return ref;
   }
 
-  /** Returns what events have in common that are done one after the other; null for none. */
-  @Nullable Object key() {
-    return key;
+  long turn() {
+    return turn;
+  }
+
+  boolean isLoaded() {
+    return event != null;
+  }
+
+  /** Returns the event, which must be loaded. */
+  PlacedEvent event() {
+    return Objects.requireNonNull(event);
+  }
+
+  void setEvent(@Nullable PlacedEvent loaded) {
+    event = loaded;
   }
 
   /** Returns why no worker can be called with this event; null for an ordinary event. */
@@ -37,31 +49,15 @@ final class Delivery {
     return defect;
   }
 
-  void reject(Failure reason) {
+  void setDefect(@Nullable Failure reason) {
     defect = reason;
   }
 
-  long turn() {
-    return turn;
-  }
-
-  /** Returns how often a callee has failed to do it. */
-  int attempts() {
-    return retry.attempts();
-  }
-
-  long due() {
-    return retry.dueMillis();
-  }
-
-  /** Returns whether the next attempt must be the only call in flight. */
-  boolean isIsolated() {
-    return retry.isIsolated();
-  }
-
-  /** Counts a failed attempt and returns the new state. */
-  Retry failed(long again, boolean isolate) {
-    retry = new Retry(retry.attempts() + 1, again, isolate);
+  Retry retry() {
     return retry;
+  }
+
+  void setRetry(Retry next) {
+    retry = next;
   }
 }

@@ -1,58 +1,56 @@
 package io.starling.events.consumer;
 
+import io.starling.events.consumer.EventRef.Origin;
 import io.starling.events.consumer.Report.State;
 import io.starling.router.history.api.EventReader;
 import io.starling.router.history.api.Following;
-import io.starling.router.history.api.Place;
-import io.starling.router.history.api.PlacedEvent;
 import io.starling.router.history.api.Start;
-import io.starling.router.port.CallOutcome;
-import io.starling.router.port.CallOutcome.Failure;
-import io.starling.router.port.Pauses;
+import io.starling.router.memory.KeptEvent;
+import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
-import java.time.Duration;
-import java.util.List;
+import java.util.EnumMap;
+import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.ThreadLocalRandom;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the events of a consumer from one place on, and calls its procedure with each until the
- * event is done. It ends when nobody can be called; then another one begins where it was.
+ * One run of a consumer on this node, with fixed settings. It ends when the settings change or no
+ * worker can be called. The next run continues from its progress.
  *
  * <pre>
- *   Router.follow -> Intake -> Window -> Router.call -> done
- *                                ^                        |
- *                                +--- again, later <------+
+ *   history --> Feed --> Intake --> Window --> Attempts --> worker
+ *      |                             ^  |          |
+ *      +------> Reload --------------+  v          +--> dead-letter topic
+ *                                 WaitingIndex
  * </pre>
  *
- * <p>Threads: safe for all; waits for nothing.
+ * <p>Threads: safe for all. One lock guards the dispatch and all its parts.
  */
-final class Dispatch {
+final class Dispatch implements Feed.Host, Attempts.Host {
 
-  /** The back-off after an event's first failure. It doubles with each further failure. */
-  private static final Duration BACKOFF_FIRST = Duration.ofMillis(200);
+  /** Delays follow the wall clock, which can jump, so long waits are checked this often. */
+  private static final long WAIT_MILLIS_MAX = 60_000;
 
-  private static final Duration BACKOFF_MAX = Duration.ofMinutes(1);
+  /** The open events' bitmap has several copies: live, in a snapshot, and in the store. */
+  private static final long BITMAP_COPIES = 6;
 
-  /** How often busy callees are offered more calls, in milliseconds. */
-  private static final long BUSY = 100;
+  private static final String TOO_MANY_WAITING =
+      "too many events are delayed or waiting for a retry; no further events are read until some"
+          + " are processed";
 
-  /** How often a consumer that holds events asks again for memory, in milliseconds. */
-  private static final long MEMORY_RETRY = 1_000;
+  private static final String OVERDUE_CALL =
+      "a call has timed out, but the worker is still running it; later events with its key wait";
 
-  private static final String NO_MEMORY =
-      "the realm's memory budget for consumers is in use; speed up or pause other consumers, or"
-          + " raise limits.memory-budget";
-
-  /** Is told what becomes of it, on any thread, and must not wait. */
+  /** Receives a dispatch's news on any thread, and must not block. */
   interface Listener {
 
-    /** There is more to write down. */
+    /** There is progress to save. */
     void progressed();
 
-    /** It has begun, or cannot go on, or is over. */
+    /** The dispatch has begun or is over. */
     void turned();
   }
 
@@ -60,431 +58,289 @@ final class Dispatch {
   private final Surroundings surroundings;
   private final Listener listener;
   private final CreatorRights rights;
-  private final Handler handler;
   private final Traffic traffic;
-
   private final long startMillis = System.currentTimeMillis();
   private final long startNanos = System.nanoTime();
 
-  /** Guards what follows. */
   private final Object lock = new Object();
-
+  private final WaitingIndex index;
+  private final EventMemory memory;
+  private final Window window;
   private final Intake intake;
-  private @Nullable Window window;
-  private @Nullable Reading reading;
+  private final Map<Origin, Feed> feeds = new EnumMap<>(Origin.class);
+  private final Attempts attempts;
+
   private State state;
   private boolean hasEnded;
-
-  /** Whether nobody took the last call, and none is open whose end would be a sign. */
-  private boolean isStuck;
-
-  /** When callees that were busy are asked to take more. */
-  private @Nullable Long widens;
-
-  private @Nullable Long wakes;
-
-  /** When a stalled intake asks for memory again, if it still holds events. */
-  private long memoryRetry;
+  private boolean isClosed;
+  private boolean lacksMemory;
+  private long wakeTime = Long.MAX_VALUE;
 
   /**
-   * Makes one that does nothing yet.
+   * Creates a dispatch that does nothing yet.
    *
-   * @param before what is done already; null for a consumer that has not begun
-   * @param state how the consumer went before
+   * @param before the saved progress; null for a consumer that has not begun
+   * @param overdueCalls the consumer's calls that are still running after their timeout
    */
   Dispatch(
       Definition definition,
       @Nullable Acknowledged before,
       State state,
+      Set<Attempts.OverdueCall> overdueCalls,
       Surroundings surroundings,
       Listener listener) {
+    ConsumerDocument document = definition.document();
     this.definition = definition;
     this.surroundings = surroundings;
     this.listener = listener;
     this.state = state.waiting(null);
     this.rights = surroundings.rightsOf(definition);
     this.traffic = surroundings.trafficIn(definition.realm());
-    this.handler = new Handler(definition, surroundings.router());
-    this.intake =
-        new Intake(
-            definition.document(),
-            rights::isExcludedFrom,
-            state.missed(),
-            traffic,
-            surroundings.memoryIn(definition.realm()));
-    if (before != null) {
-      window =
-          new Window(definition.document().window(), before.dueBy(now() + BACKOFF_MAX.toMillis()));
-    }
+    this.index = new WaitingIndex(surroundings.scratchFolder());
+    this.memory = new EventMemory(surroundings.memoryIn(definition.realm()));
+    this.window =
+        new Window(document.window(), index, ref -> progressOf(ref).retryOf(ref.number()));
+    this.intake = new Intake(document, window, memory);
+    this.attempts = new Attempts(definition, window, overdueCalls, surroundings, this);
+    addFeed(Origin.TOPIC, before);
   }
 
-  /** Returns milliseconds since 1970, from a clock that does not jump. */
-  private long now() {
-    return startMillis + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+  private void addFeed(Origin origin, @Nullable Acknowledged before) {
+    Acknowledged limited =
+        before == null ? null : before.limitedBy(definition.document().schedule(), now());
+    feeds.put(origin, new Feed(origin, limited, intake, this));
   }
 
-  /** Begins to read. */
+  private Feed feed(Origin origin) {
+    return Objects.requireNonNull(feeds.get(origin));
+  }
+
+  /** Starts to read. */
   void begin() {
-    Window known = window;
-    read(known == null ? definition.start() : new Start.After(known.acknowledged().place()));
+    synchronized (lock) {
+      attempts.begin();
+      feeds.values().forEach(feed -> feed.begin(definition.start()));
+    }
   }
 
   Definition definition() {
     return definition;
   }
 
-  // ---------------------------------------------------------------------------- reading
+  // ---------------------------------------------------------------------------- running
 
-  private void read(Start start) {
-    Reading next = new Reading();
-    ConsumerDocument document = definition.document();
+  @Override
+  public void update(BooleanSupplier change) {
+    boolean hasProgressed;
+    boolean isOver;
     synchronized (lock) {
-      if (!hasEnded) {
-        reading = next;
-        next.following =
-            surroundings
-                .source()
-                .follow(definition.realm(), document.match(), document.topic(), start, next);
+      if (isClosed) {
+        return;
       }
-    }
-  }
-
-  /** Closes the reading. What it still delivers is ignored, and read again later. */
-  private void stopReading() {
-    if (reading != null) {
-      reading.following.close();
-      reading = null;
-    }
-  }
-
-  /** Continues reading after a stall as soon as the intake allows it. */
-  private void resume(Window present, long now) {
-    boolean isEmpty = present.bytes() == 0;
-    boolean isDue = memoryRetry - now <= 0;
-    if ((isEmpty || isDue) && intake.tryResume(present, () -> surroundings.later(this::goOn, 0))) {
-      read(new Start.After(present.received()));
-      return;
-    }
-    if (isEmpty && isDue) {
-      state = state.waiting(NO_MEMORY);
-      listener.progressed();
-    }
-    memoryRetry = isDue ? now + MEMORY_RETRY : memoryRetry;
-    wakeAt(memoryRetry, now);
-  }
-
-  /** One uninterrupted read of the history. */
-  private final class Reading implements EventReader {
-
-    private Following following = () -> {};
-
-    /** Asks for the next page; null while a page is being read. */
-    private @Nullable Runnable proceed;
-
-    /** Changes the dispatch's state under its lock, unless this reading was stopped. */
-    private void ifCurrent(Runnable change) {
-      synchronized (lock) {
-        if (equals(reading)) {
-          change.run();
-        }
-      }
-    }
-
-    @Override
-    public void begins(Place place) {
-      ifCurrent(
-          () -> {
-            window = window == null ? emptyWindow(place) : window;
-            state = state.waiting(null);
-          });
-      listener.turned();
-      goOn();
-    }
-
-    @Override
-    public void take(List<PlacedEvent> events, Runnable more) {
-      ifCurrent(
-          () -> {
-            intake.take(Objects.requireNonNull(window), events);
-            proceed = more;
-            state = state.waiting(null);
-            if (intake.isStalled()) {
-              memoryRetry = now() + MEMORY_RETRY;
-              stopReading();
-            }
-          });
-      listener.progressed(); // Skipped events are done, and the others wait from now on.
-      goOn();
-    }
-
-    /** Events of other topics are worth a report only to a history that waits for it. */
-    @Override
-    public void passed(Place place) {
-      ifCurrent(
-          () -> {
-            Missed before = intake.missed();
-            boolean hasMoved = intake.passed(Objects.requireNonNull(window), place);
-            if (!intake.missed().equals(before)
-                || (hasMoved && surroundings.keepsUnread(definition))) {
-              listener.progressed();
-            }
-          });
-    }
-
-    /**
-     * The numbers of the new position can equal those of events in the window. These events are
-     * processed first; reading then restarts after them, and is moved again.
-     */
-    @Override
-    public void moved(Place place) {
-      ifCurrent(
-          () -> {
-            if (Objects.requireNonNull(window).bytes() == 0) {
-              window = emptyWindow(place);
-            } else {
-              intake.drain();
-              stopReading();
-            }
-          });
-      listener.progressed();
-    }
-
-    @Override
-    public void missed(long events) {
-      ifCurrent(() -> intake.expired(events));
-    }
-
-    @Override
-    public void waits(String reason) {
-      ifCurrent(() -> state = state.waiting(reason));
-      listener.progressed();
-    }
-  }
-
-  private Window emptyWindow(Place place) {
-    return new Window(definition.document().window(), Acknowledged.upTo(place));
-  }
-
-  // ---------------------------------------------------------------------------- calling
-
-  /** Calls for all events whose turn it is, and has more come when there is room for them. */
-  private void goOn() {
-    Runnable more = null;
-    synchronized (lock) {
-      Window present = window;
-      String refusal = rights.refusal();
+      hasProgressed = change.getAsBoolean();
+      String refusal = hasEnded ? null : rights.refusal();
       if (refusal != null) {
         stop(refusal);
       }
-      if (present != null && !hasEnded) {
-        more = handOut(present);
-      }
+      hasProgressed |= !hasEnded && proceed();
+      isOver = isOver();
     }
-    if (more != null) {
-      more.run();
+    if (hasProgressed) {
+      listener.progressed();
     }
-    if (isOver()) {
+    if (isOver) {
       listener.turned();
     }
   }
 
-  /** Returns what has more events come; null when there is no room for them. */
-  private @Nullable Runnable handOut(Window present) {
+  /** Starts every event that can start, fetches more, and returns whether it started any. */
+  private boolean proceed() {
+    boolean hasStarted = attempts.startReady();
+    if (feeds.values().stream().anyMatch(Feed::isRenumbered)) {
+      if (window.slots().open() == 0 && !window.hasReady()) {
+        end(); // The events in memory are processed first, because the history may lack them.
+      }
+      return hasStarted;
+    }
+    long wallMillis = System.currentTimeMillis();
+    recall(wallMillis);
+    boolean wantsMore = !lacksMemory && intake.wantsMore(wallMillis);
+    feeds.values().forEach(feed -> feed.proceed(wantsMore));
+    return hasStarted;
+  }
+
+  private void recall(long wallMillis) {
     long now = now();
-    if (widens != null && widens - now <= 0) {
-      widens = present.widen() ? now + BUSY : null;
-      isStuck = false;
-    }
-    Delivery next = isStuck ? null : present.next(now);
-    while (next != null) {
-      Delivery open = next;
-      Failure defect = open.defect();
-      if (rights.isExcludedFrom(open.event().event())) { // The role may have changed since reading.
-        traffic.skipped();
-        finish(present, open);
-        listener.progressed();
-      } else if (defect == null) {
-        handler.call(open, outcome -> answered(open, outcome));
-      } else {
-        failed(present, open, defect);
-        listener.progressed();
-      }
-      next = present.next(now);
-    }
-    wakeAt(widens, now);
-    wakeAt(isStuck ? null : present.due(), now); // Until then nothing is tried.
-    if (intake.isStalled()) {
-      resume(present, now);
-    }
-    if (reading == null || !present.hasRoom()) {
-      return null;
-    }
-    Runnable more = reading.proceed;
-    reading.proceed = null;
-    return more;
-  }
-
-  private void wakeAt(@Nullable Long time, long now) {
-    if (time != null && (wakes == null || time - wakes < 0)) {
-      long next = time;
-      wakes = next;
-      surroundings.later(() -> woken(next), TimeUnit.MILLISECONDS.toNanos(next - now));
-    }
-  }
-
-  /** It is time for something, unless it was woken earlier and has set another time since. */
-  private void woken(long time) {
-    synchronized (lock) {
-      if (wakes == null || wakes != time) {
-        return;
-      }
-      wakes = null;
-    }
-    goOn();
-  }
-
-  private void answered(Delivery delivery, CallOutcome outcome) {
-    Uri handled = definition.document().procedure();
-    synchronized (lock) {
-      Window present = Objects.requireNonNull(window);
-      switch (outcome) {
-        case CallOutcome.Result _ -> {
-          finish(present, delivery);
-          traffic.done();
-          isStuck = false;
-        }
-        case Failure failure when failure.isUndelivered() -> {
-          busy(present, delivery);
-          if (!surroundings.router().isRegistered(definition.realm(), handled)) {
-            stop("no worker has registered " + handled);
-          }
-        }
-        case Failure failure -> failed(present, delivery, failure);
+    lacksMemory = !memory.keepTrack(window.hasWaiting() ? bookkeepingBytes() : 0);
+    if (window.hasWaiting()) {
+      boolean hasMore =
+          window.recall(now, wallMillis, bytes -> memory.tryAdd(window.bytes(), bytes));
+      window.takeRecalled().forEach(delivery -> feed(delivery.ref().origin()).reload(delivery));
+      long wait = window.millisToRecall(now, wallMillis);
+      lacksMemory |= wait <= 0 && window.bytes() == 0 && !hasMore;
+      if (hasMore) {
+        wakeAt(now);
+      } else if (wait != Long.MAX_VALUE) { // Due events that found no room get it when a call ends.
+        wakeAt(now + (wait > 0 ? Math.min(wait, WAIT_MILLIS_MAX) : Feed.MEMORY_RETRY_MILLIS));
       }
     }
-    listener.progressed();
-    goOn();
-  }
-
-  private void finish(Window present, Delivery delivery) {
-    present.done(delivery);
-    intake.settle(present);
-  }
-
-  /** No callee could take an event, which is no attempt. */
-  private void busy(Window present, Delivery delivery) {
-    present.refused(delivery);
-    isStuck = present.open() == 0;
-    widens = now() + BUSY;
-  }
-
-  /**
-   * Schedules a retry, or dead-letters the event after its last attempt.
-   *
-   * <p>A worker that crashes fails all its calls, although usually one event is the cause. After a
-   * crash, an event's last attempt therefore runs alone.
-   */
-  private void failed(Window present, Delivery delivery, Failure failure) {
-    traffic.failed();
-    state = state.failed(failure.text());
-    int attempts = delivery.attempts() + 1;
-    int limit = definition.document().attempts();
-    int allowed = delivery.defect() == null ? limit : 1;
-    int left = limit == 0 ? Integer.MAX_VALUE : allowed - attempts;
-    boolean hasCrashed = isWorkerLost(failure);
-    if (left > 0 || (hasCrashed && !present.isAlone(delivery))) {
-      present.failed(delivery, nextAttempt(delivery), hasCrashed && left <= 1);
-    } else {
-      giveUp(present, delivery, failure);
+    if (lacksMemory) {
+      wakeAt(now + Feed.MEMORY_RETRY_MILLIS);
     }
   }
 
-  /** Returns when an event is retried whose current attempt has failed. */
-  private long nextAttempt(Delivery delivery) {
-    Pauses backoff = new Pauses(BACKOFF_FIRST, BACKOFF_MAX, ThreadLocalRandom.current());
-    return now() + backoff.after(delivery.attempts() + 1).toMillis();
+  private long bookkeepingBytes() {
+    long bitmaps = feeds.values().stream().mapToLong(Feed::openBytes).sum();
+    return window.bookkeepingBytes() + BITMAP_COPIES * bitmaps;
   }
 
-  /** A topic without a durable history would acknowledge the dead letter and not store it. */
-  private void giveUp(Window present, Delivery delivery, Failure failure) {
-    Uri topic = Objects.requireNonNull(definition.document().deadLetter());
-    if (surroundings.isDurable(definition.realm(), topic)) {
-      handler.giveUp(delivery, failure, refused -> givenUp(delivery, refused));
-      return;
+  @Override
+  public long now() {
+    return startMillis + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+  }
+
+  @Override
+  public void wakeAt(long time) {
+    if (time < wakeTime) {
+      wakeTime = time;
+      surroundings.later(
+          () -> update(() -> woke(time)), TimeUnit.MILLISECONDS.toNanos(time - now()));
     }
-    state =
-        state.failed(
-            "starling.error.no_such_history: the dead-letter topic "
-                + topic
-                + " has no durable history, so the event is retried after "
-                + failure.text());
-    present.failed(delivery, nextAttempt(delivery), isWorkerLost(failure));
   }
 
-  /** Returns whether the worker or its node disappeared during the call. */
-  private static boolean isWorkerLost(Failure failure) {
-    return "unknown".equals(failure.kwargs().get("dispatched"));
+  /** Time alone can change the status, for example when an event becomes due. */
+  private boolean woke(long time) {
+    wakeTime = wakeTime == time ? Long.MAX_VALUE : wakeTime;
+    return true;
   }
 
-  /** A dead letter was published, or could not be. */
-  private void givenUp(Delivery delivery, @Nullable String refused) {
-    synchronized (lock) {
-      Window present = Objects.requireNonNull(window);
-      if (refused == null) {
-        traffic.givenUp();
-        finish(present, delivery);
-      } else {
-        state = state.failed(refused);
-        present.failed(delivery, nextAttempt(delivery));
-      }
+  @Override
+  public void wake() {
+    surroundings.later(() -> update(() -> false), 0);
+  }
+
+  // ---------------------------------------------------------------------------- for the parts
+
+  @Override
+  public Following follow(Origin origin, Start start, EventReader reader) {
+    ConsumerDocument document = definition.document();
+    MatchPolicy match = origin == Origin.TOPIC ? document.match() : MatchPolicy.EXACT;
+    Uri topic = origin == Origin.TOPIC ? document.topic() : document.deadLetter();
+    return surroundings
+        .source()
+        .follow(definition.realm(), match, Objects.requireNonNull(topic), start, reader);
+  }
+
+  @Override
+  public void began() {
+    listener.turned();
+  }
+
+  /** Events of other topics are worth a report only to a history that waits for it. */
+  @Override
+  public boolean savesIdleProgress() {
+    return surroundings.keepsUnread(definition);
+  }
+
+  @Override
+  public boolean skips(KeptEvent event) {
+    boolean isExcluded = rights.isExcludedFrom(event);
+    if (isExcluded) {
+      traffic.skipped();
     }
-    listener.progressed();
-    goOn();
+    return isExcluded;
+  }
+
+  @Override
+  public void lost(Origin origin, String cause, long events) {
+    state = state.withMissed(state.missed().plus(cause, events, System.currentTimeMillis()));
+    traffic.missed(cause, events);
+  }
+
+  @Override
+  public Acknowledgements progressOf(EventRef event) {
+    return feed(event.origin()).progress();
+  }
+
+  @Override
+  public void released() {
+    memory.settle(window.bytes());
   }
 
   // ---------------------------------------------------------------------------- ending
 
-  /** Hands out no more events, for a reason that may pass. */
-  private void stop(String reason) {
+  @Override
+  public void stop(String reason) {
     state = state.waiting(reason);
-    hasEnded = true;
-    stopReading();
+    end();
   }
 
-  /** Takes and hands out no more events; those that are open may still be done. */
+  /** Reads and starts no more events. Calls in flight may still finish. */
   void end() {
     synchronized (lock) {
       hasEnded = true;
-      stopReading();
-      if (isOver()) {
-        intake.close();
-      }
+      feeds.values().forEach(Feed::stop);
     }
   }
 
-  /** Returns whether it has ended and nothing is open any more. */
+  /** Returns whether the dispatch has ended and has no call in flight. */
   boolean isOver() {
     synchronized (lock) {
-      return hasEnded && (window == null || window.open() == 0);
+      return hasEnded && window.slots().open() == 0;
     }
   }
 
-  /** Returns what is done; null before it is known where the consumer begins. */
+  /** Releases the memory and files of a dispatch that is over. Its progress stays readable. */
+  void close() {
+    synchronized (lock) {
+      state = state();
+      isClosed = true;
+      memory.close();
+      index.close();
+    }
+  }
+
+  // ---------------------------------------------------------------------------- status
+
+  /** Returns the progress in the topic; null before it is known where the consumer starts. */
   @Nullable Acknowledged acknowledged() {
     synchronized (lock) {
-      return window == null ? null : window.acknowledged();
+      Feed feed = feed(Origin.TOPIC);
+      Acknowledged done = feed.acknowledged();
+      return done != null && isClosed && feed.isRenumbered() ? done.rewound() : done;
     }
   }
 
-  /** Returns how the consumer goes. */
   State state() {
     synchronized (lock) {
-      Delivery oldest = window == null ? null : window.oldest();
+      if (isClosed) {
+        return state;
+      }
+      String error = attempts.lastError();
       return new State(
-          oldest == null ? 0 : oldest.event().unixMillis(),
-          intake.missed(),
-          state.waits(),
-          state.lastError());
+          window.oldestDueMillis(System.currentTimeMillis()),
+          state.missed(),
+          state.waits() == null ? obstacle() : state.waits(),
+          error == null ? state.lastError() : error);
     }
+  }
+
+  /** Returns why some or all events cannot start; null if nothing holds them up. */
+  private @Nullable String obstacle() {
+    for (Feed feed : feeds.values()) {
+      if (feed.obstacle() != null) {
+        return feed.obstacle();
+      }
+    }
+    if (attempts.obstacle() != null) {
+      return attempts.obstacle();
+    }
+    if (lacksMemory) {
+      return EventMemory.EXHAUSTED;
+    }
+    if (window.isSaturated() || feed(Origin.TOPIC).isFull()) {
+      return TOO_MANY_WAITING;
+    }
+    return window.awaitsOverdueCall() ? OVERDUE_CALL : null;
   }
 }

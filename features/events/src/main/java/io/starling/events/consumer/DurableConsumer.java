@@ -44,6 +44,8 @@ final class DurableConsumer {
   /** What of other nodes is in what this one knows to be done. */
   private final Set<Report> merged = new HashSet<>();
 
+  private final Set<Attempts.OverdueCall> overdueCalls = ConcurrentHashMap.newKeySet();
+
   private volatile @Nullable Definition definition;
   private volatile @Nullable Dispatch dispatch;
 
@@ -141,7 +143,7 @@ final class DurableConsumer {
     }
     merged.retainAll(reports.values());
     state = state.withMissed(state.missed().merged(said.missed()));
-    Dispatch begun = new Dispatch(said, done, state, surroundings, listener);
+    Dispatch begun = new Dispatch(said, done, state, overdueCalls, surroundings, listener);
     dispatch = begun;
     return begun;
   }

@@ -11,18 +11,16 @@ import io.starling.wamp.message.ProtocolViolation;
 import io.starling.wamp.serializer.PayloadReader;
 import io.starling.wamp.serializer.Serializers;
 import io.starling.wamp.serializer.ValueBound;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells which events have to keep their order: those with the same value of an expression. Those
- * for which it has none keep it as well.
+ * An expression over an event, such as a consumer's {@code key} or {@code not_before}.
  *
  * <p>Threads: one at a time.
  */
-final class EventKey {
+final class EventExpression {
 
   private static final String TOPIC = "topic";
   private static final String ARGS = "args";
@@ -32,9 +30,6 @@ final class EventKey {
   /** The memory for the values that an expression builds. */
   private static final long RESULT_MAX = 1 << 20;
 
-  /** A key is held as long as its event, so longer strings and collections are hashed. */
-  private static final int KEPT_LENGTH_MAX = 100;
-
   private final PayloadReader payloads = new PayloadReader(Serializers.NESTING_LIMIT);
   private final Expression expression;
   private final boolean needsArgs;
@@ -43,15 +38,16 @@ final class EventKey {
   /**
    * Compiles an expression.
    *
-   * @throws IllegalArgumentException when it is none
+   * @param setting its name, for errors
+   * @throws IllegalArgumentException if the expression is invalid
    */
-  EventKey(String text) {
+  EventExpression(String setting, String text) {
     expression =
         new Compiler(
                 Map.of(),
-                EventKey::fault,
+                EventExpression::fault,
                 (_, fault) -> {
-                  throw new IllegalArgumentException("key: " + fault);
+                  throw new IllegalArgumentException(setting + ": " + fault);
                 },
                 MemoryLimit.ofDocument(text))
             .compile(text, "");
@@ -67,12 +63,12 @@ final class EventKey {
         : String.join(".", names) + " is unknown; use event.topic, event.args or event.kwargs";
   }
 
-  /** Returns whether every event has the same key. */
+  /** Returns whether the value is the same for every event. */
   boolean isConstant() {
     return !expression.needs(List.of("event"));
   }
 
-  /** Returns the memory that computing an event's key takes. */
+  /** Returns the memory that evaluating it for an event takes. */
   long parsedSize(KeptEvent event) {
     if (!(event.payload() instanceof EncodedPayload all)) {
       return 0;
@@ -87,16 +83,16 @@ final class EventKey {
               all.kwargsIndex(),
               needsKwargs ? all.kwargsLength() : 0));
     } catch (ProtocolViolation unreadable) {
-      return 0; // Parsing then fails at once, and the event has no key.
+      return 0; // Parsing then fails at once, and the expression has no value.
     }
   }
 
   /**
-   * Returns an event's key.
+   * Returns the value for an event; null if it has none.
    *
    * @param parsedSize from {@link #parsedSize}; the caller has reserved it
    */
-  Object of(KeptEvent event, long parsedSize) {
+  @Nullable Object valueFor(KeptEvent event, long parsedSize) {
     ValueBound memory = new ValueBound(parsedSize);
     try {
       Map<String, Object> facts =
@@ -108,29 +104,9 @@ final class EventKey {
               KWARGS,
               needsKwargs ? payloads.kwargs(event.payload(), memory) : Map.of());
       Context context = new Context(Map.of("event", facts), new MemoryLimit(RESULT_MAX));
-      return switch (expression.valueIn(context)) {
-        case null -> "";
-        case Number number -> number;
-        case String text when text.length() <= KEPT_LENGTH_MAX -> text;
-        case Object large -> hash(large);
-      };
+      return expression.valueIn(context);
     } catch (ExpressionException | ProtocolViolation none) {
-      return "";
+      return null;
     }
-  }
-
-  /** A collision is harmless: it only makes two keys share one order. */
-  private static int hash(@Nullable Object value) {
-    return switch (value) {
-      case null -> 0;
-      case byte[] bytes -> Arrays.hashCode(bytes);
-      case List<?> list ->
-          list.stream().mapToInt(EventKey::hash).reduce(1, (sum, next) -> 31 * sum + next);
-      case Map<?, ?> dict ->
-          dict.entrySet().stream()
-              .mapToInt(entry -> hash(entry.getKey()) ^ hash(entry.getValue()))
-              .sum();
-      default -> value.hashCode();
-    };
   }
 }

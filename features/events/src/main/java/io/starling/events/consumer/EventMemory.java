@@ -18,13 +18,21 @@ final class EventMemory {
   /** The reservation changes in steps of this size, so that few events take the budget's lock. */
   private static final long STEP = 64 << 10;
 
+  static final String EXHAUSTED =
+      "the realm's memory budget for consumers is in use; speed up or pause other consumers, or"
+          + " raise limits.memory-budget";
+
   private final MemoryAccount account;
+  private final Reservation bookkeeping;
   private Reservation reserved;
   private @Nullable CompletableFuture<Reservation> requested;
+
+  private boolean mayTrackMore = true;
 
   EventMemory(MemoryAccount account) {
     this.account = account;
     this.reserved = account.open();
+    this.bookkeeping = account.open();
   }
 
   /** Returns the most memory that one parsed payload may take. */
@@ -42,12 +50,27 @@ final class EventMemory {
     if (total <= reserved.bytes()) {
       return true;
     }
-    long keptFree = account.budget().limit(account.holder()) / 2;
-    if (reserved.tryResize(total + STEP + keptFree)) {
+    if (reserved.tryResize(total + STEP + keptFree())) {
       reserved.resize(total + STEP);
       return true;
     }
     return (held == 0 || total <= STEP) && reserved.tryResize(total);
+  }
+
+  private long keptFree() {
+    return account.budget().limit(account.holder()) / 2;
+  }
+
+  /**
+   * Charges the memory that keeping track of waiting events takes, and returns whether it may grow.
+   */
+  boolean keepTrack(long bytes) {
+    long rounded = bytes <= STEP ? bytes : Math.ceilDiv(bytes, STEP) * STEP;
+    if (rounded != bookkeeping.bytes() || !mayTrackMore) {
+      mayTrackMore = rounded <= STEP || bookkeeping.tryResize(rounded + keptFree());
+      bookkeeping.resize(rounded);
+    }
+    return mayTrackMore;
   }
 
   /** Adjusts the reservation to what the consumer holds now. */
@@ -93,5 +116,6 @@ final class EventMemory {
       collect();
     }
     reserved.close();
+    bookkeeping.close();
   }
 }

@@ -5,8 +5,12 @@ import io.starling.router.memory.KeptEvent;
 import io.starling.router.memory.NamedPublications.Name;
 import io.starling.router.port.CallOutcome;
 import io.starling.router.port.CallOutcome.Failure;
+import io.starling.router.port.CallRequest;
 import io.starling.router.port.IngressEvent;
+import io.starling.wamp.message.CallOptions;
+import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.PublishOptions;
+import io.starling.wamp.message.TraceContext;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,16 +22,20 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The procedure that does the events of a consumer, and the topic of those that it cannot do.
+ * Calls a consumer's procedure, and publishes its dead letters.
  *
  * <p>Threads: one at a time.
  */
 final class Handler {
 
-  /** The keyword argument of a dead letter that says what it is. */
-  private static final String DEAD_LETTER = "dead_letter";
-
   private static final Duration PATIENCE = Duration.ofSeconds(10);
+
+  /** A worker that never answers blocks a key for this many timeouts, or {@link #GRACE_MIN}. */
+  private static final int GRACE_TIMEOUTS = 10;
+
+  private static final Duration GRACE_MIN = Duration.ofMinutes(5);
+
+  private static final CallOptions OPTIONS = CallOptions.DEFAULT.withReceiveProgress(true);
 
   private final Definition definition;
   private final Router router;
@@ -37,28 +45,49 @@ final class Handler {
     this.router = router;
   }
 
-  /** Calls the procedure with an event. */
-  void call(Delivery delivery, Consumer<CallOutcome> then) {
+  /**
+   * Calls the procedure with an event.
+   *
+   * @param onOverdue runs if the call times out and its key must wait for the outcome
+   */
+  void call(Delivery delivery, Runnable onOverdue, Consumer<CallOutcome> then) {
     ConsumerDocument document = definition.document();
     KeptEvent event = delivery.event().event();
     String keyword = document.detailsArg();
-    router.call(
-        definition.realm(),
-        document.procedure(),
+    Payload payload =
         keyword == null
             ? event.payload()
-            : KeywordAppender.append(event.payload(), keyword, details(delivery)),
-        document.timeout(),
+            : LastKeyword.append(event.payload(), keyword, details(delivery));
+    Map<String, Object> trace = traceOf(event);
+    CallOptions options = trace.isEmpty() ? OPTIONS : OPTIONS.withAttributes(trace);
+    router.call(
+        definition.realm(),
+        new CallRequest(
+            document.procedure(), options, payload, document.timeout(), grace(delivery), onOverdue),
         then);
+  }
+
+  private Duration grace(Delivery delivery) {
+    if (delivery.ref().key() == EventRef.UNORDERED) {
+      return Duration.ZERO;
+    }
+    Duration grace = definition.document().timeout().multipliedBy(GRACE_TIMEOUTS);
+    return grace.compareTo(GRACE_MIN) < 0 ? GRACE_MIN : grace;
+  }
+
+  /** Returns the attributes that continue the publisher's trace. */
+  private static Map<String, Object> traceOf(KeptEvent event) {
+    TraceContext trace = TraceContext.of(event.attributes());
+    return trace == null ? Map.of() : trace.addedTo(Map.of());
   }
 
   private static Map<String, Object> details(Delivery delivery) {
     KeptEvent event = delivery.event().event();
     Map<String, Object> details = new LinkedHashMap<>();
     details.put("publication", event.id());
-    details.put("topic", event.topic());
+    details.put("topic", event.topic().text());
     details.put("time", Instant.ofEpochMilli(delivery.event().unixMillis()).toString());
-    details.put("attempt", delivery.attempts() + 1);
+    details.put("attempt", delivery.retry().attempts() + 1);
     Name name = event.name();
     if (name != null) {
       details.put("x_id", name.text());
@@ -69,9 +98,9 @@ final class Handler {
   /**
    * Publishes an event that was tried often enough as a dead letter.
    *
-   * @param then takes why that was not possible, or null
+   * @param then takes the error, or null once the dead letter is stored
    */
-  void giveUp(Delivery delivery, Failure failure, Consumer<@Nullable String> then) {
+  void giveUp(Delivery delivery, Failure failure, Consumer<@Nullable Uri> then) {
     Map<String, Object> reason = details(delivery);
     reason.put("consumer", definition.name());
     reason.put("error", ErrorText.shorten(failure.error().text()));
@@ -83,13 +112,11 @@ final class Handler {
         List.of(
             new IngressEvent(
                 topic,
-                KeywordAppender.append(delivery.event().event().payload(), DEAD_LETTER, reason),
-                PublishOptions.DEFAULT.withAcknowledge(true))),
+                LastKeyword.append(delivery.event().event().payload(), DeadLetter.KEYWORD, reason),
+                PublishOptions.DEFAULT
+                    .withAcknowledge(true)
+                    .withAttributes(traceOf(delivery.event().event())))),
         PATIENCE,
-        refused -> {
-          Uri error = refused.getFirst();
-          then.accept(
-              error == null ? null : error + ": cannot publish the dead letter to " + topic);
-        });
+        errors -> then.accept(errors.getFirst()));
   }
 }

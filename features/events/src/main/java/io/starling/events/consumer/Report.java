@@ -5,14 +5,11 @@ import io.starling.router.history.api.Place;
 import io.starling.security.token.SecretStore.Entry;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.SortedSet;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +32,8 @@ record Report(
     State state) {
 
   static final String KIND = "consumer-report";
+
+  private static final int LISTED_OPEN_MAX = 2_000;
 
   /**
    * How a consumer goes.
@@ -65,10 +64,6 @@ record Report(
       return new State(behindSince, counts, waits, lastError);
     }
 
-    State failed(String error) {
-      return new State(behindSince, missed, waits, error);
-    }
-
     State waiting(@Nullable String reason) {
       return new State(behindSince, missed, reason, lastError);
     }
@@ -84,11 +79,7 @@ record Report(
     form.put("node", node);
     form.put("made", made);
     form.put("left", hasLeft);
-    form.put("read", acknowledged.read().text());
-    List<Object> open = new ArrayList<>();
-    acknowledged.open().forEach((sequence, numbers) -> open.add(List.of(sequence, numbers)));
-    form.put("open", open);
-    form.put("retries", writeRetries(acknowledged.retries()));
+    writeProgress(form);
     form.put("behind_since", state.behindSince);
     state.missed.writeTo(form);
     form.put("waits", state.waits);
@@ -103,23 +94,12 @@ record Report(
    */
   static Report of(Entry entry) {
     Map<?, ?> form = (Map<?, ?>) Objects.requireNonNull(Json.read(entry.value()));
-    Place read = Place.of(String.valueOf(form.get("read")));
-    if (read == null) {
-      throw new IllegalArgumentException("no place of a consumer: " + form.get("read"));
-    }
-    TreeMap<Long, SortedSet<Long>> open = new TreeMap<>();
-    for (Object each : (List<?>) Objects.requireNonNull(form.get("open"))) {
-      List<?> sequence = (List<?>) each;
-      TreeSet<Long> numbers = new TreeSet<>();
-      ((List<?>) sequence.get(1)).forEach(number -> numbers.add((Long) number));
-      open.put((Long) sequence.get(0), numbers);
-    }
     return new Report(
         String.valueOf(form.get("consumer")),
         String.valueOf(form.get("node")),
         number(form, "made"),
         Boolean.TRUE.equals(form.get("left")),
-        new Acknowledged(read, open, readRetries(form.get("retries"))),
+        readProgress(form),
         new State(
             number(form, "behind_since"),
             Missed.read(form),
@@ -127,30 +107,41 @@ record Report(
             (String) form.get("last_error")));
   }
 
-  private static List<Object> writeRetries(Map<EventNumber, Retry> retries) {
-    List<Object> rows = new ArrayList<>();
-    retries.forEach(
-        (event, retry) ->
-            rows.add(
-                List.of(
-                    event.sequence(),
-                    event.number(),
-                    retry.attempts(),
-                    retry.dueMillis(),
-                    retry.isIsolated())));
-    return rows;
+  /**
+   * Nodes that speak cluster protocol 4 read only {@code read} and {@code open}. If many events are
+   * open, those nodes get the position before the first one.
+   */
+  private void writeProgress(Map<String, @Nullable Object> form) {
+    EventSet open = acknowledged.open();
+    List<Object> listed = new ArrayList<>();
+    if (open.size() <= LISTED_OPEN_MAX) {
+      for (long sequence : open.sequences()) {
+        listed.add(List.of(sequence, Arrays.stream(open.numbers(sequence)).boxed().toList()));
+      }
+    }
+    form.put("read", (listed.isEmpty() ? acknowledged.place() : acknowledged.read()).text());
+    form.put("open", listed);
+    if (!open.isEmpty()) {
+      form.put("progress", Blob.write(acknowledged::write));
+    }
   }
 
-  /** Reports from older nodes have no retries. */
-  private static Map<EventNumber, Retry> readRetries(@Nullable Object written) {
-    Map<EventNumber, Retry> retries = new HashMap<>();
-    for (Object each : written instanceof List<?> rows ? rows : List.of()) {
-      List<?> row = (List<?>) each;
-      retries.put(
-          new EventNumber((Long) row.get(0), (Long) row.get(1)),
-          new Retry(((Long) row.get(2)).intValue(), (Long) row.get(3), (Boolean) row.get(4)));
+  private static Acknowledged readProgress(Map<?, ?> form) {
+    if (form.get("progress") instanceof String packed) {
+      return Blob.read(packed, Acknowledged::read);
     }
-    return retries;
+    Place read = Place.of(String.valueOf(form.get("read")));
+    if (read == null) {
+      throw new IllegalArgumentException("invalid consumer position: " + form.get("read"));
+    }
+    EventSet open = new EventSet();
+    for (Object each : (List<?>) Objects.requireNonNull(form.get("open"))) {
+      List<?> sequence = (List<?>) each;
+      for (Object number : (List<?>) sequence.get(1)) {
+        open.add(new EventNumber((Long) sequence.get(0), (Long) number));
+      }
+    }
+    return new Acknowledged(read, open);
   }
 
   private static long number(Map<?, ?> form, String name) {

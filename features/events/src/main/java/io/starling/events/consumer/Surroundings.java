@@ -7,6 +7,7 @@ import io.starling.router.history.api.Start;
 import io.starling.router.port.MemoryAccount;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
+import java.nio.file.Path;
 
 /**
  * What consumers work with.
@@ -38,6 +39,12 @@ interface Surroundings {
   Traffic trafficIn(Uri realm);
 
   MemoryAccount memoryIn(Uri realm);
+
+  /** Returns the folder for temporary files. */
+  Path scratchFolder();
+
+  /** Pauses a consumer at its worker's request, in the background. */
+  void pauseForWorker(Definition definition);
 
   /** Runs something that must not wait, after some nanoseconds. */
   void later(Runnable task, long nanos);

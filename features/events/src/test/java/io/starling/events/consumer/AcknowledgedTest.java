@@ -6,16 +6,13 @@ import io.starling.router.history.api.Place;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedSet;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 class AcknowledgedTest {
 
   private static Acknowledged upTo(long sequence, long read, Long... open) {
-    TreeMap<Long, SortedSet<Long>> left = new TreeMap<>();
-    left.put(sequence, new TreeSet<>(List.of(open)));
+    EventSet left = new EventSet();
+    List.of(open).forEach(number -> left.add(new EventNumber(sequence, number)));
     return new Acknowledged(Place.START.with(sequence, read), left);
   }
 
@@ -38,7 +35,7 @@ class AcknowledgedTest {
     Acknowledged merged = upTo(1, 9, 4L).merged(upTo(2, 5));
 
     assertThat(merged.read().numbers()).isEqualTo(Map.of(1L, 9L, 2L, 5L));
-    assertThat(merged.open()).containsOnlyKeys(1L);
+    assertThat(merged.open().sequences()).containsOnly(1L);
   }
 
   @Test
@@ -46,17 +43,18 @@ class AcknowledgedTest {
     Acknowledged open = upTo(1, 9, 4L, 7L);
     EventNumber fourth = new EventNumber(1, 4);
     EventNumber seventh = new EventNumber(1, 7);
-    Retry third = new Retry(3, 2_000, true);
+    Retry third = new Retry(3, 2_000, 0, true);
     Acknowledged lost =
-        new Acknowledged(open.read(), open.open(), Map.of(fourth, third, seventh, third));
+        new Acknowledged(open.read(), open.open(), Map.of(fourth, third, seventh, third), 0);
     Acknowledged own =
         new Acknowledged(
-            open.read(), upTo(1, 9, 4L).open(), Map.of(fourth, new Retry(1, 9_000, false)));
+            open.read(), upTo(1, 9, 4L).open(), Map.of(fourth, new Retry(1, 9_000, 0, false)), 0);
     Report saved = new Report("billing", "a", 1, false, lost, Report.State.NEW);
 
     Acknowledged merged = own.merged(Report.of(saved.entry(Uri.of("shop"))).acknowledged());
 
     assertThat(merged.retries()).isEqualTo(Map.of(fourth, third));
-    assertThat(merged.dueBy(500).retries()).containsEntry(fourth, new Retry(3, 500, true));
+    assertThat(merged.limitedBy(RetrySchedule.DEFAULT.backoff(), 0).retries())
+        .containsEntry(fourth, new Retry(3, 800, 0, true));
   }
 }

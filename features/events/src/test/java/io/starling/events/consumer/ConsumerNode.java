@@ -10,6 +10,8 @@ import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
 import io.starling.router.Router;
 import io.starling.router.port.Authorizer;
+import java.lang.reflect.Proxy;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -66,7 +68,7 @@ final class ConsumerNode implements AutoCloseable {
   private final class Fed implements Feature {
 
     Fed(FeatureContext context) {
-      feature = new ConsumerFeature(SETTINGS, context);
+      feature = new ConsumerFeature(SETTINGS, withDisk(context));
     }
 
     @Override
@@ -93,6 +95,16 @@ final class ConsumerNode implements AutoCloseable {
     public void close() {
       feature.close();
     }
+  }
+
+  /** A small node has no data directory, but the index of waiting events needs one. */
+  private static FeatureContext withDisk(FeatureContext context) {
+    return (FeatureContext)
+        Proxy.newProxyInstance(
+            FeatureContext.class.getClassLoader(),
+            new Class<?>[] {FeatureContext.class},
+            (_, method, args) ->
+                method.getName().equals("data") ? Path.of("target") : method.invoke(context, args));
   }
 
   SmallNode node() {

@@ -59,9 +59,13 @@ class DeadLetterHistoryTest {
                 assertThat((String) shop.get("billing").get("last_error"))
                     .contains(FAILED + " has no durable history", "com.billing.error.bad"));
 
+    assertThat((String) shop.get("billing").get("waits"))
+        .startsWith("a dead letter cannot be stored");
+
     setDurable(true);
 
     await().until(() -> letters.equals(List.of(1L)));
     await().until(() -> shop.get("billing").get("behind_since") == null);
+    assertThat(shop.get("billing")).containsEntry("waits", null);
   }
 }

@@ -106,6 +106,9 @@ final class FakeHistory implements Surroundings.Source, AutoCloseable {
     }
 
     void goOn() {
+      if (isWanted && next == events.size() && readings.contains(this)) {
+        reader.caughtUp();
+      }
       if (isWanted && next < events.size() && readings.contains(this)) {
         isWanted = false;
         if (next < expired) {

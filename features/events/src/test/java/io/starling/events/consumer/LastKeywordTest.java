@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-class KeywordAppenderTest {
+class LastKeywordTest {
 
   private static final List<Object> TOO_LARGE_TO_PARSE = Collections.nCopies(20_000, Map.of());
 
@@ -52,7 +52,7 @@ class KeywordAppenderTest {
           kwargs.put("k" + i, i);
         }
 
-        Payload more = KeywordAppender.append(encoded(format, List.of(7L), kwargs), "event", 1L);
+        Payload more = LastKeyword.append(encoded(format, List.of(7L), kwargs), "event", 1L);
 
         kwargs.put("event", 1L);
         assertThat(more).isInstanceOf(EncodedPayload.class);
@@ -65,10 +65,28 @@ class KeywordAppenderTest {
   @ParameterizedTest
   @EnumSource
   void anEmptyPayloadGetsTheKeyword(SerializerFormat format) {
-    Payload more = KeywordAppender.append(payload(format, new byte[0], new byte[0]), "event", 1L);
+    Payload more = LastKeyword.append(payload(format, new byte[0], new byte[0]), "event", 1L);
 
     assertThat(reader.args(more, new ValueBound())).isEmpty();
     assertThat(reader.kwargs(more, new ValueBound())).isEqualTo(Map.of("event", 1L));
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void theLastKeywordIsFoundAndRemovedWhateverItsValueQuotes(SerializerFormat format) {
+    Map<String, Object> value = Map.of("message", "\"event\":{},", "nested", Map.of("event", 1L));
+    for (Map<String, ?> kwargs :
+        List.<Map<String, ?>>of(Map.of(), Map.of("a", "b,c"), Map.of("bulk", TOO_LARGE_TO_PARSE))) {
+      Payload plain = encoded(format, List.of(7L), kwargs);
+      Payload more = LastKeyword.append(plain, "event", value);
+
+      Payload restored = LastKeyword.remove(more, "event");
+
+      assertThat(LastKeyword.value(plain, "event")).isNull();
+      assertThat(LastKeyword.value(more, "event")).isEqualTo(value);
+      assertThat(reader.args(restored, new ValueBound())).containsExactly(7L);
+      assertThat(kwargs.equals(reader.kwargs(restored, new ValueBound(1L << 30)))).isTrue();
+    }
   }
 
   @Test
@@ -78,7 +96,7 @@ class KeywordAppenderTest {
     byte[] dict = HexFormat.of().parseHex("d9d9f7" + "bf" + "6161" + list + "ff");
 
     Payload more =
-        KeywordAppender.append(payload(SerializerFormat.CBOR, new byte[0], dict), "event", 1L);
+        LastKeyword.append(payload(SerializerFormat.CBOR, new byte[0], dict), "event", 1L);
 
     assertThat(reader.kwargs(more, new ValueBound()))
         .isEqualTo(Map.of("a", TOO_LARGE_TO_PARSE, "event", 1L));
