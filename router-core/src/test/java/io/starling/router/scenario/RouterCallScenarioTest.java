@@ -3,7 +3,9 @@ package io.starling.router.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.router.port.CallOutcome;
+import io.starling.router.port.CallRequest;
 import io.starling.router.port.Counter;
+import io.starling.wamp.message.CallOptions;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
@@ -151,6 +153,44 @@ class RouterCallScenarioTest extends ScenarioTest {
     assertThat(scenario().cluster().count(Counter.CALL_TIMEOUTS)).isEqualTo(1);
     play("A -> [70, 1, {}, ['late']]");
     assertThat(outcomes).isEmpty();
+  }
+
+  @Test
+  void progressRestartsTheTimeoutAndAGracePeriodWaitsForTheCallee() {
+    play(
+        """
+        A joins
+        A -> [64, 1, {}, 'com.p']
+        A <- [65, 1, $R]
+        """);
+    List<String> timeouts = new ArrayList<>();
+    CallRequest request =
+        new CallRequest(
+            Uri.of("com.p"),
+            CallOptions.DEFAULT.withReceiveProgress(true),
+            Payload.EMPTY,
+            Duration.ofSeconds(5),
+            Duration.ofSeconds(60),
+            () -> timeouts.add("com.p"));
+    scenario().cluster().router(0).router().call(Uri.of("realm1"), request, outcomes::add);
+    scenario().cluster().run();
+    play(
+        """
+        A <- [68, 1, $R, {'receive_progress': true}]
+        after 4000
+        A -> [70, 1, {'progress': true}]
+        after 4000
+        A <- nothing
+        after 1100
+        A <- [69, 1, {'mode': 'kill'}]
+        after 30000
+        """);
+    assertThat(timeouts).hasSize(1);
+    assertThat(outcomes).isEmpty();
+
+    play("A -> [70, 1, {}, ['late']]");
+
+    assertThat(onlyOutcome().args()).containsExactly("late");
   }
 
   @Test
