@@ -1,5 +1,6 @@
 package io.starling.events.consumer;
 
+import static java.lang.foreign.ValueLayout.JAVA_BOOLEAN;
 import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
@@ -29,7 +30,7 @@ final class WaitingIndex implements AutoCloseable {
   private static final int LEFT = 44;
   private static final int RIGHT = 48;
   private static final int RANK = 52;
-  private static final int ORIGIN = 53;
+  private static final int IS_REPLAY = 53;
   private static final int RECORD_SIZE = 56;
 
   private static final int NONE = -1;
@@ -100,7 +101,7 @@ final class WaitingIndex implements AutoCloseable {
     EventRef first() {
       MemorySegment record = records.get(root);
       return new EventRef(
-          Origin.values()[record.get(JAVA_BYTE, ORIGIN)],
+          record.get(JAVA_BOOLEAN, IS_REPLAY) ? Origin.DEAD_LETTER : Origin.TOPIC,
           new EventNumber(record.get(JAVA_LONG, SEQUENCE), record.get(JAVA_LONG, NUMBER)),
           record.get(JAVA_LONG, KEY),
           record.get(JAVA_LONG, DUE),
@@ -148,7 +149,6 @@ final class WaitingIndex implements AutoCloseable {
     return id == NONE ? 0 : records.get(id).get(JAVA_BYTE, RANK);
   }
 
-  @SuppressWarnings("EnumOrdinal") // The records do not outlive the process.
   private int allocate(EventRef ref, long turn) {
     int id = free == NONE ? records.append() : free;
     MemorySegment record = records.get(id);
@@ -162,7 +162,7 @@ final class WaitingIndex implements AutoCloseable {
     record.set(JAVA_INT, LEFT, NONE);
     record.set(JAVA_INT, RIGHT, NONE);
     record.set(JAVA_BYTE, RANK, (byte) 1);
-    record.set(JAVA_BYTE, ORIGIN, (byte) ref.origin().ordinal());
+    record.set(JAVA_BOOLEAN, IS_REPLAY, ref.origin() == Origin.DEAD_LETTER);
     size++;
     return id;
   }
