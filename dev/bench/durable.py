@@ -1,113 +1,195 @@
 #!/usr/bin/python3
-"""What a topic on disk costs on packaged nodes: dev/bench/durable.py [SECONDS [ROUNDS]]
+"""Measures durable events on packaged nodes, with NATS JetStream beside them, and prints the ratios of one run.
 
-One publisher has 64 publications of 256 bytes open and waits for PUBLISHED of each: at a node alone, and at one of two with a copy on the
-other. A subscriber then reads all from the first. Beside that, an ordinary topic in a realm with a durable history and in one without.
-Prints medians of the rounds, behind one that warms up. The data is in TMPDIR, and the nodes are those of STARLING_HOME or ./mvnw package.
+One publisher keeps 64 publications of 256 bytes in flight. All figures are medians of the rounds after a warm-up, and CPU time is the
+sum for all servers. The data is in TMPDIR. The nodes come from STARLING_HOME or ./mvnw package, and nats-server from NATS_SERVER or the PATH.
 """
 
-import collections
+import argparse
+import contextlib
+import functools
+import json
+import math
 import os
 import pathlib
 import statistics
 import sys
 import tempfile
 import time
+from collections.abc import Iterator, Sequence
+from typing import Any
 
-import msgpack
+sys.path += [str(pathlib.Path(__file__).resolve().parents[1] / folder) for folder in ('e2e/wire', 'e2e/cluster')]
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / 'e2e/wire'))
+import durable_nats
+from durable_load import IN_FLIGHT, PAYLOAD_BYTES, Cost, measure, pump
 
-from daemon import Daemon  # noqa: E402 (its place is known now)
-from wire import EVENT, MSGPACK, PUBLISH, PUBLISHED, SUBSCRIBE, SUBSCRIBED, RawSocket, Session  # noqa: E402
+from load.cluster import MASTER_REALM, Host, expect
+from wire import EVENT, MSGPACK, PUBLISH, PUBLISHED, RESULT, SUBSCRIBE, SUBSCRIBED, RawSocket, Session
 
-OPEN = 64
-ORDERS, NEWS = 'com.example.orders', 'com.example.news'
-REALMS = f"""[{{uri: plain, security_enabled: false}},
-    {{uri: shop, security_enabled: false, event_history: [{{uri: {ORDERS}, durable: true, size: 64GiB}}]}}]"""
+REALM, ORDERS, DEVICES, NEWS = 'shop', 'com.example.orders', 'com.example.device.', 'com.example.news'
+HISTORIES = [{'uri': ORDERS, 'durable': True, 'size': '64GiB'}, {'uri': DEVICES, 'match': 'prefix', 'durable': True, 'size': '64GiB'}]
+REALMS = json.dumps([MASTER_REALM, {'uri': REALM, 'security_enabled': False, 'event_history': HISTORIES}])
 CLUSTER = {'cluster__name': 'bench', 'cluster__secret': 'of-the-nodes-of-this-bench', 'listeners__cluster__bind': '127.0.0.1:0'}
+READ_BACK_MAX = 500_000
+TOPIC_READS = 200
+DEADLINE = 120
 
 
-def processor_seconds(nodes):
-    fields = [pathlib.Path(f'/proc/{node.process.pid}/stat').read_text().rsplit(')', 1)[1].split() for node in nodes]
-    return sum(int(one[11]) + int(one[12]) for one in fields) / os.sysconf('SC_CLK_TCK')
+@contextlib.contextmanager
+def cluster(size: int) -> Iterator[list[Host]]:
+    with contextlib.ExitStack() as stack:
+        hosts = [Host(f'node-{number}', **(CLUSTER if size > 1 else {})) for number in range(size)]
+        for host in hosts:
+            host.node.settings['realms'] = REALMS
+            if host is not hosts[0]:
+                host.node.settings['cluster.join'] = hosts[0].node.ready['listeners']['cluster']
+            stack.enter_context(host.node)
+        yield hosts
 
 
-def arrivals(connection, *kinds):
-    """Yields how many messages each read has completed. It looks at their kinds only, so that it is faster than the router."""
+def pids(hosts: Sequence[Host]) -> list[int]:
+    return [host.node.pid for host in hosts]
+
+
+def join(host: Host) -> Any:
+    session = Session(RawSocket(host.node.address('raw-tcp'), MSGPACK), REALM)
+    session.connection.socket.settimeout(DEADLINE)
+    return session
+
+
+def arrivals(session: Any, *kinds: int) -> Iterator[int]:
+    """Yields how many messages each read completes. It decodes only their types, to be faster than the router."""
     octets = b''
-    while more := connection.socket.recv(1 << 20):
+    while more := session.connection.socket.recv(1 << 20):
         octets += more
         at = count = 0
         while (end := at + 4 + int.from_bytes(octets[at + 1:at + 4], 'big')) <= len(octets):
-            assert octets[at + 5] in kinds, msgpack.unpackb(octets[at + 4:end])
+            if octets[at + 5] not in kinds:
+                raise AssertionError(octets[at + 4:end])
             at, count = end, count + 1
         octets = octets[at:]
         yield count
     raise ConnectionError('the node has closed the connection')
 
 
-def publish(nodes, realm, topic, seconds):
-    """Returns how many were published, and their figures."""
-    with RawSocket(nodes[0].address('raw-tcp'), MSGPACK) as connection:
-        Session(connection, realm)
-        before, after = connection.encode([PUBLISH, 0xFFFF_FFFF, {'acknowledge': True}, topic, ['x' * 256]]).split(b'\xff' * 4)
-        answers, open_since, waits, sent = arrivals(connection, PUBLISHED), collections.deque(), [], 0
-        begin, used = time.monotonic(), processor_seconds(nodes)
-        while (now := time.monotonic()) < begin + seconds or open_since:
-            more = OPEN - len(open_since) if now < begin + seconds else 0
-            connection.write(b''.join(before + request.to_bytes(4, 'big') + after for request in range(sent + 1, sent + 1 + more)))
-            open_since.extend([now] * more)
-            sent += more
-            answered, now = next(answers), time.monotonic()
-            waits += [now - open_since.popleft() for _ in range(answered)]
-    return sent, (sent / (now - begin), (processor_seconds(nodes) - used) / sent, statistics.median(waits))
+def publish(host: Host, topics: Sequence[str], *, events: int = sys.maxsize, seconds: float = math.inf, in_flight: int = IN_FLIGHT) -> int:
+    """Publishes to the topics in turn, and returns the number of events."""
+    with join(host) as session:
+        frames = [session.connection.encode([PUBLISH, 0xFFFF_FFFF, {'acknowledge': True}, topic, ['x' * PAYLOAD_BYTES]]) for topic in topics]
+        halves = [frame.split(b'\xff' * 4) for frame in frames]
+        return pump(
+            session.connection.socket, lambda number: number.to_bytes(4, 'big').join(halves[number % len(halves)]),
+            arrivals(session, PUBLISHED), events=events, seconds=seconds, in_flight=in_flight)
 
 
-def follow(nodes, events):
-    with RawSocket(nodes[0].address('raw-tcp'), MSGPACK) as connection:
-        Session(connection, 'shop').send(SUBSCRIBE, 1, {'x_after': 'earliest'}, ORDERS)
-        begin, used, left = time.monotonic(), processor_seconds(nodes), events + 1
-        messages = arrivals(connection, SUBSCRIBED, EVENT)
-        while left > 0:
-            left -= next(messages)
-        return events / (time.monotonic() - begin), (processor_seconds(nodes) - used) / events
+def receive(session: Any, events: int) -> int:
+    messages, left = arrivals(session, SUBSCRIBED, EVENT), events
+    while left > 0:
+        left -= next(messages)
+    return events
 
 
-def tell(what, rounds):
-    rate, processor, *wait = (statistics.median(figures) for figures in zip(*rounds[1:]))
-    answered = f', half of them answered within {wait[0] * 1e3:.2f} ms' if wait else ''
-    print(f'{what}: {rate:,.0f}/s, {processor * 1e6:.1f} µs of processor time each{answered}', flush=True)
+def read_back(host: Host, topic: str, events: int) -> int:
+    with join(host) as session:
+        session.send(SUBSCRIBE, 1, {'x_after': 'earliest'}, topic)
+        return receive(session, 1 + events) - 1
 
 
-def durable(what, nodes, seconds, rounds):
-    counts, figures = zip(*(publish(nodes, 'shop', ORDERS, length) for length in [3 * seconds] + [seconds] * rounds))
-    tell(what, figures)
-    tell('  read again', [follow(nodes, min(sum(counts), 500_000)) for _ in range(rounds + 1)])
+def replication(options: argparse.Namespace) -> None:
+    def costs(title: str, size: int) -> tuple[Cost, Cost]:
+        counts: list[int] = []
+
+        def one_round() -> int:
+            counts.append(publish(hosts[0], [ORDERS], seconds=options.seconds))
+            return counts[-1]
+
+        with cluster(size) as hosts:
+            writing = measure(f'publish, {title}', pids(hosts), one_round, options.rounds, options.warm_up)
+            events = min(sum(counts), READ_BACK_MAX)
+            return writing, measure(f'read back, {title}', pids(hosts), lambda: read_back(hosts[-1], ORDERS, events), options.rounds, 2)
+
+    (one, read_one), (two, read_two) = costs('one node', 1), costs('two replicas', 2)
+    print(f'=> two replicas against one: {two.cpu / one.cpu:.2f} times the CPU, {two.rate / one.rate:.2f} times the rate')
+    print(f'=> reading back in a cluster against one node: {read_two.cpu / read_one.cpu:.2f} times the CPU, {read_two.rate / read_one.rate:.2f} times the rate')
 
 
-def sync_time():
+def topic_index(options: argparse.Namespace) -> None:
+    """Each rare topic has one event, at the end of a history with 1,000 busy topics."""
+    def read_each(topics: list[str]) -> int:
+        return sum(read_back(hosts[0], topic, 1) for topic in topics)
+
+    rare = [f'{DEVICES}rare{number}' for number in range(options.topic_reads)]
+    with cluster(1) as hosts:
+        stored = 0
+        for events in options.events // 10, options.events:
+            stored += publish(hosts[0], [f'{DEVICES}{number}' for number in range(1_000)], events=events - stored, in_flight=1_000)
+            topics = [f'{topic}.of{events}' for topic in rare]
+            publish(hosts[0], topics, events=len(topics))
+            cost = measure(f'read one topic among {stored:,} events', pids(hosts), functools.partial(read_each, topics), options.rounds, 1)
+            print(f'=> one event of one topic among {stored:,}: {cost.cpu * 1e3:.1f} ms of CPU')
+
+
+def consumers(options: argparse.Namespace) -> None:
+    with cluster(1) as hosts, hosts[0].join('starling.master', 'root') as root:
+        def create() -> int:
+            for _ in range(options.consumers // 2):
+                name = f'consumer{root.request}'
+                root.call('starling.consumer.create', [REALM, {'name': name, 'topic': DEVICES + name, 'procedure': 'com.example.' + name}])
+                expect(root, RESULT)
+            return int(options.consumers // 2)
+
+        first, second = (measure(f'create consumers, {half} half', pids(hosts), create, 1, 0) for half in ('first', 'second'))
+        seconds = options.consumers / 2 * (1 / first.rate + 1 / second.rate)
+        print(f'=> {options.consumers:,} consumers: {seconds:.1f} s; the second half takes {second.cpu / first.cpu:.2f} times the CPU of the first')
+
+
+def bridge(options: argparse.Namespace) -> None:
+    """Compares the CPU time of the publisher's node, with a subscriber there and with one across a bridge."""
+    def cost(title: str, host: Host, topic: str) -> Cost:
+        with join(host) as subscriber:
+            subscriber.subscribe(topic)
+
+            def one_round() -> int:
+                return sum(receive(subscriber, publish(site[0], [topic], events=1_000, in_flight=1_000)) for _ in range(options.events // 10_000))
+
+            return measure(title, pids(site), one_round, options.rounds, options.warm_up)
+
+    with cluster(1) as site, cluster(1) as centre:
+        site[0].call('bridge.load', {'name': 'centre', 'urls': [centre[0].node.url], 'realms': [{'uri': REALM, 'topics': [{'uri': NEWS}]}]})
+        local = cost('live event, local', site[0], f'{NEWS}-local')
+        print(f'=> a live event over a bridge against a local one: {cost("live event, bridged", centre[0], NEWS).cpu / local.cpu:.2f} times the CPU')
+
+
+def jetstream(options: argparse.Namespace) -> None:
+    durable_nats.compare(options.seconds, options.rounds)
+
+
+def sync_seconds() -> float:
     with tempfile.TemporaryFile(buffering=0) as file:
-        def once():
+        def once() -> float:
             begin = time.monotonic()
-            file.write(bytes(OPEN * 350))
+            file.write(bytes(IN_FLIGHT * 350))
             os.fdatasync(file.fileno())
             return time.monotonic() - begin
-
         return statistics.median(once() for _ in range(200))
 
 
-def main(seconds=3.0, rounds=3):
-    print(f'the disk writes and syncs {OPEN} events in {sync_time() * 1e3:.2f} ms', flush=True)
-    with Daemon(realms=REALMS) as alone:
-        durable('one node', [alone], seconds, rounds)
-        plain, beside = zip(*([publish([alone], realm, NEWS, seconds / 2)[1] for realm in ('plain', 'shop')] for _ in range(rounds + 1)))
-        tell('an ordinary topic', plain)
-        tell('  beside a durable one', beside)
-    with Daemon(realms=REALMS, node__name='one', **CLUSTER) as one:
-        with Daemon(realms=REALMS, node__name='two', cluster__join=f"[\"{one.ready['listeners']['cluster']}\"]", **CLUSTER) as two:
-            durable('two copies', [one, two], seconds, rounds)
+def main() -> None:
+    parts = {part.__name__: part for part in (replication, jetstream, topic_index, consumers, bridge)}
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument('seconds', type=float, nargs='?', default=3, help='length of a round')
+    parser.add_argument('rounds', type=int, nargs='?', default=3, help='number of measured rounds')
+    parser.add_argument('--warm-up', type=int, default=10, help='number of rounds before them')
+    parser.add_argument('--events', type=int, default=1_000_000, help='size of the history with many topics')
+    parser.add_argument('--topic-reads', type=int, default=TOPIC_READS, help='number of topics read in a round')
+    parser.add_argument('--consumers', type=int, default=10_000, help='number of consumers to create')
+    parser.add_argument('--only', choices=parts, action='append', help='run only this part')
+    options = parser.parse_args()
+    print(f'the disk writes and syncs {IN_FLIGHT} events in {sync_seconds() * 1e3:.2f} ms', flush=True)
+    for name in options.only or parts:
+        parts[name](options)
 
 
 if __name__ == '__main__':
-    main(*(kind(text) for kind, text in zip((float, int), sys.argv[1:])))
+    main()

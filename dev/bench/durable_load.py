@@ -1,0 +1,52 @@
+"""The publisher and the measurement that durable.py uses for both Starling and JetStream."""
+
+import math
+import os
+import pathlib
+import socket
+import statistics
+import sys
+import time
+from collections.abc import Callable, Iterator, Sequence
+from typing import NamedTuple
+
+IN_FLIGHT = 64
+PAYLOAD_BYTES = 256
+
+
+class Cost(NamedTuple):
+    rate: float
+    """Operations per second."""
+    cpu: float
+    """CPU seconds per operation."""
+
+
+def cpu_seconds(pids: Sequence[int]) -> float:
+    fields = [pathlib.Path(f'/proc/{pid}/stat').read_text(encoding='utf-8').rsplit(')', 1)[1].split() for pid in pids]
+    return sum(int(one[11]) + int(one[12]) for one in fields) / os.sysconf('SC_CLK_TCK')
+
+
+def measure(title: str, pids: Sequence[int], one_round: Callable[[], int], rounds: int, warm_up: int) -> Cost:
+    """Prints and returns the median cost of the operations that `one_round` performs and counts."""
+    costs = []
+    for _ in range(warm_up + rounds):
+        begin, used = time.monotonic(), cpu_seconds(pids)
+        operations = one_round()
+        costs.append(Cost(operations / (time.monotonic() - begin), (cpu_seconds(pids) - used) / operations))
+    median = Cost(*map(statistics.median, zip(*costs[warm_up:], strict=True)))
+    print(f'{title}: {median.rate:,.0f}/s, {median.cpu * 1e6:,.1f} µs of CPU each ({costs[0].cpu * 1e6:,.1f} in the first round)', flush=True)
+    return median
+
+
+def pump(
+        connection: socket.socket, frame: Callable[[int], bytes], acknowledgements: Iterator[int], *,
+        events: int = sys.maxsize, seconds: float = math.inf, in_flight: int = IN_FLIGHT) -> int:
+    """Sends numbered frames until one of the limits is reached, and returns their number when all are acknowledged."""
+    end, sent, acknowledged = time.monotonic() + seconds, 0, 0
+    while True:
+        until = min(acknowledged + in_flight, events) if time.monotonic() < end else sent
+        connection.sendall(b''.join(map(frame, range(sent + 1, until + 1))))
+        sent = until
+        if acknowledged == sent:
+            return sent
+        acknowledged += next(acknowledgements)

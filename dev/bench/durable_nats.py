@@ -1,0 +1,104 @@
+"""The JetStream part of durable.py: the same publisher, against a stream with one replica and with three."""
+
+import contextlib
+import json
+import os
+import pathlib
+import shutil
+import socket
+import subprocess
+import tempfile
+import time
+from collections.abc import Iterator
+from typing import Any
+
+from durable_load import PAYLOAD_BYTES, Cost, measure, pump
+
+COMMAND = os.environ.get('NATS_SERVER', 'nats-server')
+SYNCS_ALWAYS_SINCE = (2, 10)
+STARTUP_SECONDS = 60
+POLL_SECONDS = 0.2
+
+
+def free_port() -> int:
+    """Servers must know each other's ports before they start."""
+    with socket.create_server(('127.0.0.1', 0)) as listener:
+        return int(listener.getsockname()[1])
+
+
+@contextlib.contextmanager
+def servers(count: int, settings: dict[str, str]) -> Iterator[tuple[int, list[int]]]:
+    """Yields the first server's client port, and the process ids."""
+    ports, routes = [free_port() for _ in range(count)], [f'127.0.0.1:{free_port()}' for _ in range(count)]
+    with tempfile.TemporaryDirectory(prefix='starling-nats-') as folder, contextlib.ExitStack() as stack:
+        pids = []
+        for number, port in enumerate(ports):
+            config: dict[str, Any] = {'server_name': f'n{number}', 'listen': f'127.0.0.1:{port}', 'jetstream': {'store_dir': f'{folder}/{number}', **settings}}
+            if count > 1:
+                config['cluster'] = {'name': 'bench', 'listen': routes[number], 'routes': [f'nats://{route}' for route in routes]}
+            file = pathlib.Path(folder, f'{number}.conf')
+            file.write_text(json.dumps(config, indent=1), encoding='utf-8')
+            process = stack.enter_context(subprocess.Popen([COMMAND, '-c', str(file)], stdin=subprocess.DEVNULL, stderr=subprocess.DEVNULL))
+            stack.callback(process.kill)
+            pids.append(process.pid)
+        yield ports[0], pids
+
+
+def connect(port: int, timeout: float) -> socket.socket:
+    connection = socket.create_connection(('127.0.0.1', port), timeout)
+    connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+    connection.sendall(b'CONNECT {"verbose": false}\r\nSUB reply 1\r\n')
+    return connection
+
+
+def request(subject: str, payload: str) -> bytes:
+    return f'PUB {subject} reply {len(payload)}\r\n{payload}\r\n'.encode()
+
+
+def replies(connection: socket.socket) -> Iterator[int]:
+    """Yields how many replies each read completes."""
+    rest = b''
+    while more := connection.recv(1 << 20):
+        lines, _, rest = (rest + more).rpartition(b'\n')
+        if b'"error"' in lines or b'-ERR' in lines:
+            raise ConnectionError(lines)
+        if b'PING' in lines:
+            connection.sendall(b'PONG\r\n')
+        yield lines.count(b'"stream"') + lines.count(b'stream_create_response')
+    raise ConnectionError('the server has closed the connection')
+
+
+def create_stream(port: int, replicas: int) -> None:
+    """Retries until the servers have elected a leader."""
+    stream = json.dumps({'name': 'ORDERS', 'subjects': ['orders'], 'num_replicas': replicas, 'storage': 'file'})
+    deadline = time.monotonic() + STARTUP_SECONDS
+    while True:
+        try:
+            with connect(port, 2) as connection:
+                pump(connection, lambda _: request('$JS.API.STREAM.CREATE.ORDERS', stream), replies(connection), events=1)
+                return
+        except OSError:
+            if time.monotonic() > deadline:
+                raise
+            time.sleep(POLL_SECONDS)
+
+
+def compare(seconds: float, rounds: int) -> None:
+    if shutil.which(COMMAND) is None:
+        print(f'JetStream is skipped: {COMMAND} is not installed')
+        return
+    version = subprocess.run([COMMAND, '-v'], capture_output=True, text=True, check=True).stdout.split(' v')[-1].strip()
+    syncs = tuple(map(int, version.split('.')[:2])) >= SYNCS_ALWAYS_SINCE
+    title = f'JetStream {version} ' + ('with sync_interval: always' if syncs else 'WITHOUT syncs (sync_interval needs 2.10)')
+    frame = request('orders', 'x' * PAYLOAD_BYTES)
+
+    def cost(replicas: int) -> Cost:
+        with servers(replicas, {'sync_interval': 'always'} if syncs else {}) as (port, pids):
+            create_stream(port, replicas)
+            with connect(port, STARTUP_SECONDS) as connection:
+                acknowledgements = replies(connection)
+                return measure(
+                    f'publish, {title}, replicas: {replicas}', pids, lambda: pump(connection, lambda _: frame, acknowledgements, seconds=seconds), rounds, 1)
+
+    one, three = cost(1), cost(3)
+    print(f'=> JetStream, three replicas against one: {three.cpu / one.cpu:.2f} times the CPU, {three.rate / one.rate:.2f} times the rate')
