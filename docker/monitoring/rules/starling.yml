@@ -160,10 +160,6 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations: {summary: "The configuration of {{ $labels.instance }} has a mistake in {{ $labels.subject }}"}
-      - alert: StarlingEventsDeletedLate
-        expr: starling_alarm{name="events_deleted_late"} == 1
-        labels: {severity: warning}
-        annotations: {summary: "{{ $labels.instance }} lost events that it acknowledged after their history was deleted: {{ $labels.subject }}"}
       - alert: StarlingHistoryFull
         expr: starling_alarm{name="history_full"} == 1
         for: 1m

@@ -137,7 +137,7 @@ class HistoryLifecycleTest {
           .untilAsserted(
               () -> {
                 assertThat(root.call("starling.alarm.list").join().value().toString())
-                    .contains("events_deleted_late", "(1 lost)");
+                    .contains("durable_data_lost", "history " + TOPIC);
                 assertThat(root.call("starling.why.dropped").join().value().toString())
                     .contains("node=b", "cause=history_deleted", "number=1");
               });

@@ -1,6 +1,5 @@
 package io.starling.events;
 
-import io.starling.administration.DurableLoss;
 import io.starling.events.EventStorage.Name;
 import io.starling.kit.Condition;
 import io.starling.kit.Condition.Severity;
@@ -12,6 +11,7 @@ import io.starling.router.Router;
 import io.starling.router.history.api.HistoryStorage;
 import io.starling.router.history.api.Place;
 import io.starling.router.port.HistorySettings;
+import io.starling.router.port.TopicPattern;
 import io.starling.security.directory.Realm;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.durable.HistoryGeneration;
@@ -37,11 +37,6 @@ public final class EventFeature implements Feature {
 
   private static final Metric QUEUED_BYTES =
       METRICS.gauge("queued.bytes", "Bytes of durable events waiting to be written to disk.");
-  private static final Metric DELETED_LATE =
-      METRICS.counter(
-          "deleted.late",
-          "Events that this node acknowledged after their history was deleted, and then deleted.",
-          "realm");
 
   private static final String FOLDER = "events";
 
@@ -49,7 +44,7 @@ public final class EventFeature implements Feature {
   private final EventStorage storage;
   private final String folder;
   private final HistoryChecks checks;
-  private final LateEvents late;
+  private final HistoryLosses losses;
 
   /**
    * Makes the feature of a node, and reads the retained events.
@@ -59,7 +54,7 @@ public final class EventFeature implements Feature {
   public EventFeature(
       EventSettings settings, FeatureContext node, Function<Name, List<Place>> readers) {
     this.directory = node.directory();
-    this.late = new LateEvents(node.name(), node.secrets());
+
     this.storage =
         new EventStorage(
             node.data().resolve(FOLDER),
@@ -79,9 +74,21 @@ public final class EventFeature implements Feature {
 
               @Override
               public void deletedLate(Name history, long events) {
-                late.add(history, events);
+                losses.deletedLate(history, events);
+              }
+
+              @Override
+              public boolean hasStrandedReaders() {
+                return losses.hasStrandedReaders();
+              }
+
+              @Override
+              public void published(Uri realm, Uri topic, List<? extends TopicPattern> onDisk) {
+                losses.published(realm, topic, onDisk);
               }
             });
+    this.losses = new HistoryLosses(node, storage);
+    directory.onChange(losses::changed); // The router registers its listener later.
     this.folder = node.data().resolve(FOLDER).toString();
     this.checks =
         new HistoryChecks(
@@ -120,6 +127,7 @@ public final class EventFeature implements Feature {
         .forEach(history -> router.takeUp(history.realm(), System.nanoTime()));
     storage.awaitNames(); // Publishers who were not answered are the first to come.
     storage.follow(this::named);
+    losses.start();
   }
 
   private List<Name> named() {
@@ -141,7 +149,6 @@ public final class EventFeature implements Feature {
     return List.of(
         new Condition("events_unwritten", Severity.CRITICAL, storage::troubles),
         new Condition("event_copies_missing", Severity.WARNING, storage::copiesMissing),
-        new Condition("events_deleted_late", Severity.WARNING, late::recent),
         new Condition("history_full", Severity.CRITICAL, storage::full),
         new Condition(
             "events_without_room",
@@ -157,15 +164,7 @@ public final class EventFeature implements Feature {
 
   @Override
   public List<Measure> measures() {
-    List<Measure> all = new ArrayList<>();
-    late.byRealm().forEach((realm, events) -> all.add(DELETED_LATE.of(events, realm)));
-    all.add(QUEUED_BYTES.of(storage.queued()));
-    return all;
-  }
-
-  @Override
-  public List<DurableLoss> durableLosses() {
-    return late.losses();
+    return List.of(QUEUED_BYTES.of(storage.queued()));
   }
 
   @Override

@@ -312,18 +312,13 @@ final class EventLog implements Closeable {
   }
 
   /** Returns the number of the first event behind a place. */
-  private long next(Place place) throws IOException {
+  long next(Place place) throws IOException {
     return place.has(sequence) ? place.of(sequence) + 1 : journal.since(place.newSequencesSince());
   }
 
   /** Returns the number of the first event that was published at or after a time. */
   long firstSince(long unixMillis) throws IOException {
     return journal.since(unixMillis);
-  }
-
-  /** Returns how many events were published at or after a time. */
-  long countSince(long unixMillis) throws IOException {
-    return latest() + 1 - journal.since(unixMillis);
   }
 
   /** Returns how many events are held for readers. */

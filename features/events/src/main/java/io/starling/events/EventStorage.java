@@ -3,11 +3,13 @@ package io.starling.events;
 import io.starling.events.EventLog.Numbers;
 import io.starling.router.history.api.EventHistory;
 import io.starling.router.history.api.HistoryStorage;
+import io.starling.router.history.api.Place;
 import io.starling.router.loop.Stamps;
 import io.starling.router.memory.RetainedStorage;
 import io.starling.router.port.HistorySettings;
 import io.starling.router.port.HistorySettings.MissingCopies;
 import io.starling.router.port.RemoteNode;
+import io.starling.router.port.TopicPattern;
 import io.starling.security.durable.HistoryGeneration;
 import io.starling.store.log.JournalKeys;
 import io.starling.wamp.uri.MatchPolicy;
@@ -81,7 +83,7 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
   private final Map<Name, DurableHistory> open = new ConcurrentHashMap<>();
 
   /** The current generation of each history that was ever deleted. */
-  private final Map<Name, Long> generations = new ConcurrentHashMap<>();
+  private final Map<Name, HistoryGeneration> generations = new ConcurrentHashMap<>();
 
   private final AtomicBoolean isScrubbing = new AtomicBoolean();
   private final Lock handOverLock = new ReentrantLock();
@@ -125,7 +127,7 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
                   work,
                   realm,
                   keys,
-                  generations.getOrDefault(name, 0L),
+                  generationOf(name),
                   () -> context.readers(name),
                   lateEventsOf(name));
           Incarnation incarnation =
@@ -352,9 +354,11 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
     open.compute(
         name,
         (_, history) -> {
-          generations.compute(name, (_, _) -> number == 0 ? null : number);
+          generations.compute(name, (_, _) -> number == 0 ? null : generation);
           if (history != null) {
-            history.recording().setGeneration(number);
+            history
+                .recording()
+                .setGeneration(number, dropped -> context.deletedLate(name, dropped));
           } else {
             work.read(() -> deleteOlder(name, number));
           }
@@ -373,18 +377,24 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
     }
   }
 
-  /** A generation's number is the time of the deletion. Replicas are counted by their owners. */
+  private long generationOf(Name history) {
+    HistoryGeneration known = generations.get(history);
+    return known == null ? 0 : known.number();
+  }
+
+  /**
+   * Counts the events after the time of the deletion, which is the generation's number, and those
+   * that the count of unread events did not reach. Replicas are counted by their owners.
+   */
   private Generations.Inspection lateEventsOf(Name history) {
-    HistorySettings bounds =
-        new HistorySettings(
-            history.match, history.uri, 0, 0, Duration.ZERO, true, 1, MissingCopies.ACCEPT);
     return (folder, generation) -> {
-      try (EventLog log =
-          EventLog.open(work.openFiles().open(folder), history.realm, bounds, keys, Numbers.OWN)) {
-        long late = log.countSince(generation);
-        if (late > 0) {
-          work.read(() -> context.deletedLate(history, late));
-        }
+      try (EventLog log = openUnused(history.realm, folder)) {
+        HistoryGeneration known = generations.get(history);
+        Place counted = known == null ? null : Place.of(known.counted());
+        long first =
+            Math.min(
+                log.firstSince(generation), counted == null ? Long.MAX_VALUE : log.next(counted));
+        context.deletedLate(history, Math.max(0, log.latest() + 1 - Math.max(first, log.oldest())));
       } catch (IOException unreadable) {
         LOG.atError()
             .addKeyValue("history", history)
@@ -392,6 +402,66 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
             .log("the events of a deleted history cannot be counted");
       }
     };
+  }
+
+  /** Opens this node's log of a history that has no settings. */
+  private EventLog openUnused(Uri realm, Path folder) throws IOException {
+    HistorySettings unbounded =
+        new HistorySettings(
+            MatchPolicy.EXACT, realm, 0, 0, Duration.ZERO, true, 1, MissingCopies.ACCEPT);
+    return EventLog.open(work.openFiles().open(folder), realm, unbounded, keys, Numbers.OWN);
+  }
+
+  /** Returns this node's log of a history, with the queued events written; null if not open. */
+  @Nullable EventLog ownLog(Name name) throws IOException {
+    DurableHistory history = open.get(name);
+    return history == null ? null : history.recording().flushedLog();
+  }
+
+  /** Counts a backlog in the stored histories of a realm other than these, in a second. */
+  void inspectRemoved(Uri realm, Collection<Name> left, AbandonedBacklog backlog) {
+    Set<Path> kept = left.stream().map(folders::of).collect(Collectors.toSet());
+    List<Path> removed =
+        folders.historiesOf(realm).stream().filter(folder -> !kept.contains(folder)).toList();
+    if (!removed.isEmpty()) {
+      later(() -> removed.forEach(folder -> inspectRemoved(realm, folder, backlog)));
+    }
+  }
+
+  /** The events of a deleted history are gone by now, and were counted by the deletion. */
+  private void inspectRemoved(Uri realm, Path folder, AbandonedBacklog backlog) {
+    Predicate<Name> isHere = name -> folders.of(name).equals(folder);
+    try {
+      Name opened = open.keySet().stream().filter(isHere).findAny().orElse(null);
+      EventLog inUse = opened == null ? null : ownLog(opened);
+      if (inUse != null) {
+        backlog.count(inUse, folder);
+      } else if (Files.isDirectory(folder)) {
+        try (EventLog log = openUnused(realm, folder)) {
+          backlog.count(log, folder);
+        }
+      }
+    } catch (IOException unreadable) {
+      LOG.atError()
+          .addKeyValue("folder", folder)
+          .addKeyValue("error", unreadable)
+          .log("the unread events of a removed history cannot be counted");
+    }
+  }
+
+  /** Runs a task that may wait for the disk, in a second. */
+  void later(Runnable task) {
+    work.readLater(task);
+  }
+
+  @Override
+  public boolean hasStrandedReaders() {
+    return context.hasStrandedReaders();
+  }
+
+  @Override
+  public void published(Uri realm, Uri topic, List<? extends TopicPattern> onDisk) {
+    context.published(realm, topic, onDisk);
   }
 
   /** Deletes the events of a realm that is gone, soon: another one of its name inherits nothing. */

@@ -149,6 +149,15 @@ final class EventWork implements AutoCloseable {
     }
   }
 
+  /** Runs something that reads, in a second; not when the node ends. */
+  void readLater(Runnable task) {
+    try {
+      Future<?> _ = timer.schedule(() -> read(task), 1, TimeUnit.SECONDS);
+    } catch (RejectedExecutionException _) {
+      LOG.debug("event reading has stopped");
+    }
+  }
+
   /** Runs a {@link Repair} when those of other histories are done: they are not to hurry. */
   void repair(Runnable task) {
     try {

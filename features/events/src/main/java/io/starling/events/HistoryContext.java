@@ -1,7 +1,9 @@
 package io.starling.events;
 
 import io.starling.events.EventStorage.Name;
+import io.starling.router.history.api.HistoryStorage;
 import io.starling.router.history.api.Place;
+import io.starling.router.port.TopicPattern;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
 
@@ -27,7 +29,15 @@ public interface HistoryContext {
 
   /**
    * Counts events that this node acknowledged after their history was deleted, and has now deleted
-   * too. Unlike the other methods, it may wait.
+   * too.
    */
   default void deletedLate(Name history, long events) {}
+
+  /** See {@link HistoryStorage#hasStrandedReaders}. */
+  default boolean hasStrandedReaders() {
+    return false;
+  }
+
+  /** See {@link HistoryStorage#published}. */
+  default void published(Uri realm, Uri topic, List<? extends TopicPattern> onDisk) {}
 }

@@ -134,6 +134,11 @@ record HistoryFolders(Path folder) {
     return all;
   }
 
+  /** Returns the folders of a realm's histories. */
+  List<Path> historiesOf(Uri realm) {
+    return historiesIn(of(realm));
+  }
+
   /** A folder that cannot be read does not keep other realms from being cleaned up. */
   private static List<Path> historiesIn(Path realm) {
     try {

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -72,6 +73,7 @@ final class Recording {
   private boolean isWriting;
   private long clearedUpTo;
   private boolean clearsFiles;
+  private LongConsumer onDropped = _ -> {};
   private @Nullable EventLog opened;
 
   private volatile HistorySettings settings;
@@ -356,10 +358,15 @@ final class Recording {
     }
   }
 
-  /** A higher generation drops the queued events and deletes the files, soon. */
-  void setGeneration(long generation) {
+  /**
+   * A higher generation drops the queued events and deletes the files, soon.
+   *
+   * @param dropped takes the number of queued events that will never reach a file
+   */
+  void setGeneration(long generation, LongConsumer dropped) {
     synchronized (queueing) {
       if (generation > files.setGeneration(generation)) {
+        onDropped = dropped;
         clearQueue();
       }
     }
@@ -374,6 +381,7 @@ final class Recording {
     long upTo;
     int waiting;
     boolean withFiles;
+    LongConsumer dropped;
     synchronized (queueing) {
       if (clearedUpTo == 0) {
         return;
@@ -381,6 +389,7 @@ final class Recording {
       upTo = clearedUpTo;
       waiting = beforeClearing();
       withFiles = clearsFiles;
+      dropped = withFiles ? _ -> {} : onDropped;
     }
     if (withFiles) {
       files.clear(settings);
@@ -392,6 +401,7 @@ final class Recording {
         clearsFiles = false;
       }
     }
+    dropped.accept(waiting);
     settle(waiting, latest);
     copying.ask(); // Tells them as well.
   }
@@ -513,6 +523,12 @@ final class Recording {
       stored.complete(null);
     }
     return stored;
+  }
+
+  /** Waits until the queued events are written or cannot be, and returns this node's log. */
+  EventLog flushedLog() throws IOException {
+    stored().join();
+    return files.own(settings);
   }
 
   /** Closes the files, which stay, and takes nothing more. */

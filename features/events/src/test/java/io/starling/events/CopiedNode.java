@@ -65,6 +65,7 @@ final class CopiedNode implements RemoteNode, RemoteRoutes, HistoryContext, Auto
   private volatile List<Place> readers = List.of();
   private int incarnation;
   private long generation;
+  private String counted = "";
   private EventSettings limits = EventSettings.DEFAULT;
   private volatile boolean isOlder;
   private volatile Duration clockError = Duration.ZERO;
@@ -174,8 +175,14 @@ final class CopiedNode implements RemoteNode, RemoteRoutes, HistoryContext, Auto
     storage.setGeneration(generation());
   }
 
+  /** Learns of a deletion whose count of unread events ended at a position. */
+  void learnOfGeneration(long number, Place end) {
+    counted = end.text();
+    learnOfGeneration(number);
+  }
+
   private HistoryGeneration generation() {
-    return new HistoryGeneration(REALM, settings.match(), settings.uri(), generation);
+    return new HistoryGeneration(REALM, settings.match(), settings.uri(), generation, counted);
   }
 
   /** Makes other nodes take this one for a version that knows no generations. */

@@ -113,7 +113,7 @@ class GenerationsTest {
 
     one.storage()
         .setGeneration(
-            new HistoryGeneration(Uri.of("realm1"), MatchPolicy.PREFIX, Uri.of("com."), 5));
+            new HistoryGeneration(Uri.of("realm1"), MatchPolicy.PREFIX, Uri.of("com."), 5, ""));
 
     await().until(() -> !Files.exists(closed));
   }
@@ -161,5 +161,21 @@ class GenerationsTest {
 
     await().until(() -> other.lateEvents() == 2);
     assertThat(other.ids()).isEmpty();
+  }
+
+  @Test
+  void eventsBetweenTheCountOfUnreadEventsAndTheDeletionAreCounted() {
+    other.publish(10, 11);
+    assertThat(other.published()).isEmpty();
+    Place counted =
+        ((NumberedHistory) other.history())
+            .next(Place.at(Long.MAX_VALUE), 1, List.of(), true)
+            .start();
+    other.publish(12, 14);
+    assertThat(other.published()).isEmpty();
+
+    other.learnOfGeneration(System.currentTimeMillis() + 1_000, counted);
+
+    await().until(() -> other.lateEvents() == 3);
   }
 }

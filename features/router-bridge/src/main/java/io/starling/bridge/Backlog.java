@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,9 +53,15 @@ record Backlog(History history, Start start) {
 
   /** Returns the backlog of an outgoing entry after a position. */
   static Backlog of(Router router, Uri realm, DurableEntry entry, String position) {
+    return of(() -> router, realm, entry, position);
+  }
+
+  /** Like the other method, but needs the router only when the backlog is read. */
+  static Backlog of(Supplier<Router> router, Uri realm, DurableEntry entry, String position) {
     Start start = Start.of(position);
     return new Backlog(
-        (from, reader) -> router.follow(realm, entry.match(), Uri.of(entry.uri()), from, reader),
+        (from, reader) ->
+            router.get().follow(realm, entry.match(), Uri.of(entry.uri()), from, reader),
         start == null ? new Start.Earliest() : start);
   }
 

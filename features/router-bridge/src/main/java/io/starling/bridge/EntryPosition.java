@@ -30,7 +30,7 @@ record EntryPosition(Bridges bridges, SpanId span, DurableEntry entry, Backlog b
       for (DurableEntry entry : entries) {
         String position = positions.get(entry.key());
         if (entry.direction() == Direction.OUT && position != null) {
-          Backlog backlog = Backlog.of(router.get(), realm, entry, position);
+          Backlog backlog = Backlog.of(router, realm, entry, position);
           all.add(new EntryPosition(bridges, span, entry, backlog));
         }
       }

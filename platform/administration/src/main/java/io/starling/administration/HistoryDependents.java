@@ -10,6 +10,7 @@ import io.starling.security.model.Histories;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -83,6 +84,20 @@ final class HistoryDependents {
     }
   }
 
+  /**
+   * Returns the position up to which the losses of all readers without another history were
+   * counted, or an empty string. Each node counts the later events when it deletes them.
+   */
+  static String counted(List<Effect> effects) {
+    return effects.stream()
+        .filter(effect -> effect.successor == null)
+        .map(effect -> effect.lost.end())
+        .filter(Objects::nonNull)
+        .reduce(Place::earliest)
+        .map(Place::text)
+        .orElse("");
+  }
+
   private List<Effect> effectsOfKeeping(List<HistorySettings> left) {
     Set<String> kept = Histories.byName(left).keySet();
     long deadline = System.nanoTime() + COUNTING_TIME.toNanos();
@@ -133,8 +148,8 @@ final class HistoryDependents {
             reader.name()
                 + " waits until "
                 + reader.topic()
-                + " has a durable history again, and will not receive the events that are"
-                + " published until then");
+                + " has a durable history again; the events that are published until then are"
+                + " counted as lost");
       }
     }
   }

@@ -104,7 +104,10 @@ final class HistoryProcedures {
               Realm in = call.realm(draft);
               Map<String, HistorySettings> all = Histories.byName(in.definition().histories());
               HistorySettings deleted = Objects.requireNonNull(all.remove(named(call, all)));
-              context.changes().deleteEvents(in.uri(), deleted.match(), deleted.uri());
+              context
+                  .changes()
+                  .deleteEvents(
+                      in.uri(), deleted.match(), deleted.uri(), HistoryDependents.counted(effects));
               draft.define(in.definition().withHistories(List.copyOf(all.values())));
             });
     effects.forEach(effect -> effect.report(call));

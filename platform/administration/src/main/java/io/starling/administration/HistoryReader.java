@@ -14,7 +14,7 @@ import io.starling.wamp.uri.Uri;
  */
 public interface HistoryReader {
 
-  /** Returns its name for operators, such as {@code consumer billing}. */
+  /** Returns its kind and its name, such as {@code consumer billing}. */
   String name();
 
   /** Returns how {@link #topic} is matched. */

@@ -17,8 +17,9 @@ import org.jspecify.annotations.Nullable;
  * The unread events that a reader would lose with its history.
  *
  * @param isExact false if counting was cut short, so there may be more
+ * @param end the position at which counting ended; null if nothing could be read
  */
-record UnreadEvents(long count, boolean isExact) {
+record UnreadEvents(long count, boolean isExact, @Nullable Place end) {
 
   /** Bounds the memory for comparing two histories. */
   private static final int COMPARED_MAX = 50_000;
@@ -33,16 +34,16 @@ record UnreadEvents(long count, boolean isExact) {
     Backlog backlog = new Backlog(reader, successor != null);
     boolean isComplete = backlog.run(reader, reader.start(), deadline);
     if (successor == null || backlog.count == 0) {
-      return new UnreadEvents(backlog.count, isComplete);
+      return new UnreadEvents(backlog.count, isComplete, backlog.end);
     }
     Start start = new Start.After(Place.at(backlog.oldestMillis).in(successor));
     boolean isCompared = new Subtraction(backlog.publications).run(reader, start, deadline);
     int lost = backlog.publications.size();
     if (lost > 0 && !isCompared) {
-      return new UnreadEvents(0, false);
+      return new UnreadEvents(0, false, backlog.end);
     }
     // A history that has one of the events also has all later ones.
-    return new UnreadEvents(lost, isComplete || lost < backlog.count);
+    return new UnreadEvents(lost, isComplete || lost < backlog.count, backlog.end);
   }
 
   boolean isNone() {
@@ -65,6 +66,10 @@ record UnreadEvents(long count, boolean isExact) {
 
     /** Takes an event, and returns whether more are wanted. */
     abstract boolean accept(PlacedEvent event);
+
+    synchronized boolean isOver() {
+      return isOver || hasReachedEnd.isDone();
+    }
 
     /** Returns whether the end of the history was reached. */
     boolean run(HistoryReader reader, Start start, long deadline) {
@@ -119,6 +124,7 @@ record UnreadEvents(long count, boolean isExact) {
     private long count;
     private long oldestMillis = Long.MAX_VALUE;
     private boolean hasMoved;
+    private volatile @Nullable Place end;
 
     Backlog(HistoryReader reader, boolean collects) {
       this.reader = reader;
@@ -135,6 +141,13 @@ record UnreadEvents(long count, boolean isExact) {
         }
       }
       return publications.size() < COMPARED_MAX;
+    }
+
+    @Override
+    public synchronized void passed(Place place) {
+      if (!isOver()) {
+        end = place;
+      }
     }
 
     @Override

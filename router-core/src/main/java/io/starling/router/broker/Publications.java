@@ -267,6 +267,7 @@ final class Publications implements MetaEvents {
       @Nullable Name name,
       Map<String, Object> attributes,
       @Nullable Confirmation confirmation) {
+    recorder.reportIfStranded(publication);
     boolean recorded = recorder.wants(publication);
     Retained how = publication.retained();
     if (!recorded && how == null) {

@@ -47,6 +47,19 @@ final class Recorder {
     return isThere() && !of(publication.topic()).isEmpty() && publication.isForLater();
   }
 
+  /** Lets the storage count a publication that a consumer or bridge loses for lack of a history. */
+  void reportIfStranded(Publication publication) {
+    if (histories.storage().hasStrandedReaders() && publication.isForLater()) {
+      List<History> storing = isThere() ? of(publication.topic()) : List.of();
+      histories
+          .storage()
+          .published(
+              histories.realm(),
+              publication.topic(),
+              storing.stream().filter(History::isDurable).toList());
+    }
+  }
+
   /** Returns whether the histories of a topic take more events. */
   boolean hasRoom(Uri topic) {
     for (History history : of(topic)) {

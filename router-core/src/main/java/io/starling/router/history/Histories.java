@@ -116,6 +116,11 @@ public final class Histories {
     return all().stream().filter(history -> history.numbered() != null).toList();
   }
 
+  /** Returns what keeps the durable ones. */
+  public HistoryStorage storage() {
+    return storage;
+  }
+
   public Uri realm() {
     return realm;
   }

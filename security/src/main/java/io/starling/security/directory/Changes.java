@@ -48,7 +48,7 @@ public interface Changes {
    * Deletes the stored events of a history on all nodes, including those that are offline. Inside
    * another change, both are committed together.
    */
-  default void deleteEvents(Uri realm, MatchPolicy match, Uri history) {}
+  default void deleteEvents(Uri realm, MatchPolicy match, Uri history, String counted) {}
 
   /**
    * Lists changes of the last week that do not hold since another node has changed the same at

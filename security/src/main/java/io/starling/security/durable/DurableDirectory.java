@@ -297,11 +297,11 @@ public final class DurableDirectory implements Changes {
   }
 
   @Override
-  public void deleteEvents(Uri realm, MatchPolicy match, Uri history) {
+  public void deleteEvents(Uri realm, MatchPolicy match, Uri history, String counted) {
     call(
         (_, proposal) -> {
           proposal.markAsDeletion();
-          proposal.put(HistoryGeneration.next(store, realm, match, history));
+          proposal.put(HistoryGeneration.next(store, realm, match, history, counted));
           return true;
         });
   }

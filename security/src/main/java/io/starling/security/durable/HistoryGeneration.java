@@ -18,8 +18,10 @@ import java.util.function.Consumer;
  *
  * @param number 0 if the history was never deleted. Otherwise the time of the last deletion in
  *     milliseconds since 1970, raised if needed to exceed the previous generation
+ * @param counted the position up to which the last deletion counted unread events; may be empty
  */
-public record HistoryGeneration(Uri realm, MatchPolicy match, Uri uri, long number) {
+public record HistoryGeneration(
+    Uri realm, MatchPolicy match, Uri uri, long number, String counted) {
 
   private static final String KIND = "history_generation";
 
@@ -36,16 +38,23 @@ public record HistoryGeneration(Uri realm, MatchPolicy match, Uri uri, long numb
     if (match == null || name.length < 2) {
       throw new IllegalArgumentException("not the name of a history: " + entry);
     }
-    long number = after == null ? 0 : Long.parseLong(after.value());
-    return new HistoryGeneration(entry.realm(), match, Uri.of(name[1]), number);
+    String[] value = (after == null ? "0" : after.value()).split(" ", 2);
+    return new HistoryGeneration(
+        entry.realm(),
+        match,
+        Uri.of(name[1]),
+        Long.parseLong(value[0]),
+        value.length > 1 ? value[1] : "");
   }
 
   /** Returns the entry that starts the next generation of a history. */
-  static SecretStore.Entry next(Store store, Uri realm, MatchPolicy match, Uri uri) {
+  static SecretStore.Entry next(
+      Store store, Uri realm, MatchPolicy match, Uri uri, String counted) {
     String id = match.wireName() + " " + uri.text();
     Entry last = store.get(new Key(realm.text(), KIND, id));
-    long previous = last == null ? 0 : Long.parseLong(new String(last.value(), UTF_8));
+    long previous =
+        last == null ? 0 : Long.parseLong(new String(last.value(), UTF_8).split(" ", 2)[0]);
     long number = Math.max(previous + 1, System.currentTimeMillis());
-    return new SecretStore.Entry(realm, KIND, id, Long.toString(number), null);
+    return new SecretStore.Entry(realm, KIND, id, (number + " " + counted).strip(), null);
   }
 }

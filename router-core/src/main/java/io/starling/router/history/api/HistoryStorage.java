@@ -4,6 +4,7 @@ import io.starling.router.loop.Stamps;
 import io.starling.router.memory.RetainedStorage;
 import io.starling.router.port.HistorySettings;
 import io.starling.router.port.RemoteNode;
+import io.starling.router.port.TopicPattern;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
@@ -60,6 +61,18 @@ public interface HistoryStorage {
    * @param stamps those of the realm
    */
   EventHistory open(Uri realm, HistorySettings settings, Stamps stamps);
+
+  /** Returns whether any consumer or bridge lacks a durable history. Asked for each publication. */
+  default boolean hasStrandedReaders() {
+    return false;
+  }
+
+  /**
+   * Reports a publication of this node while {@link #hasStrandedReaders}.
+   *
+   * @param onDisk the durable histories that store it
+   */
+  default void published(Uri realm, Uri topic, List<? extends TopicPattern> onDisk) {}
 
   /** Returns what keeps the retained events. */
   default RetainedStorage retained() {

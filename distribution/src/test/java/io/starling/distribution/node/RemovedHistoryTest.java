@@ -1,0 +1,134 @@
+package io.starling.distribution.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.starling.client.auth.Authentication;
+import io.starling.client.PublishRequest;
+import io.starling.client.WampClient;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Events that consumers and bridges lose with a history are counted, and raise an alarm. */
+@Timeout(180)
+class RemovedHistoryTest {
+
+  private static final String TOPIC = "com.shop.sold";
+  private static final String NARROW = "{uri: com.shop.sold, durable: true}";
+  private static final Map<String, ?> WIDE =
+      Map.of("uri", "com.shop.", "match", "prefix", "durable", true);
+
+  @TempDir private Path directory;
+  private TestNode node;
+  private WampClient root;
+  private WampClient client;
+
+  private void start(String... histories) throws IOException {
+    String realms =
+        "realms: [{uri: shop, security_enabled: false, event_history: "
+            + List.of(histories)
+            + "}]\n";
+    node = TestNode.start(directory, realms);
+    root =
+        node.join(
+            "starling.master", Authentication.wampCra("bootstrap", node.node().bootstrapToken()));
+    client = node.join("shop", Authentication.anonymous());
+  }
+
+  @AfterEach
+  void stop() {
+    node.close();
+  }
+
+  @Test
+  void eventsWithoutAHistoryAreCountedUntilThereIsOneAgain() throws IOException {
+    start(NARROW);
+    addReaders();
+    admin("history.delete", "shop", TOPIC);
+    publish(TOPIC, 2);
+    publish("com.shop.other", 1);
+    awaitLosses(Map.of("consumer billing: no_history", 2L, "bridge centre: no_history", 2L));
+
+    stop();
+    start(NARROW);
+    publish(TOPIC, 1);
+    admin("history.set", "shop", WIDE);
+    publish(TOPIC, 4);
+    awaitLosses(Map.of("consumer billing: no_history", 3L, "bridge centre: no_history", 3L));
+  }
+
+  @Test
+  void theBacklogOfAHistoryThatLeavesTheConfigurationFileIsCounted() throws IOException {
+    start(NARROW);
+    publish(TOPIC, 1);
+    addReaders();
+    publish(TOPIC, 3);
+    admin("history.set", "shop", WIDE);
+    publish(TOPIC, 2);
+
+    stop();
+    start();
+
+    awaitLosses(
+        Map.of("consumer billing: history_removed", 3L, "bridge centre: history_removed", 3L));
+  }
+
+  /** Both are paused, so the bridge never connects. */
+  private void addReaders() {
+    admin(
+        "consumer.create",
+        "shop",
+        Map.of("name", "billing", "topic", TOPIC, "procedure", "com.bill", "paused", true));
+    Map<String, ?> shared =
+        Map.of("uri", "shop", "topics", List.of(Map.of("uri", TOPIC, "durable", true)));
+    admin(
+        "bridge.load",
+        Map.of(
+            "name",
+            "centre",
+            "enabled",
+            false,
+            "urls",
+            List.of("ws://127.0.0.1:1/ws"),
+            "realms",
+            List.of(shared)));
+  }
+
+  private Object admin(String procedure, Object... args) {
+    return root.call("starling." + procedure, args).join().value();
+  }
+
+  private void publish(String topic, int events) {
+    for (int i = 0; i < events; i++) {
+      client.publish(PublishRequest.to(topic).withArgs(i).withAcknowledge()).join();
+    }
+  }
+
+  private void awaitLosses(Map<String, Long> expected) {
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .untilAsserted(
+            () -> {
+              assertThat(losses()).isEqualTo(expected);
+              assertThat(admin("alarm.list").toString()).contains("durable_data_lost");
+            });
+  }
+
+  private Map<String, Object> losses() {
+    return ((List<?>) admin("why.dropped", "shop"))
+        .stream()
+            .map(row -> (Map<?, ?>) row)
+            .filter(row -> row.get("cause").toString().contains("history"))
+            .collect(
+                Collectors.toMap(
+                    row -> row.get("to") + ": " + row.get("cause"), row -> row.get("number")));
+  }
+}

@@ -1,0 +1,141 @@
+package io.starling.events;
+
+import io.starling.administration.HistoryReader;
+import io.starling.router.history.api.EventHistory.Entry;
+import io.starling.router.history.api.Place;
+import io.starling.router.history.api.PlacedEvent;
+import io.starling.router.history.api.Start;
+import io.starling.router.routing.Matches;
+import io.starling.router.routing.PatternTable;
+import io.starling.store.log.JournalEntry;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.ObjLongConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Counts the unread events in the log of a removed history that their readers will not find in
+ * another history. An empty file {@code counted-NUMBER} prevents counting them at every start.
+ *
+ * <p>Threads: one at a time; waits for the disk.
+ *
+ * @param readers with the positions that they had when the history was removed
+ * @param losses takes the count of each reader
+ */
+record AbandonedBacklog(
+    List<HistoryReader> readers, Successors successors, ObjLongConsumer<HistoryReader> losses) {
+
+  private static final String COUNTED = "counted-";
+
+  /** Finds this node's log of the history in which a reader continues. */
+  @FunctionalInterface
+  interface Successors {
+
+    @Nullable EventLog of(HistoryReader reader) throws IOException;
+  }
+
+  /** The count of one reader. */
+  private static final class Tally {
+
+    private final HistoryReader reader;
+    private final long first;
+    private final @Nullable EventLog successor;
+    private long events;
+
+    Tally(HistoryReader reader, long first, @Nullable EventLog successor) {
+      this.reader = reader;
+      this.first = first;
+      this.successor = successor;
+    }
+
+    void take(PlacedEvent event) throws IOException {
+      if (event.number() >= first && !reader.hasProcessed(event) && !isInSuccessor(event)) {
+        events++;
+      }
+    }
+
+    /** A history has all events from its oldest one on. */
+    private boolean isInSuccessor(PlacedEvent event) throws IOException {
+      List<Long> times = successor == null ? List.of() : successor.times();
+      if (successor == null || times.isEmpty() || event.unixMillis() < times.getFirst()) {
+        return false;
+      }
+      return event.unixMillis() > times.getFirst() || successor.number(event.event().id()) != 0;
+    }
+  }
+
+  void count(EventLog log, Path folder) throws IOException {
+    long counted =
+        HistoryFolders.behind(COUNTED, folder).stream().mapToLong(Long::parseLong).max().orElse(0);
+    long last = log.latest();
+    List<Tally> tallies = new ArrayList<>();
+    for (HistoryReader reader : readers) {
+      long first = Math.max(firstUnread(reader.start(), log), Math.max(counted + 1, log.first()));
+      if (first <= last) {
+        tallies.add(new Tally(reader, first, successors.of(reader)));
+      }
+    }
+    if (!tallies.isEmpty()) {
+      scan(log, tallies, last);
+      tallies.forEach(tally -> losses.accept(tally.reader, tally.events));
+      Files.createFile(folder.resolve(COUNTED + last));
+    }
+  }
+
+  /** A position without this log's sequence belongs to another history. */
+  private static long firstUnread(Start start, EventLog log) throws IOException {
+    return switch (start) {
+      case Start.After(Place place) when place.has(log.sequence()) || place.numbers().isEmpty() ->
+          log.next(place);
+      case Start.After _, Start.Now _ -> Long.MAX_VALUE;
+      case Start.Since(Instant time) -> log.firstSince(time.toEpochMilli());
+      case Start.AfterPublication(long publication) -> log.number(publication) + 1;
+      case Start.Earliest _ -> 0;
+    };
+  }
+
+  private static void scan(EventLog log, List<Tally> tallies, long last) throws IOException {
+    PatternTable<List<Tally>> byTopic = byTopic(tallies);
+    EventReader decoder = new EventReader();
+    long number = tallies.stream().mapToLong(tally -> tally.first).min().orElseThrow();
+    while (number <= last) {
+      List<JournalEntry> page = log.page(number);
+      for (JournalEntry stored : page) {
+        Entry entry = decoder.read(stored);
+        if (entry != null) {
+          take(new PlacedEvent(log.sequence(), number, entry.unixMillis(), entry.event()), byTopic);
+        }
+        number++;
+      }
+      number += page.isEmpty() ? 1 : 0; // It has just expired.
+    }
+  }
+
+  private static void take(PlacedEvent event, PatternTable<List<Tally>> byTopic)
+      throws IOException {
+    Matches<List<Tally>> matches = new Matches<>();
+    byTopic.matchAll(event.event().topic(), matches);
+    for (int i = 0; i < matches.size(); i++) {
+      for (Tally tally : matches.get(i)) {
+        tally.take(event);
+      }
+    }
+  }
+
+  private static PatternTable<List<Tally>> byTopic(List<Tally> tallies) {
+    PatternTable<List<Tally>> table = PatternTable.empty();
+    for (Tally tally : tallies) {
+      HistoryReader reader = tally.reader;
+      List<Tally> same =
+          Objects.requireNonNullElse(table.get(reader.match(), reader.topic()), new ArrayList<>());
+      same.add(tally);
+      table = table.put(reader.match(), reader.topic(), same);
+    }
+    return table;
+  }
+}

@@ -1,0 +1,194 @@
+package io.starling.events;
+
+import io.starling.administration.HistoryReader;
+import io.starling.events.EventStorage.Name;
+import io.starling.kit.FeatureContext;
+import io.starling.kit.report.LossCause;
+import io.starling.kit.report.Subject;
+import io.starling.router.memory.TopicMatch;
+import io.starling.router.port.HistorySettings;
+import io.starling.router.port.TopicPattern;
+import io.starling.router.routing.Matches;
+import io.starling.router.routing.PatternTable;
+import io.starling.security.directory.Change;
+import io.starling.security.directory.Realm;
+import io.starling.wamp.uri.MatchPolicy;
+import io.starling.wamp.uri.Uri;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Counts the events that consumers and bridges lose because a durable history is removed: their
+ * backlog, and the events that are published while they are <i>stranded</i> without a history. Each
+ * node counts the events that were published there.
+ *
+ * <p>Threads: safe for all; never waits for the disk.
+ */
+final class HistoryLosses {
+
+  private static final LossCause DELETED =
+      LossCause.durable(
+          "history_deleted",
+          "the node acknowledged events before it learned that their history was deleted",
+          "publish them again if they are needed; delete a history only while its publishers are"
+              + " stopped");
+  private static final LossCause REMOVED =
+      LossCause.durable(
+          "history_removed",
+          "the history was removed from the realm before the events were read",
+          "add the history again within a week; it still has the events");
+  private static final LossCause NOT_STORED =
+      LossCause.durable(
+          "no_history",
+          "the events were published while their topic had no durable history",
+          "add a durable history, or delete the consumer or bridge entry that reads the topic");
+
+  /** The stranded readers of one topic or pattern. */
+  private record Stranded(MatchPolicy match, Uri topic, List<Subject> readers) {}
+
+  private final FeatureContext node;
+  private final EventStorage storage;
+
+  /** The durable histories of each realm that has some, as of its last change. */
+  private final Map<Uri, List<HistorySettings>> durable = new ConcurrentHashMap<>();
+
+  private final Map<Uri, PatternTable<Stranded>> stranded = new ConcurrentHashMap<>();
+  private boolean hasStarted;
+  private boolean isRefreshScheduled;
+
+  HistoryLosses(FeatureContext node, EventStorage storage) {
+    this.node = node;
+    this.storage = storage;
+  }
+
+  /** Takes up the changes made while the node was down, before any reader moves its position. */
+  synchronized void start() {
+    hasStarted = true;
+    for (Realm realm : node.directory().realms()) {
+      List<HistorySettings> present = record(realm.uri());
+      List<HistoryReader> readers = node.historyReaders(realm.uri());
+      findStranded(realm.uri(), readers);
+      countBacklog(realm.uri(), readers, present);
+    }
+  }
+
+  /** Must be called before the router applies the change, so that no event goes uncounted. */
+  synchronized void changed(Change change) {
+    if (hasStarted
+        && (change instanceof Change.DefinitionChanged
+            || change instanceof Change.RealmAdded
+            || change instanceof Change.RealmRemoved)) {
+      compare(change.realm());
+      node.directory().inheriting(change.realm()).forEach(heir -> compare(heir.uri()));
+    }
+  }
+
+  private void compare(Uri realm) {
+    List<HistorySettings> before = durable.getOrDefault(realm, List.of());
+    List<HistorySettings> present = record(realm);
+    if (node.directory().realm(realm) == null) {
+      stranded.remove(realm);
+    } else if (!names(realm, present).containsAll(names(realm, before))) {
+      List<HistoryReader> readers = node.historyReaders(realm);
+      findStranded(realm, readers);
+      countBacklog(realm, readers, present);
+    }
+  }
+
+  private static List<Name> names(Uri realm, List<HistorySettings> histories) {
+    return histories.stream().map(one -> new Name(realm, one.match(), one.uri())).toList();
+  }
+
+  private List<HistorySettings> record(Uri uri) {
+    Realm realm = node.directory().realm(uri);
+    List<HistorySettings> present =
+        realm == null
+            ? List.of()
+            : realm.effectiveRouting().histories().stream()
+                .filter(HistorySettings::durable)
+                .toList();
+    durable.compute(uri, (_, _) -> present.isEmpty() ? null : present);
+    return present;
+  }
+
+  private void countBacklog(Uri realm, List<HistoryReader> readers, List<HistorySettings> left) {
+    if (!readers.isEmpty()) {
+      storage.inspectRemoved(
+          realm,
+          names(realm, left),
+          new AbandonedBacklog(
+              readers,
+              reader -> {
+                HistorySettings next = TopicMatch.closest(left, reader.match(), reader.topic());
+                return next == null
+                    ? null
+                    : storage.ownLog(new Name(realm, next.match(), next.uri()));
+              },
+              (reader, events) -> node.losses().count(subject(realm, reader), REMOVED, events)));
+    }
+  }
+
+  private void findStranded(Uri realm, List<HistoryReader> readers) {
+    List<HistorySettings> histories = durable.getOrDefault(realm, List.of());
+    PatternTable<Stranded> table = PatternTable.empty();
+    boolean isAnyStranded = false;
+    for (HistoryReader reader : readers) {
+      if (TopicMatch.closest(histories, reader.match(), reader.topic()) == null) {
+        Stranded same =
+            Objects.requireNonNullElse(
+                table.get(reader.match(), reader.topic()),
+                new Stranded(reader.match(), reader.topic(), new ArrayList<>()));
+        same.readers.add(subject(realm, reader));
+        table = table.put(reader.match(), reader.topic(), same);
+        isAnyStranded = true;
+      }
+    }
+    if (!isAnyStranded) {
+      stranded.remove(realm);
+      return;
+    }
+    stranded.put(realm, table);
+    if (!isRefreshScheduled) {
+      isRefreshScheduled = true;
+      storage.later(this::refresh);
+    }
+  }
+
+  /** Stranded readers can be deleted, edited or given a history. */
+  private synchronized void refresh() {
+    isRefreshScheduled = false;
+    List.copyOf(stranded.keySet())
+        .forEach(realm -> findStranded(realm, node.historyReaders(realm)));
+  }
+
+  private static Subject subject(Uri realm, HistoryReader reader) {
+    String[] kindAndName = reader.name().split(" ", 2);
+    return new Subject(realm, kindAndName[0], kindAndName[1]);
+  }
+
+  /** Returns whether any realm has stranded readers. */
+  boolean hasStrandedReaders() {
+    return !stranded.isEmpty();
+  }
+
+  /** Counts a publication for the stranded readers that none of its histories covers. */
+  void published(Uri realm, Uri topic, List<? extends TopicPattern> onDisk) {
+    Matches<Stranded> matches = new Matches<>();
+    stranded.getOrDefault(realm, PatternTable.empty()).matchAll(topic, matches);
+    for (int i = 0; i < matches.size(); i++) {
+      Stranded same = matches.get(i);
+      if (TopicMatch.closest(onDisk, same.match, same.topic) == null) {
+        same.readers.forEach(reader -> node.losses().count(reader, NOT_STORED, 1));
+      }
+    }
+  }
+
+  /** Counts events that were acknowledged after the deletion of their history had begun. */
+  void deletedLate(Name history, long events) {
+    node.losses()
+        .count(new Subject(history.realm(), "history", history.uri().text()), DELETED, events);
+  }
+}
