@@ -76,14 +76,14 @@ final class OpenIndex implements SegmentIndex {
   }
 
   /** Tells all entries in order: the latest time up to each, and where it begins. */
-  void places(IndexFile.Rows to) {
+  void places(RowTable.Writer to) {
     for (int i = 0; i < count; i++) {
       to.add(times[i], positions[i]);
     }
   }
 
   /** Tells all ids in order, each with the place of its entry. */
-  void ids(IndexFile.Rows to) {
+  void ids(RowTable.Writer to) {
     long[] sorted = Arrays.copyOf(ids, count);
     Arrays.sort(sorted);
     int[] places = new int[count];
