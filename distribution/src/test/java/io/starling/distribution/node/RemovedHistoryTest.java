@@ -3,9 +3,9 @@ package io.starling.distribution.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.starling.client.auth.Authentication;
 import io.starling.client.PublishRequest;
 import io.starling.client.WampClient;
+import io.starling.client.auth.Authentication;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -4,15 +4,18 @@ import io.starling.router.history.api.EventHistory.Entry;
 import io.starling.router.history.api.EventRun;
 import io.starling.router.history.api.Place.Mark;
 import io.starling.store.log.JournalEntry;
+import io.starling.store.log.KeyIndex.Numbered;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Events that follow each other, in the form on disk.
+ * Events of one log in order, in the form on disk.
  *
  * @param entries the events
+ * @param numbers those of the events if other topics were left out; otherwise empty
  * @param previous see {@link EventRun#previous}
  * @param lineage see {@link LogStarts}
  */
@@ -22,6 +25,7 @@ record DiskRun(
     long from,
     long last,
     List<JournalEntry> entries,
+    List<Long> numbers,
     @Nullable Mark previous,
     long lineage)
     implements EventRun {
@@ -38,17 +42,33 @@ record DiskRun(
   /** A header of this kind precedes its run, and holds the lineage. */
   private static final byte LINEAGE = 3;
 
+  /** A header of this kind precedes its run, and is followed by the numbers. */
+  private static final byte NUMBERS = 4;
+
+  /** Returns a run that leaves out the events of other topics. */
+  static DiskRun sparse(
+      long sequence, boolean isOwn, long from, long last, List<Numbered> events, long lineage) {
+    List<JournalEntry> entries = events.stream().map(Numbered::entry).toList();
+    List<Long> numbers = events.stream().map(Numbered::number).toList();
+    return new DiskRun(sequence, isOwn, from, last, entries, numbers, null, lineage);
+  }
+
   DiskRun withPrevious(@Nullable Mark mark) {
-    return new DiskRun(sequence, isOwn, from, last, entries, mark, lineage);
+    return new DiskRun(sequence, isOwn, from, last, entries, numbers, mark, lineage);
   }
 
   DiskRun withoutMarks() {
-    return new DiskRun(sequence, isOwn, from, last, entries, null, 0);
+    return new DiskRun(sequence, isOwn, from, last, entries, numbers, null, 0);
   }
 
   @Override
   public long to() {
-    return from + entries.size() - 1;
+    return number(entries.size() - 1);
+  }
+
+  @Override
+  public long number(int index) {
+    return numbers.isEmpty() ? from + index : numbers.get(index);
   }
 
   @Override
@@ -86,12 +106,17 @@ record DiskRun(
     int length = 0;
     for (DiskRun run : runs) {
       length += HEADER + (run.previous == null ? 0 : HEADER) + (run.lineage == 0 ? 0 : HEADER);
+      length += run.numbers.isEmpty() ? 0 : HEADER + run.numbers.size() * Long.BYTES;
       for (JournalEntry entry : run.entries) {
         length += ENTRY_HEADER + entry.bytes().length;
       }
     }
     ByteBuffer out = ByteBuffer.allocate(length);
     for (DiskRun run : runs) {
+      if (!run.numbers.isEmpty()) {
+        out.putLong(run.sequence).putLong(0).putLong(0).put(NUMBERS).putInt(run.numbers.size());
+        run.numbers.forEach(out::putLong);
+      }
       if (run.lineage != 0) {
         out.putLong(run.sequence).putLong(run.lineage).putLong(0).put(LINEAGE).putInt(0);
       }
@@ -115,12 +140,17 @@ record DiskRun(
     List<DiskRun> runs = new ArrayList<>();
     Mark previous = null;
     long lineage = 0;
+    List<Long> numbers = List.of();
     while (in.hasRemaining()) {
       long sequence = in.getLong();
       long from = in.getLong();
       long last = in.getLong();
       byte kind = in.get();
       int count = in.getInt();
+      if (kind == NUMBERS) {
+        numbers = Stream.generate(in::getLong).limit(count).toList();
+        continue;
+      }
       if (kind == LINEAGE) {
         lineage = from;
         continue;
@@ -137,7 +167,8 @@ record DiskRun(
         in.get(bytes);
         entries.add(new JournalEntry(id, millis, bytes));
       }
-      runs.add(new DiskRun(sequence, kind == OWN, from, last, entries, previous, lineage));
+      runs.add(new DiskRun(sequence, kind == OWN, from, last, entries, numbers, previous, lineage));
+      numbers = List.of();
       previous = null;
       lineage = 0;
     }

@@ -1,7 +1,9 @@
 package io.starling.events;
 
 import io.starling.router.history.api.EventPage;
+import io.starling.router.history.api.LogExtent;
 import io.starling.router.history.api.NumberedHistory;
+import io.starling.router.history.api.PageRequest;
 import io.starling.router.history.api.Place;
 import io.starling.router.loop.Stamps;
 import io.starling.router.memory.KeptEvent;
@@ -9,6 +11,7 @@ import io.starling.router.memory.NamedPublications;
 import io.starling.router.port.HistorySettings;
 import io.starling.router.port.Outlet.Failure;
 import io.starling.router.port.Outlet.Taken;
+import io.starling.router.port.TopicPattern;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -108,54 +111,79 @@ final class DurableHistory implements NumberedHistory {
     return recording.stored().thenApplyAsync(_ -> search.get(), work.readers());
   }
 
-  private Searches searches() {
-    return new Searches(files, settings());
+  private Searches searches(@Nullable TopicPattern topics) {
+    return new Searches(files, settings(), topics);
   }
 
   @Override
   public @Nullable Entry find(long publication, long now) {
-    Entry found = read(() -> searches().find(publication));
+    Entry found = read(() -> searches(null).find(publication));
     return found == null || found.position() <= over() ? null : found;
   }
 
   @Override
   public List<Entry> after(long after, int wanted, long now) {
-    return read(() -> searches().after(Math.max(after, over()), wanted));
+    return after(after, wanted, now, null);
+  }
+
+  @Override
+  public List<Entry> after(long after, int wanted, long now, @Nullable TopicPattern topics) {
+    return read(() -> searches(topics).after(Math.max(after, over()), wanted));
   }
 
   @Override
   public List<Entry> before(long before, int wanted, long now) {
+    return before(before, wanted, now, null);
+  }
+
+  @Override
+  public List<Entry> before(long before, int wanted, long now, @Nullable TopicPattern topics) {
     long over = over();
-    return read(() -> searches().before(before, wanted)).stream()
+    return read(() -> searches(topics).before(before, wanted)).stream()
         .filter(entry -> entry.position() > over)
         .toList();
   }
 
   @Override
-  public EventPage next(Place place, int bytes, List<byte[]> others, boolean isWhole) {
-    List<DiskRun> runs = new ArrayList<>(runs(place, bytes));
-    for (byte[] part : others) {
-      ByteBuffer ours = incarnation.open(part);
-      if (ours != null) {
-        runs.addAll(DiskRun.read(ours));
-      }
-    }
+  public EventPage next(PageRequest request, List<byte[]> others, boolean isWhole) {
+    List<DiskRun> runs = new ArrayList<>(runs(request));
+    others.forEach(part -> runs.addAll(runsIn(part)));
     return EventPage.of(
-        place, DiskRun.readable(runs, isWhole || settings().copies() == 1), isWhole);
+        request.place(), DiskRun.readable(runs, isWhole || settings().copies() == 1), isWhole);
   }
 
   @Override
-  public byte[] part(Place place, int bytes) {
-    return incarnation.mark(DiskRun.write(runs(place, bytes)));
+  public byte[] part(PageRequest request) {
+    return incarnation.mark(DiskRun.write(runs(request)));
   }
 
-  private List<DiskRun> runs(Place place, int bytes) {
-    return read(() -> searches().behind(place, bytes, oldestMillis()));
+  @Override
+  public List<LogExtent> extents() {
+    return read(() -> files.all(settings())).stream()
+        .map(log -> new LogExtent(log.sequence(), log.first(), log.latest()))
+        .toList();
+  }
+
+  @Override
+  public List<LogExtent> extents(byte[] part) {
+    return runsIn(part).stream()
+        .map(run -> new LogExtent(run.sequence(), run.from(), run.last()))
+        .toList();
+  }
+
+  private List<DiskRun> runs(PageRequest request) {
+    return read(
+        () -> searches(request.topics()).behind(request.place(), request.bytes(), oldestMillis()));
+  }
+
+  private List<DiskRun> runsIn(byte[] part) {
+    ByteBuffer ours = incarnation.open(part);
+    return ours == null ? List.of() : DiskRun.read(ours);
   }
 
   @Override
   public @Nullable Place behind(long publication) {
-    return read(() -> searches().behind(publication));
+    return read(() -> searches(null).behind(publication));
   }
 
   /** Returns the position of the last event whose time is over. */

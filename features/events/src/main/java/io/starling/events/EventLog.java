@@ -3,6 +3,7 @@ package io.starling.events;
 import io.starling.router.history.api.EventHistory.Entry;
 import io.starling.router.history.api.Place;
 import io.starling.router.port.HistorySettings;
+import io.starling.router.port.TopicPattern;
 import io.starling.store.disk.DamagedException;
 import io.starling.store.disk.Disk;
 import io.starling.store.log.Journal;
@@ -10,6 +11,7 @@ import io.starling.store.log.JournalEntry;
 import io.starling.store.log.JournalKeys;
 import io.starling.store.log.JournalReader;
 import io.starling.store.log.JournalSettings;
+import io.starling.store.log.KeyIndex.Numbered;
 import io.starling.wamp.uri.Uri;
 import java.io.Closeable;
 import java.io.IOException;
@@ -55,6 +57,7 @@ final class EventLog implements Closeable {
   private final long segment;
   private final long sequence;
   private final LogStarts starts;
+  private final TopicIndex index;
 
   /** The events that were found to be unreadable since the log was opened. */
   private final Ranges damaged = new Ranges();
@@ -89,13 +92,14 @@ final class EventLog implements Closeable {
       long segment,
       long sequence,
       LogStarts starts,
-      int shownMax) {
+      HistorySettings bounds) {
+    this.index = new TopicIndex(bounds, journal, disk);
     this.starts = starts;
     this.disk = disk;
     this.journal = journal;
     this.segment = segment;
     this.sequence = sequence;
-    this.shownMax = shownMax;
+    this.shownMax = bounds.events();
     this.writer = new EventWriter(realm);
   }
 
@@ -129,8 +133,7 @@ final class EventLog implements Closeable {
           numbers.sequence == 0
               ? LogStarts.begin(disk, journal.last() + 1, ThreadLocalRandom.current())
               : LogStarts.UNKNOWN;
-      EventLog opened =
-          new EventLog(disk, journal, realm, segment, sequence, starts, bounds.events());
+      EventLog opened = new EventLog(disk, journal, realm, segment, sequence, starts, bounds);
       opened.note();
       return opened;
     } catch (IOException | RuntimeException failure) {
@@ -195,6 +198,10 @@ final class EventLog implements Closeable {
   /** Tells where the events come from: another number for each log that is no copy. */
   long sequence() {
     return sequence;
+  }
+
+  TopicIndex index() {
+    return index;
   }
 
   LogStarts starts() {
@@ -358,14 +365,24 @@ final class EventLog implements Closeable {
     return number < first() ? 0 : number;
   }
 
-  /** Returns some of the first events behind a position; none only at the end. */
-  List<Entry> after(long position, int wanted) throws IOException {
+  /**
+   * Returns some of the first events behind a position; none only at the end.
+   *
+   * @param topics events of other topics may be left out; null for all
+   */
+  List<Entry> after(long position, int wanted, @Nullable TopicPattern topics) throws IOException {
     Stop known = stop;
     long behind = known.position == position ? known.number : firstBehind(position);
     long from = Math.max(behind, first());
-    Page found = read(from, wanted);
+    List<Numbered> indexed =
+        from > latest() ? List.of() : index.find(topics, from, latest(), wanted, BYTES_AT_ONCE);
+    Page found =
+        indexed.isEmpty()
+            ? read(from, wanted)
+            : new Page(decode(indexed), indexed.getLast().number() + 1);
     if (found.events.isEmpty() && first() > from) {
-      return after(position, wanted); // They were forgotten just now, and later ones are there.
+      return after(
+          position, wanted, topics); // They were forgotten just now, and later ones are there.
     }
     if (!found.events.isEmpty()) {
       stop = new Stop(found.events.getLast().position(), found.next);
@@ -373,9 +390,15 @@ final class EventLog implements Closeable {
     return found.events;
   }
 
-  /** Returns some of the last events before a position, the latest first; none only at the end. */
-  List<Entry> before(long position, int wanted) throws IOException {
+  /** Like {@link #after}, for the last events before a position, the latest first. */
+  List<Entry> before(long position, int wanted, @Nullable TopicPattern topics) throws IOException {
     long end = firstBehind(position - 1);
+    long oldest = first();
+    List<Numbered> indexed =
+        end <= oldest ? List.of() : index.find(topics, end - 1, oldest, wanted, BYTES_AT_ONCE);
+    if (!indexed.isEmpty()) {
+      return decode(indexed);
+    }
     while (end > first()) {
       long from = Math.max(first(), end - Math.min(wanted, BACKWARDS_AT_ONCE));
       Page page = read(from, (int) (end - from));
@@ -395,6 +418,14 @@ final class EventLog implements Closeable {
       end = from;
     }
     return List.of();
+  }
+
+  /** The index finds only intact events. */
+  private static List<Entry> decode(List<Numbered> events) {
+    EventReader reader = new EventReader();
+    return events.stream()
+        .map(event -> Objects.requireNonNull(reader.read(event.entry())))
+        .toList();
   }
 
   /** Returns the number of the oldest event within the limit of events. */
@@ -464,17 +495,28 @@ final class EventLog implements Closeable {
    * @param isOwn whether this is no copy
    * @param bytes ends with the event that makes them as large as this
    * @param since the time of the oldest that is shown, in milliseconds since 1970
+   * @param topics events of other topics may be left out; null for all
    */
-  DiskRun behind(Place place, boolean isOwn, long bytes, long since) throws IOException {
+  DiskRun behind(Place place, boolean isOwn, long bytes, long since, @Nullable TopicPattern topics)
+      throws IOException {
     long from = Math.max(next(place), first());
     long last = journal.last(); // Before reading: there may be more by then.
+    if (topics != null && from <= last) {
+      long shown = Math.max(from, firstShown(since));
+      List<Numbered> indexed =
+          shown > last ? List.of() : index.find(topics, shown, last, Integer.MAX_VALUE, bytes);
+      if (!indexed.isEmpty()) {
+        return DiskRun.sparse(sequence, isOwn, shown, last, indexed, starts.lineage());
+      }
+    }
     List<JournalEntry> events = page(from, bytes);
     if (events.isEmpty() ? first() > from : events.getFirst().millis() < since) {
       // Those before are forgotten, or over. One that is lost has no time: never back from it.
       from = Math.max(from, firstShown(since));
       events = page(from, bytes);
     }
-    return new DiskRun(sequence, isOwn, from, last, untilDamage(events), null, starts.lineage());
+    return new DiskRun(
+        sequence, isOwn, from, last, untilDamage(events), List.of(), null, starts.lineage());
   }
 
   /** Ends a run before damage, so that another log can supply the damaged events. */

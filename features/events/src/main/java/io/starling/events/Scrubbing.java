@@ -62,7 +62,7 @@ final class Scrubbing {
   }
 
   /**
-   * Continues the scrub, and requests replacements.
+   * Continues the scrub, requests replacements, and indexes segments that have become full.
    *
    * @param bytes about how much the scrub may read
    * @return how much of that is left
@@ -72,6 +72,9 @@ final class Scrubbing {
       List<EventLog> logs = files.all(recording.settings());
       long left = scrub(logs, bytes);
       requestReplacements(logs);
+      for (EventLog log : logs) {
+        log.index().buildNext();
+      }
       return left;
     } catch (IOException | RuntimeException failure) { // Writers and readers report a bad disk.
       LOG.atDebug().addKeyValue("history", name).setCause(failure).log("a scrub step has failed");

@@ -4,6 +4,7 @@ import io.starling.router.history.api.EventHistory.Entry;
 import io.starling.router.history.api.Place;
 import io.starling.router.history.api.Place.Mark;
 import io.starling.router.port.HistorySettings;
+import io.starling.router.port.TopicPattern;
 import io.starling.store.log.JournalEntry;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -17,8 +18,10 @@ import org.jspecify.annotations.Nullable;
  * Finds events in all logs that a node has of a history, in one order.
  *
  * <p>Threads: safe for all. All methods may wait for the disk.
+ *
+ * @param topics events of other topics may be left out; null for all
  */
-record Searches(EventFiles files, HistorySettings bounds) {
+record Searches(EventFiles files, HistorySettings bounds, @Nullable TopicPattern topics) {
 
   /** Returns the event of a publication, or null when it is not or no longer there. */
   @Nullable Entry find(long publication) throws IOException {
@@ -54,7 +57,7 @@ record Searches(EventFiles files, HistorySettings bounds) {
     List<DiskRun> runs = new ArrayList<>();
     for (EventLog log : files.all(bounds)) {
       DiskRun run =
-          log.behind(rewound(place, log, log.equals(mine)), log.equals(mine), bytes, since);
+          log.behind(rewound(place, log, log.equals(mine)), log.equals(mine), bytes, since, topics);
       if (!place.hasHistory()) { // The reader may be a node of an older release.
         runs.add(run.withoutMarks());
       } else {
@@ -103,7 +106,7 @@ record Searches(EventFiles files, HistorySettings bounds) {
   List<Entry> after(long position, int wanted) throws IOException {
     List<List<Entry>> found = new ArrayList<>();
     for (EventLog log : files.all(bounds)) {
-      found.add(log.after(position, wanted));
+      found.add(log.after(position, wanted, topics));
     }
     return merged(found, Comparator.comparingLong(Entry::position), wanted);
   }
@@ -112,7 +115,7 @@ record Searches(EventFiles files, HistorySettings bounds) {
   List<Entry> before(long position, int wanted) throws IOException {
     List<List<Entry>> found = new ArrayList<>();
     for (EventLog log : files.all(bounds)) {
-      found.add(log.before(position, wanted));
+      found.add(log.before(position, wanted, topics));
     }
     return merged(found, Comparator.comparingLong(Entry::position).reversed(), wanted);
   }

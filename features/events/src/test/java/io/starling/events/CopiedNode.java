@@ -8,6 +8,7 @@ import io.starling.router.history.api.EventPage;
 import io.starling.router.history.api.HistoryStorage;
 import io.starling.router.history.api.HistoryStorage.Copy;
 import io.starling.router.history.api.NumberedHistory;
+import io.starling.router.history.api.PageRequest;
 import io.starling.router.history.api.Place;
 import io.starling.router.history.api.PlacedEvent;
 import io.starling.router.loop.Stamps;
@@ -318,7 +319,7 @@ final class CopiedNode implements RemoteNode, RemoteRoutes, HistoryContext, Auto
     List<Long> all = new ArrayList<>();
     Place place = Place.START;
     while (true) {
-      EventPage page = numbered.next(place, 2_000, List.of(), true);
+      EventPage page = numbered.next(new PageRequest(place, 2_000), List.of(), true);
       if (page.events().isEmpty()) {
         return all;
       }

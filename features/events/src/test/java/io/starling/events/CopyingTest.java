@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.starling.router.history.api.EventPage;
 import io.starling.router.history.api.NumberedHistory;
+import io.starling.router.history.api.PageRequest;
 import io.starling.router.history.api.Place;
 import io.starling.router.port.HistorySettings;
 import io.starling.router.port.HistorySettings.MissingCopies;
@@ -253,8 +254,11 @@ class CopyingTest {
 
     assertThat(publisher.published()).isEmpty();
     assertThat(other.ids()).isEmpty();
-    byte[] part = ((NumberedHistory) publisher.history()).part(Place.START, 1 << 20);
-    EventPage page = ((NumberedHistory) other.history()).next(Place.START, 1, List.of(part), true);
+    byte[] part =
+        ((NumberedHistory) publisher.history()).part(new PageRequest(Place.START, 1 << 20));
+    EventPage page =
+        ((NumberedHistory) other.history())
+            .next(new PageRequest(Place.START, 1), List.of(part), true);
     assertThat(page.events()).isEmpty();
   }
 
@@ -271,7 +275,7 @@ class CopyingTest {
     awaitIds(publisher, 1, 6);
 
     NumberedHistory history = (NumberedHistory) publisher.history();
-    EventPage page = history.next(history.behind(5), 1 << 20, List.of(), true);
+    EventPage page = history.next(new PageRequest(history.behind(5), 1 << 20), List.of(), true);
     assertThat(page.events()).extracting(next -> next.event().id()).containsExactly(1L, 2L, 3L, 6L);
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.router.history.api.EventPage;
 import io.starling.router.history.api.NumberedHistory;
+import io.starling.router.history.api.PageRequest;
 import io.starling.router.history.api.Place;
 import io.starling.router.history.api.PlacedEvent;
 import io.starling.router.port.HistorySettings;
@@ -209,8 +210,11 @@ class DamagedHistoryTest {
   }
 
   private EventPage page(List<NumberedHistory> nodes) {
-    List<byte[]> parts = nodes.stream().skip(1).map(node -> node.part(place, PAGE_BYTES)).toList();
-    return nodes.getFirst().next(place, PAGE_BYTES, parts, nodes.size() == cluster.size());
+    List<byte[]> parts =
+        nodes.stream().skip(1).map(node -> node.part(new PageRequest(place, PAGE_BYTES))).toList();
+    return nodes
+        .getFirst()
+        .next(new PageRequest(place, PAGE_BYTES), parts, nodes.size() == cluster.size());
   }
 
   private static byte[] flipped(byte[] bytes) {

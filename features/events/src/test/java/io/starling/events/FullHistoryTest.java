@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.starling.router.history.api.EventPage;
 import io.starling.router.history.api.NumberedHistory;
+import io.starling.router.history.api.PageRequest;
 import io.starling.router.history.api.Place;
 import io.starling.router.history.api.PlacedEvent;
 import io.starling.router.port.HistorySettings;
@@ -55,7 +56,8 @@ class FullHistoryTest {
   }
 
   private static EventPage page(CopiedNode node, Place place) {
-    return ((NumberedHistory) node.history()).next(place, 16 << 20, List.of(), true);
+    return ((NumberedHistory) node.history())
+        .next(new PageRequest(place, 16 << 20), List.of(), true);
   }
 
   private static Place behind(CopiedNode node, int events) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.starling.router.history.api.NumberedHistory;
+import io.starling.router.history.api.PageRequest;
 import io.starling.router.history.api.Place;
 import io.starling.router.port.HistorySettings;
 import io.starling.router.port.HistorySettings.MissingCopies;
@@ -82,10 +83,10 @@ class GenerationsTest {
     publish(other, 4);
 
     assertThat(one.ids()).containsExactly(3L);
-    byte[] part = ((NumberedHistory) other.history()).part(Place.START, 1 << 20);
+    byte[] part = ((NumberedHistory) other.history()).part(new PageRequest(Place.START, 1 << 20));
     assertThat(
             ((NumberedHistory) one.history())
-                .next(Place.START, 1 << 20, List.of(part), true)
+                .next(new PageRequest(Place.START, 1 << 20), List.of(part), true)
                 .events())
         .extracting(next -> next.event().id())
         .containsExactly(3L);
@@ -169,7 +170,7 @@ class GenerationsTest {
     assertThat(other.published()).isEmpty();
     Place counted =
         ((NumberedHistory) other.history())
-            .next(Place.at(Long.MAX_VALUE), 1, List.of(), true)
+            .next(new PageRequest(Place.at(Long.MAX_VALUE), 1), List.of(), true)
             .start();
     other.publish(12, 14);
     assertThat(other.published()).isEmpty();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.starling.router.history.api.EventHistory.Entry;
 import io.starling.router.history.api.EventPage;
 import io.starling.router.history.api.NumberedHistory;
+import io.starling.router.history.api.PageRequest;
 import io.starling.router.history.api.Place;
 import io.starling.router.history.api.PlacedEvent;
 import io.starling.router.loop.Stamps;
@@ -98,9 +99,11 @@ class NumberedHistoryTest {
     List<byte[]> parts =
         Arrays.stream(nodes)
             .skip(1)
-            .map(node -> node.search(() -> node.part(place, BYTES)).join())
+            .map(node -> node.search(() -> node.part(new PageRequest(place, BYTES))).join())
             .toList();
-    return nodes[0].search(() -> nodes[0].next(place, BYTES, parts, isWhole)).join();
+    return nodes[0]
+        .search(() -> nodes[0].next(new PageRequest(place, BYTES), parts, isWhole))
+        .join();
   }
 
   /** Reads to the end, and returns the publications in the order in which they came. */
@@ -182,7 +185,7 @@ class NumberedHistoryTest {
             new EventLog.Numbers(7, 1))) {
       copy.follow(1, List.of(event, event, lost, event));
 
-      DiskRun run = copy.behind(Place.START.with(7, 2), false, BYTES, START);
+      DiskRun run = copy.behind(Place.START.with(7, 2), false, BYTES, START, null);
 
       assertThat(run.from()).isEqualTo(3);
       assertThat(run.to()).isEqualTo(4);
@@ -235,8 +238,8 @@ class NumberedHistoryTest {
     }
 
     try (EventLog log = small(files)) {
-      assertThat(log.after(0, 1)).extracting(Entry::position).containsExactly(1L);
-      assertThat(log.after(1, 1)).extracting(Entry::position).containsExactly(3L);
+      assertThat(log.after(0, 1, null)).extracting(Entry::position).containsExactly(1L);
+      assertThat(log.after(1, 1, null)).extracting(Entry::position).containsExactly(3L);
       assertThat(log.page(2)).hasSize(1);
     }
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.router.history.api.EventPage;
 import io.starling.router.history.api.NumberedHistory;
+import io.starling.router.history.api.PageRequest;
 import io.starling.router.history.api.Place;
 import io.starling.router.history.api.PlacedEvent;
 import io.starling.router.port.HistorySettings;
@@ -125,7 +126,9 @@ class RestoredLogTest {
 
   /** Reads one page, and saves the position as a string like a client does. */
   private List<Long> read() {
-    EventPage page = ((NumberedHistory) node.history()).next(position, 1 << 20, List.of(), true);
+    EventPage page =
+        ((NumberedHistory) node.history())
+            .next(new PageRequest(position, 1 << 20), List.of(), true);
     List<Long> ids = new ArrayList<>();
     position = page.start();
     for (PlacedEvent event : page.events()) {

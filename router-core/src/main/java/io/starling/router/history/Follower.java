@@ -25,6 +25,9 @@ public abstract class Follower extends Timer {
   public final Uri uri;
   private Place place;
 
+  /** Whether it reads only its own topics; otherwise it shares its reads with other topics. */
+  boolean hasBacklog = true;
+
   /**
    * Makes a follower.
    *

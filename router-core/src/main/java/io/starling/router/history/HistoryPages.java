@@ -1,7 +1,9 @@
 package io.starling.router.history;
 
 import io.starling.router.history.api.EventPage;
+import io.starling.router.history.api.LogExtent;
 import io.starling.router.history.api.NumberedHistory;
+import io.starling.router.history.api.PageRequest;
 import io.starling.router.history.api.Place;
 import io.starling.router.history.api.PlacedEvent;
 import io.starling.router.history.api.Start;
@@ -14,6 +16,7 @@ import io.starling.router.meta.MetaProcedures;
 import io.starling.router.meta.NodeQuestions.Reply;
 import io.starling.router.meta.Refusal;
 import io.starling.router.meta.Signature;
+import io.starling.router.port.RemoteNode;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.MatchPolicy;
@@ -26,6 +29,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -47,6 +52,11 @@ public final class HistoryPages {
   /** A keyword of {@link #PART}: the asking node handles marks, and runs that rewind. */
   private static final String WITH_MARKS = "with_marks";
 
+  /** Keywords of {@link #PART}: events of other topics may be left out. */
+  private static final String MATCH = "match";
+
+  private static final String TOPIC = "topic";
+
   private static final int PART_BYTES_MIN = 16 << 10;
 
   /** Behind all that is there. */
@@ -58,6 +68,7 @@ public final class HistoryPages {
   private final NumberedHistory events;
   private final ReadMemory memory;
   private final Function<Place, @Nullable HistoryPages> owners;
+  private ReplicaMap replicas = ReplicaMap.UNKNOWN;
 
   /**
    * Makes a reader of a history on a loop.
@@ -96,42 +107,153 @@ public final class HistoryPages {
    * @param otherwise is told why they cannot be read
    */
   public void next(Place place, Consumer<EventPage> then, Consumer<Refusal> otherwise) {
-    if (!place.hasHistory()) {
-      read(place.in(history), then, otherwise);
-    } else if (place.belongsTo(history)) {
-      read(place, then, otherwise);
-    } else {
+    next(place, null, then, otherwise);
+  }
+
+  /** Like the other method, but may leave out events of other topics. */
+  void next(
+      Place place,
+      @Nullable TopicFilter topics,
+      Consumer<EventPage> then,
+      Consumer<Refusal> otherwise) {
+    if (place.hasHistory() && !place.belongsTo(history)) {
       new Handover(this, then, otherwise).read(place, owners.apply(place));
+    } else {
+      new PageRead(place.hasHistory() ? place : place.in(history), topics, then, otherwise).begin();
     }
   }
 
-  private void read(Place place, Consumer<EventPage> then, Consumer<Refusal> otherwise) {
-    int nodes = 1 + loop.nodes().nodes().size();
-    int bytes = (int) Math.max(memory.pageBytes() / nodes, PART_BYTES_MIN);
-    Place asked = place.withSince(place.newSequencesSince());
-    procedures.askOthers(
-        loop,
-        PART,
-        Payload.of(
-            List.of(history.match().wireName(), history.uri().text(), asked.text(), bytes),
-            Map.of(WITH_MARKS, true)),
-        result -> (byte[]) Objects.requireNonNull(result.getFirst()),
-        replies -> {
-          List<byte[]> parts = Reply.results(replies);
-          boolean isWhole =
-              loop.nodes().isWhole() && replies.stream().allMatch(HistoryPages::hasToldAll);
-          search(
-              loop,
-              events,
-              () -> events.next(asked, bytes, parts, isWhole),
-              page -> {
-                Place start = page.start().withSince(place.since());
-                then.accept(
-                    new EventPage(
-                        isWhole ? start.completed() : start, page.events(), page.missed()));
-              },
-              otherwise);
-        });
+  /** A page, and where the following events are if that is worth knowing. */
+  private record Answer(EventPage page, @Nullable ReplicaMap replicas) {}
+
+  /** Reads one page from as few nodes as possible. */
+  private final class PageRead {
+
+    private final Place place;
+    private final @Nullable TopicFilter topics;
+    private final Consumer<EventPage> then;
+    private final Consumer<Refusal> otherwise;
+
+    PageRead(
+        Place place,
+        @Nullable TopicFilter topics,
+        Consumer<EventPage> then,
+        Consumer<Refusal> otherwise) {
+      this.place = place;
+      this.topics = topics;
+      this.then = then;
+      this.otherwise = otherwise;
+    }
+
+    void begin() {
+      ReplicaMap known = replicas;
+      Set<String> holders = known.holders(place);
+      List<RemoteNode> nodes =
+          holders == null
+              ? List.of()
+              : loop.nodes().nodes().stream()
+                  .filter(node -> holders.contains(node.name()))
+                  .toList();
+      if (holders == null || nodes.size() < holders.size()) {
+        fromAll();
+        return;
+      }
+      PageRequest request = request(nodes);
+      ask(
+          nodes,
+          request,
+          replies ->
+              search(
+                  loop,
+                  events,
+                  () -> events.next(request, Reply.results(replies), false),
+                  page -> {
+                    EventPage confirmed =
+                        Reply.results(replies).size() < nodes.size()
+                            ? null
+                            : known.confirmed(place, page);
+                    if (confirmed == null) {
+                      replicas = ReplicaMap.UNKNOWN;
+                      fromAll();
+                    } else {
+                      deliver(confirmed, false);
+                    }
+                  },
+                  otherwise));
+    }
+
+    private void fromAll() {
+      List<RemoteNode> nodes = loop.nodes().nodes();
+      PageRequest request = request(nodes);
+      ask(
+          nodes,
+          request,
+          replies -> {
+            boolean isWhole =
+                loop.nodes().isWhole() && replies.stream().allMatch(HistoryPages::hasToldAll);
+            search(
+                loop,
+                events,
+                () -> answer(request, replies, isWhole),
+                answer -> {
+                  replicas = Objects.requireNonNullElse(answer.replicas, replicas);
+                  deliver(answer.page, isWhole);
+                },
+                otherwise);
+          });
+    }
+
+    /** Runs where it may wait. A short page is probably the last one, and needs no map. */
+    private Answer answer(PageRequest request, List<Reply<byte[]>> replies, boolean isWhole) {
+      EventPage page = events.next(request, Reply.results(replies), isWhole);
+      if (!isWhole || replies.isEmpty() || page.bytes() < request.bytes()) {
+        return new Answer(page, null);
+      }
+      Map<String, List<LogExtent>> remote = new TreeMap<>();
+      for (Reply<byte[]> reply : replies) {
+        byte[] part = reply.result();
+        remote.put(reply.node(), part == null ? List.of() : events.extents(part));
+      }
+      return new Answer(page, new ReplicaMap(events.extents(), remote));
+    }
+
+    private PageRequest request(List<RemoteNode> others) {
+      int bytes = (int) Math.max(memory.pageBytes() / (1 + others.size()), PART_BYTES_MIN);
+      return new PageRequest(place.withSince(place.newSequencesSince()), bytes, topics);
+    }
+
+    private void ask(
+        List<RemoteNode> nodes, PageRequest request, Consumer<List<Reply<byte[]>>> answered) {
+      if (nodes.isEmpty()) {
+        answered.accept(List.of());
+        return;
+      }
+      procedures.ask(
+          nodes,
+          PART,
+          Payload.of(
+              List.of(
+                  history.match().wireName(),
+                  history.uri().text(),
+                  request.place().text(),
+                  request.bytes()),
+              topics == null
+                  ? Map.of(WITH_MARKS, true)
+                  : Map.of(
+                      WITH_MARKS,
+                      true,
+                      MATCH,
+                      topics.match().wireName(),
+                      TOPIC,
+                      topics.uri().text())),
+          result -> (byte[]) Objects.requireNonNull(result.getFirst()),
+          answered);
+    }
+
+    private void deliver(EventPage page, boolean isWhole) {
+      Place start = page.start().withSince(place.since());
+      then.accept(new EventPage(isWhole ? start.completed() : start, page.events(), page.missed()));
+    }
   }
 
   /** Delivers a page after the loop's current task. */
@@ -284,7 +406,8 @@ public final class HistoryPages {
           Place asked = Objects.requireNonNull(Place.of(call.text(2)));
           Place place =
               call.flagKeyword(WITH_MARKS) ? asked : new Place(asked.since(), asked.numbers());
-          answer(call, histories, events -> events.part(place, (int) call.id(3)));
+          PageRequest request = new PageRequest(place, (int) call.id(3), topics(call));
+          answer(call, histories, events -> events.part(request));
         });
     procedures.addPart(
         PLACE,
@@ -297,6 +420,14 @@ public final class HistoryPages {
                   Place place = events.behind(call.id(2));
                   return place == null ? null : place.text();
                 }));
+  }
+
+  private static @Nullable TopicFilter topics(MetaCall call) {
+    String match = call.textKeyword(MATCH);
+    String topic = call.textKeyword(TOPIC);
+    return match == null || topic == null
+        ? null
+        : new TopicFilter(Objects.requireNonNull(MatchPolicy.of(match)), Uri.of(topic));
   }
 
   private static void answer(

@@ -94,9 +94,10 @@ public final class HistoryReading implements Mail {
   }
 
   private List<Entry> next(long now) {
+    TopicFilter topics = TopicFilter.of(view, query);
     return query.reverse()
-        ? history.before(before, EVENTS_AT_ONCE, now)
-        : history.after(after, EVENTS_AT_ONCE, now);
+        ? history.before(before, EVENTS_AT_ONCE, now, topics)
+        : history.after(after, EVENTS_AT_ONCE, now, topics);
   }
 
   private void passOn(long position) {

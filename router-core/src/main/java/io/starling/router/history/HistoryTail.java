@@ -14,12 +14,15 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Those who follow a durable history on a loop. Who is at the same place shares what is read, and
  * that are all who have caught up. So an event is read once, however many follow.
+ *
+ * <p>A follower with a backlog reads only its own topics, through the history's index.
  *
  * <p>Who has caught up rests until a live event of its topic wakes it. These may be lost where too
  * much is queued, and nobody tells of the events that come with a node that was cut off. So the
@@ -38,10 +41,13 @@ public final class HistoryTail extends Timer {
    */
   private static final long SINCE_MILLIS = Duration.ofMinutes(1).toMillis();
 
+  /** Followers that fall behind together keep sharing their reads if they are at least so many. */
+  private static final int SHARERS_MIN = 16;
+
   private final Loop loop;
   private final HistoryPages pages;
   private final Set<Follower> followers = new LinkedHashSet<>();
-  private final Map<Place, Reading> readings = new HashMap<>();
+  private final Map<Query, Reading> readings = new HashMap<>();
   private final RestingFollowers resting = new RestingFollowers();
 
   /** Those who were told that nothing can be read: each has to hear when it can again. */
@@ -56,15 +62,20 @@ public final class HistoryTail extends Timer {
   private boolean hasFailed;
   private boolean hasEnded;
 
-  /** What is read for all at one place. */
+  /** The events after a position; those of all topics without a filter. */
+  private record Query(Place place, @Nullable TopicFilter topics) {}
+
+  /** What is read for all with the same query. */
   private final class Reading {
 
+    private final Query query;
     private final Place place;
     private final List<Follower> readers = new ArrayList<>();
     private long heardBefore;
 
-    Reading(Place place) {
-      this.place = place;
+    Reading(Query query) {
+      this.query = query;
+      this.place = query.place;
     }
 
     void begin() {
@@ -75,6 +86,7 @@ public final class HistoryTail extends Timer {
       heardBefore = heard;
       pages.next(
           place,
+          query.topics,
           page -> {
             read(page); // If this throws, the failure is reported to the other callback.
             pages.memory().release(memory, page.bytes());
@@ -89,8 +101,21 @@ public final class HistoryTail extends Timer {
         begin(); // An event has come meanwhile.
         return;
       }
-      readings.remove(place);
+      readings.remove(query);
       readers.retainAll(followers);
+      if (query.topics == null) {
+        share(page, isEnd);
+        return;
+      }
+      deliver(page, readers); // Those who rest here need the events that were left out.
+      if (isEnd) {
+        rest(readers);
+      } else {
+        readers.forEach(Follower::proceed);
+      }
+    }
+
+    private void share(EventPage page, boolean isEnd) {
       List<Follower> others = new ArrayList<>();
       for (Follower woken : concerned(page)) {
         (woken.place().equals(place) ? readers : others).add(woken);
@@ -102,6 +127,11 @@ public final class HistoryTail extends Timer {
       } else if (haveMoved && readers.isEmpty()) {
         reading(next);
       } else {
+        if (!haveMoved
+            && readers.size() < SHARERS_MIN
+            && page.bytes() >= pages.memory().pageBytes() / 8) {
+          readers.forEach(reader -> reader.hasBacklog = true);
+        }
         readers.forEach(Follower::proceed);
       }
       others.forEach(Follower::proceed);
@@ -115,7 +145,7 @@ public final class HistoryTail extends Timer {
     }
 
     private void failed(Refusal refusal) {
-      readings.remove(place);
+      readings.remove(query);
       readers.retainAll(followers);
       if (!hasFailed) {
         hasFailed = true;
@@ -162,16 +192,24 @@ public final class HistoryTail extends Timer {
   /** Reads the next events for a follower, or lets it rest until there are some. */
   public void read(Follower follower) {
     if (followers.contains(follower)) {
-      reading(follower.place()).readers.add(follower);
+      History history = pages.history();
+      boolean isNarrower = follower.match != history.match() || !follower.uri.equals(history.uri());
+      TopicFilter topics =
+          follower.hasBacklog && isNarrower ? new TopicFilter(follower.match, follower.uri) : null;
+      reading(new Query(follower.place(), topics)).readers.add(follower);
     }
   }
 
-  /** Returns what is read at a place; begins it, unless somebody has. */
   private Reading reading(Place place) {
-    Reading reading = readings.get(place);
+    return reading(new Query(place, null));
+  }
+
+  /** Returns the reading of a query; begins it, unless another follower has. */
+  private Reading reading(Query query) {
+    Reading reading = readings.get(query);
     if (reading == null) {
-      reading = new Reading(place);
-      readings.put(place, reading);
+      reading = new Reading(query);
+      readings.put(query, reading);
       reading.begin();
     }
     return reading;
@@ -204,6 +242,7 @@ public final class HistoryTail extends Timer {
   private void rest(List<Follower> readers) {
     for (Follower reader : readers) {
       if (followers.contains(reader)) {
+        reader.hasBacklog = false;
         resting.add(reader);
         reader.caughtUp();
       }

@@ -41,7 +41,7 @@ public final class PlacedSearch {
   }
 
   private void next(Place after) {
-    pages.next(after, page -> take(after, page), call::refuse);
+    pages.next(after, TopicFilter.of(view, query), page -> take(after, page), call::refuse);
   }
 
   private void take(Place after, EventPage page) {

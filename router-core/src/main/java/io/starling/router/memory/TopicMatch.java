@@ -96,7 +96,7 @@ public final class TopicMatch {
   }
 
   /** Returns what all topics that match begin with: a range of a sorted table. */
-  static Uri beginning(MatchPolicy match, Uri pattern) {
+  public static Uri beginning(MatchPolicy match, Uri pattern) {
     if (match == MatchPolicy.FILTER) {
       return TopicFilters.commonPrefix(pattern);
     }

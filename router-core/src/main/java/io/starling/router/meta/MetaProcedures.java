@@ -139,6 +139,16 @@ public final class MetaProcedures {
     }
   }
 
+  /** Asks some other nodes, at least one, for something that no call is about. */
+  public <T> void ask(
+      List<RemoteNode> nodes,
+      String part,
+      Payload arguments,
+      NodeQuestions.Reader<T> reader,
+      Consumer<List<Reply<T>>> then) {
+    questions.ask(nodes, realm, Uri.of(part), arguments, reader, then);
+  }
+
   /** Tells all other nodes something that needs no answer. */
   public void tellOthers(Loop loop, String part, Payload arguments) {
     questions.tell(loop.nodes().nodes(), clusterName, Uri.of(part), arguments);

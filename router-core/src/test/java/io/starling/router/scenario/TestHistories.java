@@ -4,7 +4,9 @@ import io.starling.router.history.api.EventHistory;
 import io.starling.router.history.api.EventPage;
 import io.starling.router.history.api.EventRun;
 import io.starling.router.history.api.HistoryStorage;
+import io.starling.router.history.api.LogExtent;
 import io.starling.router.history.api.NumberedHistory;
+import io.starling.router.history.api.PageRequest;
 import io.starling.router.history.api.Place;
 import io.starling.router.loop.Stamps;
 import io.starling.router.memory.KeptEvent;
@@ -134,15 +136,28 @@ final class TestHistories implements HistoryStorage {
     }
 
     @Override
-    public EventPage next(Place place, int bytes, List<byte[]> others, boolean isWhole) {
+    public EventPage next(PageRequest request, List<byte[]> others, boolean isWhole) {
+      Place place = request.place();
       List<EventRun> runs = new ArrayList<>(runs(place));
       others.forEach(part -> runs.addAll(told.get(ByteBuffer.wrap(part).getInt())));
       return EventPage.of(place, runs, isWhole);
     }
 
     @Override
-    public byte[] part(Place place, int bytes) {
-      told.add(runs(place));
+    public List<LogExtent> extents() {
+      return List.of(new LogExtent(sequence, forgotten + 1L, events.size()));
+    }
+
+    @Override
+    public List<LogExtent> extents(byte[] part) {
+      return told.get(ByteBuffer.wrap(part).getInt()).stream()
+          .map(run -> new LogExtent(run.sequence(), run.from(), run.last()))
+          .toList();
+    }
+
+    @Override
+    public byte[] part(PageRequest request) {
+      told.add(runs(request.place()));
       return ByteBuffer.allocate(Integer.BYTES).putInt(told.size() - 1).array();
     }
 

@@ -78,7 +78,7 @@ final class Indexes {
       bases.add(segments.get(i).base());
     }
     for (String name : disk.list()) {
-      long base = IndexFile.baseOf(name);
+      long base = Math.max(IndexFile.baseOf(name), KeyFile.baseOf(name));
       if (base >= 0 && !bases.contains(base)) {
         disk.delete(name);
       }

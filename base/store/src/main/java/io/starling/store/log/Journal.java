@@ -162,6 +162,7 @@ public final class Journal implements Closeable {
     parts = parts.withoutOldest(); // First, so that readers know why the file is missing.
     while (log.all().getFirst().base() < first()) {
       disk.delete(IndexFile.name(log.all().getFirst().base()));
+      disk.delete(KeyFile.name(log.all().getFirst().base()));
       log.dropFirst();
     }
   }
@@ -265,6 +266,13 @@ public final class Journal implements Closeable {
   /** Returns the segment with an entry; null when the entry has gone or has not come. */
   @Nullable Summary segmentOf(long number) {
     return parts.segmentOf(number);
+  }
+
+  /** Returns whether a segment can still grow, or could when its summary was taken. */
+  boolean isOpen(Summary segment) {
+    Parts present = parts;
+    return segment.base() == present.open().summary().base()
+        || !segment.equals(present.segmentOf(segment.base()));
   }
 
   /** Returns where in its segment an entry begins. */

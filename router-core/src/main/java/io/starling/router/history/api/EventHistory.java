@@ -5,6 +5,7 @@ import io.starling.router.memory.NamedPublications;
 import io.starling.router.port.HistorySettings;
 import io.starling.router.port.Outlet.Failure;
 import io.starling.router.port.Outlet.Taken;
+import io.starling.router.port.TopicPattern;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -95,11 +96,21 @@ public interface EventHistory {
   /** Returns some of the first events behind a position, in order; none only at the end. */
   List<Entry> after(long position, int wanted, long now);
 
+  /** Like the other method, but may leave out events of other topics. */
+  default List<Entry> after(long position, int wanted, long now, TopicPattern topics) {
+    return after(position, wanted, now);
+  }
+
   /**
    * Returns some of the last events before a position, the latest first; none only at the
    * beginning.
    */
   List<Entry> before(long position, int wanted, long now);
+
+  /** Like the other method, but may leave out events of other topics. */
+  default List<Entry> before(long position, int wanted, long now, TopicPattern topics) {
+    return before(position, wanted, now);
+  }
 
   /** Returns the position of the latest event, 0 when there never was one. */
   long position();

@@ -120,18 +120,21 @@ public record EventPage(Place start, List<PlacedEvent> events, long missed) {
         start = start.succeeding(start);
       }
       start = start.with(sequence, next.from() - 1 + damaged);
-      long number = next.from();
       long position = 0;
-      for (Entry entry : entries) {
+      for (int i = 0; i < entries.size(); i++) {
+        Entry entry = entries.get(i);
         if (entry != null) {
           position = entry.position();
           events.add(
               new Positioned(
                   position,
                   new PlacedEvent(
-                      sequence, number, entry.unixMillis(), entry.event(), next.lineage())));
+                      sequence,
+                      next.number(i),
+                      entry.unixMillis(),
+                      entry.event(),
+                      next.lineage())));
         }
-        number++;
       }
       if (position > 0 && logs.stream().anyMatch(log -> log.last() > next.to())) {
         end = Math.min(end, position);

@@ -5,7 +5,7 @@ import io.starling.router.history.api.Place.Mark;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What one log has of a sequence behind a place: events that follow each other. */
+/** What one log has of a sequence behind a place: its next events, or those of some topics. */
 public interface EventRun {
 
   /** Tells which node has written the events. */
@@ -19,6 +19,11 @@ public interface EventRun {
 
   /** Returns the number of the last event that is read here; one before the first for none. */
   long to();
+
+  /** Returns the number of one of the {@link #events}. */
+  default long number(int index) {
+    return from() + index;
+  }
 
   /** Returns the number of the last event of the log. */
   long last();

@@ -13,14 +13,19 @@ public interface NumberedHistory extends EventHistory {
   /**
    * Returns the next events behind a place.
    *
-   * @param bytes about how many bytes they may take; it is one event at least
    * @param others what other nodes have: their {@link #part}s
    * @param isWhole whether no member is missing among them: what it alone has is waited for
    */
-  EventPage next(Place place, int bytes, List<byte[]> others, boolean isWhole);
+  EventPage next(PageRequest request, List<byte[]> others, boolean isWhole);
 
   /** Returns what this node has behind a place, in the form that storages have agreed on. */
-  byte[] part(Place place, int bytes);
+  byte[] part(PageRequest request);
+
+  /** Returns which events the logs of this node have. */
+  List<LogExtent> extents();
+
+  /** Returns which events the logs of another node have, from the place of its {@link #part} on. */
+  List<LogExtent> extents(byte[] part);
 
   /**
    * Returns the place behind an event; null when this node does not have it, or not any more. What

@@ -1,0 +1,248 @@
+package io.starling.store.log;
+
+import io.starling.store.disk.DamagedException;
+import io.starling.store.disk.Disk;
+import io.starling.store.disk.DiskFile;
+import io.starling.store.log.SegmentIndex.Summary;
+import io.starling.store.log.SegmentKeys.Hit;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntConsumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds the entries of a {@link Journal} that have a key, without reading the others.
+ *
+ * <p>Appending never touches the index. The keys of a full segment go into a {@link KeyFile} when
+ * they are first needed, and the keys of the open segment are in memory. A search stops at damage
+ * and at entries whose keys are unknown; a {@link JournalReader} has to take over there.
+ *
+ * <p>Threads: safe for all; waits for the disk.
+ */
+public final class KeyIndex {
+
+  private static final Logger LOG = LoggerFactory.getLogger(KeyIndex.class);
+
+  /** Bounds the time of one search. */
+  private static final int SEGMENTS_MAX = 256;
+
+  private static final int READ_BYTES = 1 << 10;
+
+  /** Computes the keys of entries. It must give the same keys whenever the journal is opened. */
+  @FunctionalInterface
+  public interface Keys {
+
+    /** Passes on the keys of an entry; returns false if they are unknown. */
+    boolean of(JournalEntry entry, IntConsumer keys);
+  }
+
+  /** An entry with its number. */
+  public record Numbered(long number, JournalEntry entry) {}
+
+  private final Journal journal;
+  private final Disk disk;
+  private final Keys keys;
+
+  /** The segments that cannot be indexed. */
+  private final Set<Long> unindexed = ConcurrentHashMap.newKeySet();
+
+  /** Lets only one thread at a time hold the keys of a full segment in memory. */
+  private final Object building = new Object();
+
+  private SegmentKeys open = new SegmentKeys(0);
+  private volatile long builtUpTo;
+
+  /** Creates the index of a journal, which is on this disk. */
+  public KeyIndex(Journal journal, Disk disk, Keys keys) {
+    this.journal = journal;
+    this.disk = disk;
+    this.keys = keys;
+  }
+
+  /**
+   * Searches the entries from one number towards another, in either direction.
+   *
+   * @param bytes ends with the entry that makes them as large as this
+   * @return all entries with the key up to where the search stopped, and the last entry searched,
+   *     whatever its keys; none if the index cannot be used at {@code from}
+   */
+  public List<Numbered> find(int key, long from, long to, int most, long bytes) throws IOException {
+    return new Search(key, from, to, most, bytes).run();
+  }
+
+  /** Writes the next missing file ahead of its first use, if there is one. */
+  public void buildNext() throws IOException {
+    for (Summary segment = fullSegmentAt(builtUpTo);
+        segment != null;
+        segment = fullSegmentAt(builtUpTo)) {
+      builtUpTo = segment.end();
+      if (fromFile(segment, 0, 0, 1, 0) == null) {
+        build(segment, 0, 0, 1, 0);
+        return;
+      }
+    }
+  }
+
+  private @Nullable Summary fullSegmentAt(long number) {
+    Summary segment = journal.segmentOf(journal.from(number));
+    return segment == null || journal.isOpen(segment) ? null : segment;
+  }
+
+  private final class Search {
+
+    private final int key;
+    private final long from;
+    private final long to;
+    private final int step;
+    private final int most;
+    private final List<Numbered> found = new ArrayList<>();
+    private long room;
+    private boolean hasBuilt;
+
+    /** The number after the last entry that was searched. */
+    private long next;
+
+    Search(int key, long from, long to, int most, long bytes) {
+      this.key = key;
+      this.from = from;
+      this.to = to;
+      this.step = to < from ? -1 : 1;
+      this.most = most;
+      this.room = bytes;
+      this.next = from;
+    }
+
+    List<Numbered> run() throws IOException {
+      try {
+        int segments = 0;
+        while (next != to + step && segments < SEGMENTS_MAX && !hasBuilt && searchSegment()) {
+          segments++;
+        }
+        addLastSearched();
+      } catch (NoSuchFileException | DamagedException _) { // Trimmed, or for a reader to report.
+        return found;
+      }
+      return found;
+    }
+
+    /** Returns whether the search can continue in the next segment. */
+    private boolean searchSegment() throws IOException {
+      Summary segment = journal.segmentOf(next);
+      List<Hit> hits = segment == null ? null : hits(segment);
+      if (segment == null || hits == null || !read(segment, hits)) {
+        return false;
+      }
+      next = step > 0 ? Math.min(segment.end(), to + 1) : Math.max(segment.base(), to) - 1;
+      return true;
+    }
+
+    private @Nullable List<Hit> hits(Summary segment) throws IOException {
+      if (unindexed.contains(segment.base())) {
+        return null;
+      }
+      int ordinal = Math.toIntExact(next - segment.base());
+      if (journal.isOpen(segment)) {
+        return fromMemory(segment, key, ordinal, step, most - found.size());
+      }
+      List<Hit> hits = fromFile(segment, key, ordinal, step, most - found.size());
+      hasBuilt = hits == null;
+      return hasBuilt ? build(segment, key, ordinal, step, most - found.size()) : hits;
+    }
+
+    /** Returns false if the search ends among these hits. */
+    private boolean read(Summary segment, List<Hit> hits) throws IOException {
+      if (hits.isEmpty()) {
+        return true;
+      }
+      try (DiskFile file = disk.open(new Segment(segment.base()).name())) {
+        for (Hit hit : hits) {
+          long number = segment.base() + hit.ordinal();
+          if ((number - to) * step > 0) {
+            break;
+          }
+          Frame frame = new FrameReader(file, hit.position(), READ_BYTES).next(number);
+          JournalEntry entry = frame == null ? null : journal.entry(frame);
+          if (entry == null) {
+            next = number;
+            return false;
+          }
+          found.add(new Numbered(number, entry));
+          next = number + step;
+          room -= entry.bytes().length;
+          if (found.size() == most || room <= 0) {
+            return false;
+          }
+        }
+      }
+      return true;
+    }
+
+    private void addLastSearched() throws IOException {
+      long last = next - step;
+      if (next != from && (found.isEmpty() || found.getLast().number != last)) {
+        try (JournalReader reader = journal.read(last)) {
+          reader.next(1).forEach(entry -> found.add(new Numbered(last, entry)));
+        }
+      }
+    }
+  }
+
+  private synchronized @Nullable List<Hit> fromMemory(
+      Summary segment, int key, int from, int step, int most) throws IOException {
+    if (open.base() != segment.base()) {
+      open = new SegmentKeys(segment.base());
+    }
+    return extend(open, segment) ? open.find(key, from, step, most) : null;
+  }
+
+  private @Nullable List<Hit> fromFile(Summary segment, int key, int from, int step, int most)
+      throws IOException {
+    try {
+      return KeyFile.find(disk, segment, key, from, step, most);
+    } catch (NoSuchFileException | DamagedException _) {
+      return null;
+    }
+  }
+
+  private @Nullable List<Hit> build(Summary segment, int key, int from, int step, int most)
+      throws IOException {
+    synchronized (building) {
+      List<Hit> builtByOthers = fromFile(segment, key, from, step, most);
+      SegmentKeys built = new SegmentKeys(segment.base());
+      if (builtByOthers != null || !extend(built, segment)) {
+        return builtByOthers;
+      }
+      try {
+        KeyFile.write(disk, segment, built);
+        if (journal.first() > segment.base()) { // It was trimmed in the meantime.
+          disk.delete(KeyFile.name(segment.base()));
+        }
+      } catch (IOException full) {
+        LOG.atWarn()
+            .addKeyValue("error", full)
+            .log("an index cannot be written; the next search tries again");
+      }
+      return built.find(key, from, step, most);
+    }
+  }
+
+  private boolean extend(SegmentKeys some, Summary segment) throws IOException {
+    if (some.covers(segment)) {
+      return true;
+    }
+    try (DiskFile file = disk.open(new Segment(segment.base()).name())) {
+      if (some.extend(segment, file, journal, keys)) {
+        return true;
+      }
+    }
+    unindexed.removeIf(base -> base < journal.first());
+    unindexed.add(segment.base());
+    return false;
+  }
+}

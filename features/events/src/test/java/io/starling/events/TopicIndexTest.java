@@ -1,0 +1,230 @@
+package io.starling.events;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.starling.events.EventLog.Numbers;
+import io.starling.router.history.api.EventHistory.Entry;
+import io.starling.router.history.api.EventPage;
+import io.starling.router.history.api.Place;
+import io.starling.router.history.api.PlacedEvent;
+import io.starling.router.memory.KeptEvent;
+import io.starling.router.memory.TopicMatch;
+import io.starling.router.port.HistorySettings;
+import io.starling.router.port.HistorySettings.MissingCopies;
+import io.starling.router.port.TopicPattern;
+import io.starling.store.disk.DiskFile;
+import io.starling.store.disk.SimulatedDisk;
+import io.starling.store.log.JournalKeys;
+import io.starling.wamp.message.Payload;
+import io.starling.wamp.message.Receivers;
+import io.starling.wamp.uri.MatchPolicy;
+import io.starling.wamp.uri.Uri;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A reader of few topics gets all of its events, and is given hardly any others. */
+class TopicIndexTest {
+
+  private static final int EVENTS = 3_000;
+
+  /** Its segments have 64 KiB, which is about 500 events. */
+  private static final HistorySettings HISTORY =
+      new HistorySettings(
+          MatchPolicy.PREFIX,
+          Uri.of("com.dev."),
+          0,
+          1 << 20,
+          Duration.ZERO,
+          true,
+          1,
+          MissingCopies.ACCEPT);
+
+  private record Topics(MatchPolicy match, Uri uri) implements TopicPattern {
+
+    Topics(MatchPolicy match, String uri) {
+      this(match, Uri.of(uri));
+    }
+
+    boolean include(KeptEvent event) {
+      return TopicMatch.matches(match, uri, event.topic());
+    }
+  }
+
+  private static final Topics DEVICE = new Topics(MatchPolicy.EXACT, "com.dev.7.temp");
+  private static final List<Topics> NARROW =
+      List.of(
+          DEVICE,
+          new Topics(MatchPolicy.EXACT, "com.dev.unknown"),
+          new Topics(MatchPolicy.PREFIX, "com.dev.7."),
+          new Topics(MatchPolicy.PREFIX, "com.dev.7.te"),
+          new Topics(MatchPolicy.WILDCARD, "com.dev.7."));
+
+  private final Random random = new Random(1);
+  private final SimulatedDisk disk = new SimulatedDisk(random);
+  private final List<KeptEvent> published = new ArrayList<>();
+  private EventLog log;
+  private long given;
+  private long missed;
+
+  @BeforeEach
+  void fill() throws IOException {
+    open();
+    publish(EVENTS);
+  }
+
+  @Test
+  void aNarrowReaderGetsItsEventsWithoutTheOthers() throws IOException {
+    for (Topics topics : NARROW) {
+      assertThat(follow(topics)).isEqualTo(expected(topics));
+      assertThat(given).as("events given for %s", topics).isLessThan(EVENTS / 20);
+      assertThat(search(topics, false)).isEqualTo(expected(topics));
+      assertThat(given).isLessThan(EVENTS / 20);
+      assertThat(search(topics, true)).isEqualTo(expected(topics).reversed());
+      assertThat(given).isLessThan(EVENTS / 20);
+    }
+  }
+
+  @Test
+  void aPatternWithoutAKeyReadsEverything() throws IOException {
+    for (Topics topics :
+        List.of(
+            new Topics(MatchPolicy.PREFIX, "com.dev.7"),
+            new Topics(MatchPolicy.WILDCARD, "com.dev..temp"))) {
+      assertThat(follow(topics)).isEqualTo(expected(topics));
+    }
+  }
+
+  @Test
+  void theIndexFollowsNewEventsAndRestarts() throws IOException {
+    for (int round = 0; round < 12; round++) {
+      publish(1 + random.nextInt(300));
+      if (round % 4 == 3) {
+        log.close();
+        open();
+      }
+      assertThat(follow(DEVICE)).isEqualTo(expected(DEVICE));
+    }
+  }
+
+  @Test
+  void aDamagedOrMisplacedIndexFileIsBuiltAgain() throws IOException {
+    follow(DEVICE);
+    List<String> files = files("keys-");
+    disk.zero(files.get(0), 50, 8_000);
+    disk.flipBit(files.get(1), 37, 1);
+    disk.rename(files.get(2), files.get(3));
+
+    assertThat(follow(DEVICE)).isEqualTo(expected(DEVICE));
+    assertThat(files("keys-")).isEqualTo(files);
+  }
+
+  @Test
+  void damagedEventsAreCountedAsMissed() throws IOException {
+    follow(DEVICE);
+    String segment = files("log-").get(1);
+    try (DiskFile file = disk.open(segment)) {
+      disk.zero(segment, 24, file.size());
+    }
+
+    List<Long> left = follow(DEVICE);
+
+    assertThat(expected(DEVICE)).containsSubsequence(left).hasSizeGreaterThan(left.size());
+    assertThat(missed).isGreaterThanOrEqualTo(expected(DEVICE).size() - left.size());
+  }
+
+  @Test
+  void indexFilesAreBuiltAheadAndGoWithTheirSegments() throws IOException {
+    int full = files("log-").size() - 1;
+    for (int i = 0; i < full; i++) {
+      log.index().buildNext();
+    }
+    assertThat(files("keys-")).hasSize(full);
+
+    log.forget(EVENTS + 1);
+
+    assertThat(files("keys-")).isEmpty();
+  }
+
+  private void open() throws IOException {
+    log = EventLog.open(disk, Uri.of("realm1"), HISTORY, JournalKeys.NONE, Numbers.OWN);
+  }
+
+  private List<String> files(String prefix) {
+    return disk.list().stream().filter(name -> name.startsWith(prefix)).sorted().toList();
+  }
+
+  private void publish(int events) throws IOException {
+    for (int i = 0; i < events; i++) {
+      long id = published.size() + 1;
+      Uri topic =
+          Uri.of("com.dev." + random.nextInt(50) + (random.nextBoolean() ? ".temp" : ".load"));
+      KeptEvent event =
+          new KeptEvent(
+              id,
+              topic,
+              7,
+              true,
+              Receivers.ALL,
+              null,
+              0,
+              null,
+              Map.of(),
+              Payload.of(id).onHeap(),
+              null);
+      published.add(event);
+      log.add(List.of(new Entry(id, id, event)), new Horizon());
+    }
+  }
+
+  private List<Long> expected(Topics topics) {
+    return published.stream().filter(topics::include).map(KeptEvent::id).toList();
+  }
+
+  /** Reads small pages from the start, each in the form that another node would get. */
+  private List<Long> follow(Topics topics) throws IOException {
+    List<Long> ids = new ArrayList<>();
+    given = 0;
+    Place place = Place.START;
+    while (place.of(log.sequence()) < log.latest()) {
+      byte[] sent = DiskRun.write(List.of(log.behind(place, true, 500, 0, topics)));
+      EventPage page = EventPage.of(place, List.copyOf(DiskRun.read(ByteBuffer.wrap(sent))), true);
+      place = page.start();
+      missed += page.missed();
+      for (PlacedEvent event : page.events()) {
+        assertThat(event.number()).isEqualTo(event.event().id());
+        place = place.after(event);
+        take(event.event(), topics, ids);
+      }
+    }
+    return ids;
+  }
+
+  /** Reads by stamp, as {@code get_events} does. */
+  private List<Long> search(Topics topics, boolean isReverse) throws IOException {
+    List<Long> ids = new ArrayList<>();
+    given = 0;
+    long stamp = isReverse ? Long.MAX_VALUE : 0;
+    while (true) {
+      List<Entry> page = isReverse ? log.before(stamp, 7, topics) : log.after(stamp, 7, topics);
+      if (page.isEmpty()) {
+        return ids;
+      }
+      page.forEach(entry -> take(entry.event(), topics, ids));
+      stamp = page.getLast().position();
+    }
+  }
+
+  private void take(KeptEvent event, Topics topics, List<Long> ids) {
+    given++;
+    if (topics.include(event)) {
+      ids.add(event.id());
+    }
+  }
+}
