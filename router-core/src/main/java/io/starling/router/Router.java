@@ -495,7 +495,8 @@ public final class Router {
 
   /** Returns whether all other nodes take what this one sends them; from any thread. */
   boolean nodesKeepUp() {
-    return routes.nodes().stream().allMatch(RemoteNode::keepsUp);
+    List<RemoteNode> others = routes.nodes();
+    return others.isEmpty() || others.stream().allMatch(RemoteNode::keepsUp);
   }
 
   /**

@@ -27,6 +27,7 @@ import io.starling.router.session.Connection;
 import io.starling.router.session.LoadShedding;
 import io.starling.router.session.LocalRealm;
 import io.starling.router.session.Realm;
+import io.starling.router.session.SessionHandle;
 import io.starling.router.session.Sessions;
 import io.starling.router.session.TopicReading;
 import io.starling.wamp.message.Message;
@@ -39,6 +40,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -64,6 +66,7 @@ public final class RouterLoop {
   private final Loop loop;
   private final Sessions sessions;
   private final NodeInbox inbox;
+  private final SessionHandle.Batches batches;
   private final Map<Uri, LocalRealm> realms = new HashMap<>();
 
   RouterLoop(
@@ -90,6 +93,7 @@ public final class RouterLoop {
             this::realm,
             other -> other < router.loops() ? router.loop(other).sessions : null);
     this.inbox = router.otherNodes().add(loop, sessions, this::realm);
+    this.batches = inbox::end;
   }
 
   private @Nullable LocalRealm realm(Uri uri) {
@@ -210,6 +214,31 @@ public final class RouterLoop {
       inbox.failed(from, message);
     }
     loop.drainOutputs();
+  }
+
+  /** Returns the handle of a connection's session, or null if it has none. */
+  public @Nullable SessionHandle handle(Connection connection) {
+    return SessionHandle.of(connection, batches);
+  }
+
+  /** Returns whether all loops and other nodes have room for events that must not be dropped. */
+  public boolean takesEvents() {
+    return router.takesEvents();
+  }
+
+  /** Runs an action on any loop, once every loop has handled the mail that is waiting now. */
+  public void afterMail(Runnable action) {
+    AtomicInteger left = new AtomicInteger(router.loops());
+    for (int i = 0; i < router.loops(); i++) {
+      Loop.postFromOutside(
+          router.loop(i).loop,
+          () -> {
+            if (left.decrementAndGet() == 0) {
+              action.run();
+            }
+          },
+          0);
+    }
   }
 
   /** Returns whether there is much room for more mail; from any thread. */

@@ -168,9 +168,13 @@ public final class Broker implements MetaEvents {
     return subscriptions.revokeForbidden(subscriber);
   }
 
-  /** Handles PUBLISH. */
-  public void publish(Peer publisher, Publish request) {
-    publications.publish(publisher, request);
+  /**
+   * Handles PUBLISH.
+   *
+   * @param batch waits for slow subscribers instead of dropping the event; null for none
+   */
+  public void publish(Peer publisher, Publish request, @Nullable IngressBatch batch) {
+    publications.publish(publisher, request, batch);
   }
 
   /**

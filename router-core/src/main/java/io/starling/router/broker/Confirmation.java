@@ -59,6 +59,12 @@ final class Confirmation {
     }
   }
 
+  /** Makes the answer an error. */
+  void fail(Failure reason) {
+    await(1);
+    confirmed(reason);
+  }
+
   /** Answers, unless somebody has yet to confirm the event. */
   void end() {
     confirmed(null);

@@ -276,7 +276,7 @@ final class Deliveries {
       }
       Peer peer = subscriber.peer;
       boolean isFor = publication.isFor(peer) && (notice == null || notice.isFor(peer));
-      boolean isSent = isFor && hasRoom(subscriber, publication);
+      boolean isSent = isFor && hasRoom(subscriber, publication, event);
       if (isSent) {
         Replay replay = mayBeReplaying ? group.replay(i) : null;
         if (replay == null) {
@@ -300,18 +300,21 @@ final class Deliveries {
   }
 
   /** Applies the policy for slow receivers; false when the event is dropped. */
-  private boolean hasRoom(Subscriber subscriber, Publication publication) {
+  private boolean hasRoom(Subscriber subscriber, Publication publication, Event event) {
     if (!subscriber.isAbove(limits.outboundSoft())) {
       return true;
     }
     subscriber.peer.missed(0);
+    boolean isPromised = subscriber.peer.link().mustDeliver(event);
     IngressBatch ingressBatch = publication.intake();
     if (ingressBatch != null
         && !subscriber.isAbove(limits.outboundHard())
         && subscriber.holdUp(ingressBatch)) {
       return true;
     }
-    if (limits.slowReceiver() == SlowReceiverPolicy.CLOSE) {
+    if (isPromised
+        ? subscriber.isAbove(limits.outboundHard())
+        : limits.slowReceiver() == SlowReceiverPolicy.CLOSE) {
       loop.lost(passage(publication, subscriber.peer.party(), Fate.SLOW_READER));
       missed(subscriber, publication);
       subscriber.peer.overflow();
@@ -322,6 +325,9 @@ final class Deliveries {
         && publisher != null
         && !subscriber.isAbove(limits.outboundHard())) {
       pause(publisher, subscriber);
+      return true;
+    }
+    if (isPromised) {
       return true;
     }
     loop.count(Counter.EVENTS_DROPPED_SLOW_RECEIVER);

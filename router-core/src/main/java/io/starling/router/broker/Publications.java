@@ -88,8 +88,12 @@ final class Publications implements MetaEvents {
     repetitions.addTo(procedures);
   }
 
-  /** Handles PUBLISH. */
-  void publish(Peer publisher, Publish request) {
+  /**
+   * Handles PUBLISH.
+   *
+   * @param batch waits for slow subscribers instead of dropping the event; null for none
+   */
+  void publish(Peer publisher, Publish request, @Nullable IngressBatch batch) {
     PublishOptions options = request.options();
     if (rules.endsForPassthru(
         publisher, Role.PUBLISHER, options.passthru(), request, "PUBLISH.Options")) {
@@ -100,7 +104,7 @@ final class Publications implements MetaEvents {
       refuse(publisher, request, refusal);
       return;
     }
-    Publication publication = publication(publisher, request);
+    Publication publication = publication(publisher, request, batch);
     Name name =
         Name.of(
             publisher.principal(),
@@ -243,7 +247,7 @@ final class Publications implements MetaEvents {
             false,
             options.receivers(),
             Told.of(null, -1, null, rules.relayed(options.attributes())),
-            options.retain() ? retained(options, 0) : null,
+            options.retain() ? retained(options, event.payload(), 0) : null,
             ingressBatch,
             event.payload());
     if (!hasRoom(publication)) {
@@ -288,6 +292,14 @@ final class Publications implements MetaEvents {
     long position = retain(event, how, how.millis());
     if (position != 0) {
       loop.count(Counter.EVENTS_RETAINED);
+    } else if (confirmation != null
+        && attributes.containsKey(Told.MQTT)
+        && !event.payload().isEmpty()) {
+      // MQTT promises the retention with the acknowledgement.
+      confirmation.fail(
+          new Failure(
+              WampUris.LIMIT_EXCEEDED,
+              "the message was delivered, but the realm has no room to retain it"));
     }
     return position;
   }
@@ -311,6 +323,10 @@ final class Publications implements MetaEvents {
   }
 
   private long retain(KeptEvent event, Retained how, long millis) {
+    if (Retention.isRemoval(event.attributes(), event.payload())) {
+      retained.clear(MatchPolicy.EXACT, event.topic(), how.stamp(), loop.now());
+      return 0;
+    }
     Change change =
         new Change(event.topic(), how.stamp(), event, TimeUnit.MILLISECONDS.toNanos(millis));
     long position = retained.put(change, loop.now());
@@ -369,7 +385,7 @@ final class Publications implements MetaEvents {
         : "may not publish to " + topic;
   }
 
-  private Publication publication(Peer publisher, Publish request) {
+  private Publication publication(Peer publisher, Publish request, @Nullable IngressBatch batch) {
     PublishOptions options = request.options();
     Told told =
         Told.of(
@@ -384,8 +400,10 @@ final class Publications implements MetaEvents {
         options.excludeMe(),
         options.receivers(),
         traced(request.topic(), told),
-        options.retain() ? retained(options, options.excludeMe() ? publisher.id() : 0) : null,
-        null,
+        options.retain()
+            ? retained(options, request.payload(), options.excludeMe() ? publisher.id() : 0)
+            : null,
+        batch,
         request.payload());
   }
 
@@ -405,10 +423,12 @@ final class Publications implements MetaEvents {
     return next;
   }
 
-  private Retained retained(PublishOptions options, long excluded) {
+  private Retained retained(PublishOptions options, Payload payload, long excluded) {
     return new Retained(
         retained.stamp(loop.unixMillis()),
-        Retention.millis(options.attributes(), limits.events().retainedTime()),
+        Retention.isRemoval(options.attributes(), payload)
+            ? Retention.REMOVAL_MILLIS
+            : Retention.millis(options.attributes(), limits.events().retainedTime()),
         excluded,
         true);
   }
@@ -446,7 +466,7 @@ final class Publications implements MetaEvents {
       loop.count(Counter.PUBLICATIONS_REFUSED);
       return;
     }
-    Publication publication = publication(testator, testament);
+    Publication publication = publication(testator, testament, null);
     if (!hasRoom(publication) || !takeOut(testator, publication, null, null)) {
       loop.count(Counter.PUBLICATIONS_REFUSED);
       return;

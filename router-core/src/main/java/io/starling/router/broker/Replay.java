@@ -7,13 +7,18 @@ import io.starling.router.memory.KeptEvent;
 import io.starling.router.memory.RetainedEvents;
 import io.starling.router.memory.ValueSize;
 import io.starling.router.port.Counter;
+import io.starling.router.port.Told;
 import io.starling.wamp.message.Event;
+import io.starling.wamp.message.EventDetails;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayDeque;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -80,8 +85,10 @@ final class Replay {
       List<KeptEvent> found = find(MatchPolicy.EXACT, left.next());
       if (!found.isEmpty()) {
         KeptEvent event = found.getFirst();
-        return new Due(
-            event.retained(membership.members.id, membership.members.match), event.bytes());
+        Event due = event.retained(membership.members.id, membership.members.match);
+        boolean countsDown =
+            peer.link().replaysAll() && event.attributes().containsKey(Told.RETAINED_TTL);
+        return new Due(countsDown ? withLifetimeLeft(due, event) : due, event.bytes());
       }
     }
     Due next = live.poll();
@@ -91,11 +98,35 @@ final class Replay {
     return next;
   }
 
+  private Event withLifetimeLeft(Event due, KeptEvent event) {
+    EventDetails details = due.details();
+    Map<String, Object> attributes = new HashMap<>(details.attributes());
+    for (RetainedEvents.Change change : retained.changes(event.topic(), peer.loop().now())) {
+      KeptEvent kept = change.event();
+      if (kept != null && kept.id() == event.id() && change.nanos() > 0) {
+        attributes.put(
+            Told.RETAINED_TTL, Math.ceilDiv(change.nanos(), TimeUnit.SECONDS.toNanos(1)));
+      }
+    }
+    return new Event(
+        due.subscription(),
+        due.publication(),
+        new EventDetails(
+            details.topic(),
+            details.publisher(),
+            details.trustlevel(),
+            true,
+            details.passthru(),
+            attributes),
+        due.payload());
+  }
+
   /** Returns the topics in the order of their events; of too many those with the latest ones. */
   private Iterator<Uri> topics() {
     Loop loop = peer.loop();
     List<KeptEvent> events = find(membership.members.match, membership.members.uri);
-    int tooMany = Math.max(0, events.size() - loop.limits().events().replay());
+    int limit = peer.link().replaysAll() ? events.size() : loop.limits().events().replay();
+    int tooMany = Math.max(0, events.size() - limit);
     loop.counters().add(Counter.EVENTS_DROPPED_REPLAY, tooMany);
     return events.stream().skip(tooMany).map(KeptEvent::topic).toList().iterator();
   }

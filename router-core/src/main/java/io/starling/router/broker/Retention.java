@@ -1,14 +1,24 @@
 package io.starling.router.broker;
 
 import io.starling.router.port.Retained;
+import io.starling.router.port.Told;
 import io.starling.router.realm.Rules;
+import io.starling.wamp.message.Payload;
 import java.time.Duration;
 import java.util.Map;
 
 /** For how long an event is retained. */
 final class Retention {
 
+  /** An older node does not know removals. It retains one like an event, which expires at once. */
+  static final long REMOVAL_MILLIS = 1;
+
   private Retention() {}
+
+  /** Returns whether a retained publication only removes the topic's event, as in MQTT. */
+  static boolean isRemoval(Map<String, Object> attributes, Payload payload) {
+    return attributes.containsKey(Told.MQTT) && payload.isEmpty();
+  }
 
   /**
    * Returns the time in milliseconds, 0 for no end: what the publisher wants, cut to the limit. A

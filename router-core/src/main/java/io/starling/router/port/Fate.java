@@ -47,6 +47,10 @@ public enum Fate {
   NOT_SERIALIZABLE(
       "the receiver's serializer cannot represent a value in the message",
       "avoid such values, or switch the receiver to MessagePack or CBOR"),
+  /** An MQTT message was still queued for the receiver when its expiry interval ended. */
+  EXPIRED(
+      "the MQTT message expired while it was queued for the client",
+      "speed up the client, or raise the message expiry interval"),
   /** Too much waits for the thread that has the receiver's session. */
   NODE_BUSY(
       "the node is overloaded", "find the source of the load with `starling top`, or add nodes"),

@@ -1,5 +1,6 @@
 package io.starling.router.port;
 
+import io.starling.wamp.message.Event;
 import io.starling.wamp.message.Message;
 import io.starling.wamp.message.SerializerFormat;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +42,22 @@ public interface Link {
   /** Returns the MQTT client id, or null for other protocols. */
   default @Nullable String clientId() {
     return null;
+  }
+
+  /**
+   * Returns whether the client was promised an event, and must be disconnected rather than miss it.
+   * Asked only while the client's queue is above the soft limit.
+   */
+  default boolean mustDeliver(Event event) {
+    return false;
+  }
+
+  /**
+   * Returns whether a new subscription gets all retained events, however many there are, each with
+   * its remaining lifetime in {@link Told#RETAINED_TTL}.
+   */
+  default boolean replaysAll() {
+    return false;
   }
 
   /** Returns whether there is a client now: while there is none, what can wait is not sent. */

@@ -22,6 +22,12 @@ public record Told(
     @Nullable Passthru passthru,
     Map<String, Object> attributes) {
 
+  /** The attribute with the MQTT properties of a message. Every realm relays it. */
+  public static final String MQTT = "x_mqtt";
+
+  /** The attribute with the number of seconds for which an event is retained. */
+  public static final String RETAINED_TTL = "_retained_ttl";
+
   /** Nothing: what most messages have, shared. */
   public static final Told NOTHING = new Told(null, -1, null, Map.of());
 

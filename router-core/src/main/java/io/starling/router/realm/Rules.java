@@ -10,6 +10,7 @@ import io.starling.router.port.Quota;
 import io.starling.router.port.Quotas;
 import io.starling.router.port.RealmSettings;
 import io.starling.router.port.RealmSettings.Disclosure;
+import io.starling.router.port.Told;
 import io.starling.wamp.message.Feature;
 import io.starling.wamp.message.Message;
 import io.starling.wamp.message.Passthru;
@@ -34,7 +35,7 @@ public final class Rules {
   public static final String VIA = "x_via";
 
   /** How many seconds an event is retained; bridges pass it on with the event. */
-  public static final String RETAINED_TTL = "_retained_ttl";
+  public static final String RETAINED_TTL = Told.RETAINED_TTL;
 
   private final Loop loop;
   private final Permissions permissions;
@@ -214,6 +215,9 @@ public final class Rules {
     if (attributes.isEmpty()) {
       return Map.of();
     }
+    if (attributes.size() == 1 && attributes.containsKey(Told.MQTT)) {
+      return attributes;
+    }
     Map<String, Object> relayed = new HashMap<>(attributes);
     relayed.keySet().removeIf(name -> !isRelayed(name));
     TraceContext trace = TraceContext.of(attributes);
@@ -222,6 +226,7 @@ public final class Rules {
 
   private boolean isRelayed(String name) {
     return name.equals(VIA)
+        || name.equals(Told.MQTT)
         || name.equals(RETAINED_TTL)
         || settings.routing().relayCustomAttributes().contains(name);
   }

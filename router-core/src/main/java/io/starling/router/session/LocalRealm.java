@@ -237,6 +237,14 @@ public final class LocalRealm {
     insideCalls--;
   }
 
+  Rules rules() {
+    return rules;
+  }
+
+  boolean isRegistered(Uri procedure) {
+    return realm.isRegistered(procedure);
+  }
+
   /** Returns the limits. */
   LocalQuota quota() {
     return quota;

@@ -1,6 +1,7 @@
 package io.starling.router.session;
 
 import io.starling.router.broker.Broker;
+import io.starling.router.broker.IngressBatch;
 import io.starling.router.broker.Subscriber;
 import io.starling.router.dealer.Participant;
 import io.starling.router.diagnostics.traffic.Traffic;
@@ -84,6 +85,9 @@ public final class Session extends Peer {
 
   @Nullable Session previous;
   private @Nullable Testaments testaments;
+
+  /** Set while acknowledged publications wait for slow subscribers; see {@link SessionHandle}. */
+  @Nullable IngressBatch batch;
 
   /** Set while a request waits for somebody outside to decide. */
   private @Nullable Waiting waiting;
@@ -200,7 +204,7 @@ public final class Session extends Peer {
         if (accepts(publish.request(), Role.PUBLISHER)
             && maySend(publish, publish.request())
             && isInOrder(publish)) {
-          realm.broker().publish(this, publish);
+          realm.broker().publish(this, publish, publish.options().acknowledge() ? batch : null);
         }
       }
       case Subscribe subscribe -> {

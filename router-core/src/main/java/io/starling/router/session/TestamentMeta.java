@@ -55,8 +55,7 @@ final class TestamentMeta {
     Publish testament =
         new Publish(Ids.MAX, options, topic, Payload.of(call.list(1), call.dict(2)));
     EventLimits limits = rules.limits().events();
-    if (testaments.size() >= limits.testaments()
-        || testaments.bytes() + Testaments.bytes(testament) > limits.testamentBytes()) {
+    if (!testaments.hasRoom(testament, limits)) {
       call.loop().count(Counter.TESTAMENTS_REFUSED_LIMIT);
       throw new Refusal(
           WampUris.LIMIT_EXCEEDED,

@@ -1,6 +1,7 @@
 package io.starling.router.session;
 
 import io.starling.router.memory.ValueSize;
+import io.starling.router.port.EventLimits;
 import io.starling.wamp.message.Publish;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -40,6 +41,10 @@ final class Testaments {
   private int size;
   private long bytes;
 
+  boolean hasRoom(Publish testament, EventLimits limits) {
+    return size < limits.testaments() && bytes + bytes(testament) <= limits.testamentBytes();
+  }
+
   void add(Scope scope, Publish testament) {
     byScope.computeIfAbsent(scope, of -> new ArrayList<>(1)).add(testament);
     size++;
@@ -55,16 +60,6 @@ final class Testaments {
     size -= flushed.size();
     flushed.forEach(testament -> bytes -= bytes(testament));
     return flushed.size();
-  }
-
-  /** Returns the number of testaments. */
-  int size() {
-    return size;
-  }
-
-  /** About how many bytes they take. */
-  long bytes() {
-    return bytes;
   }
 
   /** Hands over those of a scope in the order of adding, and forgets them. */

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The reference count is that of the buffer. Reading the bytes is safe from any thread that
  * holds a reference.
  */
-public final class EncodedPayload implements Payload {
+public sealed class EncodedPayload implements Payload permits DeferredPayload {
 
   private final SerializerFormat format;
   private final ByteBuf buffer;

@@ -1,0 +1,143 @@
+package io.starling.router.session;
+
+import io.starling.router.broker.IngressBatch;
+import io.starling.router.loop.Loop;
+import io.starling.router.port.Authorizer.Action;
+import io.starling.router.port.Fate;
+import io.starling.router.port.IngressWait;
+import io.starling.router.port.Passage;
+import io.starling.router.port.Passage.Party;
+import io.starling.router.port.Principal;
+import io.starling.router.realm.Rules;
+import io.starling.wamp.message.Message;
+import io.starling.wamp.message.Publish;
+import io.starling.wamp.message.WampUris;
+import io.starling.wamp.uri.MatchPolicy;
+import io.starling.wamp.uri.Uri;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the adapter of another protocol needs from its session besides WAMP messages. No method
+ * sends anything to a client.
+ *
+ * <p>Threads: belongs to the session's home loop.
+ */
+public final class SessionHandle {
+
+  /** Ends a batch on all nodes that got events of it. */
+  @FunctionalInterface
+  public interface Batches {
+    /** Calls {@code then} on any loop, once all subscribers have room again. */
+    @SuppressWarnings("exports") // Only the core implements it.
+    void end(Uri realm, IngressBatch batch, Runnable then);
+  }
+
+  private final Session session;
+  private final Batches batches;
+
+  private SessionHandle(Session session, Batches batches) {
+    this.session = session;
+    this.batches = batches;
+  }
+
+  /** Returns the handle of a connection's session, or null if it has none. */
+  public static @Nullable SessionHandle of(Connection connection, Batches batches) {
+    Session session = connection.session();
+    return session == null ? null : new SessionHandle(session, batches);
+  }
+
+  /** Returns who the client is. */
+  public Principal principal() {
+    return session.principal();
+  }
+
+  /** Returns whether a grant allows an action, or a dynamic authorizer might. */
+  public boolean may(Action action, Uri uri) {
+    return rules().isOpenToClients(uri, MatchPolicy.EXACT) && rules().may(session, action, uri);
+  }
+
+  /** Returns whether a client on any node has registered a procedure. */
+  public boolean isRegistered(Uri procedure) {
+    return session.realm().isRegistered(procedure);
+  }
+
+  /**
+   * Adds a testament, which is published when the session ends, even if its node dies.
+   *
+   * @param testament with a payload on the heap
+   * @return the error for which it is refused, or null
+   */
+  public @Nullable Uri addTestament(Publish testament) {
+    Uri topic = testament.topic();
+    if (!rules().isOpenToClients(topic, MatchPolicy.EXACT)) {
+      return WampUris.INVALID_URI;
+    }
+    Uri denial = rules().refusal(session, Action.PUBLISH, topic, MatchPolicy.EXACT);
+    if (denial != null) {
+      return denial;
+    }
+    if (!session.testaments().hasRoom(testament, rules().limits().events())) {
+      return WampUris.LIMIT_EXCEEDED;
+    }
+    session.testaments().add(Testaments.Scope.DESTROYED, testament);
+    session.testamentsChanged();
+    return null;
+  }
+
+  /** Discards the testaments that {@link #addTestament} added. */
+  public void discardTestaments() {
+    if (session.testaments().flush(Testaments.Scope.DESTROYED) > 0) {
+      session.testamentsChanged();
+    }
+  }
+
+  /**
+   * Starts a batch. Until {@link #endBatch}, acknowledged publications are never dropped between
+   * loops or nodes, and slow subscribers delay the batch instead of missing them.
+   *
+   * @param patience how long one slow subscriber can delay the batch
+   */
+  public void beginBatch(Duration patience) {
+    session.batch =
+        new IngressBatch(new IngressWait(session.loop().drawPublicationId(), patience.toMillis()));
+  }
+
+  /**
+   * Ends the batch.
+   *
+   * @param then is called once all subscribers have its events queued and have room again. That can
+   *     happen at once, on any loop, and while the router handles something else
+   */
+  public void endBatch(Runnable then) {
+    IngressBatch batch = session.batch;
+    if (batch == null) {
+      throw new IllegalStateException("no batch has begun");
+    }
+    session.batch = null;
+    batches.end(realm(), batch, then);
+  }
+
+  /** Records that the adapter refused a message of the client, for {@code starling why}. */
+  public void refused(Uri uri, Message message, Fate fate, String detail) {
+    loop().lost(new Passage(realm(), uri, message, session.party(), Party.ROUTER, fate, detail));
+  }
+
+  /** Records that the adapter dropped a message for the client, for {@code starling why}. */
+  public void dropped(Uri uri, Message message, Fate fate) {
+    session.missed(1);
+    loop().lost(new Passage(realm(), uri, message, Party.UNKNOWN, session.party(), fate));
+  }
+
+  private Loop loop() {
+    return session.loop();
+  }
+
+  private Rules rules() {
+    return session.realm().rules();
+  }
+
+  private Uri realm() {
+    return rules().settings().uri();
+  }
+}
