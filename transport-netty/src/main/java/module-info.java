@@ -2,11 +2,11 @@
  * Listeners and pipelines on Netty: WebSocket, raw TCP and Unix sockets, TLS and HTTP. It joins
  * sockets to the router and keeps back-pressure and connection limits.
  */
-@SuppressWarnings("module") // The cluster's module is built behind this one.
 module io.starling.transport {
   requires static transitive org.jspecify;
   requires transitive io.netty.buffer;
   requires transitive io.netty.codec.http;
+  requires transitive io.netty.codec.http2;
   requires transitive io.netty.common;
   requires transitive io.netty.handler;
   requires transitive io.netty.transport;
@@ -15,7 +15,6 @@ module io.starling.transport {
   requires transitive io.starling.wamp;
   requires io.netty.codec;
   requires io.netty.codec.haproxy;
-  requires io.netty.codec.http2;
   requires io.netty.transport.classes.epoll;
   requires io.netty.transport.classes.io_uring;
   requires io.netty.transport.unix.common;
@@ -27,8 +26,7 @@ module io.starling.transport {
   exports io.starling.transport;
   exports io.starling.transport.http;
   exports io.starling.transport.limits;
-  exports io.starling.transport.link to
-      io.starling.cluster;
+  exports io.starling.transport.link;
   exports io.starling.transport.metrics;
   exports io.starling.transport.tls;
 }

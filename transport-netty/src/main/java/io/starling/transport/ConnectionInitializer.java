@@ -21,6 +21,7 @@ import io.starling.transport.link.Hops;
 import io.starling.transport.link.ListenerContext;
 import io.starling.transport.link.NettyLoop;
 import io.starling.transport.link.RawSocketLink;
+import io.starling.transport.link.StreamLink;
 import io.starling.transport.metrics.TransportCounter;
 import io.starling.transport.tls.TlsBindings;
 import io.starling.transport.tls.TlsContext;
@@ -188,6 +189,8 @@ final class ConnectionInitializer implements ListenerContext {
     switch (listener.kind()) {
       case RAW -> channel.pipeline().addLast(new RawSocketLink(loop, channel, this));
       case HTTP -> speakHttp(channel, loop);
+      case STREAM ->
+          StreamLink.install(loop, channel, Objects.requireNonNull(listener.protocol()), this);
     }
   }
 

@@ -3,6 +3,7 @@ package io.starling.transport;
 import io.netty.handler.ssl.ApplicationProtocolNames;
 import io.starling.transport.http.HttpRoutes;
 import io.starling.transport.http.HttpSettings;
+import io.starling.transport.link.StreamProtocol;
 import io.starling.transport.tls.TlsSettings;
 import io.starling.wamp.message.SerializerFormat;
 import java.net.InetSocketAddress;
@@ -33,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param http how HTTP and WebSocket behave, for the kinds that speak them
  * @param routes what HTTP serves besides WebSocket
  * @param socketMode who may connect to a Unix socket, by the permissions of its file
+ * @param protocol what a listener of the kind {@link Kind#STREAM} serves; otherwise null
  */
 public record Listener(
     String name,
@@ -44,7 +46,8 @@ public record Listener(
     ProxySettings proxies,
     HttpSettings http,
     HttpRoutes routes,
-    Set<PosixFilePermission> socketMode) {
+    Set<PosixFilePermission> socketMode,
+    @Nullable StreamProtocol protocol) {
 
   /** Owner and group may connect, as is usual for daemons. */
   private static final Set<PosixFilePermission> SOCKET_MODE =
@@ -58,7 +61,9 @@ public record Listener(
     /** HTTP with WebSockets. */
     HTTP,
     /** WAMP raw sockets. */
-    RAW
+    RAW,
+    /** Another protocol, which a feature provides. */
+    STREAM
   }
 
   public Listener {
@@ -69,6 +74,38 @@ public record Listener(
     if (addresses.isEmpty()) {
       throw new IllegalArgumentException("listener " + name + " has no address");
     }
+  }
+
+  /** Creates a listener for WAMP or HTTP. */
+  public Listener(
+      String name,
+      Kind kind,
+      List<SocketAddress> addresses,
+      Set<String> realms,
+      Set<SerializerFormat> formats,
+      @Nullable TlsSettings tls,
+      ProxySettings proxies,
+      HttpSettings http,
+      HttpRoutes routes,
+      Set<PosixFilePermission> socketMode) {
+    this(name, kind, addresses, realms, formats, tls, proxies, http, routes, socketMode, null);
+  }
+
+  /** Returns a listener for another protocol over TCP. */
+  public static Listener stream(
+      String name, StreamProtocol protocol, InetSocketAddress... addresses) {
+    return new Listener(
+        name,
+        Kind.STREAM,
+        List.of(addresses),
+        Set.of(),
+        ALL_FORMATS,
+        null,
+        ProxySettings.NONE,
+        HttpSettings.DEFAULT,
+        new HttpRoutes(),
+        SOCKET_MODE,
+        protocol);
   }
 
   /** Returns a listener for HTTP and WebSocket. */
@@ -135,41 +172,42 @@ public record Listener(
   /** Returns the same listener that admits only some realms. */
   public Listener withRealms(Set<String> some) {
     return new Listener(
-        name, kind, addresses, some, formats, tls, proxies, http, routes, socketMode);
+        name, kind, addresses, some, formats, tls, proxies, http, routes, socketMode, protocol);
   }
 
   /** Returns the same listener that speaks only some serializers. */
   public Listener withFormats(Set<SerializerFormat> some) {
     return new Listener(
-        name, kind, addresses, realms, some, tls, proxies, http, routes, socketMode);
+        name, kind, addresses, realms, some, tls, proxies, http, routes, socketMode, protocol);
   }
 
   /** Returns the same listener that encrypts. */
   public Listener withTls(TlsSettings some) {
     return new Listener(
-        name, kind, addresses, realms, formats, some, proxies, http, routes, socketMode);
+        name, kind, addresses, realms, formats, some, proxies, http, routes, socketMode, protocol);
   }
 
   /** Returns the same listener behind proxies. */
   public Listener withProxies(ProxySettings some) {
     return new Listener(
-        name, kind, addresses, realms, formats, tls, some, http, routes, socketMode);
+        name, kind, addresses, realms, formats, tls, some, http, routes, socketMode, protocol);
   }
 
   /** Returns the same listener with other settings of HTTP. */
   public Listener withHttp(HttpSettings other) {
     return new Listener(
-        name, kind, addresses, realms, formats, tls, proxies, other, routes, socketMode);
+        name, kind, addresses, realms, formats, tls, proxies, other, routes, socketMode, protocol);
   }
 
   /** Returns the same listener with other routes. */
   public Listener withRoutes(HttpRoutes other) {
     return new Listener(
-        name, kind, addresses, realms, formats, tls, proxies, http, other, socketMode);
+        name, kind, addresses, realms, formats, tls, proxies, http, other, socketMode, protocol);
   }
 
   /** Returns the same listener with other permissions of its Unix socket's file. */
   public Listener withSocketMode(Set<PosixFilePermission> mode) {
-    return new Listener(name, kind, addresses, realms, formats, tls, proxies, http, routes, mode);
+    return new Listener(
+        name, kind, addresses, realms, formats, tls, proxies, http, routes, mode, protocol);
   }
 }

@@ -15,11 +15,14 @@ import io.starling.router.port.Outlet;
 import io.starling.router.port.Services;
 import io.starling.router.port.Tracer;
 import io.starling.transport.http.HttpRoutes;
+import io.starling.transport.link.StreamProtocol;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** All features of a node as one. */
 final class Features implements Feature {
@@ -106,6 +109,15 @@ final class Features implements Feature {
   @Override
   public void addTo(HttpRoutes routes) {
     all.forEach(feature -> feature.addTo(routes));
+  }
+
+  @Override
+  public @Nullable StreamProtocol protocol(String type, Uri realm) {
+    return all.stream()
+        .map(feature -> feature.protocol(type, realm))
+        .filter(Objects::nonNull)
+        .findFirst()
+        .orElse(null);
   }
 
   @Override

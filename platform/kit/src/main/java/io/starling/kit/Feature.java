@@ -14,10 +14,12 @@ import io.starling.router.port.Outlet;
 import io.starling.router.port.Services;
 import io.starling.router.port.Tracer;
 import io.starling.transport.http.HttpRoutes;
+import io.starling.transport.link.StreamProtocol;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Something that a node offers around the router, such as a bridge to another system. A node has a
@@ -112,6 +114,17 @@ public interface Feature extends AutoCloseable {
 
   /** Adds what is served over HTTP to the routes of a listener for clients. */
   default void addTo(HttpRoutes routes) {}
+
+  /**
+   * Returns the protocol for listeners of a type, or null if the feature does not provide that
+   * type. Called once for each such listener, before it is opened.
+   *
+   * @param type as in the configuration, such as {@code mqtt}
+   * @param realm that the listener's clients join
+   */
+  default @Nullable StreamProtocol protocol(String type, Uri realm) {
+    return null;
+  }
 
   /** Starts, when the realms are there and before clients can connect. */
   default void start(Router router) {}

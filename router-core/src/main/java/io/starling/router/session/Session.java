@@ -656,9 +656,7 @@ public final class Session extends Peer {
     if (testaments != null && !isSilenced()) {
       testaments.forEach(testament -> realm.broker().execute(this, testament));
     }
-    realm.broker().leave(subscriber);
-    realm.dealer().withdraw(participant);
-    realm.dealer().leave(participant);
+    withdraw();
     allowance.end();
     realm.services().ended(id());
     tellEnd(realm.broker(), this);
@@ -666,6 +664,13 @@ public final class Session extends Peer {
       resumption.link().end();
     }
     loop().count(Counter.SESSIONS_CLOSED);
+  }
+
+  /** Ends its subscriptions, registrations and calls. */
+  void withdraw() {
+    realm.broker().leave(subscriber);
+    realm.dealer().withdraw(participant);
+    realm.dealer().leave(participant);
   }
 
   /** Returns its subscriptions, as {@link Broker#subscriptions} does. */

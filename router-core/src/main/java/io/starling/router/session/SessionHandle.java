@@ -18,8 +18,7 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the adapter of another protocol needs from its session besides WAMP messages. No method
- * sends anything to a client.
+ * What the adapter of another protocol needs from its session besides WAMP messages.
  *
  * <p>Threads: belongs to the session's home loop.
  */
@@ -57,6 +56,11 @@ public final class SessionHandle {
     return rules().isOpenToClients(uri, MatchPolicy.EXACT) && rules().may(session, action, uri);
   }
 
+  /** Returns whether messages of the client still wait for a dynamic authorizer. */
+  public boolean isWaiting() {
+    return session.waiting() != null;
+  }
+
   /** Returns whether a client on any node has registered a procedure. */
   public boolean isRegistered(Uri procedure) {
     return session.realm().isRegistered(procedure);
@@ -90,6 +94,15 @@ public final class SessionHandle {
     if (session.testaments().flush(Testaments.Scope.DESTROYED) > 0) {
       session.testamentsChanged();
     }
+  }
+
+  /**
+   * Ends the session's subscriptions, registrations and calls, and keeps only its testaments. Must
+   * not be called while the router is running.
+   */
+  public void withdraw() {
+    session.withdraw();
+    loop().drainOutputs();
   }
 
   /**

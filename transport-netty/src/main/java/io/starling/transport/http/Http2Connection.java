@@ -29,13 +29,15 @@ import io.netty.handler.flush.FlushConsolidationHandler;
 import io.netty.util.ReferenceCountUtil;
 import io.starling.router.loop.Timer;
 import io.starling.transport.link.ConnectionInfo;
-import io.starling.transport.link.Http2WebSocketLink;
+import io.starling.transport.link.Http2Streams;
 import io.starling.transport.link.ListenerContext;
 import io.starling.transport.link.NettyLoop;
+import io.starling.transport.link.StreamProtocol;
 import io.starling.transport.metrics.TransportCounter;
 import java.io.IOException;
 import java.util.Locale;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -229,11 +231,11 @@ public final class Http2Connection extends ChannelInboundHandlerAdapter {
       CharSequence protocol = headers.get(Http2Headers.PseudoHeaderName.PROTOCOL.value());
       HttpHeaders request =
           HttpConversionUtil.toHttpRequest(stream.stream().id(), headers, true).headers();
+      String path = headers.path() == null ? "" : path(headers.path());
+      StreamProtocol other = service.routes().webSocketAt(path);
       if (!WEB_SOCKET.contentEquals(protocol)) {
         refuse(HttpResponseStatus.NOT_IMPLEMENTED, "CONNECT is supported only for WebSocket");
-      } else if (settings.webSocketPath().isEmpty()
-          || headers.path() == null
-          || !path(headers.path()).equals(settings.webSocketPath())) {
+      } else if (other == null && (path.isEmpty() || !path.equals(settings.webSocketPath()))) {
         refuse(HttpResponseStatus.NOT_FOUND, "nothing here");
       } else if (begun.isEndStream()) {
         refuse(HttpResponseStatus.BAD_REQUEST, "a WebSocket request must not end its stream");
@@ -241,7 +243,7 @@ public final class Http2Connection extends ChannelInboundHandlerAdapter {
         leave();
         refuse(HttpResponseStatus.SERVICE_UNAVAILABLE, HttpConnection.SUSPENDED);
       } else {
-        open(request);
+        open(request, other);
       }
     }
 
@@ -253,14 +255,17 @@ public final class Http2Connection extends ChannelInboundHandlerAdapter {
       }
     }
 
-    private void open(HttpHeaders request) {
+    private void open(HttpHeaders request, @Nullable StreamProtocol protocol) {
       ConnectionInfo connectionInfo =
           listenerContext.arrival(stream, ForwardedHeaders.hops(request));
       if (connectionInfo == null) {
         refuse(HttpResponseStatus.BAD_REQUEST, ForwardedHeaders.CONTRADICTION);
         return;
       }
-      switch (WebSocketUpgrade.judgeStream(request, connectionInfo, settings, service.pages())) {
+      switch (WebSocketUpgrade.judgeStream(
+          request,
+          connectionInfo,
+          new WebSocketUpgrade.Endpoint(settings, service.pages(), protocol))) {
         case WebSocketUpgrade.Refused refused -> {
           loop.counters().add(TransportCounter.HANDSHAKES_REFUSED_WEBSOCKET);
           refuse(refused.status(), refused.reason());
@@ -277,10 +282,14 @@ public final class Http2Connection extends ChannelInboundHandlerAdapter {
               .headers()
               .forEach(header -> response.set(lower(header.getKey()), header.getValue()));
           stream.write(new DefaultHttp2HeadersFrame(response), stream.voidPromise());
-          Http2WebSocketLink link = Http2WebSocketLink.install(loop, stream, agreed.terms());
-          link.begin(
-              service.pages().arrived(request, connectionInfo, true),
-              WebSocketUpgrade.keptHeaders(request, settings));
+          Http2Streams.carryBytes(loop, stream);
+          agreed
+              .installer()
+              .install(
+                  loop,
+                  stream,
+                  service.pages().arrived(request, connectionInfo, true),
+                  WebSocketUpgrade.keptHeaders(request, settings));
           stream.flush();
         }
       }

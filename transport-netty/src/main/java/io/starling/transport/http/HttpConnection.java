@@ -38,7 +38,6 @@ import io.starling.transport.link.ConnectionInfo;
 import io.starling.transport.link.HttpLink;
 import io.starling.transport.link.ListenerContext;
 import io.starling.transport.link.NettyLoop;
-import io.starling.transport.link.WebSocketLink;
 import io.starling.transport.metrics.TransportCounter;
 import java.io.IOException;
 import java.time.Duration;
@@ -221,15 +220,15 @@ public final class HttpConnection extends ChannelInboundHandlerAdapter {
         new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.SWITCHING_PROTOCOLS);
     response.headers().set(agreed.headers());
     channel.write(response, channel.voidPromise());
-    WebSocketLink link = new WebSocketLink(loop, channel, agreed.terms());
+
     ChannelPipeline pipeline = channel.pipeline();
-    pipeline.addLast(link);
+
     pipeline.remove(this);
     pipeline.remove(DATE);
     pipeline.remove(GATE);
     pipeline.remove(AGGREGATOR);
     pipeline.remove(BEGINNING);
-    link.begin(connectionInfo, kept);
+    agreed.installer().install(loop, channel, connectionInfo, kept);
     channel.flush();
     // Removing the codec hands over what the client sent behind its request.
     pipeline.remove(CODEC);

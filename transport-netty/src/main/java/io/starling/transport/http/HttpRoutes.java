@@ -2,6 +2,7 @@ package io.starling.transport.http;
 
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
+import io.starling.transport.link.StreamProtocol;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -63,6 +64,8 @@ public final class HttpRoutes {
 
   private final Map<String, Map<String, Handler>> exact = new ConcurrentHashMap<>();
 
+  private final Map<String, StreamProtocol> streams = new ConcurrentHashMap<>();
+
   /** Longest first; replaced as a whole. */
   private volatile List<Prefix> prefixes = List.of();
 
@@ -103,6 +106,17 @@ public final class HttpRoutes {
     all.sort(Comparator.comparingInt((Prefix prefix) -> prefix.path.length()).reversed());
     prefixes = List.copyOf(all);
     return this;
+  }
+
+  /** Serves another protocol than WAMP over WebSocket at a path. */
+  public HttpRoutes addWebSocket(String path, StreamProtocol protocol) {
+    streams.put(path, protocol);
+    return this;
+  }
+
+  /** Returns the protocol that {@link #addWebSocket} added for a path, or null. */
+  @Nullable StreamProtocol webSocketAt(String path) {
+    return streams.get(path);
   }
 
   /**

@@ -15,9 +15,11 @@ import io.netty.handler.codec.http.TooLongHttpLineException;
 import io.starling.transport.link.ConnectionInfo;
 import io.starling.transport.link.ListenerContext;
 import io.starling.transport.link.NettyLoop;
+import io.starling.transport.link.StreamProtocol;
 import io.starling.transport.metrics.TransportCounter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -99,8 +101,13 @@ final class RequestDispatcher {
           && pages.admitVisit(request.headers(), connectionInfo)) {
         call(it -> HttpRoutes.show(front, it, HttpResponseStatus.UPGRADE_REQUIRED), exchange);
       } else {
-        upgrade(request, connectionInfo);
+        upgrade(request, connectionInfo, null);
       }
+      return;
+    }
+    StreamProtocol protocol = routes.webSocketAt(path);
+    if (protocol != null) {
+      upgrade(request, connectionInfo, protocol);
       return;
     }
     for (HttpTransports<?> kind : transports) {
@@ -146,7 +153,9 @@ final class RequestDispatcher {
   }
 
   private boolean opensSession(String path) {
-    return isOfWebSocket(path) || transports.stream().anyMatch(kind -> kind.opens(path));
+    return isOfWebSocket(path)
+        || routes.webSocketAt(path) != null
+        || transports.stream().anyMatch(kind -> kind.opens(path));
   }
 
   private static void call(HttpRoutes.Handler handler, HttpExchange exchange) {
@@ -169,8 +178,10 @@ final class RequestDispatcher {
         && !request.headers().contains(HttpHeaderNames.UPGRADE);
   }
 
-  private void upgrade(FullHttpRequest request, ConnectionInfo connectionInfo) {
-    switch (WebSocketUpgrade.judge(request, connectionInfo, settings, pages)) {
+  private void upgrade(
+      FullHttpRequest request, ConnectionInfo connectionInfo, @Nullable StreamProtocol protocol) {
+    WebSocketUpgrade.Endpoint endpoint = new WebSocketUpgrade.Endpoint(settings, pages, protocol);
+    switch (WebSocketUpgrade.judge(request, connectionInfo, endpoint)) {
       case WebSocketUpgrade.Refused refused -> {
         loop.counters().add(TransportCounter.HANDSHAKES_REFUSED_WEBSOCKET);
         FullHttpResponse response = plain(refused.status(), refused.reason());

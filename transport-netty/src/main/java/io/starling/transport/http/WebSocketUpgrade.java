@@ -1,5 +1,6 @@
 package io.starling.transport.http;
 
+import io.netty.channel.Channel;
 import io.netty.handler.codec.http.DefaultHttpHeadersFactory;
 import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.HttpHeaderNames;
@@ -10,6 +11,10 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.util.AsciiString;
 import io.starling.transport.link.ConnectionInfo;
+import io.starling.transport.link.NettyLoop;
+import io.starling.transport.link.StreamLink;
+import io.starling.transport.link.StreamProtocol;
+import io.starling.transport.link.WebSocketLink;
 import io.starling.transport.link.WebSocketTerms;
 import io.starling.wamp.framing.Subprotocol;
 import java.nio.charset.StandardCharsets;
@@ -28,12 +33,27 @@ final class WebSocketUpgrade {
   private static final String VERSION = "13";
   private static final String GUID = "258EAFA5-E914-47DA-95CA-C5AB0DC85B11";
   private static final int KEY_OCTETS = 16;
+  private static final Refused NO_SUBPROTOCOL =
+      new Refused(HttpResponseStatus.BAD_REQUEST, "none of the offered subprotocols is supported");
 
   /** The verdict on a request. */
   sealed interface Verdict permits Agreed, Refused {}
 
   /** The headers of the response that makes it a WebSocket, and what was agreed upon. */
-  record Agreed(HttpHeaders headers, WebSocketTerms terms) implements Verdict {}
+  record Agreed(HttpHeaders headers, Installer installer) implements Verdict {}
+
+  /** Adds the link of the agreed subprotocol to the end of a pipeline, and starts it. */
+  @FunctionalInterface
+  interface Installer {
+    void install(NettyLoop loop, Channel channel, ConnectionInfo client, Map<String, String> kept);
+  }
+
+  /**
+   * What a listener serves at the path of a request.
+   *
+   * @param protocol null for WAMP
+   */
+  record Endpoint(HttpSettings settings, Pages pages, @Nullable StreamProtocol protocol) {}
 
   /** Why it does not become one. */
   record Refused(HttpResponseStatus status, String reason, Map<AsciiString, String> headers)
@@ -46,8 +66,7 @@ final class WebSocketUpgrade {
 
   private WebSocketUpgrade() {}
 
-  static Verdict judge(
-      FullHttpRequest request, ConnectionInfo connectionInfo, HttpSettings settings, Pages pages) {
+  static Verdict judge(FullHttpRequest request, ConnectionInfo connectionInfo, Endpoint endpoint) {
     HttpHeaders headers = request.headers();
     if (!request.method().equals(HttpMethod.GET)) {
       return new Refused(
@@ -67,7 +86,7 @@ final class WebSocketUpgrade {
     if (keys.size() != 1 || !isKey(keys.getFirst())) {
       return new Refused(HttpResponseStatus.BAD_REQUEST, "Sec-WebSocket-Key is invalid");
     }
-    Verdict verdict = judge(headers, connectionInfo, settings, pages);
+    Verdict verdict = judge(headers, connectionInfo, endpoint);
     if (verdict instanceof Agreed agreed) {
       HttpHeaders answer = agreed.headers();
       answer.set(HttpHeaderNames.UPGRADE, HttpHeaderValues.WEBSOCKET);
@@ -79,9 +98,9 @@ final class WebSocketUpgrade {
 
   /** Judges a request on a stream of HTTP/2, which needs no proof (RFC 8441, section 5). */
   static Verdict judgeStream(
-      HttpHeaders headers, ConnectionInfo connectionInfo, HttpSettings settings, Pages pages) {
+      HttpHeaders headers, ConnectionInfo connectionInfo, Endpoint endpoint) {
     return VERSION.equals(headers.get(HttpHeaderNames.SEC_WEBSOCKET_VERSION))
-        ? judge(headers, connectionInfo, settings, pages)
+        ? judge(headers, connectionInfo, endpoint)
         : new Refused(
             HttpResponseStatus.BAD_REQUEST,
             "only WebSocket version 13 is supported",
@@ -90,21 +109,25 @@ final class WebSocketUpgrade {
 
   /** Returns what applies in all versions of HTTP. */
   private static Verdict judge(
-      HttpHeaders headers, ConnectionInfo connectionInfo, HttpSettings settings, Pages pages) {
-    if (!pages.admit(headers, connectionInfo)) {
+      HttpHeaders headers, ConnectionInfo connectionInfo, Endpoint endpoint) {
+    if (!endpoint.pages().admit(headers, connectionInfo)) {
       return new Refused(HttpResponseStatus.FORBIDDEN, "this origin is not allowed");
     }
     if (connectionInfo.tooMany()) {
       return new Refused(
           HttpResponseStatus.SERVICE_UNAVAILABLE, "too many connections from this address");
     }
-    Subprotocol chosen =
-        choose(tokens(headers, HttpHeaderNames.SEC_WEBSOCKET_PROTOCOL), connectionInfo, settings);
-    if (chosen == null) {
-      return new Refused(
-          HttpResponseStatus.BAD_REQUEST, "none of the offered subprotocols is supported");
+    List<String> offered = tokens(headers, HttpHeaderNames.SEC_WEBSOCKET_PROTOCOL);
+    StreamProtocol other = endpoint.protocol();
+    if (other != null) {
+      return offered.stream()
+          .filter(other.subprotocols()::contains)
+          .findFirst()
+          .<Verdict>map(name -> agree(name, other))
+          .orElse(NO_SUBPROTOCOL);
     }
-    return agree(headers, chosen, settings);
+    Subprotocol chosen = choose(offered, connectionInfo, endpoint.settings());
+    return chosen == null ? NO_SUBPROTOCOL : agree(headers, chosen, endpoint.settings());
   }
 
   private static Refused upgradeRequired(String reason) {
@@ -113,6 +136,15 @@ final class WebSocketUpgrade {
         reason,
         Map.of(
             HttpHeaderNames.UPGRADE, "websocket", HttpHeaderNames.SEC_WEBSOCKET_VERSION, VERSION));
+  }
+
+  private static Agreed agree(String subprotocol, StreamProtocol protocol) {
+    return new Agreed(
+        DefaultHttpHeadersFactory.headersFactory()
+            .newHeaders()
+            .set(HttpHeaderNames.SEC_WEBSOCKET_PROTOCOL, subprotocol),
+        (loop, channel, client, kept) ->
+            StreamLink.installOnWebSocket(loop, channel, protocol, client, kept));
   }
 
   private static Agreed agree(HttpHeaders request, Subprotocol chosen, HttpSettings settings) {
@@ -125,14 +157,20 @@ final class WebSocketUpgrade {
     if (deflate != null) {
       headers.set(HttpHeaderNames.SEC_WEBSOCKET_EXTENSIONS, deflate.response());
     }
-    return new Agreed(
-        headers,
+    WebSocketTerms terms =
         new WebSocketTerms(
             chosen.format(),
             chosen.batched(),
             deflate == null ? WebSocketTerms.Compression.NONE : deflate.compression(),
             settings.compression().sizeMin(),
-            deflate == null ? 0 : deflate.compressedMax()));
+            deflate == null ? 0 : deflate.compressedMax());
+    return new Agreed(
+        headers,
+        (loop, channel, client, kept) -> {
+          WebSocketLink link = new WebSocketLink(loop, channel, terms);
+          channel.pipeline().addLast(link);
+          link.begin(client, kept);
+        });
   }
 
   private static boolean isKey(String key) {

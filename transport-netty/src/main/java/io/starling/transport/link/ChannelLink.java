@@ -9,6 +9,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.RecvByteBufAllocator;
 import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.codec.DecoderException;
+import io.netty.handler.codec.http2.Http2StreamChannel;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.ReferenceCountUtil;
 import io.starling.router.loop.Timer;
@@ -25,9 +26,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One client's connection in any protocol: the last handler of the pipeline, and the router's
- * {@link Link}. It is one object because a node holds a million of them. This class implements flow
- * control, memory budgets, timeouts and closing; a subclass decodes and encodes its protocol.
+ * One client's connection in any protocol: the last handler of the pipeline. This class implements
+ * flow control, memory budgets, timeouts and closing; a subclass decodes and encodes its protocol.
  *
  * <pre>
  *   HANDSHAKE --established--> OPEN --close, violation, peer's close--> CLOSING --> CLOSED
@@ -46,7 +46,7 @@ import org.slf4j.LoggerFactory;
  */
 @SuppressWarnings("FutureReturnValueIgnored") // What fails closes the channel, and that is seen.
 abstract class ChannelLink extends ChannelInboundHandlerAdapter
-    implements Link, Flushable, SlowReceivers.Receiver {
+    implements Flushable, SlowReceivers.Receiver {
 
   private static final Logger log = LoggerFactory.getLogger(ChannelLink.class);
 
@@ -152,6 +152,14 @@ abstract class ChannelLink extends ChannelInboundHandlerAdapter
     }
   }
 
+  /** Like {@link #rest}, but until the subclass calls {@link #goOn}. */
+  final void suspend() {
+    if (backlog == null) {
+      backlog = new Backlog(loop.settings().receiving());
+      setReading();
+    }
+  }
+
   final boolean isResting() {
     return backlog != null;
   }
@@ -215,9 +223,9 @@ abstract class ChannelLink extends ChannelInboundHandlerAdapter
   }
 
   /** The transport is established: the router learns of the connection. */
-  final void establish(Origin origin) {
+  final void establish(Link link, Origin origin) {
     state = State.OPEN;
-    connection = loop.core().connect(this, origin, System.nanoTime());
+    connection = loop.core().connect(link, origin, System.nanoTime());
   }
 
   // Messages that are not whole.
@@ -344,7 +352,7 @@ abstract class ChannelLink extends ChannelInboundHandlerAdapter
 
   // Output.
 
-  @Override
+  /** See {@link Link}. */
   public final int receiveSizeMax() {
     return loop.messageSize();
   }
@@ -374,7 +382,7 @@ abstract class ChannelLink extends ChannelInboundHandlerAdapter
     }
     channel.flush();
     if (state != State.CLOSED) {
-      loop.slowReceivers().note(this, output.queuedBytes());
+      loop.slowReceivers().note(this, queuedBytes());
     }
   }
 
@@ -383,17 +391,22 @@ abstract class ChannelLink extends ChannelInboundHandlerAdapter
 
   @Override
   public final long queuedBytes() {
-    return output.queuedBytes();
+    return output.queuedBytes() + heldBytes();
   }
 
-  @Override
+  /** Returns the bytes that the protocol has queued for the client, and has not encoded yet. */
+  long heldBytes() {
+    return 0;
+  }
+
+  /** See {@link Link}. */
   public final boolean isAbove(long queued) {
-    return output.isAbove(queued);
+    return output.isAbove(queued - heldBytes());
   }
 
   @Override
   public final long queuedMemory() {
-    return output.memory();
+    return output.memory() + heldBytes();
   }
 
   @Override
@@ -410,21 +423,27 @@ abstract class ChannelLink extends ChannelInboundHandlerAdapter
     if (!channel.isWritable()) {
       return;
     }
-    loop.slowReceivers().note(this, output.queuedBytes());
+    loop.slowReceivers().note(this, queuedBytes());
     boolean caughtUp = output.writable();
     Connection client = connection;
     if (caughtUp && client != null && isOpen()) {
       loop.core().writable(client, System.nanoTime());
     }
+    if (isOpen()) {
+      writable();
+    }
   }
 
-  @Override
+  /** Called when the network has taken most of what was queued. */
+  void writable() {}
+
+  /** See {@link Link}. */
   public final void pauseReading() {
     pausedByRouter = true;
     setReading();
   }
 
-  @Override
+  /** See {@link Link}. */
   public final void resumeReading() {
     pausedByRouter = false;
     setReading();
@@ -445,7 +464,7 @@ abstract class ChannelLink extends ChannelInboundHandlerAdapter
   /** Appends what tells the client that this connection ends, if its framing has such a thing. */
   abstract void appendGoodbye(CloseCause cause);
 
-  @Override
+  /** See {@link Link}. */
   public final void close(CloseCause cause) {
     if (!isUnclosed()) {
       return;
@@ -477,8 +496,8 @@ abstract class ChannelLink extends ChannelInboundHandlerAdapter
   }
 
   /** Octets that wait to be written by a channel that has no queue of its own. */
-  long queuedElsewhere() {
-    return 0;
+  final long queuedElsewhere() {
+    return channel instanceof Http2StreamChannel stream ? Http2Streams.queuedBytes(stream) : 0;
   }
 
   /** All has been written. */
@@ -490,6 +509,10 @@ abstract class ChannelLink extends ChannelInboundHandlerAdapter
 
   /** Tells the client that nothing more follows. */
   void endOutput() {
+    if (channel instanceof Http2StreamChannel stream) {
+      Http2Streams.end(stream);
+      return;
+    }
     if (isPeerDone()) {
       channel.close();
       return;
@@ -524,8 +547,13 @@ abstract class ChannelLink extends ChannelInboundHandlerAdapter
     Connection client = connection;
     if (client != null) {
       connection = null;
-      loop.core().disconnected(client, System.nanoTime());
+      disconnected(client);
     }
+  }
+
+  /** Reports the end of the transport to the router. */
+  void disconnected(Connection client) {
+    loop.core().disconnected(client, System.nanoTime());
   }
 
   @Override

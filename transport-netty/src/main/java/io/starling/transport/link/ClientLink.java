@@ -2,6 +2,7 @@ package io.starling.transport.link;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
+import io.starling.router.port.Link;
 import io.starling.router.port.Origin;
 import io.starling.router.port.SendResult;
 import io.starling.router.port.SharedFrames;
@@ -15,11 +16,13 @@ import io.starling.wamp.serializer.Serializer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The connection of a WAMP client. It parses and serializes messages; a subclass adds the framing.
+ * The connection of a WAMP client, and the router's {@link Link} to it. These are one object
+ * because a node holds a million of them. It parses and serializes messages; a subclass adds the
+ * framing.
  *
  * <p>Threads: confined to its loop.
  */
-abstract class ClientLink extends ChannelLink {
+abstract class ClientLink extends ChannelLink implements Link {
 
   private @Nullable Serializer serializer;
 
@@ -30,7 +33,7 @@ abstract class ClientLink extends ChannelLink {
   /** Connects to the router, once the client has chosen a serializer. */
   final void establish(Serializer chosen, Origin origin) {
     serializer = chosen;
-    establish(origin);
+    establish(this, origin);
   }
 
   /**

@@ -15,11 +15,14 @@ final class SharedKinds {
   private static final int BATCHED = 9;
   private static final int BARE = 12;
 
+  /** The payload of a {@link StreamProtocol}'s packet. */
+  static final int STREAM_PAYLOAD = 15;
+
   /** Not shared. */
   static final int NONE = -1;
 
   static {
-    if (BARE + 3 > SharedFrames.KINDS) {
+    if (STREAM_PAYLOAD >= SharedFrames.KINDS) {
       throw new IllegalStateException("more kinds of frames than SharedFrames can hold");
     }
   }

@@ -59,7 +59,7 @@ public final class Uri implements Comparable<Uri> {
   }
 
   /** Returns the hash that {@link #hashCode()} has for a URI of these bytes: eight at a time. */
-  static int hash(byte[] bytes, int index, int length) {
+  public static int hash(byte[] bytes, int index, int length) {
     long h = length;
     int i = index;
     for (int last = index + length - Long.BYTES; i <= last; i += Long.BYTES) {

@@ -10,41 +10,30 @@ import io.netty.handler.codec.http2.Http2StreamChannel;
 import io.netty.util.ReferenceCountUtil;
 
 /**
- * A WebSocket on a stream of an HTTP/2 connection (RFC 8441): its octets are the stream's data, and
- * the end of the stream is what the end of a TCP connection is otherwise.
+ * Lets a link use a stream of an HTTP/2 connection like a socket (RFC 8441). The link's bytes are
+ * the stream's data, and the end of the stream is the end of the connection.
  *
- * <p>While reading is paused the stream gives its client no more room, so that no more than its
- * window waits. What is written counts as queued until the client has given room for it and it was
- * handed to the network.
+ * <p>While reading is paused, the client's flow-control window is not replenished. Output counts as
+ * queued until the client's window allows it and the network has taken it.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // What fails closes the channel, and that is seen.
-public final class Http2WebSocketLink extends WebSocketLink {
+public final class Http2Streams {
 
-  private final Http2StreamChannel stream;
+  private Http2Streams() {}
 
-  private Http2WebSocketLink(NettyLoop loop, Http2StreamChannel stream, WebSocketTerms terms) {
-    super(loop, stream, terms);
-    this.stream = stream;
+  /** Prepares a stream whose request has been answered for the link that is added next. */
+  public static void carryBytes(NettyLoop loop, Http2StreamChannel stream) {
+    stream.pipeline().addLast(new Octets(loop));
   }
 
-  /** Makes a stream a WebSocket whose request has been answered; {@link #begin} follows. */
-  public static Http2WebSocketLink install(
-      NettyLoop loop, Http2StreamChannel stream, WebSocketTerms terms) {
-    Http2WebSocketLink link = new Http2WebSocketLink(loop, stream, terms);
-    stream.pipeline().addLast(new Octets(loop)).addLast(link);
-    return link;
-  }
-
-  @Override
-  long queuedElsewhere() {
+  static long queuedBytes(Http2StreamChannel stream) {
     return stream.isWritable()
         ? stream.config().getWriteBufferHighWaterMark() + 1L - stream.bytesBeforeUnwritable()
         : stream.config().getWriteBufferLowWaterMark() + stream.bytesBeforeWritable();
   }
 
-  /** The stream closes when the client has ended it, too; until then it is given some time. */
-  @Override
-  void endOutput() {
+  /** Ends the output. The stream closes once the client has ended its side too. */
+  static void end(Http2StreamChannel stream) {
     stream.writeAndFlush(new DefaultHttp2DataFrame(true), stream.voidPromise());
   }
 
