@@ -56,7 +56,7 @@
       <artifactId>opentelemetry-exporter-otlp</artifactId>
       <exclusions>
         <exclusion>
-          <!-- The HTTP client of the JDK does as well, and is there. -->
+          <!-- CollectorClient sends with the node's own HTTP client. -->
           <groupId>io.opentelemetry</groupId>
           <artifactId>opentelemetry-exporter-sender-okhttp</artifactId>
         </exclusion>
@@ -64,8 +64,15 @@
     </dependency>
     <dependency>
       <groupId>io.opentelemetry</groupId>
-      <artifactId>opentelemetry-exporter-sender-jdk</artifactId>
-      <scope>runtime</scope>
+      <artifactId>opentelemetry-common</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-codec-http</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-common</artifactId>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>

@@ -363,6 +363,15 @@ transport:
   io: auto                             # or epoll, io_uring, nio
   allocator: pooled                    # or adaptive
 
+# Where HTTP requests may go, and how they get there: docs/outbound.md.
+outbound:
+  allow: []                            # private networks, like [10.0.0.0/8]
+  allow-hosts: []                      # like [svc.cluster.local]
+  restrict-issuers: false
+  # proxy: http://proxy.example.com:3128
+  # no-proxy: .example.com,10.0.0.0/8
+  # trust: authorities.pem
+
 log:
   level: info
   format: text                         # or json

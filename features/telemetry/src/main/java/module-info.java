@@ -11,7 +11,9 @@ module io.starling.telemetry {
   requires transitive io.starling.router;
   requires transitive io.starling.settings;
   requires transitive io.starling.wamp;
+  requires io.netty.common;
   requires io.opentelemetry.api;
+  requires io.opentelemetry.common;
   requires io.opentelemetry.context;
   requires io.opentelemetry.exporter.otlp;
   requires io.opentelemetry.sdk.common;

@@ -69,7 +69,11 @@ final class KafkaBridge implements BrokerBridge, DocumentHandler<RuleDocument> {
                 connections.put(
                     name,
                     new Connection(
-                        name, surroundings.node(), client.properties(), surroundings.tracer())));
+                        name,
+                        surroundings.node(),
+                        client.properties(),
+                        surroundings.tracer(),
+                        surroundings.outbound())));
     this.writers =
         new Writers(
             surroundings.node(),

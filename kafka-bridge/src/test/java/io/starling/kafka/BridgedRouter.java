@@ -10,6 +10,7 @@ import io.starling.kafka.feature.SpoolSettings.Full;
 import io.starling.kit.document.DocumentContext;
 import io.starling.kit.document.DocumentEditor.Request;
 import io.starling.kit.document.Edit.Action;
+import io.starling.kit.http.OutboundPolicy;
 import io.starling.kit.secret.NamedSecrets;
 import io.starling.router.port.Outlet;
 import io.starling.router.port.Ports;
@@ -88,7 +89,8 @@ final class BridgedRouter implements AutoCloseable {
                     Map.of("orders", "shop-orders"),
                     spool,
                     JournalKeys.NONE,
-                    Tracer.NONE));
+                    Tracer.NONE,
+                    OutboundPolicy.DEFAULT));
     Ports open = Ports.open(RealmDirectory.of(List.of(RealmSettings.lenient(Uri.of("realm1")))));
     router =
         EmbeddedRouter.start(

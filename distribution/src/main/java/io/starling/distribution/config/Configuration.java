@@ -2,6 +2,7 @@ package io.starling.distribution.config;
 
 import io.starling.cluster.port.ClusterSettings;
 import io.starling.distribution.feature.FeatureSettings;
+import io.starling.kit.http.OutboundSettings;
 import io.starling.kit.secret.SecretSettings;
 import io.starling.security.document.DocumentException;
 import io.starling.security.document.DocumentProblem;
@@ -40,6 +41,7 @@ public record Configuration(
     @Key(doc = "Clustering with other nodes.") ClusterSettings cluster,
     @Key(doc = "Resource limits for clients.") LimitSettings limits,
     @Key(doc = "Event loops and network I/O.") SocketSettings transport,
+    @Key(doc = "Outbound HTTP requests.") OutboundSettings outbound,
     @Key(doc = "Log levels and format.") LogSettings log,
     @Key(doc = "Prometheus metrics.") MetricsSettings metrics,
     @Key(inline = true, doc = "Features around the router.") FeatureSettings features) {
@@ -59,7 +61,7 @@ public record Configuration(
   /** Returns what is left when the realms have been taken over: they may be many. */
   public Configuration withoutRealms() {
     return new Configuration(
-        node, listeners, List.of(), security, secrets, store, cluster, limits, transport, log,
+        node, listeners, List.of(), security, secrets, store, cluster, limits, transport, outbound, log,
         metrics, features);
   }
 

@@ -11,6 +11,8 @@ import io.starling.gateway.files.ConsoleFiles;
 import io.starling.kit.Condition;
 import io.starling.kit.Feature;
 import io.starling.kit.FeatureException;
+import io.starling.kit.http.IssuerClient;
+import io.starling.kit.http.OutboundPolicy;
 import io.starling.router.Router;
 import io.starling.router.port.CallTimes;
 import io.starling.router.port.DisconnectMode;
@@ -73,6 +75,7 @@ public final class Node {
   private final String version;
   private final Administration administration;
   private final RealmAuthenticator authenticator;
+  private final IssuerClient issuerClient;
   private final ValueMemory values;
   private final NodeLogins logins = new NodeLogins();
   private final Feature features;
@@ -94,9 +97,11 @@ public final class Node {
     this.data = data;
     this.version = version;
     Limits limits = Wiring.limits(configuration.limits());
+    OutboundPolicy outbound = Wiring.outbound(effective);
+    this.issuerClient = Wiring.issuerClient(configuration, outbound);
     this.administration = Administration.open(effective.configuration(), data.path());
     SecurityDirectory directory = administration.directory();
-    Issuers issuers = Wiring.issuers(configuration.security());
+    Issuers issuers = new Issuers(configuration.security().oauth2(), issuerClient);
     this.authenticator =
         new RealmAuthenticator(
             directory,
@@ -124,6 +129,7 @@ public final class Node {
             news,
             this::connect,
             this::loop,
+            outbound,
             logins.origin(),
             values,
             effective.readSecrets(),
@@ -575,6 +581,7 @@ public final class Node {
     features.closeStorage();
     resourceMonitor.close();
     authenticator.close();
+    issuerClient.close();
     administration.close();
   }
 

@@ -8,6 +8,7 @@ import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
 import io.starling.kit.FeatureProvider;
 import io.starling.kit.assignment.LiveNodes;
+import io.starling.kit.http.OutboundPolicy;
 import io.starling.kit.report.Losses;
 import io.starling.kit.report.NodeAnswers;
 import io.starling.kit.secret.NamedSecrets;
@@ -52,6 +53,7 @@ record NodeContext(
     MemberNews members,
     ActingSession.Connector connector,
     Supplier<EventLoop> loops,
+    OutboundPolicy outbound,
     Origin origin,
     ValueMemory values,
     NamedSecrets namedSecrets,

@@ -7,11 +7,13 @@ import io.starling.distribution.config.LimitSettings;
 import io.starling.distribution.config.ListenerSettings;
 import io.starling.distribution.config.ListenerTls;
 import io.starling.distribution.config.SecuritySettings;
+import io.starling.kit.http.IssuerClient;
+import io.starling.kit.http.OutboundPolicy;
 import io.starling.router.port.Limits;
 import io.starling.router.port.Quota;
 import io.starling.router.port.Quotas;
 import io.starling.security.directory.SecurityDirectory;
-import io.starling.security.oauth.Issuers;
+import io.starling.security.model.Cidr;
 import io.starling.security.ticket.Tickets;
 import io.starling.security.token.RealmKeys;
 import io.starling.security.token.SecretStore;
@@ -49,14 +51,25 @@ final class Wiring {
         clock);
   }
 
-  /**
-   * Returns where the keys of other issuers come from.
-   *
-   * @throws NodeException when the file of trusted certificates has none
-   */
-  static Issuers issuers(SecuritySettings security) {
+  /** Returns the policy for outbound connections. Development mode allows this machine. */
+  static OutboundPolicy outbound(EffectiveConfiguration effective) {
     try {
-      return new Issuers(security.oauth2());
+      return OutboundPolicy.of(effective.configuration().outbound(), System.getenv())
+          .allowing(
+              effective.developmentMode()
+                  ? List.of(Cidr.parse("127.0.0.0/8"), Cidr.parse("::1"))
+                  : List.of());
+    } catch (IllegalArgumentException e) {
+      throw new NodeException("outbound: " + e.getMessage(), e);
+    }
+  }
+
+  /** Returns the client that fetches the keys of token issuers. */
+  static IssuerClient issuerClient(Configuration configuration, OutboundPolicy outbound) {
+    try {
+      return new IssuerClient(
+          configuration.outbound().restrictIssuers() ? outbound : outbound.unrestricted(),
+          configuration.security().oauth2());
     } catch (IllegalArgumentException e) {
       throw new NodeException("security.oauth2.trust: " + e.getMessage(), e);
     }

@@ -11,6 +11,7 @@ import io.starling.kafka.TestBroker;
 import io.starling.kafka.feature.BrokerBridge;
 import io.starling.kafka.feature.KafkaSettings;
 import io.starling.kit.document.DocumentContext;
+import io.starling.kit.http.OutboundPolicy;
 import io.starling.kit.secret.NamedSecrets;
 import io.starling.router.port.Tracer;
 import io.starling.security.directory.SecurityDirectory;
@@ -192,7 +193,8 @@ class KafkaLoginTest {
                     Map.of(),
                     Files.createTempDirectory(directory, "spool"),
                     JournalKeys.NONE,
-                    Tracer.NONE))) {
+                    Tracer.NONE,
+                    OutboundPolicy.DEFAULT))) {
       bridge
           .rules()
           .editor()

@@ -7,6 +7,8 @@ import io.starling.gateway.unruly.Manner;
 import io.starling.gateway.unruly.Page;
 import io.starling.gateway.unruly.UnrulyService;
 import io.starling.kafka.link.FetchedToken;
+import io.starling.kit.http.IssuerClient;
+import io.starling.kit.http.OutboundPolicy;
 import io.starling.security.model.OAuthIssuer;
 import io.starling.security.oauth.Issuers;
 import io.starling.security.oauth.OAuthSettings;
@@ -67,24 +69,26 @@ class UnrulyIssuerTest {
   void issuersHaveTheirOwnKeysOrNone(Manner manner) {
     service.behave(asked -> asked.target().equals("/odd") ? manner : Manner.HONEST);
     OAuthSettings usual = OAuthSettings.DEFAULT;
-    Issuers issuers =
-        new Issuers(
-            new OAuthSettings(
-                false,
-                null,
-                manner.hasPage() ? Duration.ofSeconds(20) : Duration.ofMillis(500),
-                usual.refresh(),
-                Duration.ZERO,
-                usual.keep(),
-                usual.attempts()));
-    assertThat(hasKey(issuers, "/before", "/before")).isTrue();
+    OAuthSettings settings =
+        new OAuthSettings(
+            false,
+            null,
+            manner.hasPage() ? Duration.ofSeconds(20) : Duration.ofMillis(500),
+            usual.refresh(),
+            Duration.ZERO,
+            usual.keep(),
+            usual.attempts());
+    try (IssuerClient client = new IssuerClient(OutboundPolicy.DEFAULT.unrestricted(), settings)) {
+      Issuers issuers = new Issuers(settings, client);
+      assertThat(hasKey(issuers, "/before", "/before")).isTrue();
 
-    assertThat(hasKey(issuers, "/odd", "/odd")).isEqualTo(manner.hasPage());
+      assertThat(hasKey(issuers, "/odd", "/odd")).isEqualTo(manner.hasPage());
 
-    assertThat(hasKey(issuers, "/next", "/odd")).isFalse();
-    assertThat(hasKey(issuers, "/next", "/next")).isTrue();
-    service.behave(Manner.HONEST);
-    assertThat(hasKey(issuers, "/odd", "/odd")).isTrue();
+      assertThat(hasKey(issuers, "/next", "/odd")).isFalse();
+      assertThat(hasKey(issuers, "/next", "/next")).isTrue();
+      service.behave(Manner.HONEST);
+      assertThat(hasKey(issuers, "/odd", "/odd")).isTrue();
+    }
   }
 
   @ParameterizedTest

@@ -94,6 +94,7 @@ public final class AgentFeature implements Feature {
           new ToolServers.Surroundings(
               node::connect,
               node::loop,
+              node.outbound(),
               node.origin(),
               node.messageSize(),
               node.values(),

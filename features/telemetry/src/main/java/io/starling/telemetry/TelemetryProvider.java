@@ -37,7 +37,12 @@ public final class TelemetryProvider implements FeatureProvider<TelemetrySetting
     return FeatureLibrary.load(name(), TraceExport.class, "telemetry.otlp")
         .open(
             new TraceExport.Collector(
-                url, settings.headers(), settings.sample(), node.name(), node.version()));
+                url,
+                settings.headers(),
+                settings.sample(),
+                node.name(),
+                node.version(),
+                node.outbound().unrestricted()));
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.starling.telemetry;
 
 import io.starling.kit.Feature;
+import io.starling.kit.http.OutboundPolicy;
 import io.starling.settings.Secret;
 import java.util.Map;
 
@@ -18,7 +19,12 @@ public interface TraceExport {
    * @param version of this software
    */
   record Collector(
-      String url, Map<String, Secret> headers, double sample, String node, String version) {}
+      String url,
+      Map<String, Secret> headers,
+      double sample,
+      String node,
+      String version,
+      OutboundPolicy outbound) {}
 
   /** Makes the feature, whose {@link Feature#tracer} records what happens. */
   Feature open(Collector collector);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.starling.kit.Feature;
+import io.starling.kit.http.OutboundPolicy;
 import io.starling.router.port.Span;
 import io.starling.router.port.Span.Kind;
 import io.starling.settings.Secret;
@@ -47,7 +48,8 @@ class TelemetryTest {
                 Map.of("X-Key", Secret.of("open sesame")),
                 sample,
                 "node1",
-                "test"));
+                "test",
+                OutboundPolicy.DEFAULT.unrestricted()));
   }
 
   private static long measured(Feature telemetry, String outcome) {

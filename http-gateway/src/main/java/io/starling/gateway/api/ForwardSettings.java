@@ -12,7 +12,7 @@ public record ForwardSettings(
             fallback = "[]",
             doc =
                 "Private networks that requests can be forwarded to, in addition to"
-                    + " public addresses. Development mode includes this machine.")
+                    + " those in `outbound.allow`.")
         List<Cidr> allow,
     @Key(
             unset = "`gateway.body-size`",

@@ -11,7 +11,6 @@ import io.starling.kit.FeatureContext;
 import io.starling.kit.FeatureException;
 import io.starling.kit.Metric;
 import io.starling.kit.Metrics;
-import io.starling.kit.http.PublicAddresses;
 import io.starling.kit.session.Door;
 import io.starling.router.Router;
 import io.starling.router.port.Tracer;
@@ -73,7 +72,7 @@ public final class GatewayFeature implements Feature {
                 node.directory(),
                 path ->
                     served.stream().anyMatch(own -> path.equals(own) || path.startsWith(own + "/")),
-                new PublicAddresses(settings.forward().allow()),
+                node.outbound().allowing(settings.forward().allow()),
                 node::description,
                 node.secrets(),
                 tokens(settings.oauth2(), node),

@@ -6,12 +6,10 @@ import io.starling.kit.FeatureContext;
 import io.starling.kit.session.ActingSession;
 import io.starling.kit.session.Door;
 import io.starling.kit.session.SessionPool;
-import io.starling.security.model.Cidr;
 import io.starling.settings.ByteSize;
 import io.starling.settings.Key;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -58,20 +56,6 @@ public record GatewaySettings(
   public GatewaySettings {
     specifications = List.copyOf(specifications);
     files = List.copyOf(files);
-  }
-
-  /** Returns these with further networks whose services requests may be forwarded to. */
-  public GatewaySettings withReachable(List<Cidr> further) {
-    List<Cidr> all = new ArrayList<>(forward.allow());
-    all.addAll(further);
-    return new GatewaySettings(
-        specifications,
-        users,
-        loginLife,
-        bodySize,
-        oauth2,
-        new ForwardSettings(all, forward.answerSize()),
-        files);
   }
 
   /** Returns a way in for requests of users by HTTP. */

@@ -13,6 +13,7 @@ import io.starling.gateway.api.Endpoint.Security;
 import io.starling.gateway.oauth.TokenIssuer;
 import io.starling.kit.endpoint.ApiError;
 import io.starling.kit.endpoint.Cors;
+import io.starling.kit.http.OutboundPolicy;
 import io.starling.kit.http.Upstreams;
 import io.starling.kit.session.Door;
 import io.starling.router.port.Span;
@@ -24,7 +25,6 @@ import io.starling.transport.http.HttpExchange;
 import io.starling.transport.http.HttpRoutes;
 import io.starling.wamp.message.TraceContext;
 import io.starling.wamp.uri.Uri;
-import java.net.InetAddress;
 import java.time.InstantSource;
 import java.util.HexFormat;
 import java.util.List;
@@ -62,7 +62,7 @@ public final class HttpGateway implements AutoCloseable {
    * What it works with.
    *
    * @param isTaken whether listeners serve a path themselves
-   * @param reachable the addresses of services that requests may be sent to
+   * @param outbound where requests may be forwarded to
    * @param descriptions what is known of a procedure of a realm; may be empty, and may wait
    * @param store keeps specifications
    * @param door by which requests come in
@@ -73,7 +73,7 @@ public final class HttpGateway implements AutoCloseable {
   public record Surroundings(
       SecurityDirectory directory,
       Predicate<String> isTaken,
-      Predicate<InetAddress> reachable,
+      OutboundPolicy outbound,
       BiFunction<Uri, Uri, Map<?, ?>> descriptions,
       SecretStore store,
       TokenIssuer tokens,
@@ -95,7 +95,12 @@ public final class HttpGateway implements AutoCloseable {
     this.door = surroundings.door();
     this.bodySize = surroundings.bodySize();
     this.tracer = surroundings.tracer();
-    this.upstreams = new Upstreams(surroundings.reachable(), surroundings.answerSize(), tracer);
+    this.upstreams =
+        new Upstreams(
+            surroundings.outbound(),
+            surroundings.answerSize(),
+            tracer,
+            Upstreams.Outage.NO_CONNECTION);
     this.services = new ApiRequest.Services(door, surroundings.tokens(), upstreams);
     this.specifications =
         new Specifications(

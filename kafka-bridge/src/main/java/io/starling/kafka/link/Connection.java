@@ -1,5 +1,6 @@
 package io.starling.kafka.link;
 
+import io.starling.kit.http.OutboundPolicy;
 import io.starling.router.port.Tracer;
 import java.time.Duration;
 import java.util.HashMap;
@@ -36,6 +37,7 @@ public final class Connection implements AutoCloseable {
   private final String node;
   private final Map<String, String> properties;
   private final Tracer tracer;
+  private final OutboundPolicy outbound;
   private final SharedProducer producer = new SharedProducer(this::makeProducer);
 
   /**
@@ -45,7 +47,7 @@ public final class Connection implements AutoCloseable {
    * @param properties of Kafka's client library
    */
   public Connection(String name, String node, Map<String, String> properties) {
-    this(name, node, properties, Tracer.NONE);
+    this(name, node, properties, Tracer.NONE, OutboundPolicy.DEFAULT);
   }
 
   /**
@@ -53,11 +55,17 @@ public final class Connection implements AutoCloseable {
    *
    * @param tracer records what goes over it
    */
-  public Connection(String name, String node, Map<String, String> properties, Tracer tracer) {
+  public Connection(
+      String name,
+      String node,
+      Map<String, String> properties,
+      Tracer tracer,
+      OutboundPolicy outbound) {
     this.name = name;
     this.node = node;
     this.properties = Map.copyOf(properties);
     this.tracer = tracer;
+    this.outbound = outbound;
   }
 
   /** Returns the name in the configuration. */
@@ -96,6 +104,7 @@ public final class Connection implements AutoCloseable {
     settings.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, String.valueOf(Integer.MAX_VALUE));
     settings.put(ProducerConfig.MAX_BLOCK_MS_CONFIG, "1000");
     settings.putAll(ofClient(OF_PRODUCERS, OF_CONSUMERS));
+    settings.put(TokenLogin.OUTBOUND, outbound);
     settings.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, "true");
     return withOwnClasses(
         () -> new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer()));
@@ -168,7 +177,8 @@ public final class Connection implements AutoCloseable {
     return ofClient(OF_CONSUMERS, OF_PRODUCERS);
   }
 
-  private static KafkaConsumer<byte[], byte[]> makeConsumer(Map<String, Object> settings) {
+  private KafkaConsumer<byte[], byte[]> makeConsumer(Map<String, Object> settings) {
+    settings.put(TokenLogin.OUTBOUND, outbound);
     settings.putIfAbsent(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed");
     settings.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, "false");
     return withOwnClasses(

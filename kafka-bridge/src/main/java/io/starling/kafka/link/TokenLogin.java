@@ -1,15 +1,11 @@
 package io.starling.kafka.link;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import io.starling.documents.json.Json;
-import io.starling.security.oauth.SmallExchange;
+import io.starling.kit.http.BlockingClient;
+import io.starling.kit.http.OutboundPolicy;
+import io.starling.kit.http.TokenSource;
+import io.starling.settings.Secret;
 import java.io.IOException;
-import java.net.HttpURLConnection;
 import java.net.URI;
-import java.net.URLEncoder;
-import java.time.Duration;
-import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,9 +28,10 @@ import org.apache.kafka.common.security.oauthbearer.OAuthBearerTokenCallback;
  */
 public final class TokenLogin implements AuthenticateCallbackHandler {
 
-  private static final Duration TIMEOUT = Duration.ofSeconds(10);
-  private static final long LIFETIME_SECONDS = 300;
-  private static final long LIFETIME_SECONDS_MAX = Duration.ofDays(365).toSeconds();
+  /** The client property that carries the node's {@link OutboundPolicy} to this class. */
+  static final String OUTBOUND = "starling.outbound";
+
+  private static final int RESPONSE_MAX = 256 << 10;
 
   private record Token(
       String value, long lifetimeMs, Long startTimeMs, String principalName, Set<String> scope)
@@ -48,6 +45,7 @@ public final class TokenLogin implements AuthenticateCallbackHandler {
 
   private URI endpoint = URI.create("");
   private Map<String, Object> options = Map.of();
+  private OutboundPolicy outbound = OutboundPolicy.DEFAULT;
 
   /** Made by Kafka's library. */
   public TokenLogin() {}
@@ -58,6 +56,9 @@ public final class TokenLogin implements AuthenticateCallbackHandler {
     endpoint =
         URI.create(String.valueOf(configs.get(SaslConfigs.SASL_OAUTHBEARER_TOKEN_ENDPOINT_URL)));
     options = new HashMap<>(modules.getFirst().getOptions());
+    if (configs.get(OUTBOUND) instanceof OutboundPolicy policy) {
+      outbound = policy;
+    }
   }
 
   @Override
@@ -72,51 +73,18 @@ public final class TokenLogin implements AuthenticateCallbackHandler {
   }
 
   private Token fetch() throws IOException {
-    HttpURLConnection connection = (HttpURLConnection) endpoint.toURL().openConnection();
-    connection.setRequestProperty("Authorization", "Basic " + credentials());
-    try {
-      return token(SmallExchange.of(connection, form().getBytes(UTF_8), TIMEOUT));
+    String clientId = String.valueOf(options.get("clientId"));
+    Secret secret = Secret.of(String.valueOf(options.get("clientSecret")));
+    String scope = options.get("scope") instanceof String given ? given : null;
+    long now = System.currentTimeMillis();
+    try (BlockingClient client = new BlockingClient(outbound.unrestricted(), RESPONSE_MAX)) {
+      TokenSource.Token token =
+          client.await(new TokenSource(endpoint, clientId, secret, scope)::request);
+      return new Token(
+          token.value().reveal(), now + token.lifetime().toMillis(), now, clientId, Set.of());
     } catch (IOException failed) {
       throw new IOException(endpoint + " gives no token; " + failed.getMessage(), failed);
     }
-  }
-
-  /** RFC 6749, section 2.3.1: both parts are encoded as in a form. */
-  private String credentials() {
-    String both = encoded("clientId") + ':' + encoded("clientSecret");
-    return Base64.getEncoder().encodeToString(both.getBytes(UTF_8));
-  }
-
-  private String form() {
-    return "grant_type=client_credentials"
-        + (options.containsKey("scope") ? "&scope=" + encoded("scope") : "");
-  }
-
-  private String encoded(String option) {
-    return URLEncoder.encode(String.valueOf(options.get(option)), UTF_8);
-  }
-
-  private Token token(String answer) throws IOException {
-    long now = System.currentTimeMillis();
-    try {
-      if (Json.read(answer) instanceof Map<?, ?> told
-          && told.get("access_token") instanceof String value) {
-        long seconds = told.get("expires_in") instanceof Long said ? said : LIFETIME_SECONDS;
-        Set<String> scope =
-            told.get("scope") instanceof String said
-                ? Set.copyOf(List.of(said.split(" ")))
-                : Set.of();
-        return new Token(
-            value,
-            now + Duration.ofSeconds(Math.clamp(seconds, 0, LIFETIME_SECONDS_MAX)).toMillis(),
-            now,
-            String.valueOf(options.get("clientId")),
-            scope);
-      }
-    } catch (IllegalArgumentException malformed) {
-      throw new IOException("its response is not valid JSON", malformed);
-    }
-    throw new IOException("its response has no access_token");
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.netty.channel.EventLoop;
 import io.starling.administration.HistoryReader;
 import io.starling.kit.assignment.LiveNodes;
 import io.starling.kit.document.DocumentContext;
+import io.starling.kit.http.OutboundPolicy;
 import io.starling.kit.report.Losses;
 import io.starling.kit.report.NodeAnswers;
 import io.starling.kit.secret.NamedSecrets;
@@ -90,6 +91,11 @@ public interface FeatureContext {
 
   /** Returns an event loop for connections to other servers, once the node has started. */
   EventLoop loop();
+
+  /** Returns the allow-list, proxy and trust store for outbound connections. */
+  default OutboundPolicy outbound() {
+    return OutboundPolicy.DEFAULT;
+  }
 
   /** Returns the origin of clients that need no proof of who they are. */
   Origin origin();

@@ -1,61 +1,41 @@
 package io.starling.security.oauth;
 
-import io.starling.settings.UrlSecrets;
 import java.io.IOException;
-import java.net.HttpURLConnection;
-import java.net.InetAddress;
-import java.net.Proxy;
 import java.net.URI;
-import javax.net.ssl.HttpsURLConnection;
-import javax.net.ssl.SSLSocketFactory;
-import org.jspecify.annotations.Nullable;
+import java.time.Duration;
 
-/** Fetches small JSON documents of web servers: over TLS, without redirections, in time. */
-final class Fetcher {
+/** Fetches issuers' metadata and keys: the port to the node's HTTP client. It may block. */
+@FunctionalInterface
+public interface Fetcher {
 
-  private final OAuthSettings settings;
-  private final @Nullable SSLSocketFactory trust;
+  /** For a router without an HTTP client, which can use only keys that are written down. */
+  Fetcher NONE =
+      _ -> {
+        throw new IOException("this router cannot fetch keys");
+      };
 
-  Fetcher(OAuthSettings settings) {
-    this.settings = settings;
-    this.trust = settings.trust() == null ? null : PemTrust.of(settings.trust());
+  /** The issuer has asked for a delay before the next request. */
+  final class Busy extends IOException {
+
+    private static final long serialVersionUID = 1;
+
+    private final Duration pause;
+
+    /** Creates the error for a status of 429 or 503. The delay is zero if none was given. */
+    public Busy(int status, Duration pause) {
+      super("the response has the status " + status);
+      this.pause = pause;
+    }
+
+    Duration pause() {
+      return pause;
+    }
   }
 
   /**
-   * Fetches a document.
+   * Returns a document, without following redirects.
    *
-   * @throws IOException when it cannot be had, with the reason
+   * @throws IOException unless the response has the status 200
    */
-  String fetch(URI address) throws IOException {
-    check(address);
-    HttpURLConnection connection =
-        (HttpURLConnection) address.toURL().openConnection(Proxy.NO_PROXY);
-    if (connection instanceof HttpsURLConnection secure && trust != null) {
-      secure.setSSLSocketFactory(trust);
-    }
-    return SmallExchange.of(connection, new byte[0], settings.timeout());
-  }
-
-  private void check(URI address) throws IOException {
-    String host = address.getHost();
-    boolean isAllowed =
-        host != null
-            && ("https".equalsIgnoreCase(address.getScheme())
-                || ("http".equalsIgnoreCase(address.getScheme())
-                    && (settings.allowHttp() || isLoopback(host))));
-    if (!isAllowed) {
-      throw new IOException(UrlSecrets.hiddenIn(address.toString()) + " is not an https address");
-    }
-  }
-
-  private static boolean isLoopback(String host) {
-    if (host.equals("localhost")) {
-      return true;
-    }
-    try {
-      return InetAddress.ofLiteral(host.replaceAll("^\\[|]$", "")).isLoopbackAddress();
-    } catch (IllegalArgumentException _) {
-      return false; // A name, which may be anybody's.
-    }
-  }
+  String fetch(URI address) throws IOException;
 }

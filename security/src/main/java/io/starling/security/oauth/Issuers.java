@@ -5,14 +5,15 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import com.nimbusds.jose.util.JSONObjectUtils;
 import io.starling.security.model.OAuthIssuer;
 import io.starling.security.token.VerifyingKey;
+import io.starling.settings.UrlSecrets;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.URI;
 import java.text.ParseException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,21 +30,20 @@ public final class Issuers {
 
   private final OAuthSettings settings;
   private final Fetcher fetcher;
-  private final LongSupplier nanoTime;
   private final Cache<Object, RemoteKeys> remote =
       Caffeine.newBuilder().maximumSize(KEPT_MAX).build();
   private final Cache<String, List<VerifyingKey>> written =
       Caffeine.newBuilder().maximumSize(KEPT_MAX).build();
 
-  /** Makes one that knows nothing yet. */
+  /** Creates issuers whose keys must be written down, because nothing can be fetched. */
   public Issuers(OAuthSettings settings) {
-    this(settings, System::nanoTime);
+    this(settings, Fetcher.NONE);
   }
 
-  Issuers(OAuthSettings settings, LongSupplier nanoTime) {
+  /** Creates issuers without cached keys. */
+  public Issuers(OAuthSettings settings, Fetcher fetcher) {
     this.settings = settings;
-    this.fetcher = new Fetcher(settings);
-    this.nanoTime = nanoTime;
+    this.fetcher = fetcher;
   }
 
   /** Returns the settings. */
@@ -109,23 +109,42 @@ public final class Issuers {
       case OAuthIssuer.Keys.Written(String json) ->
           Keys.find(written.get(json, VerifyingKey::readSet), id, algorithm);
       case OAuthIssuer.Keys.At(URI address) ->
-          remote(issuer, address, () -> fetcher.fetch(address)).find(id, algorithm);
+          remote(issuer, address, () -> fetch(address)).find(id, algorithm);
       case OAuthIssuer.Keys.Discovered _ ->
-          remote(issuer, issuer.name(), () -> fetcher.fetch(discover(issuer.name())))
-              .find(id, algorithm);
+          remote(issuer, issuer.name(), () -> fetch(discover(issuer.name()))).find(id, algorithm);
     };
   }
 
   private RemoteKeys remote(OAuthIssuer issuer, Object key, RemoteKeys.Source source) {
-    return remote.get(key, _ -> new RemoteKeys(issuer.name(), source, settings, nanoTime));
+    return remote.get(key, _ -> new RemoteKeys(issuer.name(), source, settings, System::nanoTime));
+  }
+
+  private String fetch(URI address) throws IOException {
+    String host = address.getHost();
+    boolean isAllowed =
+        host != null
+            && ("https".equalsIgnoreCase(address.getScheme())
+                || ("http".equalsIgnoreCase(address.getScheme())
+                    && (settings.allowHttp() || isLoopback(host))));
+    if (!isAllowed) {
+      throw new IOException(UrlSecrets.hiddenIn(address.toString()) + " is not an https address");
+    }
+    return fetcher.fetch(address);
+  }
+
+  private static boolean isLoopback(String host) {
+    try {
+      return host.equals("localhost") || InetAddress.ofLiteral(host).isLoopbackAddress();
+    } catch (IllegalArgumentException name) {
+      return false;
+    }
   }
 
   /** Returns where an issuer's metadata say that its keys are (OpenID Connect Discovery 1.0). */
   private URI discover(String issuer) throws IOException {
     try {
       String base = issuer.endsWith("/") ? issuer.substring(0, issuer.length() - 1) : issuer;
-      Map<String, Object> metadata =
-          JSONObjectUtils.parse(fetcher.fetch(URI.create(base + METADATA)));
+      Map<String, Object> metadata = JSONObjectUtils.parse(fetch(URI.create(base + METADATA)));
       if (!issuer.equals(metadata.get("issuer"))) {
         throw new IOException("the metadata belong to " + metadata.get("issuer"));
       }

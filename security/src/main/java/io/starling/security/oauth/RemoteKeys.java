@@ -127,7 +127,7 @@ final class RemoteKeys {
       }
     } catch (IOException | IllegalArgumentException e) {
       failure = e.toString();
-      Duration wish = e instanceof SmallExchange.Busy busy ? busy.pause() : Duration.ZERO;
+      Duration wish = e instanceof Fetcher.Busy busy ? busy.pause() : Duration.ZERO;
       boolean isLong = wish.compareTo(settings.refresh()) > 0;
       pause =
           longer(

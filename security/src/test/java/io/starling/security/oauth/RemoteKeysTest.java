@@ -31,7 +31,7 @@ class RemoteKeysTest {
   private String fetch() throws IOException {
     fetches++;
     if (isDown) {
-      throw wish == null ? new IOException("down") : new SmallExchange.Busy(503, wish);
+      throw wish == null ? new IOException("down") : new Fetcher.Busy(503, wish);
     }
     Object set = issuer.publicKeys(ISSUER);
     return com.nimbusds.jose.util.JSONObjectUtils.toJSONString(cast(set));

@@ -4,6 +4,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.netty.channel.EventLoop;
 import io.starling.bench.Payloads;
 import io.starling.kit.Feature;
+import io.starling.kit.http.OutboundPolicy;
 import io.starling.router.port.CallOutcome;
 import io.starling.router.port.Counter;
 import io.starling.router.port.Descriptions;
@@ -184,7 +185,14 @@ public final class Watching {
               : ServiceLoader.load(TraceExport.class)
                   .findFirst()
                   .orElseThrow()
-                  .open(new TraceExport.Collector(url, Map.of(), sample, "bench", "bench"));
+                  .open(
+                      new TraceExport.Collector(
+                          url,
+                          Map.of(),
+                          sample,
+                          "bench",
+                          "bench",
+                          OutboundPolicy.DEFAULT.unrestricted()));
       node = new MemoryNode(1, Limits.DEFAULT, ports());
       loop = node.loops().getFirst();
       gauge = new Gauge(List.of(node));

@@ -17,9 +17,8 @@ record Address(Upstream host, String target) {
    */
   static Address of(String url) {
     URI uri = URI.create(url);
-    Upstream host = Upstream.of(uri.getScheme() + "://" + uri.getRawAuthority());
-    String path = uri.getRawPath().isEmpty() ? "/" : uri.getRawPath();
-    return new Address(host, uri.getRawQuery() == null ? path : path + "?" + uri.getRawQuery());
+    return new Address(
+        Upstream.of(uri.getScheme() + "://" + uri.getRawAuthority()), Upstream.targetOf(uri));
   }
 
   /** Returns the same server at another path, when a URL is that. */

@@ -5,7 +5,9 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
 import io.starling.documents.json.Json;
+import io.starling.kit.http.OutboundPolicy;
 import io.starling.kit.http.Upstreams;
+import io.starling.router.port.Tracer;
 import io.starling.settings.Secret;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -48,14 +50,21 @@ final class ServerRequests implements AutoCloseable {
    * @param loops gives those that connections live on
    * @param sizeMax of a message
    */
-  ServerRequests(ToolServerSettings settings, Supplier<EventLoop> loops, int sizeMax) {
+  ServerRequests(
+      ToolServerSettings settings,
+      Supplier<EventLoop> loops,
+      OutboundPolicy outbound,
+      int sizeMax) {
     this.settings = settings;
     this.loops = loops;
     this.sizeMax = sizeMax;
     this.address = Address.of(settings.url());
-    Path ca = settings.ca();
-    // Whoever writes the configuration chooses where the node goes.
-    this.upstreams = new Upstreams(_ -> true, sizeMax, ca == null ? null : ca.toFile());
+    this.upstreams =
+        new Upstreams(
+            outbound.unrestricted().trusting(settings.ca()),
+            sizeMax,
+            Tracer.NONE,
+            Upstreams.Outage.NO_CONNECTION);
   }
 
   /** Uses another path from now on. */

@@ -6,11 +6,11 @@ import io.netty.handler.codec.http.HttpHeaders;
 import io.starling.documents.json.Json;
 import io.starling.kit.http.AnswerReader;
 import io.starling.kit.http.NoAnswer;
+import io.starling.kit.http.Unreachable;
 import io.starling.kit.http.Upstreams;
 import io.starling.router.port.ValueMemory;
 import io.starling.wamp.message.ProtocolViolation;
 import io.starling.wamp.message.WampUris;
-import java.net.ConnectException;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -224,9 +224,14 @@ final class ServerResponse implements AnswerReader {
       case TimeoutException _ ->
           new ServerFailure(WampUris.TIMEOUT, "the server did not respond in time");
       case TooLongFrameException _ -> tooLong(sizeMax);
-      case UnknownHostException unknown ->
-          ServerFailure.away("cannot resolve the host name " + unknown.getMessage());
-      case ConnectException refused -> ServerFailure.away(String.valueOf(refused.getMessage()));
+      case Unreachable unsent ->
+          ServerFailure.away(
+              switch (unsent.getCause()) {
+                    case UnknownHostException _ -> "cannot resolve the host name ";
+                    case SSLException _ -> "no TLS: ";
+                    case null, default -> "";
+                  }
+                  + unsent.getMessage());
       case SSLException untrusted -> ServerFailure.away("no TLS: " + untrusted.getMessage());
       case DecoderException wrapped when wrapped.getCause() instanceof SSLException untrusted ->
           ServerFailure.away("no TLS: " + untrusted.getMessage());

@@ -2,6 +2,7 @@ package io.starling.agents.remote;
 
 import io.netty.channel.EventLoop;
 import io.starling.agents.rpc.Versions;
+import io.starling.kit.http.OutboundPolicy;
 import io.starling.kit.session.ActingSession;
 import io.starling.kit.session.ServingSession;
 import io.starling.router.port.Origin;
@@ -38,6 +39,7 @@ public final class ToolServers implements AutoCloseable {
   public record Surroundings(
       ActingSession.Connector connector,
       Supplier<EventLoop> loops,
+      OutboundPolicy outbound,
       Origin origin,
       int messageMax,
       ValueMemory values,
@@ -75,7 +77,8 @@ public final class ToolServers implements AutoCloseable {
   private static Server server(
       Surroundings surroundings, String name, ToolServerSettings settings) {
     ServerRequests requests =
-        new ServerRequests(settings, surroundings.loops(), surroundings.messageMax());
+        new ServerRequests(
+            settings, surroundings.loops(), surroundings.outbound(), surroundings.messageMax());
     McpClient client =
         new McpClient(requests, settings.connectTimeout(), Versions.server(surroundings.version()));
     Uri realm = Uri.of(settings.realm());

@@ -10,6 +10,7 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.starling.documents.json.Json;
+import io.starling.kit.http.OutboundPolicy;
 import io.starling.wamp.serializer.ValueBound;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -55,7 +56,7 @@ class McpClientTest {
             MINUTE,
             1,
             1);
-    requests = new ServerRequests(settings, () -> loops.next(), 1 << 20);
+    requests = new ServerRequests(settings, () -> loops.next(), OutboundPolicy.DEFAULT, 1 << 20);
     client = new McpClient(requests, MINUTE, Map.of("name", "test", "version", "1"));
     client.connect();
   }

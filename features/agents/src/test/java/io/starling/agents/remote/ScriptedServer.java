@@ -10,6 +10,7 @@ import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.starling.agents.rpc.RpcMessage;
 import io.starling.documents.json.Json;
+import io.starling.kit.http.OutboundPolicy;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -80,7 +81,7 @@ final class ScriptedServer implements AutoCloseable {
     settings =
         new ToolServerSettings(
             url, "com.shop", "com.", null, Map.of(), null, MINUTE, MINUTE, MINUTE, 1, 10);
-    requests = new ServerRequests(settings, () -> loops.next(), 1 << 20);
+    requests = new ServerRequests(settings, () -> loops.next(), OutboundPolicy.DEFAULT, 1 << 20);
     client = new McpClient(requests, MINUTE, Map.of("name", "test", "version", "1"));
   }
 

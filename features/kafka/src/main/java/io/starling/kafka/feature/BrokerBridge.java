@@ -4,6 +4,7 @@ import io.starling.kit.Feature;
 import io.starling.kit.document.DocumentContext;
 import io.starling.kit.document.DocumentStore;
 import io.starling.kit.document.Reading;
+import io.starling.kit.http.OutboundPolicy;
 import io.starling.router.port.Tracer;
 import io.starling.store.log.JournalKeys;
 import io.starling.wamp.uri.Uri;
@@ -71,7 +72,8 @@ public interface BrokerBridge extends Feature {
       Map<String, String> topics,
       Path directory,
       JournalKeys keys,
-      Tracer tracer) {}
+      Tracer tracer,
+      OutboundPolicy outbound) {}
 
   /** Returns the documents with rules. */
   DocumentStore<?> rules();

@@ -58,7 +58,8 @@ public final class KafkaFeature implements Feature {
             settings.topics(),
             node.data().resolve(FOLDER),
             node.journalKeys(),
-            tracer);
+            tracer,
+            node.outbound());
     try {
       return provider.open(surroundings);
     } catch (IllegalArgumentException e) {

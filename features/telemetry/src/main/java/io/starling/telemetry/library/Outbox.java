@@ -34,9 +34,6 @@ final class Outbox implements SpanProcessor {
   private static final int BATCH = 512;
   private static final long PAUSE_MILLIS = 1_000;
 
-  /** The exporter tries again and again meanwhile. */
-  private static final long PATIENCE_SECONDS = 30;
-
   private static final long FAREWELL_SECONDS = 5;
 
   private final SpanExporter exporter;
@@ -108,9 +105,7 @@ final class Outbox implements SpanProcessor {
 
   private void send(List<ReadableSpan> batch) {
     CompletableResultCode result =
-        exporter
-            .export(batch.stream().map(ReadableSpan::toSpanData).toList())
-            .join(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        exporter.export(batch.stream().map(ReadableSpan::toSpanData).toList());
     if (result.isSuccess()) {
       sent.add(batch.size());
       problem = null;

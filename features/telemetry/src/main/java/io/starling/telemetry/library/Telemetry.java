@@ -6,7 +6,6 @@ import io.opentelemetry.api.trace.TraceFlags;
 import io.opentelemetry.api.trace.TraceState;
 import io.opentelemetry.context.Context;
 import io.opentelemetry.exporter.otlp.http.trace.OtlpHttpSpanExporter;
-import io.opentelemetry.exporter.otlp.http.trace.OtlpHttpSpanExporterBuilder;
 import io.opentelemetry.sdk.resources.Resource;
 import io.opentelemetry.sdk.trace.IdGenerator;
 import io.opentelemetry.sdk.trace.SdkTracerProvider;
@@ -44,10 +43,11 @@ final class Telemetry implements Feature, Tracer {
   Telemetry(Collector collector) {
     SDK_LOG.setLevel(Level.OFF);
     this.collector = collector;
-    OtlpHttpSpanExporterBuilder exporter =
-        OtlpHttpSpanExporter.builder().setEndpoint(collector.url()).setCompression("gzip");
-    collector.headers().forEach((name, value) -> exporter.addHeader(name, value.reveal()));
-    this.outbox = new Outbox(exporter.build());
+    this.outbox =
+        new Outbox(
+            OtlpHttpSpanExporter.builder()
+                .setComponentLoader(new CollectorClient(collector))
+                .build());
     this.provider =
         SdkTracerProvider.builder()
             .setResource(

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * that somebody has allowed. What only this machine or its network can reach is no place for
  * requests that strangers cause.
  */
-public final class PublicAddresses implements Predicate<InetAddress> {
+final class PublicAddresses implements Predicate<InetAddress> {
 
   private static final List<Cidr> SPECIAL =
       Stream.of(
@@ -44,7 +44,7 @@ public final class PublicAddresses implements Predicate<InetAddress> {
   private final List<Cidr> allowed;
 
   /** Makes them, with networks that are allowed besides. */
-  public PublicAddresses(List<Cidr> allowed) {
+  PublicAddresses(List<Cidr> allowed) {
     this.allowed = List.copyOf(allowed);
   }
 

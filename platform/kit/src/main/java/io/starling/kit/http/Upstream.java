@@ -44,6 +44,22 @@ public record Upstream(boolean isTls, String host, int port, String basePath) {
             + (mayHaveSecrets ? "without a user and a query" : "found " + url));
   }
 
+  /**
+   * Returns the scheme, host and port of a URL.
+   *
+   * @throws IllegalArgumentException if it is not an HTTP URL
+   */
+  public static Upstream originOf(URI url) {
+    return of(
+        url.getScheme() + "://" + String.valueOf(url.getRawAuthority()).replaceFirst(".*@", ""));
+  }
+
+  /** Returns the path and query of a URL. */
+  public static String targetOf(URI url) {
+    String path = url.getRawPath() == null || url.getRawPath().isEmpty() ? "/" : url.getRawPath();
+    return url.getRawQuery() == null ? path : path + "?" + url.getRawQuery();
+  }
+
   /** Returns the header {@code Host} of requests. */
   String authority() {
     String name = host.indexOf(':') < 0 ? host : "[" + host + "]";

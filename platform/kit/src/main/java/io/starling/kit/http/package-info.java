@@ -1,9 +1,11 @@
 /**
- * Requests to HTTP services behind the gateway, over connections that are used again.
+ * The node's HTTP client. All outbound requests share one allow-list, proxy and trust store, and
+ * each partner has a circuit breaker.
  *
- * <p>Start here: {@link io.starling.kit.http.Upstreams}.
+ * <p>Start here: {@link io.starling.kit.http.Upstreams}, {@link
+ * io.starling.kit.http.OutboundPolicy}, {@link io.starling.kit.http.TokenSource}.
  *
- * <p>Threads: everything is safe for all; the connections share an event loop of their own.
+ * <p>Threads: public types are thread-safe. A connection stays on the event loop of its requests.
  */
 @NullMarked
 package io.starling.kit.http;

@@ -9,6 +9,7 @@ import io.netty.channel.nio.NioIoHandler;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
+import io.starling.router.port.Tracer;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
 import java.net.InetAddress;
@@ -32,6 +33,11 @@ class UpstreamsTest {
   private static final int NO_CONTENT = 204;
   private static final InetAddress LOCAL = InetAddress.getLoopbackAddress();
 
+  private static Upstreams client(Dialer.Resolver resolver) {
+    Dialer dialer = new Dialer(OutboundPolicy.DEFAULT.unrestricted(), resolver);
+    return new Upstreams(dialer, 1_000, Tracer.NONE, Upstreams.Outage.NO_CONNECTION);
+  }
+
   @Test
   void anAddressWhereNobodyListensIsNoEnd() throws IOException {
     HttpServer service =
@@ -48,7 +54,7 @@ class UpstreamsTest {
     };
     try (MultiThreadIoEventLoopGroup loops =
             new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
-        Upstreams upstreams = new Upstreams(address -> true, 1_000, null, host -> addresses)) {
+        Upstreams upstreams = client(host -> addresses)) {
       Upstream upstream = Upstream.of("http://both.example:" + service.getAddress().getPort());
       assertThat(upstreams.send(loops.next(), upstream, request("/")).join().status())
           .isEqualTo(NO_CONTENT);
@@ -71,7 +77,7 @@ class UpstreamsTest {
         });
     service.start();
     CompletableFuture<CompletableFuture<?>> late = new CompletableFuture<>();
-    Upstreams.Resolver resolver =
+    Dialer.Resolver resolver =
         host -> {
           if (host.startsWith("late")) {
             late.join().cancel(false);
@@ -80,7 +86,7 @@ class UpstreamsTest {
         };
     try (MultiThreadIoEventLoopGroup loops =
             new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
-        Upstreams upstreams = new Upstreams(address -> true, 1_000, null, resolver)) {
+        Upstreams upstreams = client(resolver)) {
       int port = service.getAddress().getPort();
       late.complete(
           upstreams.send(
@@ -101,7 +107,7 @@ class UpstreamsTest {
   @Test
   void aServiceIsLostUntilAConnectionToItOpens() throws IOException {
     AtomicBoolean isKnown = new AtomicBoolean();
-    Upstreams.Resolver resolver =
+    Dialer.Resolver resolver =
         host -> {
           if (!isKnown.get()) {
             throw new UnknownHostException(host);
@@ -112,7 +118,7 @@ class UpstreamsTest {
     service.start();
     try (MultiThreadIoEventLoopGroup loops =
             new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
-        Upstreams upstreams = new Upstreams(address -> true, 1_000, null, resolver)) {
+        Upstreams upstreams = client(resolver)) {
       String name = "shop.example:" + service.getAddress().getPort();
       Upstream upstream = Upstream.of("http://" + name);
       upstreams.send(loops.next(), upstream, request("/")).handle((_, failure) -> "").join();
@@ -134,7 +140,7 @@ class UpstreamsTest {
     try (SilentPort silent = new SilentPort();
         MultiThreadIoEventLoopGroup loops =
             new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
-        Upstreams upstreams = new Upstreams(address -> true, 1_000, null, host -> addresses)) {
+        Upstreams upstreams = client(host -> addresses)) {
       Upstream upstream = Upstream.of("http://both.example:" + silent.port());
       Upstreams.Request request =
           new Upstreams.Request(
@@ -211,7 +217,7 @@ class UpstreamsTest {
     service.start();
     try (MultiThreadIoEventLoopGroup loops =
             new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
-        Upstreams upstreams = new Upstreams(address -> true, 1_000)) {
+        Upstreams upstreams = client(InetAddress::getAllByName)) {
       List<WeakReference<byte[]>> bodies = new ArrayList<>();
       CompletableFuture<?> answer =
           upstreams.send(

@@ -1,0 +1,201 @@
+package io.starling.kit.http;
+
+import io.netty.bootstrap.Bootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.ConnectTimeoutException;
+import io.netty.channel.EventLoop;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.util.concurrent.Future;
+import io.netty.util.concurrent.Promise;
+import io.starling.transport.IoBackend;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Opens connections under an {@link OutboundPolicy}.
+ *
+ * <p>The allow-list is applied after name resolution, and the connection uses the address that was
+ * checked. A proxy is given that address too, so it cannot resolve the name to a forbidden one.
+ *
+ * <p>Thread-safe.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // Failures reach the promise.
+final class Dialer {
+
+  /** Resolves a name. May block. */
+  @FunctionalInterface
+  interface Resolver {
+
+    /** Returns the addresses in the order in which to try them. */
+    InetAddress[] addresses(String host) throws UnknownHostException;
+  }
+
+  /** An address to connect to, and the host to request from it if it is a proxy. */
+  private record Route(InetSocketAddress address, @Nullable HttpProxy proxy, String target) {}
+
+  private final OutboundPolicy policy;
+  private final Resolver resolver;
+  private @Nullable SslContext tls;
+
+  Dialer(OutboundPolicy policy, Resolver resolver) {
+    this.policy = policy;
+    this.resolver = resolver;
+  }
+
+  /**
+   * Opens a connection, including its tunnel and TLS handshake. Cancelling the result closes it.
+   *
+   * @param timeout applies to each address of the service in turn
+   */
+  Future<Channel> dial(EventLoop loop, Upstream upstream, Duration timeout) {
+    Promise<Channel> dialed = loop.newPromise();
+    Thread.startVirtualThread(
+        () -> {
+          try {
+            Dial dial = new Dial(loop, upstream, upstream.isTls() ? tls() : null, timeout, dialed);
+            List<Route> routes = routes(upstream);
+            loop.execute(() -> dial.tryEach(routes));
+          } catch (IOException | RuntimeException failure) {
+            dialed.tryFailure(failure);
+          }
+        });
+    return dialed;
+  }
+
+  private synchronized SslContext tls() throws SSLException {
+    if (tls == null) {
+      tls = policy.tls().build();
+    }
+    return tls;
+  }
+
+  private List<Route> routes(Upstream upstream) throws UnknownHostException {
+    HttpProxy proxy = policy.proxyFor(upstream);
+    if (proxy == null) {
+      return allowedAddresses(upstream).stream()
+          .map(address -> new Route(new InetSocketAddress(address, upstream.port()), null, ""))
+          .toList();
+    }
+    List<String> targets =
+        policy.allows(upstream)
+            ? List.of(upstream.host())
+            : allowedAddresses(upstream).stream().map(InetAddress::getHostAddress).toList();
+    return Arrays.stream(resolver.addresses(proxy.address().host()))
+        .map(address -> new InetSocketAddress(address, proxy.address().port()))
+        .flatMap(address -> targets.stream().map(target -> new Route(address, proxy, target)))
+        .toList();
+  }
+
+  private List<InetAddress> allowedAddresses(Upstream upstream) throws UnknownHostException {
+    List<InetAddress> allowed =
+        Arrays.stream(resolver.addresses(upstream.host()))
+            .filter(address -> policy.allows(upstream) || policy.allows(address))
+            .toList();
+    if (allowed.isEmpty()) {
+      throw new UnknownHostException(
+          upstream.host() + " has a private address that is not in outbound.allow");
+    }
+    return allowed;
+  }
+
+  /** One attempt to reach a service. Confined to its loop. */
+  private record Dial(
+      EventLoop loop,
+      Upstream upstream,
+      @Nullable SslContext tls,
+      Duration timeout,
+      Promise<Channel> dialed) {
+
+    void tryEach(List<Route> routes) {
+      if (dialed.isDone()) {
+        return;
+      }
+      Promise<Channel> ready = loop.newPromise();
+      Channel channel = connect(routes.getFirst(), ready);
+      Future<?> timer =
+          loop.schedule(
+              () ->
+                  ready.tryFailure(
+                      new ConnectTimeoutException(
+                          "no connection after " + timeout.toMillis() + " ms")),
+              timeout.isZero() ? Long.MAX_VALUE : timeout.toMillis(),
+              TimeUnit.MILLISECONDS);
+      dialed.addListener(_ -> ready.cancel(false));
+      ready.addListener(
+          _ -> {
+            timer.cancel(false);
+            if (ready.isSuccess() && dialed.trySuccess(channel)) {
+              return;
+            }
+            channel.close();
+            if (routes.size() > 1) {
+              tryEach(routes.subList(1, routes.size()));
+            } else if (!ready.isSuccess()) {
+              dialed.tryFailure(ready.cause());
+            }
+          });
+    }
+
+    private Channel connect(Route route, Promise<Channel> ready) {
+      ChannelFuture connecting =
+          new Bootstrap()
+              .group(loop)
+              .channelFactory(IoBackend.of(loop)::socketChannel)
+              .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, 0)
+              .option(ChannelOption.SO_KEEPALIVE, true) // An event stream may be silent for hours.
+              .handler(new ChannelInboundHandlerAdapter())
+              .connect(route.address);
+      Channel channel = connecting.channel();
+      Promise<Channel> open = loop.newPromise();
+      then(open, ready, () -> handshake(channel, ready));
+      then(
+          connecting,
+          ready,
+          () -> {
+            if (route.proxy == null) {
+              open.trySuccess(channel);
+            } else {
+              channel
+                  .closeFuture()
+                  .addListener(
+                      _ -> open.tryFailure(new IOException("the proxy closed the connection")));
+              route.proxy.tunnel(channel, route.target, upstream.port(), open);
+            }
+          });
+      return channel;
+    }
+
+    private void handshake(Channel channel, Promise<Channel> ready) {
+      if (tls == null) {
+        ready.trySuccess(channel);
+        return;
+      }
+      SslHandler handler = tls.newHandler(channel.alloc(), upstream.host(), upstream.port());
+      then(handler.handshakeFuture(), ready, () -> ready.trySuccess(channel));
+      channel.pipeline().addLast(handler);
+    }
+
+    private static void then(Future<?> step, Promise<Channel> ready, Runnable next) {
+      step.addListener(
+          _ -> {
+            if (step.isSuccess()) {
+              next.run();
+            } else {
+              ready.tryFailure(step.cause());
+            }
+          });
+    }
+  }
+}

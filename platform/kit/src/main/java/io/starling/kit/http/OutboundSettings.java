@@ -1,0 +1,59 @@
+package io.starling.kit.http;
+
+import io.starling.security.model.Cidr;
+import io.starling.settings.ConfigException;
+import io.starling.settings.Key;
+import io.starling.settings.Schema;
+import io.starling.settings.Secret;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The section {@code outbound}: where HTTP requests may go, and how they get there. */
+public record OutboundSettings(
+    @Key(
+            fallback = "[]",
+            doc =
+                "Private networks that [outbound requests](outbound.md) can reach, in addition to"
+                    + " public addresses. Development mode includes this machine.")
+        List<Cidr> allow,
+    @Key(
+            fallback = "[]",
+            doc = "Domains that can be reached at any address, including their subdomains.")
+        List<String> allowHosts,
+    @Key(fallback = "false", doc = "Applies the allow-list to token issuers too.")
+        boolean restrictIssuers,
+    @Key(
+            unset = "`HTTPS_PROXY`",
+            doc = "Proxy for HTTPS requests, such as `http://user:password@proxy:3128`, or `none`.")
+        @Nullable Secret proxy,
+    @Key(
+            unset = "`NO_PROXY`",
+            doc = "Comma-separated domains, addresses and networks that bypass the proxy.")
+        @Nullable String noProxy,
+    @Key(
+            unset = "Java's default authorities",
+            doc = "PEM file with the certificate authorities to trust for outbound requests.")
+        @Nullable Path trust) {
+
+  /** The defaults. */
+  public static final OutboundSettings DEFAULT = Schema.defaults(OutboundSettings.class);
+
+  /** Checks the domains and the proxy. */
+  public OutboundSettings {
+    allow = List.copyOf(allow);
+    allowHosts = List.copyOf(allowHosts);
+    for (String host : allowHosts) {
+      if (!host.matches("[\\w-]+(\\.[\\w-]+)*") || host.matches("[\\d.]+")) {
+        throw ConfigException.of(
+            "allow-hosts",
+            "'" + host + "' is not a domain such as svc.cluster.local; addresses belong in allow");
+      }
+    }
+    try {
+      HttpProxy _ = proxy == null ? null : HttpProxy.parse(proxy.reveal(), "");
+    } catch (IllegalArgumentException malformed) {
+      throw ConfigException.of("proxy", String.valueOf(malformed.getMessage()));
+    }
+  }
+}
