@@ -3,10 +3,10 @@ package io.starling.agents;
 import io.starling.agents.offer.Conversation;
 import io.starling.agents.rpc.RpcMessage;
 import io.starling.kit.session.ActingSession;
+import io.starling.router.port.ValueMemory;
 import io.starling.wamp.message.TraceContext;
 import io.starling.wamp.uri.Uri;
 import java.util.Map;
-import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** What is known of the agent behind a request, whatever version of MCP it speaks. */
@@ -36,7 +36,7 @@ abstract class RequestingAgent implements Conversation {
   }
 
   @Override
-  public final LongConsumer memory() {
+  public final ValueMemory.Share memory() {
     return agentRequest.memory();
   }
 

@@ -106,6 +106,11 @@ public final class ValueMemory {
       return new Refusal(text, isFull);
     }
 
+    /** Opens a separate share, for values that are released before the request is done. */
+    public Share openSibling() {
+      return open();
+    }
+
     /** Gives all of it back, whichever thread has it: the request is done. */
     @Override
     public void close() {

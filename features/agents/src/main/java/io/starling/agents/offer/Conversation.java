@@ -1,10 +1,10 @@
 package io.starling.agents.offer;
 
 import io.starling.kit.session.ActingSession;
+import io.starling.router.port.ValueMemory;
 import io.starling.wamp.message.TraceContext;
 import io.starling.wamp.uri.Uri;
 import java.util.Map;
-import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** One request of an agent: who makes it, and how it hears what goes on meanwhile. */
@@ -20,7 +20,7 @@ public interface Conversation {
   @Nullable TraceContext trace();
 
   /** For what its procedures answer. */
-  LongConsumer memory();
+  ValueMemory.Share memory();
 
   /** Returns what the agent can do, as MCP has it. */
   Map<String, ?> capabilities();

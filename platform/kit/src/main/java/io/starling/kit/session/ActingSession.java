@@ -9,6 +9,7 @@ import io.starling.client.session.SessionObserver;
 import io.starling.kit.endpoint.ApiError;
 import io.starling.router.port.CallOutcome;
 import io.starling.router.port.Origin;
+import io.starling.router.port.ValueMemory;
 import io.starling.transport.LocalClient;
 import io.starling.wamp.message.CallOptions;
 import io.starling.wamp.message.CancelMode;
@@ -228,12 +229,12 @@ public final class ActingSession {
       Payload payload,
       CallOptions options,
       Consumer<CallOutcome.Result> progress,
-      LongConsumer memory) {
+      ValueMemory.Share memory) {
     RunningCall running = new RunningCall();
     request(
         new Request(
             running.outcome(),
-            progress,
+            result -> PendingOutcome.passProgress(result, memory, progress),
             memory,
             (acting, listener) -> {
               OpenCall call =
@@ -307,7 +308,7 @@ public final class ActingSession {
    */
   private record Request(
       CompletableFuture<CallOutcome> outcome,
-      Consumer<CallOutcome.Result> progress,
+      Consumer<Payload> progress,
       LongConsumer memory,
       BiConsumer<ActingSession, PendingOutcome> sending) {}
 
@@ -315,7 +316,7 @@ public final class ActingSession {
       CompletableFuture<CallOutcome> outcome,
       LongConsumer memory,
       BiConsumer<ActingSession, PendingOutcome> sending) {
-    Consumer<CallOutcome.Result> progress =
+    Consumer<Payload> progress =
         result -> {
           throw new IllegalStateException("progressive results were not requested");
         };

@@ -5,6 +5,7 @@ import io.starling.client.session.RequestListener;
 import io.starling.client.session.SessionEnd;
 import io.starling.kit.endpoint.ApiError;
 import io.starling.router.port.CallOutcome;
+import io.starling.router.port.ValueMemory;
 import io.starling.wamp.message.Error;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.ProtocolViolation;
@@ -39,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 record PendingOutcome(
     CompletableFuture<CallOutcome> outcome,
     Runnable ended,
-    Consumer<CallOutcome.Result> progress,
+    Consumer<Payload> progress,
     LongConsumer memory,
     BiConsumer<Runnable, Runnable> elsewhere)
     implements CallListener {
@@ -143,13 +144,17 @@ record PendingOutcome(
   @Override
   public void progressed(Result result) {
     if (!outcome.isDone()) { // An earlier one may have failed the call.
-      attempt(() -> progress.accept(progressOf(result.payload())), UnaryOperator.identity());
+      attempt(() -> progress.accept(result.payload()), UnaryOperator.identity());
     }
   }
 
-  private static CallOutcome.Result progressOf(Payload payload) {
-    ValueBound bound = new ValueBound();
-    return new CallOutcome.Result(args(payload, bound), kwargs(payload, bound));
+  /** Parses a progressive result, and charges its values only while the consumer has them. */
+  static void passProgress(
+      Payload payload, ValueMemory.Share request, Consumer<CallOutcome.Result> consumer) {
+    try (ValueMemory.Share share = request.openSibling()) {
+      LongConsumer memory = new ValueBound().andThen(share);
+      consumer.accept(new CallOutcome.Result(args(payload, memory), kwargs(payload, memory)));
+    }
   }
 
   @Override

@@ -98,7 +98,13 @@ class SessionPoolTest {
 
   @Test
   void theNextSessionMakesTheCallThatTellsOfItsProgress() {
-    RunningCall call = left.start(COUNT, Payload.EMPTY, CallOptions.DEFAULT, _ -> {}, bytes -> {});
+    RunningCall call =
+        left.start(
+            COUNT,
+            Payload.EMPTY,
+            CallOptions.DEFAULT,
+            _ -> {},
+            new ValueMemory(ValueLimits.DEFAULT).open());
 
     assertThat(call.outcome().join()).isInstanceOf(CallOutcome.Result.class);
   }
@@ -133,7 +139,15 @@ class SessionPoolTest {
     CallOptions withProgress = CallOptions.DEFAULT.withReceiveProgress(true);
 
     CallOutcome progressed =
-        answered(() -> left.start(LIST, Payload.EMPTY, withProgress, _ -> {}, _ -> {}).outcome());
+        answered(
+            () ->
+                left.start(
+                        LIST,
+                        Payload.EMPTY,
+                        withProgress,
+                        _ -> {},
+                        new ValueMemory(ValueLimits.DEFAULT).open())
+                    .outcome());
     CallOutcome ended =
         answered(() -> left.call(LIST, Payload.EMPTY, CallOptions.DEFAULT, new ValueBound(1_000)));
 
