@@ -61,8 +61,8 @@ public record Configuration(
   /** Returns what is left when the realms have been taken over: they may be many. */
   public Configuration withoutRealms() {
     return new Configuration(
-        node, listeners, List.of(), security, secrets, store, cluster, limits, transport, outbound, log,
-        metrics, features);
+        node, listeners, List.of(), security, secrets, store, cluster, limits, transport, outbound,
+        log, metrics, features);
   }
 
   private static void checkListeners(Map<String, ListenerSettings> listeners) {

@@ -50,7 +50,9 @@ final class RemoteKeys {
     this.settings = settings;
     this.nanoTime = nanoTime;
     this.pause = settings.refreshPause();
-    this.failures = Backoff.doubling(pause, longer(pause, PAUSE_MAX)).start(new Random());
+    this.failures =
+        Backoff.doubling(longer(pause, Duration.ofNanos(1)), longer(pause, PAUSE_MAX))
+            .start(new Random());
   }
 
   private static Duration longer(Duration one, Duration other) {
