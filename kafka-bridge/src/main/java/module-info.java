@@ -13,6 +13,7 @@ module io.starling.kafka {
   requires transitive io.starling.security;
   requires transitive io.starling.wamp;
   requires io.starling.documents;
+  requires io.starling.settings;
   requires io.starling.store;
   requires kafka.clients;
   requires org.slf4j;

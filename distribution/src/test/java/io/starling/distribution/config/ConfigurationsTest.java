@@ -720,6 +720,10 @@ class ConfigurationsTest {
               loops: 0
               io: auto
               allocator: pooled
+            outbound:
+              allow: []
+              allow-hosts: []
+              restrict-issuers: false
             log:
               level: info
               format: text
