@@ -43,6 +43,8 @@
     <module>platform/cli</module>
     <module>distribution</module>
     <module>dev/bench</module>
+    <module>dev/example</module>
+    <module>dev/contract</module>
   </modules>
 
   <properties>

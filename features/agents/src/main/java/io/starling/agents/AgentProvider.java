@@ -6,6 +6,7 @@ import io.starling.kit.FeatureProvider;
 import io.starling.kit.Metrics;
 import io.starling.settings.Key;
 import java.util.List;
+import java.util.Map;
 
 /** Declares the MCP endpoint for AI agents, and the external tool servers. */
 @Key(name = "agents", doc = "AI agents (MCP).")
@@ -17,6 +18,12 @@ public final class AgentProvider implements FeatureProvider<AgentSettings> {
   @Override
   public Class<AgentSettings> settings() {
     return AgentSettings.class;
+  }
+
+  @Override
+  public Map<String, String> exemptions() {
+    return Map.of(
+        "counts_losses", "it queues no messages: each failed request gets an error response");
   }
 
   @Override

@@ -7,6 +7,7 @@ import io.starling.kit.FeatureProvider;
 import io.starling.kit.Metric;
 import io.starling.kit.Metrics;
 import io.starling.settings.Key;
+import java.util.Map;
 
 /** Declares trace export. */
 @Key(name = "telemetry", doc = "Trace export.")
@@ -25,6 +26,12 @@ public final class TelemetryProvider implements FeatureProvider<TelemetrySetting
   @Override
   public Class<TelemetrySettings> settings() {
     return TelemetrySettings.class;
+  }
+
+  @Override
+  public Map<String, String> exemptions() {
+    return Map.of(
+        "counts_losses", "it handles spans, not messages; its own metric counts the lost spans");
   }
 
   @Override

@@ -5,6 +5,7 @@ import io.starling.kit.FeatureContext;
 import io.starling.kit.FeatureProvider;
 import io.starling.kit.Metrics;
 import io.starling.settings.Key;
+import java.util.Map;
 
 /** Declares the HTTP API gateway. */
 @Key(name = "gateway", doc = "The HTTP API gateway.")
@@ -16,6 +17,12 @@ public final class GatewayProvider implements FeatureProvider<GatewaySettings> {
   @Override
   public Class<GatewaySettings> settings() {
     return GatewaySettings.class;
+  }
+
+  @Override
+  public Map<String, String> exemptions() {
+    return Map.of(
+        "counts_losses", "it queues no messages: each failed request gets an error response");
   }
 
   @Override

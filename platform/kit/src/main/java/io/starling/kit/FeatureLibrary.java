@@ -8,7 +8,9 @@ import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.ServiceLoader;
 
 /**
@@ -21,12 +23,14 @@ import java.util.ServiceLoader;
  */
 public final class FeatureLibrary extends URLClassLoader {
 
+  private static final Map<String, ClassLoader> LOADERS = new HashMap<>();
+
   private FeatureLibrary(String name, List<URL> jars, ClassLoader parent) {
     super(name, jars.toArray(URL[]::new), parent);
   }
 
   /**
-   * Returns the implementation of a service. Each call creates a class loader, so keep the result.
+   * Returns the implementation of a service. Each folder has one class loader.
    *
    * @param name the folder in {@code lib}
    * @param setting the configuration key that needs the library, for the error message
@@ -42,8 +46,11 @@ public final class FeatureLibrary extends URLClassLoader {
     }
   }
 
-  private static ClassLoader loader(String name, Class<?> service, String setting)
+  private static synchronized ClassLoader loader(String name, Class<?> service, String setting)
       throws IOException, URISyntaxException {
+    if (LOADERS.containsKey(name)) {
+      return LOADERS.get(name);
+    }
     URL feature = service.getProtectionDomain().getCodeSource().getLocation();
     Path lib = Path.of(feature.toURI()).getParent();
     if (lib == null || !lib.endsWith("lib")) {
@@ -58,7 +65,8 @@ public final class FeatureLibrary extends URLClassLoader {
         jars.add(file.toUri().toURL());
       }
     }
-    return new FeatureLibrary(name, jars, service.getClassLoader());
+    return LOADERS.computeIfAbsent(
+        name, _ -> new FeatureLibrary(name, jars, service.getClassLoader()));
   }
 
   private static FeatureException missing(String name, String setting) {

@@ -1,0 +1,262 @@
+package io.starling.contract;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+import static org.junit.jupiter.api.Named.named;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
+
+import io.starling.client.WampClient;
+import io.starling.faulty.FaultyProvider;
+import io.starling.kit.FeatureProvider;
+import io.starling.kit.document.DocumentKind;
+import io.starling.kit.report.LossCause;
+import io.starling.kit.report.Subject;
+import io.starling.wamp.uri.Uri;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Checks every installed feature and document kind against the feature contract, on two real nodes.
+ * A faulty feature shows that each rule can fail.
+ */
+@Timeout(120)
+class FeatureContractTest {
+
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+  /** For a state that never comes. */
+  private static final Duration BRIEFLY = Duration.ofMillis(200);
+
+  private static Site site;
+
+  @BeforeAll
+  static void start(@TempDir Path directory) throws IOException {
+    Awaitility.setDefaultPollDelay(Duration.ZERO);
+    Awaitility.setDefaultPollInterval(Duration.ofMillis(10));
+    Awaitility.setDefaultTimeout(PATIENCE);
+    site = new Site(directory);
+  }
+
+  @AfterAll
+  static void stop() throws IOException {
+    site.close();
+    Awaitility.reset();
+  }
+
+  private static Stream<FeatureProvider<?>> features() {
+    return Site.PROVIDERS.stream()
+        .filter(provider -> !(provider instanceof Probe || provider instanceof FaultyProvider));
+  }
+
+  private static FeatureProvider<?> faulty() {
+    return Site.PROVIDERS.stream().filter(FaultyProvider.class::isInstance).findAny().orElseThrow();
+  }
+
+  static Stream<Arguments> featureRules() {
+    return features()
+        .flatMap(
+            provider ->
+                Stream.of(FeatureRule.values())
+                    .map(rule -> arguments(named(provider.name(), provider), rule)));
+  }
+
+  static List<Arguments> documentRules() {
+    List<Arguments> all = new ArrayList<>();
+    for (FeatureProvider<?> provider : features().toList()) {
+      for (DocumentKind<?> kind : provider.kinds()) {
+        for (DocumentRule rule : DocumentRule.values()) {
+          all.add(arguments(named(kind.name(), kind), rule, named(provider.name(), provider)));
+        }
+      }
+    }
+    return all;
+  }
+
+  @ParameterizedTest(name = "{0} {1}")
+  @MethodSource("featureRules")
+  void feature(FeatureProvider<?> provider, FeatureRule rule) throws IOException {
+    skipIfExempt(provider, rule);
+    rule.check(site, provider);
+  }
+
+  @ParameterizedTest(name = "{0} {1}")
+  @MethodSource("documentRules")
+  void document(DocumentKind<?> kind, DocumentRule rule, FeatureProvider<?> provider)
+      throws IOException {
+    skipIfExempt(provider, rule);
+    assertThat(kind.examples()).isNotEmpty();
+    for (String text : kind.examples()) {
+      try (Example example = new Example(site, provider, kind, text)) {
+        rule.check(example, PATIENCE);
+      }
+    }
+  }
+
+  private static void skipIfExempt(FeatureProvider<?> provider, Enum<?> rule) throws IOException {
+    List<String> gaps = Files.readAllLines(Path.of("known-gaps.txt"));
+    assumeFalse(gaps.contains(provider.name() + " " + name(rule)), "a known gap");
+    String reason = provider.exemptions().get(name(rule));
+    assumeFalse(reason != null, reason);
+  }
+
+  private static String name(Enum<?> rule) {
+    return rule.name().toLowerCase(Locale.ROOT);
+  }
+
+  private static List<String> ruleNames() {
+    return Stream.<Enum<?>>concat(Stream.of(FeatureRule.values()), Stream.of(DocumentRule.values()))
+        .map(FeatureContractTest::name)
+        .toList();
+  }
+
+  @Test
+  void everyStoredKindIsDeclared() {
+    features()
+        .forEach(
+            provider ->
+                assertThat(
+                        site.a.feature(provider).documents().stream()
+                            .map(store -> store.kind().name()))
+                    .as(provider.name())
+                    .containsExactlyInAnyOrderElementsOf(
+                        provider.kinds().stream().map(DocumentKind::name).toList()));
+  }
+
+  @Test
+  void everyExemptionNamesARuleAndAReason() {
+    features()
+        .forEach(
+            provider ->
+                assertThat(provider.exemptions())
+                    .as(provider.name())
+                    .allSatisfy(
+                        (rule, reason) -> {
+                          assertThat(rule).isIn(ruleNames());
+                          assertThat(reason).isNotBlank();
+                        }));
+  }
+
+  @Test
+  void thePageListsEveryRule() throws IOException {
+    String page = Files.readString(Path.of("../../docs/internals/feature-contract.md"));
+
+    assertThat(
+            Pattern.compile("(?m)^\\| `(\\w+)` \\|")
+                .matcher(page)
+                .results()
+                .map(row -> row.group(1)))
+        .containsExactlyInAnyOrderElementsOf(ruleNames());
+  }
+
+  // ---------------------------------------------------------------------------- the rules can fail
+
+  @ParameterizedTest
+  @CsvSource({
+    "CHECKS_FILES, config check of a broken file",
+    "USES_OUTBOUND_POLICY, java/net/Socket",
+    "COUNTS_LOSSES, calls of Losses.count",
+    "DECLARES_METRICS, undeclared metrics",
+    "HAS_DASHBOARD, metrics on a dashboard",
+    "BACKS_OFF, uses of Backoff",
+    "FREE_WHEN_UNCONFIGURED, threads of the unconfigured feature"
+  })
+  void aFaultyFeatureBreaksTheRule(FeatureRule rule, String failure) {
+    assertThatThrownBy(() -> rule.check(site, faulty()))
+        .isInstanceOf(AssertionError.class)
+        .hasMessageContaining(failure);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "YAML_AND_JSON, json_only, loading YAML",
+    "CHECK_EQUALS_LOAD, lenient_check, check and load of",
+    "NAMES_MISSPELT_KEYS, ignored_keys, the error for the misspelt key",
+    "REFUSES_STARS, literal_stars, the error for a *",
+    "KEEPS_PAUSE, resuming_load, paused after a load",
+    "RELOADS, decorated_get, loading what get returns",
+    "HIDES_SECRETS, url_in_status, the replies",
+    "INHERITS_NOTHING, soft_delete, after the deletion",
+    "SEPARATES_TENANTS, global_list, for another tenant",
+    "BOUNDS_NAMES, unbounded_name, a name of 100 kB",
+    "ISOLATES_POISON, fragile_list, beside a poison entry",
+    "REPORTS_STATE, always_flowing, while its partner is down",
+    "SAME_STATUS_EVERYWHERE, local_status, the status on the other node"
+  })
+  void aFaultyKindBreaksTheRule(DocumentRule rule, String fault, String failure) {
+    DocumentKind<?> kind =
+        faulty().kinds().stream().filter(each -> each.name().equals(fault)).findAny().orElseThrow();
+    try (Example example = new Example(site, faulty(), kind, kind.examples().getFirst())) {
+      assertThatThrownBy(() -> rule.check(example, BRIEFLY)).hasMessageContaining(failure);
+    }
+  }
+
+  // ---------------------------------------------------------------------------- the example
+  // feature
+
+  @Test
+  void oneNodePublishesAHeartbeatAndEveryNodeReportsIt() {
+    Queue<List<?>> beats = new ConcurrentLinkedQueue<>();
+    try (WampClient admin = site.join(Site.OTHER_REALM, "admin")) {
+      admin.subscribe("starling.heartbeat", event -> beats.add(event.args())).join();
+
+      admin.call("starling.heartbeat.load", "{name: fast, interval: 100ms}").join();
+      await().until(() -> beats.size() >= 3);
+
+      List<?> rows = (List<?>) site.b.call("heartbeat.status", Site.OTHER_REALM).orFail();
+      assertThat(beats).containsOnly(List.of("fast", ((Map<?, ?>) rows.getFirst()).get("node")));
+      for (Member node : List.of(site.a, site.b)) {
+        assertThat(node.call("node.status").orFail().toString()).contains("heartbeat={flowing=1}");
+      }
+      admin.call("starling.heartbeat.delete", "fast").join();
+    }
+  }
+
+  @Test
+  void aLossOnOneNodeIsReportedByTheOther() {
+    Subject subject = new Subject(Uri.of(Site.OTHER_REALM), "mailer", "invoices");
+
+    site.b
+        .context()
+        .losses()
+        .count(subject, LossCause.durable("bounced", "it bounced", "fix it"), 7);
+
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(site.a.call("alarm.list").orFail().toString())
+                    .containsPattern(
+                        "durable_data_lost, subject=mailer invoices in realm2[^}]*nodes=\\[a, b]"));
+    assertThat(site.a.call("node.status").orFail().toString())
+        .contains("cause=bounced", "messages=7");
+    assertThat(site.a.call("why.dropped", Site.OTHER_REALM).orFail().toString())
+        .contains("to=mailer invoices, cause=bounced", "number=7");
+    try (WampClient stranger = site.join(Site.REALM, "admin")) {
+      assertThat(stranger.call("starling.why.dropped").join().args().toString())
+          .doesNotContain("invoices");
+    }
+    site.a.context().losses().forget(subject);
+    await().until(() -> site.b.context().losses().byCause(subject).isEmpty());
+  }
+}

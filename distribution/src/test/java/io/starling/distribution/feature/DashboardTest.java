@@ -1,0 +1,94 @@
+package io.starling.distribution.feature;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.starling.documents.json.Json;
+import io.starling.kit.FeatureProvider;
+import io.starling.kit.Metric;
+import io.starling.settings.Schema;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Compares the Grafana dashboard of the features with their declared metrics. {@code -Dpage=write}
+ * rewrites it, with one row for each feature and one panel for each metric.
+ */
+class DashboardTest {
+  private static final Path FILE = Path.of("../docker/monitoring/dashboards/features.json");
+  private static final String SOURCE =
+      "\"datasource\": {\"type\": \"prometheus\", \"uid\": \"${datasource}\"}";
+
+  private static final String DASHBOARD =
+      """
+      {
+        "title": "Starling features",
+        "uid": "starling-features",
+        "schemaVersion": 39,
+        "refresh": "10s",
+        "time": {"from": "now-1h", "to": "now"},
+        "templating": {"list": [
+          {"name": "datasource", "type": "datasource", "query": "prometheus"},
+          {"name": "instance", "type": "query", %s, "query": "label_values(starling_build, instance)", \
+      "includeAll": true, "multi": true, "current": {"text": "All", "value": "$__all"}}
+        ]},
+        "panels": [
+      %s
+        ]
+      }
+      """;
+
+  private static final String ROW =
+      """
+          {"type": "row", "title": %s, "collapsed": true, "gridPos": {"h": 1, "w": 24, "x": 0, "y": %d}, "panels": [
+      %s
+          ]}\
+      """;
+
+  private static final String PANEL =
+      """
+            {"type": "timeseries", "title": %s, "description": %s, %s, \
+      "gridPos": {"h": 8, "w": 8, "x": %d, "y": %d}, \
+      "fieldConfig": {"defaults": {"min": 0}, "overrides": []}, \
+      "targets": [{"refId": "A", "expr": %s}]}\
+      """;
+
+  @Test
+  void everyFeatureHasARowWithItsMetrics() throws IOException {
+    List<String> rows = new ArrayList<>();
+    for (FeatureProvider<?> feature : Schema.defaults(FeatureSettings.class).sections().keySet()) {
+      List<String> panels = new ArrayList<>();
+      feature
+          .metrics()
+          .all()
+          .forEach(metric -> panels.add(panel(metric, panels.size(), rows.size())));
+      rows.add(ROW.formatted(Json.write(feature.name()), rows.size(), String.join(",\n", panels)));
+    }
+    String wanted = DASHBOARD.formatted(SOURCE, String.join(",\n", rows));
+    if ("write".equals(System.getProperty("page"))) {
+      Files.writeString(FILE, wanted);
+    }
+
+    assertThat(Json.read(Files.readString(FILE)))
+        .as("rewrite it with -Dpage=write")
+        .isEqualTo(Json.read(wanted));
+  }
+
+  private static String panel(Metric metric, int index, int row) {
+    boolean isGauge = metric.kind() == Metric.Kind.GAUGE;
+    String series = metric.exportedName() + "{instance=~\"$instance\"}";
+    String value = isGauge ? series : "rate(" + series + "[$__rate_interval])";
+    String labels = String.join(", ", metric.labels());
+    String title = metric.name().replaceFirst("starling\\.\\w+\\.", "").replace('.', ' ');
+    return PANEL.formatted(
+        Json.write(isGauge ? title : title + " per second"),
+        Json.write(metric.help()),
+        SOURCE,
+        index % 3 * 8,
+        row + 1 + index / 3 * 8,
+        Json.write("sum by (" + labels + ") (" + value + ")"));
+  }
+}
