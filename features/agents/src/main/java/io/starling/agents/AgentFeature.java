@@ -8,6 +8,7 @@ import io.starling.kit.FeatureContext;
 import io.starling.kit.FeatureException;
 import io.starling.kit.Metric;
 import io.starling.kit.Metrics;
+import io.starling.kit.document.DocumentStore;
 import io.starling.kit.session.Door;
 import io.starling.router.Router;
 import io.starling.router.port.Descriptions;
@@ -71,7 +72,7 @@ public final class AgentFeature implements Feature {
    */
   public AgentFeature(AgentSettings settings, FeatureContext node, Door door, Tracer tracer) {
     this.door = door;
-    this.descriptions = new WrittenDescriptions(node.secrets(), settings);
+    this.descriptions = new WrittenDescriptions(node.documents(), settings);
     this.endpoint =
         new AgentEndpoint(
             new AgentEndpoint.Surroundings(
@@ -114,6 +115,11 @@ public final class AgentFeature implements Feature {
   @Override
   public Descriptions descriptions() {
     return descriptions;
+  }
+
+  @Override
+  public List<DocumentStore<?>> documents() {
+    return List.of(descriptions.documents());
   }
 
   @Override
@@ -173,11 +179,6 @@ public final class AgentFeature implements Feature {
   @Override
   public void credentialsChanged(String authid) {
     door.sessions().forget(authid);
-  }
-
-  @Override
-  public void realmRemoved(Uri realm) {
-    descriptions.forget(realm);
   }
 
   @Override

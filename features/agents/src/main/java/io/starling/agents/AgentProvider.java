@@ -4,6 +4,7 @@ import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
 import io.starling.kit.FeatureProvider;
 import io.starling.kit.Metrics;
+import io.starling.kit.document.DocumentKind;
 import io.starling.settings.Key;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +35,11 @@ public final class AgentProvider implements FeatureProvider<AgentSettings> {
   @Override
   public List<String> paths(AgentSettings settings) {
     return settings.path().isEmpty() ? List.of() : List.of(settings.path());
+  }
+
+  @Override
+  public List<DocumentKind<?>> kinds() {
+    return List.of(new ToolKind());
   }
 
   @Override

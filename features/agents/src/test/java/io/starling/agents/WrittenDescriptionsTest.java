@@ -2,6 +2,9 @@ package io.starling.agents;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.starling.kit.document.DocumentContext;
+import io.starling.kit.document.DocumentEditor.Request;
+import io.starling.kit.secret.NamedSecrets;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.token.MemorySecrets;
 import io.starling.wamp.uri.Uri;
@@ -16,7 +19,12 @@ class WrittenDescriptionsTest {
 
   private final WrittenDescriptions written =
       new WrittenDescriptions(
-          new MemorySecrets(new SecurityDirectory()), TestLimits.of(1, 1 << 20).settings());
+          new DocumentContext(
+              new MemorySecrets(new SecurityDirectory()),
+              Uri.of("master"),
+              _ -> true,
+              NamedSecrets.NONE),
+          TestLimits.of(1, 1 << 20).settings());
 
   @Test
   void manyDocumentsAreTakenAtOnce() {
@@ -26,7 +34,7 @@ class WrittenDescriptionsTest {
             .mapToObj(i -> Map.of(i % 2 == 0 ? "procedure" : "topic", "com.shop.x" + i))
             .toList();
 
-    written.load(REALM, documents);
+    written.documents().editor().load(documents, new Request(null, REALM, false, false));
 
     assertThat(written.of(REALM)).hasSize(number / 2).containsKey(Uri.of("com.shop.x0"));
     assertThat(written.topics(REALM)).hasSize(number / 2).containsKey(Uri.of("com.shop.x1"));

@@ -81,9 +81,9 @@ record Request(
     return segments;
   }
 
-  /** Returns the JSON text that the body is. */
+  /** Returns the body of a request that loads a document, which can also be YAML. */
   String text() {
-    return Body.text(jsonBody());
+    return Body.text(mediaType.equals("application/yaml") ? body.octets() : jsonBody());
   }
 
   private byte[] jsonBody() {

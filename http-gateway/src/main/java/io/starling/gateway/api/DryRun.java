@@ -7,6 +7,7 @@ import io.starling.documents.expression.ExpressionException;
 import io.starling.documents.json.Json;
 import io.starling.gateway.api.Endpoint.Action;
 import io.starling.gateway.api.Endpoint.Operation;
+import io.starling.kit.document.ParsedDocuments;
 import io.starling.kit.endpoint.ApiError;
 import io.starling.router.port.CallOutcome;
 import java.nio.charset.StandardCharsets;
@@ -15,7 +16,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +26,6 @@ import org.jspecify.annotations.Nullable;
 public final class DryRun {
 
   private static final String ID = "trial";
-  private static final Set<String> USUAL_PATHS = Set.of("/ws", "/wamp/longpoll", "/wamp/sse");
 
   private final List<Specification> specifications;
   private final List<String> warnings;
@@ -38,10 +37,9 @@ public final class DryRun {
    * @throws IllegalArgumentException with all faults
    */
   public DryRun(String text) {
-    ParsedDocument parsedDocument =
-        ParsedDocument.of(text, SpecificationReader.Surroundings.unknown(USUAL_PATHS::contains));
-    this.specifications = parsedDocument.specifications();
-    this.warnings = parsedDocument.warnings();
+    ParsedDocuments<Specification> parsed = ParsedDocuments.offline(new ApiKind(), text);
+    this.specifications = parsed.contents();
+    this.warnings = parsed.warnings();
   }
 
   /** Returns what is doubtful. */

@@ -11,28 +11,21 @@ import io.starling.kit.FeatureContext;
 import io.starling.kit.FeatureException;
 import io.starling.kit.Metric;
 import io.starling.kit.Metrics;
+import io.starling.kit.document.DocumentStore;
 import io.starling.kit.session.Door;
 import io.starling.router.Router;
 import io.starling.router.port.Tracer;
-import io.starling.settings.FileTrouble;
 import io.starling.transport.http.HttpRoutes;
-import io.starling.wamp.uri.Uri;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The HTTP API gateway, and the files that are served beside its APIs. */
 public final class GatewayFeature implements Feature {
-
-  private static final Logger LOG = LoggerFactory.getLogger(GatewayFeature.class);
 
   static final Metrics METRICS = new Metrics("starling.gateway");
 
@@ -49,7 +42,6 @@ public final class GatewayFeature implements Feature {
               + " gateway.forward.answer-size.");
 
   private final GatewaySettings settings;
-  private final Uri masterRealm;
   private final Door door;
   private final HttpGateway gateway;
 
@@ -64,7 +56,6 @@ public final class GatewayFeature implements Feature {
     List<String> served = new ArrayList<>(taken);
     settings.files().forEach(files -> served.add(files.path()));
     this.settings = settings;
-    this.masterRealm = node.masterRealm();
     this.door = settings.door(node);
     this.gateway =
         new HttpGateway(
@@ -74,7 +65,7 @@ public final class GatewayFeature implements Feature {
                     served.stream().anyMatch(own -> path.equals(own) || path.startsWith(own + "/")),
                 node.outbound().allowing(settings.forward().allow()),
                 node::description,
-                node.secrets(),
+                node.documents(),
                 tokens(settings.oauth2(), node),
                 door,
                 settings.bodySize().toIntBytes(),
@@ -95,7 +86,12 @@ public final class GatewayFeature implements Feature {
 
   @Override
   public List<AdminProcedure> procedures() {
-    return gateway.procedures(masterRealm);
+    return gateway.specifications().procedures();
+  }
+
+  @Override
+  public List<DocumentStore<?>> documents() {
+    return List.of(gateway.specifications().documents());
   }
 
   @Override
@@ -117,19 +113,7 @@ public final class GatewayFeature implements Feature {
    */
   @Override
   public void start(Router router) {
-    for (Path file : settings.specifications()) {
-      try {
-        for (String warning : gateway.load(Files.readString(file))) {
-          LOG.atWarn()
-              .addKeyValue("file", file)
-              .addKeyValue("warning", warning)
-              .log("a file in gateway.specifications may not work as intended");
-        }
-      } catch (IOException | IllegalArgumentException e) {
-        throw new FeatureException(
-            "gateway.specifications: " + file + ": " + FileTrouble.reason(e), e);
-      }
-    }
+    settings.specificationFiles().loadInto(gateway.specifications().documents());
   }
 
   @Override
@@ -168,11 +152,6 @@ public final class GatewayFeature implements Feature {
   @Override
   public void credentialsChanged(String authid) {
     door.sessions().forget(authid);
-  }
-
-  @Override
-  public void realmRemoved(Uri realm) {
-    gateway.forget(realm);
   }
 
   @Override

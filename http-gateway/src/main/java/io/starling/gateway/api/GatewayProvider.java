@@ -4,7 +4,9 @@ import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
 import io.starling.kit.FeatureProvider;
 import io.starling.kit.Metrics;
+import io.starling.kit.document.DocumentKind;
 import io.starling.settings.Key;
+import java.util.List;
 import java.util.Map;
 
 /** Declares the HTTP API gateway. */
@@ -28,6 +30,16 @@ public final class GatewayProvider implements FeatureProvider<GatewaySettings> {
   @Override
   public Feature open(GatewaySettings settings, FeatureContext node) {
     return new GatewayFeature(settings, node, node.reservedPaths(), node.tracer());
+  }
+
+  @Override
+  public List<DocumentKind<?>> kinds() {
+    return List.of(new ApiKind());
+  }
+
+  @Override
+  public List<String> check(GatewaySettings settings) {
+    return settings.specificationFiles().check(new ApiKind());
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.starling.gateway.api;
 
 import io.starling.gateway.files.FilesSettings;
 import io.starling.gateway.oauth.OAuthTokenSettings;
+import io.starling.kit.DocumentFiles;
 import io.starling.kit.FeatureContext;
 import io.starling.kit.session.ActingSession;
 import io.starling.kit.session.Door;
@@ -63,5 +64,9 @@ public record GatewaySettings(
     ActingSession.Times times = new ActingSession.Times(SESSION_IDLE, loginLife);
     return new Door(
         Door.Pages.ADMITTED, new SessionPool(node::connect, times, users), node.values());
+  }
+
+  DocumentFiles specificationFiles() {
+    return new DocumentFiles("gateway.specifications", specifications);
   }
 }

@@ -3,7 +3,6 @@ package io.starling.gateway.api;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
-import io.starling.administration.AdminProcedure;
 import io.starling.documents.expression.Context;
 import io.starling.documents.expression.ExpressionException;
 import io.starling.documents.expression.MemoryLimit;
@@ -11,6 +10,7 @@ import io.starling.gateway.api.Endpoint.Action;
 import io.starling.gateway.api.Endpoint.Operation;
 import io.starling.gateway.api.Endpoint.Security;
 import io.starling.gateway.oauth.TokenIssuer;
+import io.starling.kit.document.DocumentContext;
 import io.starling.kit.endpoint.ApiError;
 import io.starling.kit.endpoint.Cors;
 import io.starling.kit.http.OutboundPolicy;
@@ -20,7 +20,6 @@ import io.starling.router.port.Span;
 import io.starling.router.port.Tracer;
 import io.starling.security.directory.Realm;
 import io.starling.security.directory.SecurityDirectory;
-import io.starling.security.token.SecretStore;
 import io.starling.transport.http.HttpExchange;
 import io.starling.transport.http.HttpRoutes;
 import io.starling.wamp.message.TraceContext;
@@ -64,7 +63,7 @@ public final class HttpGateway implements AutoCloseable {
    * @param isTaken whether listeners serve a path themselves
    * @param outbound where requests may be forwarded to
    * @param descriptions what is known of a procedure of a realm; may be empty, and may wait
-   * @param store keeps specifications
+   * @param documents stores specifications
    * @param door by which requests come in
    * @param bodySize the longest body of a request, whatever a specification says
    * @param answerSize the longest answer of a service that a specification reads
@@ -75,7 +74,7 @@ public final class HttpGateway implements AutoCloseable {
       Predicate<String> isTaken,
       OutboundPolicy outbound,
       BiFunction<Uri, Uri, Map<?, ?>> descriptions,
-      SecretStore store,
+      DocumentContext documents,
       TokenIssuer tokens,
       Door door,
       int bodySize,
@@ -104,7 +103,7 @@ public final class HttpGateway implements AutoCloseable {
     this.services = new ApiRequest.Services(door, surroundings.tokens(), upstreams);
     this.specifications =
         new Specifications(
-            surroundings.store(),
+            surroundings.documents(),
             new SpecificationReader.Surroundings() {
               @Override
               public @Nullable Uri realm(Uri name) {
@@ -138,28 +137,8 @@ public final class HttpGateway implements AutoCloseable {
     return alike.size() == 1 ? alike.getFirst() : null;
   }
 
-  /**
-   * Serves the specifications of a file of the configuration.
-   *
-   * @return warnings
-   * @throws IllegalArgumentException with all faults
-   */
-  public List<String> load(String text) {
-    return specifications.loadFile(text);
-  }
-
-  /**
-   * Returns the procedures that administer specifications.
-   *
-   * @param masterRealm whose sessions administer those of all realms
-   */
-  public List<AdminProcedure> procedures(Uri masterRealm) {
-    return new ApiProcedures(specifications, masterRealm).all();
-  }
-
-  /** Serves nothing of a realm any more. */
-  public void forget(Uri realm) {
-    specifications.forget(realm);
+  Specifications specifications() {
+    return specifications;
   }
 
   /** Serves all paths of a listener that have no route. */

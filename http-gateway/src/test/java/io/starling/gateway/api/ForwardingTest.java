@@ -8,6 +8,7 @@ import io.netty.handler.codec.http.HttpMethod;
 import io.starling.documents.expression.Context;
 import io.starling.documents.expression.Expression.Constant;
 import io.starling.gateway.api.Endpoint.Reply;
+import io.starling.kit.document.ParsedDocuments;
 import io.starling.kit.http.Upstreams;
 import java.util.Map;
 import java.util.Objects;
@@ -51,10 +52,10 @@ class ForwardingTest {
           "post": {"action": {"type": "forward", "host": "http://a.example", SAID}}}}}}}
         """;
     Endpoint.Operation operation =
-        ParsedDocument.of(
-                specification.replace("SAID", said),
-                SpecificationReader.Surroundings.unknown(_ -> false))
-            .specifications()
+        ParsedDocuments.offline(
+                new ApiKind(SpecificationReader.Surroundings.unknown(_ -> false)),
+                specification.replace("SAID", said))
+            .contents()
             .getFirst()
             .places()
             .getFirst()

@@ -3,6 +3,7 @@ package io.starling.gateway.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.starling.kit.document.ParsedDocuments;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +30,7 @@ class PathTableTest {
          "versions": {"1": {"base_path": "/", "paths": {%s}}}}
         """
             .formatted(id, realm, host, text);
-    return ParsedDocument.of(document, ANYWHERE).specifications().getFirst();
+    return ParsedDocuments.offline(new ApiKind(ANYWHERE), document).contents().getFirst();
   }
 
   private static @Nullable String found(PathTable table, String host, String path) {

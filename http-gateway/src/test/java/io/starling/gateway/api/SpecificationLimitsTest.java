@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.starling.documents.json.Json;
+import io.starling.kit.document.ParsedDocuments;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,7 +14,8 @@ import org.junit.jupiter.api.Test;
 /** What a specification can become is bounded by what it is. */
 class SpecificationLimitsTest {
 
-  private static ParsedDocument read(Map<String, ?> variables, Map<String, ?> paths) {
+  private static ParsedDocuments<Specification> read(
+      Map<String, ?> variables, Map<String, ?> paths) {
     Map<String, ?> api =
         Map.of(
             "id",
@@ -24,8 +26,8 @@ class SpecificationLimitsTest {
             variables,
             "versions",
             Map.of("1", Map.of("base_path", "/", "paths", paths)));
-    return ParsedDocument.of(
-        Json.write(api), SpecificationReader.Surroundings.unknown(path -> false));
+    return ParsedDocuments.offline(
+        new ApiKind(SpecificationReader.Surroundings.unknown(path -> false)), Json.write(api));
   }
 
   private static Map<String, ?> answering(String body) {
@@ -67,8 +69,8 @@ class SpecificationLimitsTest {
       path.put("variables", Map.of("own", "{{variables.v" + i + "}}"));
       paths.put("/p" + i, path);
     }
-    ParsedDocument parsedDocument = read(variables, paths);
-    List<PathTable.Place> places = parsedDocument.specifications().getFirst().places();
+    ParsedDocuments<Specification> parsedDocument = read(variables, paths);
+    List<PathTable.Place> places = parsedDocument.contents().getFirst().places();
     assertThat(places).hasSize(5_000);
     Endpoint.Action last = places.getLast().endpoint().operations().get("GET").action();
     assertThat(((Endpoint.Action.Fixed) last).body().valueIn(Map.of())).isEqualTo("text 4999");

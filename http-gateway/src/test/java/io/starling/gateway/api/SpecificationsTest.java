@@ -5,6 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.starling.documents.DocumentText;
 import io.starling.documents.json.Json;
+import io.starling.kit.document.DocumentContext;
+import io.starling.kit.document.DocumentEditor.Plan;
+import io.starling.kit.document.DocumentEditor.Request;
+import io.starling.kit.document.DocumentStore;
+import io.starling.kit.document.Edit;
+import io.starling.kit.secret.NamedSecrets;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.token.MemorySecrets;
 import io.starling.security.token.SecretStore;
@@ -34,7 +40,7 @@ class SpecificationsTest {
     Node() {
       specifications =
           new Specifications(
-              store,
+              new DocumentContext(store, Uri.of("master"), _ -> true, NamedSecrets.NONE),
               new SpecificationReader.Surroundings() {
                 @Override
                 public @Nullable Uri realm(Uri name) {
@@ -50,13 +56,26 @@ class SpecificationsTest {
               () -> now);
     }
 
-    Object load(int second, String document) {
-      return load(second, document, Scope.NODE);
+    Plan<Specification> load(int second, String document) {
+      return load(second, document, of("master"));
     }
 
-    Object load(int second, String document, Scope scope) {
+    Plan<Specification> load(int second, String document, Request request) {
       now = Instant.ofEpochSecond(second);
-      return specifications.load(document, scope, false).answer();
+      return specifications.documents().editor().load(document, request);
+    }
+
+    List<String> loadFile(String text) {
+      return specifications.documents().editor().loadFile(text, "file").warnings();
+    }
+
+    void delete(String id, Request request) {
+      specifications.documents().editor().change(Edit.Action.DELETE, id, request);
+    }
+
+    List<Map<String, @Nullable Object>> list(String realm) {
+      DocumentStore<Specification> apis = specifications.documents();
+      return apis.in(Uri.of(realm)).stream().map(apis::redacted).toList();
     }
 
     void told(Node other) {
@@ -73,16 +92,16 @@ class SpecificationsTest {
       return match == null ? "nobody" : match.place().endpoint().specification();
     }
 
-    List<Object> refused() {
-      return specifications.list(any -> true).stream()
-          .map(document -> document.getOrDefault("refused", List.of()))
+    List<List<String>> refused(String realm) {
+      return specifications.documents().all().stream()
+          .map(api -> specifications.refused(api.content(), of(realm)))
           .toList();
     }
   }
 
   /** An administrator of one realm. */
-  private static Scope of(String realm) {
-    return Uri.of(realm)::equals;
+  private static Request of(String realm) {
+    return new Request(null, Uri.of(realm), false, false);
   }
 
   private static String api(String id, String realm, String... paths) {
@@ -193,10 +212,7 @@ class SpecificationsTest {
         """;
     Node node = new Node();
 
-    assertThat(node.specifications.loadFile(file))
-        .singleElement()
-        .asString()
-        .contains("exclude_me", "(line 3)");
+    assertThat(node.loadFile(file)).singleElement().asString().contains("exclude_me", "(line 3)");
     assertThat(node.at("x")).isEqualTo("a");
     assertThatThrownBy(() -> node.load(1, file)).hasMessageContaining("exclude_me");
   }
@@ -206,7 +222,7 @@ class SpecificationsTest {
     String file =
         api("a", "r", "x").replace("{\"get\"", "{\"securty\": {\"type\": \"basic\"}, \"get\"");
 
-    assertThatThrownBy(() -> new Node().specifications.loadFile(file))
+    assertThatThrownBy(() -> new Node().loadFile(file))
         .hasMessageContaining("did you mean 'security'?");
   }
 
@@ -220,7 +236,7 @@ class SpecificationsTest {
     right.told(left);
     for (Node node : List.of(left, right)) {
       assertThat(List.of(node.at("x"), node.at("a"), node.at("b"))).containsExactly("b", "a", "b");
-      assertThat(node.refused())
+      assertThat(node.refused("master"))
           .containsExactly(List.of("the path /x is served by the API b"), List.of());
     }
   }
@@ -236,7 +252,7 @@ class SpecificationsTest {
     assertThat(List.of(left.at("x"), left.at("y"))).containsExactly("b", "b");
     assertThatThrownBy(() -> left.load(40, api("a", "r", "x")))
         .hasMessage("the path /x is served by the API b");
-    left.specifications.delete("b", any -> true);
+    left.delete("b", of("master"));
     assertThat(left.at("x")).isEqualTo("a");
   }
 
@@ -248,16 +264,15 @@ class SpecificationsTest {
     right.load(10, api("a", "s", "y"));
     left.told(right);
     assertThat(List.of(left.at("x"), left.at("y"))).containsExactly("a", "a");
-    assertThat(left.specifications.list(realm -> realm.text().equals("r"))).hasSize(1);
+    assertThat(left.list("r")).hasSize(1);
   }
 
   @Test
   void anApiWithoutAnIdIsCalledByItsRealm() {
     Node node = new Node();
-    assertThat(node.load(1, api("", "r", "x")))
-        .isEqualTo(
-            Map.of("id", "r", "warnings", List.of("/ (line 1): id is missing; it will be r")));
-    assertThat(node.specifications.list(any -> true).getFirst()).containsEntry("id", "r");
+    assertThat(node.load(1, api("", "r", "x")).warnings())
+        .containsExactly("/ (line 1): id is missing; it will be r");
+    assertThat(node.list("r").getFirst()).containsEntry("id", "r");
     assertThatThrownBy(() -> node.load(2, "[" + api("", "r", "x") + "," + api("r", "r", "y") + "]"))
         .hasMessageContaining("another API of the document has the id r");
   }
@@ -272,7 +287,7 @@ class SpecificationsTest {
       String api = api("a", "r", path).replaceFirst("\\{", "{\"host\": \"" + host + "\", ");
       assertThatThrownBy(() -> node.load(1, api, of("r")))
           .hasMessageContaining("has to begin with a word, such as /shop");
-      assertThat(node.specifications.list(any -> true)).isEmpty();
+      assertThat(node.list("r")).isEmpty();
     }
     node.load(2, api("a", "r", path));
     node.load(3, api("a", "r", path, "other"), of("r"));
@@ -286,7 +301,7 @@ class SpecificationsTest {
     Node node = new Node();
     node.load(1, api("a", "R", "x"), of("r"));
 
-    assertThat(node.specifications.list(of("r")).getFirst()).containsEntry("realm_uri", "r");
+    assertThat(node.list("r").getFirst()).containsEntry("realm_uri", "r");
     assertThatThrownBy(() -> node.load(2, api("b", "S", "y"), of("r")))
         .hasMessageContaining("which you may not administer");
   }
@@ -298,10 +313,9 @@ class SpecificationsTest {
     node.load(2, api("a", "s", "y"), of("s"));
     node.load(3, api("a", "s", "y", "z"));
     assertThat(List.of(node.at("x"), node.at("y"), node.at("z"))).containsExactly("a", "a", "a");
-    assertThatThrownBy(() -> node.specifications.delete("a", Scope.NODE))
-        .hasMessage("say of which realm: r, s");
-    assertThat(node.specifications.delete("a", of("s"))).isTrue();
-    assertThat(node.specifications.delete("a", of("s"))).isFalse();
+    assertThatThrownBy(() -> node.delete("a", of("master"))).hasMessage("say of which realm: r, s");
+    node.delete("a", of("s"));
+    assertThatThrownBy(() -> node.delete("a", of("s"))).hasMessage("there is no API a");
     assertThat(List.of(node.at("x"), node.at("y"))).containsExactly("a", "nobody");
   }
 
@@ -310,7 +324,7 @@ class SpecificationsTest {
     Node node = new Node();
     node.load(1, api("a", "r", "x", "y"));
     node.load(2, api("a", "s", "x"));
-    assertThat(node.specifications.list(of("r"))).isEmpty();
+    assertThat(node.list("r")).isEmpty();
     assertThat(List.of(node.at("x"), node.at("y"))).containsExactly("a", "nobody");
   }
 
@@ -330,7 +344,6 @@ class SpecificationsTest {
     Node other = new Node();
     other.load(3, api("a", "r", "x"));
     other.told(node);
-    assertThat(other.specifications.list(of("r")).getFirst())
-        .containsEntry("refused", List.of("the path /x is taken"));
+    assertThat(other.refused("r").getFirst()).isEqualTo(List.of("the path /x is taken"));
   }
 }

@@ -95,6 +95,12 @@ public final class DocumentEditor<T> {
         : request.realm()::equals;
   }
 
+  /** Returns whether a request comes from the master realm, whichever realm it is about. */
+  public boolean isFromMaster(Request request) {
+    AdminCall call = request.call();
+    return (call == null ? request.realm() : call.call().realm()).equals(context.masterRealm());
+  }
+
   /**
    * Creates or replaces documents.
    *
@@ -165,7 +171,7 @@ public final class DocumentEditor<T> {
           for (Document<T> before : found) {
             Document<T> after =
                 action == Action.DELETE ? before : before.withPaused(action == Action.PAUSE);
-            prepare(new Edit<>(action, request.call(), before, after), plan);
+            prepare(new Edit<>(action, request, before, after), plan);
           }
           return requireHarmless(plan, request);
         });
@@ -185,6 +191,15 @@ public final class DocumentEditor<T> {
       }
     }
     return found;
+  }
+
+  /**
+   * Returns the first document that a name stands for.
+   *
+   * @throws AdminException if there is none
+   */
+  public Document<T> get(String name, Request request) {
+    return named(name, request).stream().findFirst().orElseThrow(() -> missing(name));
   }
 
   /** Returns the error for an unknown name. */
@@ -251,7 +266,7 @@ public final class DocumentEditor<T> {
       Boolean paused = item.paused();
       boolean isPaused = paused == null ? before != null && before.isPaused() : paused;
       Document<T> after = new Document<>(realm, id, item.content(), isPaused);
-      prepare(new Edit<>(Action.LOAD, request.call(), before, after), plan);
+      prepare(new Edit<>(Action.LOAD, request, before, after), plan);
     }
     return plan;
   }

@@ -4,6 +4,7 @@ import io.starling.administration.AdminCall;
 import io.starling.security.token.SecretStore;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** What a running feature does with its documents. Only {@link #changed} is required. */
@@ -16,7 +17,13 @@ public interface DocumentHandler<T> {
    * @param before null if it is new
    * @param after null if it was deleted, or if this node cannot read its new version
    */
-  record Change<T>(@Nullable Document<T> before, @Nullable Document<T> after) {}
+  record Change<T>(@Nullable Document<T> before, @Nullable Document<T> after) {
+
+    /** Returns the new document, or the old one after a deletion. */
+    public Document<T> latest() {
+      return Objects.requireNonNull(after == null ? before : after);
+    }
+  }
 
   /**
    * Starts and stops work, on every node. It is called with all stored documents, and then with

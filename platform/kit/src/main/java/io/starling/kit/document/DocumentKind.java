@@ -124,6 +124,16 @@ public interface DocumentKind<T> {
     return List.of(name);
   }
 
+  /** Returns the name by which calls refer to the document with an id. */
+  default String nameOf(String id) {
+    return id;
+  }
+
+  /** Returns whether the master realm's observers can list the redacted documents. */
+  default boolean isObservable() {
+    return true;
+  }
+
   /** Returns the keys, at any depth, whose strings are inline secrets. URLs are always redacted. */
   default Set<String> secretKeys() {
     return Set.of();
@@ -165,6 +175,6 @@ public interface DocumentKind<T> {
    * @throws IllegalArgumentException with all errors
    */
   default List<String> check(String text) {
-    return ParsedDocuments.of(this, text, Reading.offline(), _ -> null).warnings();
+    return ParsedDocuments.offline(this, text).warnings();
   }
 }

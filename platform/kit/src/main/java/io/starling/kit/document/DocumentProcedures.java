@@ -101,18 +101,14 @@ final class DocumentProcedures<T> {
   private Object list(AdminCall call) {
     List<Map<String, @Nullable Object>> views =
         editor.visible(Request.of(call)).stream()
-            .sorted(Comparator.comparing(Document::id))
+            .sorted(Comparator.comparing(document -> kind.nameOf(document.id())))
             .map(document -> view(document, call))
             .toList();
     return Pages.ofFew(call, views, kind.columns().toArray(String[]::new));
   }
 
   private Object get(AdminCall call) {
-    List<Document<T>> found = editor.named(call.text(0), Request.of(call));
-    if (found.isEmpty()) {
-      throw editor.missing(call.text(0));
-    }
-    return view(found.getFirst(), call);
+    return view(editor.get(call.text(0), Request.of(call)), call);
   }
 
   private Map<String, @Nullable Object> view(Document<T> document, AdminCall call) {

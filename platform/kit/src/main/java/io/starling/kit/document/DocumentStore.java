@@ -108,7 +108,7 @@ public final class DocumentStore<T> {
 
   private Map<String, @Nullable Object> row(DocumentId key) {
     Map<String, @Nullable Object> row = new LinkedHashMap<>();
-    row.put(kind.key(), key.id());
+    row.put(kind.key(), kind.nameOf(key.id()));
     if (kind.scope() == DocumentKind.Scope.REALM_IN_DOCUMENT) {
       row.put("realm", key.realm().text());
     }

@@ -31,14 +31,17 @@ public final class Edit<T> {
   final List<String> dependents = new ArrayList<>();
   final List<Discard> discards = new ArrayList<>();
   private final Action action;
-  private final @Nullable AdminCall call;
+  private final DocumentEditor.Request request;
   private final @Nullable Document<T> before;
   private Document<T> document;
 
   Edit(
-      Action action, @Nullable AdminCall call, @Nullable Document<T> before, Document<T> document) {
+      Action action,
+      DocumentEditor.Request request,
+      @Nullable Document<T> before,
+      Document<T> document) {
     this.action = action;
-    this.call = call;
+    this.request = request;
     this.before = before;
     this.document = document;
   }
@@ -53,7 +56,12 @@ public final class Edit<T> {
    * #document}, because {@code apply} calls from the master realm.
    */
   public @Nullable AdminCall call() {
-    return call;
+    return request.call();
+  }
+
+  /** Returns who has asked for the edit, and how. */
+  public DocumentEditor.Request request() {
+    return request;
   }
 
   /** Returns the stored document; null if the document is new. */

@@ -27,6 +27,16 @@ public record ParsedDocuments<T>(List<Item<T>> items, List<String> warnings, boo
    */
   public record Item<T>(T content, @Nullable Boolean paused) {}
 
+  /** Parses a text without a node; see {@link #of}. */
+  public static <T> ParsedDocuments<T> offline(DocumentKind<T> kind, String text) {
+    return of(kind, text, Reading.offline(), _ -> null);
+  }
+
+  /** Returns what the parser has made of each document. */
+  public List<T> contents() {
+    return items.stream().map(Item::content).toList();
+  }
+
   /**
    * Parses one document or a list of them.
    *
@@ -51,7 +61,10 @@ public record ParsedDocuments<T>(List<Item<T>> items, List<String> warnings, boo
         items.add(item);
         String id = kind.id(item.content());
         if (!ids.add(id)) {
-          one.findings().fault("", "another " + kind.noun() + " has the " + kind.key() + " " + id);
+          one.findings()
+              .fault(
+                  "",
+                  "another " + kind.noun() + " of the document has the " + kind.key() + " " + id);
         }
       }
     }

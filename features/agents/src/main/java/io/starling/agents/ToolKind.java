@@ -1,0 +1,155 @@
+package io.starling.agents;
+
+import io.starling.agents.offer.Checks;
+import io.starling.agents.offer.DescriptionFaults;
+import io.starling.documents.json.Json;
+import io.starling.kit.document.Document;
+import io.starling.kit.document.DocumentKind;
+import io.starling.kit.document.Reading;
+import io.starling.wamp.uri.Uri;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Administrators' descriptions of procedures and topics, as a kind of document. */
+public final class ToolKind implements DocumentKind<ToolKind.Tool> {
+
+  private static final String PROCEDURE = "procedure";
+  private static final String TOPIC = "topic";
+
+  /**
+   * The description of one procedure or topic.
+   *
+   * @param description without its URI
+   */
+  public record Tool(Uri uri, boolean isTopic, Map<String, Object> description) {
+    private String key() {
+      return isTopic ? TOPIC : PROCEDURE;
+    }
+  }
+
+  private final @Nullable Checks checks;
+
+  /** Creates the kind for use without a node, where checking a schema has no budget. */
+  public ToolKind() {
+    this.checks = null;
+  }
+
+  ToolKind(Checks checks) {
+    this.checks = checks;
+  }
+
+  @Override
+  public String name() {
+    return "tool";
+  }
+
+  @Override
+  public Scope scope() {
+    return Scope.REALM;
+  }
+
+  @Override
+  public Tool parse(Map<String, @Nullable Object> document, Reading reading) {
+    Map<String, Object> description = new LinkedHashMap<>();
+    for (Map.Entry<String, @Nullable Object> member : document.entrySet()) {
+      Object value = member.getValue();
+      if (value != null) {
+        description.put(member.getKey(), value);
+      }
+    }
+    boolean isTopic = description.containsKey(TOPIC);
+    if (isTopic == description.containsKey(PROCEDURE)) {
+      throw new IllegalArgumentException("expected an object with a procedure, or with a topic");
+    }
+    String key = isTopic ? TOPIC : PROCEDURE;
+    String uri = String.valueOf(description.get(key));
+    if (reading.source() != Reading.Source.STORE) {
+      List<String> faults =
+          checks == null
+              ? DescriptionFaults.of(description)
+              : checks.run(reading.realm(), () -> DescriptionFaults.of(description));
+      faults.forEach(fault -> reading.findings().fault("", uri + ": " + fault));
+      if (uri.contains("*")) {
+        reading.findings().fault("/" + key, "'" + uri + "' must be one URI, without '*'");
+      }
+    }
+    description.remove(key);
+    return new Tool(Uri.of(uri), isTopic, description);
+  }
+
+  /** A procedure and a topic can have the same URI. */
+  @Override
+  public String id(Tool tool) {
+    return tool.key() + " " + tool.uri();
+  }
+
+  @Override
+  public List<String> ids(String uri) {
+    return List.of(PROCEDURE + " " + uri, TOPIC + " " + uri);
+  }
+
+  @Override
+  public String nameOf(String id) {
+    return id.substring(id.indexOf(' ') + 1);
+  }
+
+  @Override
+  public Map<String, @Nullable Object> write(Tool tool) {
+    Map<String, @Nullable Object> document = new LinkedHashMap<>();
+    document.put(tool.key(), tool.uri().text());
+    document.putAll(tool.description());
+    return document;
+  }
+
+  @Override
+  public List<String> examples() {
+    return List.of(
+        """
+        procedure: com.shop.price
+        title: Price
+        description: Returns the price of an item.
+        """);
+  }
+
+  @Override
+  public String noun() {
+    return "description";
+  }
+
+  @Override
+  public String key() {
+    return "uri";
+  }
+
+  @Override
+  public String argument() {
+    return "descriptions";
+  }
+
+  @Override
+  public List<String> columns() {
+    return List.of(PROCEDURE, TOPIC, "kind", "title");
+  }
+
+  @Override
+  public boolean isPausable() {
+    return false;
+  }
+
+  @Override
+  public String storeType() {
+    return "tool-document";
+  }
+
+  @Override
+  public String encode(Document<Tool> tool) {
+    return Json.write(write(tool.content()));
+  }
+
+  @Override
+  public Document<Tool> decode(String id, String value, Reading reading) {
+    return new Document<>(reading.realm(), id, reading.parse(this, Json.read(value)), false);
+  }
+}

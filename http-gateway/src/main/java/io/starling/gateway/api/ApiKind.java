@@ -1,0 +1,164 @@
+package io.starling.gateway.api;
+
+import io.starling.gateway.api.SpecificationReader.Surroundings;
+import io.starling.kit.document.Document;
+import io.starling.kit.document.DocumentKind;
+import io.starling.kit.document.Reading;
+import io.starling.wamp.uri.Uri;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** API specifications as a kind of document. */
+public final class ApiKind implements DocumentKind<Specification> {
+
+  private static final Set<String> USUAL_PATHS = Set.of("/ws", "/wamp/longpoll", "/wamp/sse");
+
+  private final Surroundings surroundings;
+
+  /** Creates the kind for use without a node, whose listeners have their default paths. */
+  public ApiKind() {
+    this(Surroundings.unknown(USUAL_PATHS::contains));
+  }
+
+  ApiKind(Surroundings surroundings) {
+    this.surroundings = surroundings;
+  }
+
+  @Override
+  public String name() {
+    return "api";
+  }
+
+  @Override
+  public Scope scope() {
+    return Scope.REALM_IN_DOCUMENT;
+  }
+
+  @Override
+  public @Nullable Specification parse(Map<String, @Nullable Object> document, Reading reading) {
+    Surroundings known =
+        reading.source() == Reading.Source.STORE
+            ? Surroundings.unknown(_ -> false)
+            : seenBy(reading);
+    return new SpecificationReader(known, reading.findings()).read(document, "");
+  }
+
+  /** Callers cannot find out whether a realm exists that they do not administer. */
+  private Surroundings seenBy(Reading reading) {
+    Predicate<Uri> administers = reading.administers();
+    return new Surroundings() {
+      @Override
+      public @Nullable Uri realm(Uri name) {
+        Uri found = name.equals(reading.realm()) ? name : surroundings.realm(name);
+        if (found != null && administers.test(found)) {
+          return found;
+        }
+        return administers.test(name) ? null : name;
+      }
+
+      @Override
+      public boolean isTaken(String path) {
+        return surroundings.isTaken(path);
+      }
+    };
+  }
+
+  @Override
+  public String id(Specification api) {
+    return api.id();
+  }
+
+  @Override
+  public Uri realm(Specification api, Uri addressed) {
+    return api.realm();
+  }
+
+  @Override
+  public Map<String, @Nullable Object> write(Specification api) {
+    return api.document().get();
+  }
+
+  @Override
+  public List<String> examples() {
+    return List.of(
+        """
+        id: shop
+        realm_uri: realm1
+        versions:
+          "1":
+            base_path: /shop
+            paths:
+              /prices/:item:
+                get:
+                  action:
+                    type: wamp_call
+                    procedure: com.shop.price
+                    args: ["{{request.bindings.item}}"]
+        """);
+  }
+
+  @Override
+  public String noun() {
+    return "API";
+  }
+
+  @Override
+  public String key() {
+    return "id";
+  }
+
+  @Override
+  public String argument() {
+    return "specification";
+  }
+
+  @Override
+  public String path() {
+    return "/api_specs";
+  }
+
+  @Override
+  public Map<String, String> aliases() {
+    return Map.of(
+        "load", "http_gateway.api.load",
+        "list", "http_gateway.api.list",
+        "get", "http_gateway.api.get",
+        "delete", "http_gateway.api.delete");
+  }
+
+  @Override
+  public List<String> columns() {
+    return List.of("id", "name", "host", "realm_uri", Specifications.REFUSED);
+  }
+
+  @Override
+  public boolean isPausable() {
+    return false;
+  }
+
+  /** An API can contain the headers with which the node logs in to a service. */
+  @Override
+  public boolean isObservable() {
+    return false;
+  }
+
+  @Override
+  public String storeType() {
+    return "api-specification";
+  }
+
+  @Override
+  public String encode(Document<Specification> api) {
+    return new KeptApi(api.content().since(), write(api.content())).text();
+  }
+
+  @Override
+  public Document<Specification> decode(String id, String value, Reading reading) {
+    KeptApi kept = KeptApi.of(value);
+    Specification api = reading.parse(this, kept.document()).keptAs(value, kept.since());
+    return new Document<>(reading.realm(), id, api, false);
+  }
+}
