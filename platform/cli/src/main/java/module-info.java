@@ -8,6 +8,7 @@ module io.starling.cli {
   requires static transitive org.jspecify;
   requires transitive info.picocli;
   requires transitive io.starling.client;
+  requires transitive io.starling.kit;
   requires transitive io.starling.wamp;
   requires HdrHistogram;
   requires io.starling.administration;

@@ -65,7 +65,8 @@ class ArchitectureTest {
                       "client")),
               entry(
                   "cli",
-                  Set.of("settings", "wamp", "documents", "store", "administration", "client")),
+                  Set.of(
+                      "settings", "wamp", "documents", "store", "administration", "client", "kit")),
               entry("client", Set.of("wamp")),
               entry("testkit", Set.of("wamp", "router", "transport", "client"))));
 

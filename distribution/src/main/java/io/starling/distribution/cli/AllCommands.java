@@ -15,7 +15,7 @@ public final class AllCommands {
       CommandSet.standard()
           .insertBefore("status", StartCommand.class)
           .insertBefore("call", HealthCommand.class, ConfigCommand.class)
-          .insertBefore("tool", ApiCommand.class)
+          .insertBefore("session", ApiCommand.class, ToolCommand.class)
           .insertBefore("session", KafkaCommand.class, BridgeCommand.class)
           .insertBefore("session", ofFeatures())
           .insertBefore("bench", BackupCommand.class)

@@ -5,10 +5,12 @@ import io.netty.handler.codec.http.HttpHeaders;
 import io.starling.cli.AdminOptions;
 import io.starling.cli.CommandFailure;
 import io.starling.cli.DocumentCheck;
+import io.starling.cli.DocumentCommand;
 import io.starling.cli.Documents;
 import io.starling.cli.ExitCode;
 import io.starling.cli.Terminal;
 import io.starling.documents.json.Json;
+import io.starling.gateway.api.ApiKind;
 import io.starling.gateway.api.DryRun;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -23,29 +25,10 @@ import picocli.CommandLine.Parameters;
 
 /** {@code starling api}. */
 @Command(name = "api", description = "Loads and checks HTTP gateway APIs.")
-final class ApiCommand {
-  private final Terminal terminal;
+final class ApiCommand extends DocumentCommand {
 
   ApiCommand(Terminal terminal) {
-    this.terminal = terminal;
-  }
-
-  @Command(name = "load", description = "Loads the APIs in a file into a running node.")
-  int load(
-      @Mixin AdminOptions admin,
-      @Option(names = "--strict", description = "Treats unknown keys as errors.") boolean strict,
-      @Parameters(paramLabel = "FILE") Path file) {
-    return admin.run("api.load", List.of(Documents.read(file)), Map.of("strict", strict));
-  }
-
-  @Command(name = "list", description = "Lists the loaded APIs. Use --json for full details.")
-  int list(@Mixin AdminOptions admin) {
-    return admin.run("api.list", List.of(), "id", "name", "host", "realm_uri", "refused");
-  }
-
-  @Command(name = "get", description = "Prints an API as it was loaded.")
-  int get(@Mixin AdminOptions admin, @Parameters(paramLabel = "ID") String id) {
-    return admin.run("api.get", List.of(id));
+    super(terminal, new ApiKind());
   }
 
   @Command(
@@ -55,20 +38,15 @@ final class ApiCommand {
     return admin.run("api.openapi", List.of(id));
   }
 
-  @Command(name = "delete", description = "Deletes an API.")
-  int delete(@Mixin AdminOptions admin, @Parameters(paramLabel = "ID") String id) {
-    return admin.run("api.delete", List.of(id));
-  }
-
   @Command(
       name = "check",
       description = "Validates the APIs in a file, and lists all errors. Needs no node.")
   int check(@Mixin DocumentCheck check) {
     return check.run(
-        terminal,
+        terminal(),
         text -> {
           DryRun dryRun = new DryRun(text);
-          dryRun.hints().forEach(hint -> terminal.complain("hint: " + hint));
+          dryRun.hints().forEach(hint -> terminal().complain("hint: " + hint));
           return dryRun.warnings();
         });
   }
@@ -111,13 +89,14 @@ final class ApiCommand {
     try {
       DryRun.Request request =
           new DryRun.Request(method.toUpperCase(Locale.ROOT), path, sent, data);
-      terminal.print(
-          Json.write(
-              new DryRun(Documents.read(file))
-                  .of(request, result == null ? null : object(result))));
+      terminal()
+          .print(
+              Json.write(
+                  new DryRun(Documents.read(file))
+                      .of(request, result == null ? null : object(result))));
       return ExitCode.DONE;
     } catch (IllegalArgumentException refused) {
-      terminal.complain("starling: " + refused.getMessage());
+      terminal().complain("starling: " + refused.getMessage());
       return ExitCode.FAILED;
     }
   }

@@ -78,6 +78,10 @@ final class ConfigCommand implements Runnable {
       }
       loaded.warnings().forEach(warning -> terminal.complain("warning: " + warning));
       CertificateCheck.require(loaded);
+      loaded.checkDocuments().forEach(warning -> terminal.complain("warning: " + warning));
+      if (environment) {
+        loaded.readSecrets();
+      }
       loaded
           .configuration()
           .features()

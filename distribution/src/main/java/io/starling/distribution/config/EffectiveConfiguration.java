@@ -1,6 +1,9 @@
 package io.starling.distribution.config;
 
+import io.starling.kit.document.DocumentKind;
+import io.starling.kit.document.ParsedDocuments;
 import io.starling.kit.secret.NamedSecrets;
+import io.starling.settings.ConfigException;
 import io.starling.settings.ConfigProblem;
 import io.starling.settings.Origin;
 import io.starling.settings.binding.Bound;
@@ -54,10 +57,41 @@ public final class EffectiveConfiguration {
   /**
    * Reads the named secrets. Only a node and {@code config check} need their values.
    *
-   * @throws io.starling.settings.ConfigException if a value is missing
+   * @throws ConfigException if a value is missing
    */
   public NamedSecrets readSecrets() {
     return NamedSecrets.read(configuration().secrets(), environment);
+  }
+
+  /**
+   * Validates the documents that realms declare, for {@code config check}.
+   *
+   * @return warnings
+   * @throws ConfigException with all errors
+   */
+  public List<ConfigProblem> checkDocuments() {
+    List<ConfigProblem> errors = new ArrayList<>();
+    List<ConfigProblem> doubts = new ArrayList<>();
+    List<RealmEntry> realms = configuration().realms();
+    for (DocumentKind<?> kind : configuration().features().kinds()) {
+      for (int i = 0; i < realms.size(); i++) {
+        List<Map<String, Object>> documents = realms.get(i).documents(kind.section());
+        for (int j = 0; j < documents.size(); j++) {
+          String key = "realms[" + i + "]." + kind.section() + "[" + j + "]";
+          try {
+            ParsedDocuments.offline(kind, documents.get(j))
+                .warnings()
+                .forEach(warning -> doubts.add(new ConfigProblem(origin(key), key, warning)));
+          } catch (IllegalArgumentException e) {
+            errors.add(new ConfigProblem(origin(key), key, String.valueOf(e.getMessage())));
+          }
+        }
+      }
+    }
+    if (!errors.isEmpty()) {
+      throw new ConfigException(errors);
+    }
+    return doubts;
   }
 
   /** Returns whether no file was given: the realms are open to anonymous clients. */

@@ -94,6 +94,12 @@ public record RealmEntry(
         List<Map<String, Object>> sources,
     @Key(fallback = "[]", doc = "[Permissions](rights.md) for users and groups.")
         List<Map<String, Object>> grants,
+    @Key(fallback = "[]", doc = "[Durable consumers](consumers.md) to load at each start.")
+        List<Map<String, Object>> consumers,
+    @Key(fallback = "[]", doc = "[APIs](gateway.md) to load at each start.")
+        List<Map<String, Object>> apis,
+    @Key(fallback = "[]", doc = "[Descriptions for AI agents](agents.md) to load at each start.")
+        List<Map<String, Object>> tools,
     @Key(
             unset = "none",
             doc =
@@ -116,6 +122,12 @@ public record RealmEntry(
   /** Returns what the router has to know of this realm. */
   public RealmSettings settings() {
     return new RealmSettings(Uri.of(uri), routing);
+  }
+
+  /** Returns the declared documents of a kind, by its section. */
+  public List<Map<String, Object>> documents(String section) {
+    return Map.of("consumers", consumers, "apis", apis, "tools", tools)
+        .getOrDefault(section, List.of());
   }
 
   /** Returns the document of this realm, without what only the router has to know. */

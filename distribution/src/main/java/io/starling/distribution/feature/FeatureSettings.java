@@ -3,6 +3,7 @@ package io.starling.distribution.feature;
 import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
 import io.starling.kit.FeatureProvider;
+import io.starling.kit.document.DocumentKind;
 import io.starling.settings.Key;
 import java.util.Comparator;
 import java.util.List;
@@ -39,6 +40,11 @@ public record FeatureSettings(
 
   private <S extends Record> List<String> check(FeatureProvider<S> provider) {
     return provider.check(of(provider.settings()));
+  }
+
+  /** Returns the kinds of documents of all features. */
+  public List<DocumentKind<?>> kinds() {
+    return providers().stream().flatMap(provider -> provider.kinds().stream()).toList();
   }
 
   /** Returns the HTTP paths that features reserve. */

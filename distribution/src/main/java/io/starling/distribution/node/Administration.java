@@ -241,6 +241,10 @@ final class Administration implements AutoCloseable {
         : Map.of();
   }
 
+  void letObserversCall(List<String> procedures) {
+    declared.letObserversCall(procedures);
+  }
+
   /** Lays the realms of a configuration that has changed over those that are there. */
   void declare(Configuration configuration) {
     declared.announce(configuration.realmDocuments());

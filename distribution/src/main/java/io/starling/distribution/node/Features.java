@@ -6,6 +6,7 @@ import io.starling.administration.HistoryReader;
 import io.starling.administration.ProtectedProcedures;
 import io.starling.kit.Condition;
 import io.starling.kit.Feature;
+import io.starling.kit.document.DocumentStore;
 import io.starling.kit.report.Status;
 import io.starling.router.Router;
 import io.starling.router.history.api.HistoryStorage;
@@ -64,6 +65,11 @@ final class Features implements Feature {
         .filter(services -> !services.equals(Services.NONE))
         .reduce(Services::and)
         .orElse(Services.NONE);
+  }
+
+  @Override
+  public List<DocumentStore<?>> documents() {
+    return all.stream().flatMap(feature -> feature.documents().stream()).toList();
   }
 
   @Override

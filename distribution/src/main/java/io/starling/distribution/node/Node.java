@@ -87,6 +87,7 @@ public final class Node {
   private final LastHour lastHour;
   private final NettyTransport transport;
   private final OpenListeners listeners;
+  private final NodeDocuments documents;
   private final Reload reload;
   private @Nullable NodeMetrics metrics;
 
@@ -141,6 +142,8 @@ public final class Node {
             new HashMap<>());
     this.features = context.openFeatures();
     administration.procedures().with(features.procedures());
+    this.documents = new NodeDocuments(features.documents());
+    documents.addTo(administration);
     administration.procedures().explain(features.protectedProcedures());
     administration.procedures().consult(features::historyReaders, features::durableLosses);
     administration.onOtherCredentials(features::credentialsChanged);
@@ -267,7 +270,7 @@ public final class Node {
     all.add(BudgetReport.condition(values.budget()));
     all.addAll(administration.limitConditions());
     all.add(ListenerProcedures.condition(listeners));
-    all.add(reload.condition());
+    all.add(reload.condition(documents::refused));
     all.addAll(new CertificateConditions(this::certificates, InstantSource.system()).all());
     all.add(new Condition("issuer_away", Condition.Severity.WARNING, issuers::away));
     if (cluster != null) {
@@ -368,6 +371,7 @@ public final class Node {
       news.publishBy(router);
     }
     features.start(router);
+    documents.declare(effective.configuration().realms());
     listeners.open(OpenListeners::isForClients, effective, admin);
   }
 
@@ -415,6 +419,7 @@ public final class Node {
   /** Takes up what may change while the node runs. */
   private void takeUp(Configuration written) {
     administration.declare(written);
+    documents.declare(written.realms());
     router.logSlowCalls(written.log().slowCalls());
   }
 

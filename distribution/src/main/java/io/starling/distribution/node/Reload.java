@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,12 +52,12 @@ final class Reload {
   }
 
   /** Returns the alarm for mistakes in the configuration that was read last. */
-  Condition condition() {
+  Condition condition(Supplier<List<ConfigProblem>> refusedDocuments) {
     return new Condition(
         "config_mistake",
         Condition.Severity.WARNING,
         () ->
-            mistakes.stream()
+            Stream.concat(mistakes.stream(), refusedDocuments.get().stream())
                 .collect(Collectors.toMap(ConfigProblem::key, ConfigProblem::toString)));
   }
 

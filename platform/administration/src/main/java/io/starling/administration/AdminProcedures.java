@@ -69,6 +69,7 @@ public final class AdminProcedures implements Services {
   private final SecurityDirectory directory;
   private final Uri masterRealm;
   private final Executor executor;
+  private final RealmSections sections;
 
   /** Reads and checks long documents; a realm that has many waits for itself. */
   private final FairPool documents =
@@ -95,11 +96,12 @@ public final class AdminProcedures implements Services {
     this.directory = context.directory();
     this.masterRealm = masterRealm;
     this.executor = executor;
+    this.sections = new RealmSections(context);
     UserProcedures users = new UserProcedures(context);
     with(
         List.of(
             ofRealm("ping", _ -> "pong"), ofMaster("doctor", _ -> findings()).at("GET /doctor")));
-    with(new RealmProcedures(context, masterRealm, this::readersIn).all());
+    with(new RealmProcedures(context, masterRealm, this::readersIn, sections).all());
     with(users.all());
     with(new OAuthProcedures(context, users).all());
     with(new GroupProcedures(context).all());
@@ -161,6 +163,12 @@ public final class AdminProcedures implements Services {
   /** Returns a meta API whose results also name the unlinked nodes as {@code unreachable}. */
   public MetaApi ofAllNodes(MetaApi meta) {
     return new AllNodes(meta, () -> absentNodes.get());
+  }
+
+  /** Adds the features' documents to {@code realm.export}, {@code diff} and {@code apply}. */
+  public AdminProcedures withSections(List<RealmSection> added) {
+    sections.add(added);
+    return this;
   }
 
   /** Adds the procedures of backups. */

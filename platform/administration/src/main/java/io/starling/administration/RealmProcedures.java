@@ -23,6 +23,7 @@ import io.starling.security.model.User;
 import io.starling.security.password.KnownPasswords;
 import io.starling.security.password.MadePasswords;
 import io.starling.wamp.uri.Uri;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -33,14 +34,20 @@ import org.jspecify.annotations.Nullable;
 final class RealmProcedures {
 
   private static final String DEFINITION = "definition";
+  private static final String SECTIONS = "sections";
   private static final List<String> LISTS = List.of("groups", "users", "sources", "grants");
 
   private final AdminContext context;
   private final Uri masterRealm;
   private final Function<Uri, List<HistoryReader>> readers;
+  private final RealmSections sections;
 
   RealmProcedures(
-      AdminContext context, Uri masterRealm, Function<Uri, List<HistoryReader>> readers) {
+      AdminContext context,
+      Uri masterRealm,
+      Function<Uri, List<HistoryReader>> readers,
+      RealmSections sections) {
+    this.sections = sections;
     this.readers = readers;
     this.context = context;
     this.masterRealm = masterRealm;
@@ -91,12 +98,13 @@ final class RealmProcedures {
             .tells("realm.exported")
             .at("GET /realms/{realm}/export?secrets"),
         ofMaster("realm.apply", this::apply, object("realm"))
-            .keywords(flag("prune"), number("uploaded"), number("limit"))
+            .keywords(flag("prune"), flag("force"), number("uploaded"), number("limit"))
             .tells("realm.applied")
-            .at("POST /services/apply?prune"),
+            .at("POST /services/apply?prune&force"),
         ofMaster("realm.diff", this::diff, object("realm"))
-            .keywords(flag("prune"), number("uploaded"), number("limit"), array("beside"))
-            .at("POST /services/diff?prune"),
+            .keywords(
+                flag("prune"), flag("force"), number("uploaded"), number("limit"), array("beside"))
+            .at("POST /services/diff?prune&force"),
         ofMaster("realm.upload", this::upload, object("part")).keywords(number("number")),
         ofMaster(
                 "realm.differences",
@@ -220,6 +228,9 @@ final class RealmProcedures {
         document.put(list, items);
       }
     }
+    if (part == null) {
+      document.putAll(sections.export(call));
+    }
     return document;
   }
 
@@ -238,9 +249,15 @@ final class RealmProcedures {
               user -> ObjectForms.user(user, secrets));
       case "sources" -> SourceProcedures.page(call, ObjectForms::source);
       case "grants" -> RightsProcedures.page(call, ObjectForms::grant);
-      default ->
+      case SECTIONS -> List.copyOf(sections.export(call).keySet());
+      default -> {
+        List<?> documents = sections.page(call, list);
+        if (documents == null) {
           throw AdminException.invalid(
-              "part: expected " + DEFINITION + ", " + String.join(", ", LISTS));
+              "part: expected " + DEFINITION + ", " + String.join(", ", LISTS) + " or " + SECTIONS);
+        }
+        yield documents;
+      }
     };
   }
 
@@ -263,7 +280,7 @@ final class RealmProcedures {
     PasswordMaker passwords = known(context.maker().forComparison());
     for (Map<String, @Nullable Object> other : call.dictsKeyword("beside")) {
       AdminCall aside = new AdminCall(call.call(), call.realm(), List.of()); // Nobody hears of it.
-      RealmContent wanted = wanted(draft, aside, other, passwords);
+      RealmContent wanted = wanted(draft, aside, sections.without(other), passwords);
       new RealmDifference(
               draft.realm(wanted.definition().uri()),
               wanted,
@@ -271,17 +288,29 @@ final class RealmProcedures {
               user -> false)
           .apply(draft);
     }
-    return told(call, apply(draft, call, uploaded(call), passwords));
+    Map<String, @Nullable Object> whole = uploaded(call);
+    List<Map<String, String>> items =
+        new ArrayList<>(apply(draft, call, sections.without(whole), passwords));
+    sections.compare(call, whole).forEach(section -> items.addAll(section.items()));
+    return told(call, items);
   }
 
   private Object apply(AdminCall call) {
-    Map<String, @Nullable Object> document = uploaded(call);
+    Map<String, @Nullable Object> whole = uploaded(call);
+    Map<String, @Nullable Object> document = sections.without(whole);
     PasswordMaker passwords = new MadePasswords(known(context.maker()));
     // Passwords take long to make, and nobody else can change anything meanwhile.
     Uri uri = wanted(context.directory(), call, document, passwords).definition().uri();
     AdminCall aside = new AdminCall(call.call(), call.realm(), List.of());
     checkHistories(uri, draft -> apply(draft, aside, document, passwords));
-    return told(call, context.changes().call(draft -> apply(draft, call, document, passwords)));
+    List<RealmSection.Difference> ofSections = sections.compare(call, whole);
+    List<Map<String, String>> items =
+        new ArrayList<>(context.changes().call(draft -> apply(draft, call, document, passwords)));
+    for (RealmSection.Difference section : ofSections) {
+      section.apply().run();
+      items.addAll(section.items());
+    }
+    return told(call, items);
   }
 
   private Map<String, @Nullable Object> uploaded(AdminCall call) {

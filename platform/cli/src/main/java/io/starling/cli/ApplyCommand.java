@@ -47,10 +47,16 @@ class ApplyCommand implements Callable<Integer> {
   @Option(
       names = "--prune",
       description =
-          "Also deletes users, groups, sources and grants that are not in the file,"
-              + " and resets omitted settings to their defaults. Users keep their"
-              + " passwords, and disabled users stay disabled.")
+          "Also deletes users, groups, sources and grants that are not in the file, and resets"
+              + " omitted settings to their defaults. Users keep their passwords, and disabled"
+              + " users stay disabled. Documents such as consumers are deleted only if the file has"
+              + " their list.")
   private boolean prune;
+
+  @Option(
+      names = "--force",
+      description = "Changes or deletes documents even if that discards waiting events.")
+  private boolean force;
 
   @Parameters(paramLabel = "FILE", description = "The file, or - for standard input.")
   private Path file = Path.of("");
@@ -215,6 +221,9 @@ class ApplyCommand implements Callable<Integer> {
       }
       String uri = String.valueOf(part.get("uri"));
       Map<String, Object> kwargs = new LinkedHashMap<>(Map.of("prune", prune));
+      if (force) {
+        kwargs.put("force", true);
+      }
       if (rows == null) {
         kwargs.put("limit", 1); // All may be more than a message holds.
       }

@@ -44,7 +44,6 @@ public final class CommandSet {
             KeyCommand.class,
             KeygenCommand.class,
             ContextCommand.class,
-            ToolCommand.class,
             SessionCommand.class,
             RegistrationCommand.class,
             SubscriptionCommand.class,

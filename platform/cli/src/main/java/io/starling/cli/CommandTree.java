@@ -3,6 +3,7 @@ package io.starling.cli;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.util.List;
+import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IFactory;
@@ -21,7 +22,7 @@ record CommandTree(CommandSet commands, Terminal terminal, Contexts contexts) im
   /** Returns {@code starling} with all commands. */
   CommandLine all() {
     CommandLine starling = new CommandLine(StarlingCommand.class, this);
-    commands.all().forEach(command -> starling.addSubcommand(new CommandLine(command, this)));
+    commands.all().forEach(command -> starling.addSubcommand(command(command, "")));
     return starling;
   }
 
@@ -47,7 +48,22 @@ record CommandTree(CommandSet commands, Terminal terminal, Contexts contexts) im
         return new CommandLine(only, this).addSubcommand(new CommandLine(method, this));
       }
     }
-    return new CommandLine(type, this);
+    CommandLine command = new CommandLine(type, this);
+    if (DocumentCommand.class.isAssignableFrom(type)) {
+      addStandardVerbs(command, verb);
+    }
+    return command;
+  }
+
+  /** Adds the subcommand that is called, or else all that the class does not declare itself. */
+  private void addStandardVerbs(CommandLine command, String called) {
+    DocumentCommand documents = command.getCommand();
+    Set<String> verbs = documents.verbs().keySet();
+    for (String verb : verbs.contains(called) ? Set.of(called) : verbs) {
+      if (!command.getSubcommands().containsKey(verb)) {
+        command.addSubcommand(new CommandLine(documents.subcommand(verb, this), this));
+      }
+    }
   }
 
   @Override

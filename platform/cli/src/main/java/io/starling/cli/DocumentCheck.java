@@ -9,7 +9,7 @@ import picocli.CommandLine.Parameters;
 /** Says without a node whether the document of a file is right, or all faults. */
 public final class DocumentCheck {
 
-  @Option(names = "--strict", description = "Treats unknown keys as errors.")
+  @Option(names = "--strict", description = "Treats warnings, such as unknown keys, as errors.")
   private boolean strict;
 
   @Parameters(paramLabel = "FILE")

@@ -31,7 +31,7 @@ final class ExportCommand implements Callable<Integer> {
 
   @Option(
       names = "--secrets",
-      description = "Includes password records, which you must keep secret.")
+      description = "Includes password records and the secrets written in documents.")
   private boolean secrets;
 
   @Parameters(
@@ -52,7 +52,7 @@ final class ExportCommand implements Callable<Integer> {
       for (String realm : realms.isEmpty() ? session.realms() : realms) {
         session.says(realm);
         printer.begin((Map<?, ?>) part(session, realm, "definition", Map.of()));
-        for (Map.Entry<String, String> list : LISTS.entrySet()) {
+        for (Map.Entry<String, String> list : lists(session, realm).entrySet()) {
           new Listing(
                   (limit, after) ->
                       (List<?>)
@@ -70,6 +70,21 @@ final class ExportCommand implements Callable<Integer> {
       printer.end();
     }
     return ExitCode.DONE;
+  }
+
+  /** Adds the lists of documents that the realm has, such as its consumers. */
+  private Map<String, String> lists(AdminOptions.Session session, String realm) {
+    Map<String, String> lists = new LinkedHashMap<>(LISTS);
+    try {
+      ((List<?>) part(session, realm, "sections", Map.of()))
+          .forEach(section -> lists.put(String.valueOf(section), ""));
+    } catch (CommandFailure failure) {
+      if (!String.valueOf(failure.getMessage()).contains("part: expected")) {
+        throw failure;
+      }
+      terminal.complain("warning: this node is too old to export the documents of " + realm);
+    }
+    return lists;
   }
 
   private Object part(

@@ -25,6 +25,7 @@ public final class DeclaredRealms {
 
   private final Uri master;
   private volatile Map<Uri, RealmSettings> routing = Map.of();
+  private volatile List<String> observable = List.of();
 
   /** Empty once they are laid over what is kept, as they may be large. */
   private List<RealmDocuments.Document> waiting = List.of();
@@ -47,6 +48,13 @@ public final class DeclaredRealms {
             .collect(Collectors.toUnmodifiableMap(RealmSettings::uri, Function.identity()));
   }
 
+  /**
+   * Lets the built-in master realm's observers call more procedures, from the next {@link #lay}.
+   */
+  public void letObserversCall(List<String> procedures) {
+    observable = List.copyOf(procedures);
+  }
+
   /** Returns how a realm routes, which only the configuration says. */
   public RealmSettings routing(Uri uri) {
     RealmSettings found = routing.get(uri);
@@ -60,7 +68,8 @@ public final class DeclaredRealms {
     waiting = List.of();
     if (realms.stream().noneMatch(realm -> realm.definition().uri().equals(master))) {
       realms.addFirst(
-          MasterRealm.content(master, !durable.isUndeclared(master, MasterRealm.OBSERVERS)));
+          MasterRealm.content(
+              master, !durable.isUndeclared(master, MasterRealm.OBSERVERS), observable));
     }
     durable
         .declare(realms)

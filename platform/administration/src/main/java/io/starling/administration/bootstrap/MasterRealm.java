@@ -59,7 +59,6 @@ final class MasterRealm {
                   "starling.group.get",
                   "starling.group.list",
                   "starling.history.list",
-                  "starling.kafka.list",
                   "starling.key.list",
                   "starling.listener.list",
                   "starling.node.last_hour",
@@ -77,7 +76,6 @@ final class MasterRealm {
                   "starling.subscription.get",
                   "starling.subscription.list",
                   "starling.ticket.list",
-                  "starling.tool.list",
                   "starling.user.get",
                   "starling.user.list"))
           .flatMap(each -> each)
@@ -89,9 +87,12 @@ final class MasterRealm {
    * Returns what the realm has.
    *
    * @param hasObservers false where people have a group of this name already, for something else
+   * @param observable procedures of features that observers may call too
    */
-  static RealmContent content(Uri uri, boolean hasObservers) {
-    List<Resource> reading = hasObservers ? READING : List.of();
+  static RealmContent content(Uri uri, boolean hasObservers, List<String> observable) {
+    Stream<Resource> ofFeatures = resources(MatchPolicy.EXACT, observable.toArray(String[]::new));
+    List<Resource> reading =
+        hasObservers ? Stream.concat(READING.stream(), ofFeatures).distinct().toList() : List.of();
     return new RealmContent(
         new RealmDefinition(
             uri,

@@ -157,7 +157,8 @@ public final class DocumentEditor<T> {
 
   /** Pauses, resumes or deletes the documents that a name stands for. */
   public Plan<T> change(Action action, String name, Request request) {
-    return apply(
+    return change(
+        action,
         () -> {
           List<Document<T>> found = named(name, request);
           if (found.isEmpty() && !(action == Action.DELETE && deleteUnreadable(name, request))) {
@@ -167,8 +168,16 @@ public final class DocumentEditor<T> {
           if (realms.size() > 1) {
             throw AdminException.invalid("say of which realm: " + String.join(", ", realms));
           }
+          return found;
+        },
+        request);
+  }
+
+  Plan<T> change(Action action, Supplier<List<Document<T>>> documents, Request request) {
+    return apply(
+        () -> {
           Plan<T> plan = new Plan<>(new ArrayList<>(), new ArrayList<>(), false);
-          for (Document<T> before : found) {
+          for (Document<T> before : documents.get()) {
             Document<T> after =
                 action == Action.DELETE ? before : before.withPaused(action == Action.PAUSE);
             prepare(new Edit<>(action, request, before, after), plan);
@@ -254,21 +263,23 @@ public final class DocumentEditor<T> {
     }
     Plan<T> plan =
         new Plan<>(new ArrayList<>(), new ArrayList<>(parsed.warnings()), parsed.isList());
-    for (ParsedDocuments.Item<T> item : parsed.items()) {
-      Uri realm = kind.realm(item.content(), request.realm());
-      String id = kind.id(item.content());
-      if (!realmsOf(request).test(realm)) {
-        String document = "the " + kind.noun() + " " + id;
-        throw new IllegalArgumentException(
-            document + " belongs to the realm " + realm + ", which you may not administer");
-      }
-      Document<T> before = store.find(realm, id);
-      Boolean paused = item.paused();
-      boolean isPaused = paused == null ? before != null && before.isPaused() : paused;
-      Document<T> after = new Document<>(realm, id, item.content(), isPaused);
-      prepare(new Edit<>(Action.LOAD, request, before, after), plan);
-    }
+    parsed.items().forEach(item -> prepare(edit(item, request), plan));
     return plan;
+  }
+
+  Edit<T> edit(ParsedDocuments.Item<T> item, Request request) {
+    Uri realm = kind.realm(item.content(), request.realm());
+    String id = kind.id(item.content());
+    if (!realmsOf(request).test(realm)) {
+      String document = "the " + kind.noun() + " " + id;
+      throw new IllegalArgumentException(
+          document + " belongs to the realm " + realm + ", which you may not administer");
+    }
+    Document<T> before = store.find(realm, id);
+    Boolean paused = item.paused();
+    boolean isPaused = paused == null ? before != null && before.isPaused() : paused;
+    return new Edit<>(
+        Action.LOAD, request, before, new Document<>(realm, id, item.content(), isPaused));
   }
 
   private void prepare(Edit<T> edit, Plan<T> plan) {

@@ -1,6 +1,7 @@
 package io.starling.kit.document;
 
 import io.starling.administration.AdminProcedure;
+import io.starling.administration.RealmSection;
 import io.starling.documents.Findings;
 import io.starling.kit.document.DocumentEditor.Request;
 import io.starling.kit.document.DocumentHandler.Change;
@@ -128,6 +129,11 @@ public final class DocumentStore<T> {
    */
   public List<AdminProcedure> procedures(AdminProcedure... own) {
     return new DocumentProcedures<>(this, handler).with(List.of(own));
+  }
+
+  /** Returns the documents' part of {@code export}, {@code diff} and {@code apply}. */
+  public RealmSection section() {
+    return new DocumentSection<>(this, context, handler);
   }
 
   /** Returns a document without its inline secrets. */

@@ -28,7 +28,7 @@ public final class Edit<T> {
   record Discard(String description, Runnable count) {}
 
   final List<String> warnings = new ArrayList<>();
-  final List<String> dependents = new ArrayList<>();
+  private final List<String> dependents = new ArrayList<>();
   final List<Discard> discards = new ArrayList<>();
   private final Action action;
   private final DocumentEditor.Request request;
@@ -97,6 +97,13 @@ public final class Edit<T> {
    */
   public void discards(String description, Runnable count) {
     discards.add(new Discard(description, count));
+  }
+
+  /** Returns the warnings about an edit that has been made. */
+  List<String> consequences() {
+    List<String> all = new ArrayList<>(warnings);
+    discards.forEach(discard -> all.add("discarded " + discard.description()));
+    return all;
   }
 
   /** Returns why the edit needs to be forced; null if it does not. */

@@ -27,9 +27,9 @@ public record ParsedDocuments<T>(List<Item<T>> items, List<String> warnings, boo
    */
   public record Item<T>(T content, @Nullable Boolean paused) {}
 
-  /** Parses a text without a node; see {@link #of}. */
-  public static <T> ParsedDocuments<T> offline(DocumentKind<T> kind, String text) {
-    return of(kind, text, Reading.offline(), _ -> null);
+  /** Parses documents without a node; see {@link #of}. */
+  public static <T> ParsedDocuments<T> offline(DocumentKind<T> kind, Object input) {
+    return of(kind, input, Reading.offline(), _ -> null);
   }
 
   /** Returns what the parser has made of each document. */

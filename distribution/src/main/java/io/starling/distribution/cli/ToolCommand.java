@@ -1,0 +1,17 @@
+package io.starling.distribution.cli;
+
+import io.starling.agents.ToolKind;
+import io.starling.cli.DocumentCommand;
+import io.starling.cli.Terminal;
+import picocli.CommandLine.Command;
+
+/** {@code starling tool}. */
+@Command(
+    name = "tool",
+    description = "Manages the descriptions of procedures and topics that AI agents see.")
+final class ToolCommand extends DocumentCommand {
+
+  ToolCommand(Terminal terminal) {
+    super(terminal, new ToolKind());
+  }
+}

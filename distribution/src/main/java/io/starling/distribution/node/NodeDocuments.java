@@ -1,0 +1,96 @@
+package io.starling.distribution.node;
+
+import io.starling.administration.AdminException;
+import io.starling.administration.AdminProcedure;
+import io.starling.distribution.config.RealmEntry;
+import io.starling.kit.document.DocumentKind;
+import io.starling.kit.document.DocumentStore;
+import io.starling.settings.ConfigProblem;
+import io.starling.store.StoreException;
+import io.starling.wamp.uri.Uri;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Connects the documents of all features to administration and to the configuration.
+ *
+ * <p>Threads: safe for all.
+ */
+final class NodeDocuments {
+
+  private static final Logger LOG = LoggerFactory.getLogger(NodeDocuments.class);
+
+  private final List<DocumentStore<?>> stores;
+  private volatile List<ConfigProblem> refused = List.of();
+
+  NodeDocuments(List<DocumentStore<?>> stores) {
+    this.stores = stores;
+  }
+
+  /** Adds the sections of realms, the list of kinds, and the observers' permissions. */
+  void addTo(Administration administration) {
+    List<DocumentKind<?>> kinds =
+        stores.stream().<DocumentKind<?>>map(DocumentStore::kind).toList();
+    List<Map<String, Object>> views = kinds.stream().map(NodeDocuments::view).toList();
+    administration
+        .procedures()
+        .withSections(stores.stream().map(DocumentStore::section).toList())
+        .with(
+            List.of(
+                AdminProcedure.ofRealm("document.kinds", _ -> views).at("GET /document_kinds")));
+    List<String> observable = new ArrayList<>(List.of("starling.document.kinds"));
+    kinds.stream()
+        .filter(DocumentKind::isObservable)
+        .forEach(kind -> observable.add("starling." + kind.name() + ".list"));
+    administration.letObserversCall(observable);
+  }
+
+  private static Map<String, Object> view(DocumentKind<?> kind) {
+    Map<String, Object> view = new LinkedHashMap<>();
+    view.put("name", kind.name());
+    view.put("noun", kind.noun());
+    view.put("per_realm", kind.scope() == DocumentKind.Scope.REALM);
+    view.put("key", kind.key());
+    view.put("path", kind.path());
+    view.put("section", kind.section());
+    view.put("pausable", kind.isPausable());
+    view.put("examples", kind.examples());
+    return view;
+  }
+
+  /**
+   * Loads the documents that the configuration's realms declare. A refusal raises an alarm and does
+   * not stop the node, because it can depend on what administrators have changed at run time.
+   */
+  synchronized void declare(List<RealmEntry> realms) {
+    List<ConfigProblem> problems = new ArrayList<>();
+    for (int i = 0; i < realms.size(); i++) {
+      RealmEntry realm = realms.get(i);
+      for (DocumentStore<?> store : stores) {
+        List<Map<String, Object>> documents = realm.documents(store.kind().section());
+        for (int j = 0; j < documents.size(); j++) {
+          String key = "realms[" + i + "]." + store.kind().section() + "[" + j + "]";
+          try {
+            store.editor().loadDeclared(documents.get(j), Uri.of(realm.uri()), key);
+          } catch (IllegalArgumentException | AdminException | StoreException e) {
+            problems.add(new ConfigProblem(null, key, "not loaded: " + e.getMessage()));
+            LOG.atError()
+                .addKeyValue("key", key)
+                .addKeyValue("error", e.getMessage())
+                .log("a document of the configuration was not loaded");
+          }
+        }
+      }
+    }
+    refused = problems;
+  }
+
+  /** Returns the declared documents that were refused the last time. */
+  List<ConfigProblem> refused() {
+    return refused;
+  }
+}

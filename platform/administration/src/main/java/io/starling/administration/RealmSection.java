@@ -1,0 +1,38 @@
+package io.starling.administration;
+
+import io.starling.wamp.uri.Uri;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** A list of a feature's documents in {@code export}, {@code diff} and {@code apply}. */
+public interface RealmSection {
+
+  /**
+   * What applying a section would change.
+   *
+   * @param items rows with {@code action}, {@code kind}, {@code name} and {@code changes}
+   * @param apply makes the changes, once the realm itself has been applied
+   */
+  record Difference(List<Map<String, String>> items, Runnable apply) {}
+
+  /** Returns the list's key in a realm's document. */
+  String key();
+
+  /** Returns the keys that identify a document, and order the pages of an export. */
+  List<String> identity();
+
+  /** Returns the procedure, without a prefix, that a caller needs to export the section. */
+  String listProcedure();
+
+  /** Returns a realm's documents, with or without their inline secrets. */
+  List<Map<String, @Nullable Object>> export(Uri realm, boolean withSecrets);
+
+  /**
+   * Compares documents with the stored ones. The realm may not exist yet.
+   *
+   * @param call has the keywords {@code prune} and {@code force}
+   * @throws IllegalArgumentException if a document is invalid, or a change has to be forced
+   */
+  Difference compare(AdminCall call, Uri realm, List<?> documents);
+}
