@@ -66,6 +66,9 @@ node:
 #     users: []                        # for example [{username: ann, password: "...", groups: [staff]}]
 #     sources: []                      # for example [{usernames: all, authmethod: wampcra, cidr: 10.0.0.0/8}]
 #     grants: []                       # for example [{permissions: [wamp.call], roles: [staff], uri: "*"}]
+#     consumers: []                    # documents that are loaded at each start: docs/documents.md
+#     apis: []
+#     tools: []
 #     unresolved: []                   # names that nobody has; starling export writes them after a split
 
 # How clients prove who they are: docs/logins.md and the pages that it names.

@@ -1,10 +1,12 @@
 package io.starling.gateway.api;
 
+import io.starling.documents.expression.Compiler;
 import io.starling.gateway.api.SpecificationReader.Surroundings;
 import io.starling.kit.document.Document;
 import io.starling.kit.document.DocumentKind;
 import io.starling.kit.document.Reading;
 import io.starling.wamp.uri.Uri;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -43,7 +45,36 @@ public final class ApiKind implements DocumentKind<Specification> {
         reading.source() == Reading.Source.STORE
             ? Surroundings.unknown(_ -> false)
             : seenBy(reading);
-    return new SpecificationReader(known, reading.findings()).read(document, "");
+    Object resolved = withSecrets(document, "", reading);
+    Specification api = new SpecificationReader(known, reading.findings()).read(resolved, "");
+    return api == null ? null : api.writtenAs(document);
+  }
+
+  /** Replaces each {@code {secret: NAME}} in the headers of a {@code forward} action. */
+  private static Map<?, ?> withSecrets(Map<?, ?> object, String pointer, Reading reading) {
+    Map<Object, @Nullable Object> resolved = new LinkedHashMap<>(object);
+    for (Map.Entry<?, ?> member : object.entrySet()) {
+      if (member.getValue() instanceof Map<?, ?> below) {
+        String at = Compiler.pointer(pointer, String.valueOf(member.getKey()));
+        boolean isHeaders =
+            "forward".equals(object.get("type")) && member.getKey().equals("headers");
+        resolved.put(
+            member.getKey(),
+            isHeaders ? headers(below, at, reading) : withSecrets(below, at, reading));
+      }
+    }
+    return resolved;
+  }
+
+  private static Map<?, ?> headers(Map<?, ?> headers, String pointer, Reading reading) {
+    Map<Object, @Nullable Object> resolved = new LinkedHashMap<>(headers);
+    for (Map.Entry<?, ?> header : headers.entrySet()) {
+      if (header.getValue() instanceof Map<?, ?> value && value.containsKey("secret")) {
+        String at = Compiler.pointer(pointer, String.valueOf(header.getKey()));
+        resolved.put(header.getKey(), reading.secret(value, at).reveal());
+      }
+    }
+    return resolved;
   }
 
   /** Callers cannot find out whether a realm exists that they do not administer. */
@@ -143,6 +174,11 @@ public final class ApiKind implements DocumentKind<Specification> {
   @Override
   public boolean isObservable() {
     return false;
+  }
+
+  @Override
+  public Set<String> secretKeys() {
+    return Set.of("authorization", "proxy-authorization", "x-api-key", "api-key");
   }
 
   @Override

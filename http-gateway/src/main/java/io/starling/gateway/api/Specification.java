@@ -2,6 +2,7 @@ package io.starling.gateway.api;
 
 import io.starling.wamp.uri.Uri;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -30,6 +31,13 @@ record Specification(
 
   Key key() {
     return new Key(id, realm);
+  }
+
+  /** Returns this API with the document as its author wrote it, whose secrets are only named. */
+  Specification writtenAs(Map<String, @Nullable Object> written) {
+    Map<String, @Nullable Object> shown = new LinkedHashMap<>(document.get());
+    shown.replaceAll((key, value) -> value instanceof Map ? written.get(key) : value);
+    return new Specification(id, realm, since, () -> shown, hosts, places);
   }
 
   /** Returns the same as the store has it. */

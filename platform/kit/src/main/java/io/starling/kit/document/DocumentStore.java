@@ -199,7 +199,7 @@ public final class DocumentStore<T> {
     try {
       return kind.decode(key.id(), entry.value(), reading);
     } catch (IllegalArgumentException | UncheckedIOException unreadable) {
-      String reason = Redaction.hideInUrls(String.valueOf(unreadable.getMessage()));
+      String reason = reading.redact(String.valueOf(unreadable.getMessage()));
       problems.put(key, "it cannot run: " + reason);
       LOG.atWarn()
           .addKeyValue("kind", kind.name())

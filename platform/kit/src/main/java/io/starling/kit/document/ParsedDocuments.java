@@ -73,12 +73,12 @@ public record ParsedDocuments<T>(List<Item<T>> items, List<String> warnings, boo
     String source = value instanceof Map<?, ?> map && map.containsValue(text) ? "" : text;
     if (findings.hasFaults()) {
       String faults = String.join("\n", findings.faults(source));
-      throw new IllegalArgumentException(Redaction.hideInUrls(faults));
+      throw new IllegalArgumentException(reading.redact(faults));
     }
     if (items.isEmpty()) {
       throw new IllegalArgumentException("the document has no " + kind.noun());
     }
-    List<String> warnings = findings.warnings(source).stream().map(Redaction::hideInUrls).toList();
+    List<String> warnings = findings.warnings(source).stream().map(reading::redact).toList();
     return new ParsedDocuments<>(items, warnings, value instanceof List);
   }
 

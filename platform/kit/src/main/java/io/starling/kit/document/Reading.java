@@ -4,6 +4,7 @@ import io.starling.documents.Findings;
 import io.starling.documents.expression.Compiler;
 import io.starling.kit.secret.NamedSecrets;
 import io.starling.settings.Secret;
+import io.starling.settings.UrlSecrets;
 import io.starling.wamp.uri.Uri;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -97,6 +98,11 @@ public record Reading(
       }
       return null;
     }
+  }
+
+  /** Returns a message without secrets that it quotes. */
+  String redact(String message) {
+    return UrlSecrets.hiddenIn(secrets == null ? message : secrets.redact(message));
   }
 
   Reading below(String pointer) {

@@ -6,24 +6,25 @@ import io.starling.settings.UrlSecrets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Hides the inline secrets of a document, and puts them back when the redacted document is loaded.
  *
- * @param keys whose strings are secrets, at any depth
+ * @param keys in lower case, whose strings are secrets, at any depth
  */
 record Redaction(Set<String> keys) {
 
   private static final String HIDDEN = Secret.of("").toString();
 
-  static String hideInUrls(String text) {
-    return UrlSecrets.hiddenIn(text);
-  }
+  /** An expression that passes on a part of a request, which reveals nothing. */
+  private static final Pattern FROM_REQUEST = Pattern.compile("\\{\\{request\\.[\\w.-]+}}");
 
   Map<String, @Nullable Object> hide(Map<?, ?> document) {
     Map<String, @Nullable Object> shown = new LinkedHashMap<>();
@@ -36,10 +37,15 @@ record Redaction(Set<String> keys) {
       case null -> null;
       case Map<?, ?> map -> hide(map);
       case List<?> list -> list.stream().map(item -> hide(key, item)).toList();
-      case Object _ when keys.contains(key) -> HIDDEN;
-      case String text -> hideInUrls(text);
+      case String text when FROM_REQUEST.matcher(text).matches() -> text;
+      case Object _ when isSecret(key) -> HIDDEN;
+      case String text -> UrlSecrets.hiddenIn(text);
       default -> value;
     };
+  }
+
+  private boolean isSecret(Object key) {
+    return keys.contains(String.valueOf(key).toLowerCase(Locale.ROOT));
   }
 
   /** Replaces hidden values with the stored ones, and reports those that have none. */
@@ -93,7 +99,7 @@ record Redaction(Set<String> keys) {
           map.entrySet().stream().anyMatch(member -> hasHidden(member.getKey(), member.getValue()));
       case List<?> list -> list.stream().anyMatch(item -> hasHidden(key, item));
       case String text ->
-          keys.contains(key) ? text.equals(HIDDEN) : text.contains(":/") && text.contains(HIDDEN);
+          isSecret(key) ? text.equals(HIDDEN) : text.contains(":/") && text.contains(HIDDEN);
       case null, default -> false;
     };
   }
