@@ -45,12 +45,20 @@ record CopyPage(long sequence, long oldest, long latest, long first, List<Journa
     return oldest == 0;
   }
 
+  /**
+   * Returns whether its events were sent before their sync. Such a page must not start a replica,
+   * because its sender assumes that the pages before it were stored.
+   */
+  boolean isEarly() {
+    return !isOfRepair() && latest < first;
+  }
+
   /** Returns the position of the last event, 0 when there is none. */
   long position() {
     if (events.isEmpty()) {
       return 0;
     }
-    Entry last = new EventReader().read(events.getLast());
+    Entry last = EventReader.ofThread().read(events.getLast());
     return last == null ? 0 : last.position();
   }
 

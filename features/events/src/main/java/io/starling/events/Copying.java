@@ -23,6 +23,10 @@ import org.slf4j.LoggerFactory;
  * <p>Publishers wait until enough nodes have an event. They do not wait for a node that has so much
  * to catch up that it does not fit into a message.
  *
+ * <p>A node that has caught up gets each batch from memory while the local sync runs, and up to
+ * {@value #PAGES_IN_FLIGHT_MAX} batches before it answers. It ignores a batch that leaves a gap,
+ * and then gets the missing events again.
+ *
  * <p>A log may be an older state of itself, and have given new events the numbers of lost ones. So
  * what a node has at first counts only when its last event has turned out to be the same as here.
  *
@@ -37,6 +41,21 @@ final class Copying {
 
   /** What a node answers whose copy has other events under the same numbers. */
   static final long DIVERGED = -3;
+
+  private static final int PAGES_IN_FLIGHT_MAX = 4;
+
+  /** Batches in memory are combined into one page up to this size. */
+  private static final long PAGE_BYTES = 1 << 20;
+
+  /** What is known of the replicas of a log that is {@linkplain EarlySends in doubt}. */
+  enum Verdict {
+    /** Some nodes have yet to answer. */
+    PENDING,
+    /** No node has an event that the log lacks. */
+    COMPLETE,
+    /** A node has such events, or cannot be asked. */
+    INCOMPLETE
+  }
 
   /** The other nodes. */
   interface Nodes {
@@ -81,6 +100,14 @@ final class Copying {
    */
   record Batch(int count, long bytes, long last) {}
 
+  /** A batch that is still in memory. */
+  private record Recent(long first, List<JournalEntry> events) {
+
+    long last() {
+      return first + events.size() - 1;
+    }
+  }
+
   /** A node that has events, or may get some. */
   private static final class Holder {
     private final RemoteNode node;
@@ -91,7 +118,14 @@ final class Copying {
 
     private boolean isCompared;
     private boolean isToBeAsked = true;
-    private boolean isBusy;
+    private int pagesInFlight;
+
+    /** The number of the last event that it will have if it stores the pages in flight. */
+    private long sent = UNKNOWN;
+
+    /** Whether its last answer confirmed events, so a later page cannot start a new replica. */
+    private boolean isStreaming;
+
     private boolean isAwaited = true;
 
     private Holder(RemoteNode node) {
@@ -111,6 +145,11 @@ final class Copying {
   // Guarded by this.
   private final Deque<Batch> waiting = new ArrayDeque<>();
   private final List<Holder> holders = new ArrayList<>();
+
+  private final Deque<Recent> recent = new ArrayDeque<>();
+
+  /** The log that {@link #recent} belongs to. */
+  private @Nullable EventLog current;
 
   /** Which events the holders are known to have. */
   private long sequence;
@@ -137,6 +176,65 @@ final class Copying {
     this.readers = readers;
   }
 
+  /** Returns whether some node can get the next batch before it is synced here. */
+  synchronized boolean isStreaming() {
+    return holders.stream().anyMatch(holder -> holder.isStreaming);
+  }
+
+  /** Sends events that are written but not yet synced; {@link #add} follows. Never waits. */
+  void sendEarly(EventLog log, List<JournalEntry> events) {
+    Recent batch = new Recent(log.latest() + 1, events);
+    List<Holder> ready = new ArrayList<>();
+    synchronized (this) {
+      if (!log.equals(current)) {
+        return;
+      }
+      recent.add(batch);
+      last = batch.last();
+      for (Holder holder : chosen()) {
+        if (isReadyFor(batch, holder)) {
+          holder.pagesInFlight++;
+          holder.sent = last;
+          ready.add(holder);
+        }
+      }
+    }
+    if (!ready.isEmpty()) {
+      byte[] page =
+          new CopyPage(log.sequence(), log.oldest(), log.latest(), batch.first, events).write();
+      ready.forEach(
+          holder -> nodes.send(holder.node, page, reached -> answered(holder, false, reached)));
+    }
+  }
+
+  private static boolean isReadyFor(Recent batch, Holder holder) {
+    return holder.isStreaming
+        && holder.isAwaited
+        && !holder.isToBeAsked
+        && holder.sent == batch.first - 1
+        && holder.pagesInFlight < PAGES_IN_FLIGHT_MAX
+        && holder.node.keepsUp();
+  }
+
+  /** Asks the nodes that have not answered yet, and returns what is known so far. */
+  Verdict verdict(EventLog log) {
+    proceed();
+    synchronized (this) {
+      if (!log.equals(current)) {
+        return Verdict.PENDING;
+      }
+      if (holders.stream().anyMatch(this::hasWhatIsLost) || !nodes.isWhole()) {
+        return Verdict.INCOMPLETE;
+      }
+      if (holders.stream().anyMatch(holder -> holder.last == UNKNOWN || holder.pagesInFlight > 0)) {
+        return Verdict.PENDING;
+      }
+      return holders.stream().allMatch(holder -> holder.last >= 0)
+          ? Verdict.COMPLETE
+          : Verdict.INCOMPLETE;
+    }
+  }
+
   /** Copies events that were written. */
   void add(Batch batch) {
     synchronized (this) {
@@ -161,7 +259,7 @@ final class Copying {
   /** Returns up to which number the events of a log will not be sent again from here. */
   synchronized long done(EventLog log) {
     long reached = chosen().stream().mapToLong(holder -> holder.last).min().orElse(0);
-    return log.sequence() == sequence ? Math.max(needed - 1, Math.min(reached, last)) : 0;
+    return log.sequence() == sequence ? Math.min(log.latest(), Math.max(needed - 1, reached)) : 0;
   }
 
   /** Returns whether there are events that fewer nodes have than shall. */
@@ -191,6 +289,13 @@ final class Copying {
    * log has lost events: it is an older state of itself, or its disk lied.
    */
   private synchronized @Nullable List<Holder> next(EventLog log) {
+    if (log.isClosed()) { // Its successor may be in use already.
+      return List.of();
+    }
+    if (!log.equals(current)) {
+      current = log;
+      recent.clear();
+    }
     if (original.copies() > copies) {
       needed = 0; // What was on enough nodes is not any more.
     }
@@ -201,7 +306,7 @@ final class Copying {
       holders.clear();
       forgetNumbersBehind(log.latest());
     }
-    last = log.latest();
+    last = Math.max(log.latest(), recent.isEmpty() ? 0 : recent.getLast().last());
     if (holders.stream().anyMatch(this::hasWhatIsLost)) {
       return null;
     }
@@ -214,8 +319,9 @@ final class Copying {
       boolean lacksEvents = firstFor(holder, oldest) <= last;
       holder.isAwaited |= !lacksEvents;
       boolean isAsked = holder.isToBeAsked || holder.claimed > 0;
-      if (!holder.isBusy && (isAsked || (lacksEvents && chosen.contains(holder)))) {
-        holder.isBusy = true;
+      if (holder.pagesInFlight == 0 && (isAsked || (lacksEvents && chosen.contains(holder)))) {
+        holder.pagesInFlight++;
+        holder.sent = UNKNOWN;
         next.add(holder);
       }
     }
@@ -295,7 +401,23 @@ final class Copying {
       }
       holder.isToBeAsked = false;
     }
-    return new CopyPage(log.sequence(), log.oldest(), log.latest(), claimed, log.only(claimed));
+    List<JournalEntry> inMemory = recentFrom(claimed);
+    List<JournalEntry> compared = inMemory.isEmpty() ? log.only(claimed) : inMemory.subList(0, 1);
+    return new CopyPage(log.sequence(), log.oldest(), log.latest(), claimed, compared);
+  }
+
+  /** Returns one page of the events from a number on; none unless they are in memory. */
+  private synchronized List<JournalEntry> recentFrom(long first) {
+    List<JournalEntry> events = new ArrayList<>();
+    long bytes = 0;
+    for (Recent batch : recent) {
+      long skipped = first + events.size() - batch.first;
+      if (skipped >= 0 && skipped < batch.events.size() && bytes < PAGE_BYTES) {
+        events.addAll(batch.events.subList((int) skipped, batch.events.size()));
+        bytes += batch.events.stream().mapToLong(event -> event.bytes().length).sum();
+      }
+    }
+    return events;
   }
 
   private CopyPage page(EventLog log, Holder holder) throws IOException {
@@ -304,8 +426,10 @@ final class Copying {
     synchronized (this) {
       first = firstFor(holder, oldest);
     }
-    List<JournalEntry> events = log.page(first);
+    List<JournalEntry> inMemory = recentFrom(first);
+    List<JournalEntry> events = inMemory.isEmpty() ? log.page(first) : inMemory;
     synchronized (this) {
+      holder.sent = first + events.size() - 1;
       Batch next = waiting.peek();
       long awaited = next == null ? last + 1 : next.last - next.count + 1;
       holder.isAwaited = first >= awaited || first + events.size() > last;
@@ -314,16 +438,29 @@ final class Copying {
   }
 
   private void answered(Holder holder, boolean wasQuestion, long reached) {
+    boolean isStored = !wasQuestion && reached > 0;
+    boolean isUpToDate;
     synchronized (this) {
       holder.isCompared |= reached == 0 || (reached > 0 && holder.claimed > 0);
       holder.claimed = holder.isCompared ? 0 : Math.max(reached, 0);
       holder.last = holder.claimed > 0 ? UNKNOWN : reached;
-      holder.isBusy = false;
+      holder.isStreaming = isStored;
+      if (--holder.pagesInFlight == 0) {
+        holder.sent = holder.last;
+      }
+      isUpToDate =
+          isStored
+              && holder.sent == last
+              && reached <= last
+              && holder.isAwaited
+              && !holder.isToBeAsked;
     }
     if (!wasQuestion && reached >= 0) {
       settle(); // Otherwise it is yet to be seen who gets what.
     }
-    readers.execute(this::proceed);
+    if (!isUpToDate) {
+      readers.execute(this::proceed);
+    }
   }
 
   /** Gives up all that waits for copies. */
@@ -332,6 +469,7 @@ final class Copying {
     synchronized (this) {
       left = List.copyOf(waiting);
       waiting.clear();
+      recent.clear();
     }
     left.forEach(original::copied);
   }
@@ -356,6 +494,9 @@ final class Copying {
       long done = Math.max(safe, needed - 1); // The rest was on enough nodes, or is forgotten.
       while (!waiting.isEmpty() && waiting.getFirst().last <= done) {
         settled.add(waiting.remove());
+      }
+      if (!settled.isEmpty()) {
+        recent.removeIf(batch -> batch.last() <= settled.getLast().last);
       }
     }
     settled.forEach(original::copied);

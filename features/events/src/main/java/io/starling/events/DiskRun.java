@@ -73,7 +73,7 @@ record DiskRun(
 
   @Override
   public List<@Nullable Entry> events() {
-    EventReader reader = new EventReader();
+    EventReader reader = EventReader.ofThread();
     return entries.stream().<@Nullable Entry>map(reader::read).toList();
   }
 

@@ -89,7 +89,19 @@ final class DurableHistory implements NumberedHistory {
 
   @Override
   public Added add(KeptEvent event, long unixMillis, long now) {
+    Added added = addToBatch(event, unixMillis, now);
+    endBatch();
+    return added;
+  }
+
+  @Override
+  public Added addToBatch(KeptEvent event, long unixMillis, long now) {
     return new Added(recording.add(event, unixMillis), 0, 0, 0);
+  }
+
+  @Override
+  public void endBatch() {
+    recording.flush();
   }
 
   @Override

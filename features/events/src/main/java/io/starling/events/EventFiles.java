@@ -15,7 +15,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -50,7 +50,7 @@ final class EventFiles {
 
   // Written under the lock of this.
   private volatile @Nullable EventLog own;
-  private @Nullable Map<CopyName, EventLog> copies;
+  private volatile @Nullable Map<CopyName, EventLog> copies;
   private boolean hasEnded;
   private boolean isPrepared;
   private volatile long generation;
@@ -109,14 +109,18 @@ final class EventFiles {
     }
   }
 
-  /** Returns whether a sequence has an open log here. Sequences of older generations have none. */
-  synchronized boolean has(long sequence) {
+  /**
+   * Returns whether a sequence has an open log here; those of older generations have none. Never
+   * waits.
+   */
+  boolean has(long sequence) {
     return openLogs().anyMatch(log -> log.sequence() == sequence);
   }
 
   private Stream<EventLog> openLogs() {
+    Map<CopyName, EventLog> present = copies;
     return Stream.concat(
-        copies == null ? Stream.of() : copies.values().stream(), Stream.ofNullable(own));
+        present == null ? Stream.of() : present.values().stream(), Stream.ofNullable(own));
   }
 
   /** Returns this node's own events; opened anew when the disk has failed. */
@@ -155,13 +159,23 @@ final class EventFiles {
     return openOwn(bounds);
   }
 
-  /** Has this node's own events go on as another sequence, unless the log was replaced. */
+  /**
+   * Continues this node's events in a new sequence, because replicas have events that the log has
+   * lost, or may have. Does nothing if the log was replaced.
+   */
   synchronized void renew(EventLog log) throws IOException {
-    if (log.equals(own)) {
+    if (!log.equals(own)) {
+      return;
+    }
+    boolean isPrefix = log.earlySends().isInDoubt(); // It has added nothing since its loss.
+    if (!isPrefix) {
       ownSequence.forget(); // Its latest events may have the numbers of others: all come again.
       log.renew();
-      own = null;
-      log.close();
+    }
+    own = null;
+    log.close();
+    if (isPrefix) {
+      ownSequence.end();
     }
   }
 
@@ -192,7 +206,7 @@ final class EventFiles {
     prepare();
     Map<CopyName, EventLog> present = copies;
     if (present == null) {
-      present = new TreeMap<>();
+      present = new ConcurrentSkipListMap<>();
       openMissing(present, bounds);
       copies = present;
     }
@@ -280,7 +294,7 @@ final class EventFiles {
     if (isOver) {
       HistoryFolders.delete(where);
     }
-    if (page.events().isEmpty() && !Files.exists(where)) {
+    if ((page.events().isEmpty() || page.isEarly()) && !Files.exists(where)) {
       return null;
     }
     EventLog opened = open(where, bounds, new Numbers(page.sequence(), page.first()));

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,6 +47,7 @@ final class EventLog implements Closeable {
   private static final int SEGMENTS = 16;
 
   private static final long SEGMENT_MIN = 64 << 10;
+  private static final UUID UNUSED_IDENTITY = new UUID(0, 0);
   private static final Duration FOR_EVER = Duration.ofDays(1_000_000);
 
   /** Takes the place of an event that cannot be read any more, in copies. */
@@ -57,6 +59,8 @@ final class EventLog implements Closeable {
   private final long segment;
   private final long sequence;
   private final LogStarts starts;
+  private final EarlySends earlySends;
+  private volatile boolean isClosed;
   private final TopicIndex index;
 
   /** The events that were found to be unreadable since the log was opened. */
@@ -92,7 +96,9 @@ final class EventLog implements Closeable {
       long segment,
       long sequence,
       LogStarts starts,
-      HistorySettings bounds) {
+      HistorySettings bounds)
+      throws IOException {
+    this.earlySends = new EarlySends(disk);
     this.index = new TopicIndex(bounds, journal, disk);
     this.starts = starts;
     this.disk = disk;
@@ -126,7 +132,7 @@ final class EventLog implements Closeable {
     try {
       long segment =
           Math.clamp(bounds.bytes() / SEGMENTS, SEGMENT_MIN, JournalSettings.SEGMENT_BYTES);
-      JournalSettings settings = journalSettings(bounds, segment).withKeys(keys);
+      JournalSettings settings = journalSettings(bounds, segment, UUID.randomUUID()).withKeys(keys);
       Journal journal = Journal.open(disk, settings.beginningWith(numbers.first));
       long sequence = numbers.sequence == 0 ? journal.identity() : numbers.sequence;
       LogStarts starts =
@@ -142,14 +148,15 @@ final class EventLog implements Closeable {
     }
   }
 
-  private static JournalSettings journalSettings(HistorySettings bounds, long segment) {
+  private static JournalSettings journalSettings(
+      HistorySettings bounds, long segment, UUID identity) {
     return new JournalSettings(
         segment,
         bounds.events(),
         bounds.bytes(),
         bounds.time().isZero() ? FOR_EVER : bounds.time(),
         true,
-        UUID.randomUUID());
+        identity);
   }
 
   /** Returns whether it takes more, or has to be opened again. */
@@ -157,10 +164,32 @@ final class EventLog implements Closeable {
     return journal.failure() == null;
   }
 
+  boolean isClosed() {
+    return isClosed;
+  }
+
   /** Adds events, and returns when all are on the medium. */
   void add(List<Entry> events, Horizon horizon) throws IOException {
-    append(
-        events.stream().map(entry -> writer.write(entry, horizon.of(entry.unixMillis()))).toList());
+    append(encode(events, horizon), _ -> {});
+  }
+
+  /**
+   * Like the other method, but passes the events on while they are synced; see {@link EarlySends}.
+   */
+  void add(List<Entry> events, Horizon horizon, Consumer<List<JournalEntry>> sender)
+      throws IOException {
+    earlySends.record();
+    append(encode(events, horizon), sender);
+  }
+
+  private List<JournalEntry> encode(List<Entry> events, Horizon horizon) {
+    return events.stream()
+        .map(entry -> writer.write(entry, horizon.of(entry.unixMillis())))
+        .toList();
+  }
+
+  EarlySends earlySends() {
+    return earlySends;
   }
 
   /**
@@ -172,7 +201,7 @@ final class EventLog implements Closeable {
   void follow(long first, List<JournalEntry> events) throws IOException {
     long known = latest() + 1 - first;
     if (known >= 0 && known < events.size()) {
-      append(events.subList((int) known, events.size()));
+      append(events.subList((int) known, events.size()), _ -> {});
     }
   }
 
@@ -187,8 +216,9 @@ final class EventLog implements Closeable {
     return one != other && one != LOST.id() && other != LOST.id();
   }
 
-  private void append(List<JournalEntry> events) throws IOException {
-    noteLost(journal.append(events) - events.size() + 1, events);
+  private void append(List<JournalEntry> events, Consumer<List<JournalEntry>> beforeSync)
+      throws IOException {
+    noteLost(journal.append(events, () -> beforeSync.accept(events)) - events.size() + 1, events);
     long first = times.isEmpty() ? events.getFirst().millis() : times.getFirst();
     long latest = events.getLast().millis();
     long before = times.isEmpty() ? first : times.getLast();
@@ -295,7 +325,7 @@ final class EventLog implements Closeable {
   /** Sets other bounds, and forgets what they leave no room for. */
   void trim(HistorySettings bounds, long unixMillis) throws IOException {
     shownMax = bounds.events();
-    journal.setBounds(journalSettings(bounds, segment));
+    journal.setBounds(journalSettings(bounds, segment, UNUSED_IDENTITY));
     journal.trim(unixMillis, held);
     note();
   }
@@ -422,7 +452,7 @@ final class EventLog implements Closeable {
 
   /** The index finds only intact events. */
   private static List<Entry> decode(List<Numbered> events) {
-    EventReader reader = new EventReader();
+    EventReader reader = EventReader.ofThread();
     return events.stream()
         .map(event -> Objects.requireNonNull(reader.read(event.entry())))
         .toList();
@@ -461,7 +491,7 @@ final class EventLog implements Closeable {
 
   /** Reads events; those that are damaged are left out. */
   private Page read(long from, int most) throws IOException {
-    EventReader events = new EventReader();
+    EventReader events = EventReader.ofThread();
     List<Entry> found = new ArrayList<>();
     try (JournalReader reader = journal.read(from)) {
       List<JournalEntry> next;
@@ -579,8 +609,12 @@ final class EventLog implements Closeable {
 
   @Override
   public void close() throws IOException {
+    isClosed = true;
     try {
       journal.close();
+      if (isUsable()) {
+        earlySends.end();
+      }
     } finally {
       disk.close();
     }

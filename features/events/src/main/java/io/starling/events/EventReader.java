@@ -23,7 +23,14 @@ final class EventReader {
 
   private static final int TEXTS_OF_NAME = 3;
 
+  private static final ThreadLocal<EventReader> SHARED = ThreadLocal.withInitial(EventReader::new);
+
   private final LaneReader reader = new LaneReader();
+
+  /** Returns the calling thread's reader. Creating one costs more than reading an event. */
+  static EventReader ofThread() {
+    return SHARED.get();
+  }
 
   /**
    * Reads an event; null for the place of one that could not be read when it was copied.

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -116,9 +117,9 @@ final class EventWork implements AutoCloseable {
     writers.execute(task);
   }
 
-  /** Runs something that writes, in a second. */
-  void writeLater(Runnable task) {
-    Future<?> _ = timer.schedule(() -> write(task), 1, TimeUnit.SECONDS);
+  /** Runs something that writes, after a pause. */
+  void writeLater(Runnable task, Duration pause) {
+    Future<?> _ = timer.schedule(() -> write(task), pause.toMillis(), TimeUnit.MILLISECONDS);
   }
 
   /**

@@ -13,6 +13,7 @@ import io.starling.router.port.Outlet.Taken;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -29,8 +30,9 @@ import org.slf4j.LoggerFactory;
  * Takes this node's events of a history to its disk and to other nodes.
  *
  * <pre>
- *   add -> queue -> one thread writes all that waits, with one sync -> Copying -> other nodes
- *                      searches go on                                   publishers get PUBLISHED
+ *   add -> queue -> one thread writes all that waits -> one sync ---> searches go on
+ *                                    |                     |
+ *                                    +-> Copying -> other nodes ---> publishers get PUBLISHED
  * </pre>
  *
  * <p>What cannot be written stays in the queue, and is tried again each second. Meanwhile the
@@ -47,6 +49,9 @@ final class Recording {
 
   /** What is written at once: it is in memory twice meanwhile. */
   private static final long BYTES_AT_ONCE = 4 << 20;
+
+  private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
+  private static final Duration VERDICT_PAUSE = Duration.ofMillis(10);
 
   private final String name;
   private final EventWork work;
@@ -163,7 +168,7 @@ final class Recording {
     return settings.copiesMissing() == MissingCopies.REFUSE;
   }
 
-  /** Queues an event; returns false when the history has ended. */
+  /** Queues an event until {@link #flush}; returns false when the history has ended. */
   boolean add(KeptEvent event, long unixMillis) {
     synchronized (queueing) {
       if (hasEnded) {
@@ -173,9 +178,17 @@ final class Recording {
       queue.add(new Entry(stamps.next(unixMillis), unixMillis, event));
       added++;
       room = room - 1;
-      begin();
     }
     return true;
+  }
+
+  /** Starts to write the queued events. */
+  void flush() {
+    synchronized (queueing) {
+      if (!queue.isEmpty()) {
+        begin();
+      }
+    }
   }
 
   private void begin() {
@@ -219,9 +232,11 @@ final class Recording {
       files.trim(log, settings);
       List<Entry> next = next();
       if (!next.isEmpty()) {
-        horizon.look(work.unixMillis(), nodes.isWhole());
-        log.add(next, horizon);
-        hasNews = true;
+        if (log.earlySends().isInDoubt()) {
+          resolveDoubt(log);
+          return;
+        }
+        append(log, next);
       }
       measureRoom(log, next.size());
       if (trouble != null) {
@@ -232,6 +247,29 @@ final class Recording {
     } catch (IOException | RuntimeException | Error failure) { // Somebody waits in any case.
       failed(failure);
     }
+  }
+
+  private void append(EventLog log, List<Entry> events) throws IOException {
+    horizon.look(work.unixMillis(), nodes.isWhole());
+    if (copying.isStreaming()) {
+      log.add(events, horizon, written -> copying.sendEarly(log, written));
+    } else {
+      log.add(events, horizon);
+    }
+    hasNews = true;
+  }
+
+  /** Decides whether a log that has crashed can continue its sequence, and then writes again. */
+  private void resolveDoubt(EventLog log) {
+    switch (copying.verdict(log)) {
+      case COMPLETE -> log.earlySends().clearDoubt();
+      case INCOMPLETE -> outdated = log;
+      case PENDING -> {
+        work.writeLater(this::write, VERDICT_PAUSE);
+        return;
+      }
+    }
+    work.write(this::write);
   }
 
   /** Finds out how many may follow the events that wait, of which some were just written. */
@@ -346,7 +384,7 @@ final class Recording {
     written.disappoint(deferred(reason));
     safe.disappoint(deferred(reason));
     if (!hasEnded) {
-      work.writeLater(this::write);
+      work.writeLater(this::write, RETRY_PAUSE);
     }
   }
 
@@ -518,6 +556,7 @@ final class Recording {
 
   /** Returns a future that is done when all events are on this node's disk, or cannot be. */
   CompletableFuture<?> stored() {
+    flush();
     CompletableFuture<@Nullable Void> stored = new CompletableFuture<>();
     if (!await(written, _ -> stored.complete(null))) {
       stored.complete(null);

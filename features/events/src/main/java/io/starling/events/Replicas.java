@@ -42,6 +42,7 @@ final class Replicas {
   private final Listener listener;
   private final Repair repair;
   private final Scrubbing scrubbing;
+  private final ReplicaInbox inbox;
 
   Replicas(
       String name,
@@ -58,6 +59,7 @@ final class Replicas {
     this.files = files;
     this.nodes = nodes;
     this.listener = listener;
+    this.inbox = new ReplicaInbox(work::write, this::tryToStore);
     this.repair = new Repair(name, nodes, new Logs(), work);
     this.scrubbing = new Scrubbing(name, files, recording, nodes);
   }
@@ -86,21 +88,37 @@ final class Replicas {
       then.accept(HistoryStorage.REFUSED);
       return;
     }
-    work.write(
-        () -> {
-          long last = HistoryStorage.REFUSED;
-          try {
-            last = store(CopyPage.read(ours), generation);
-          } catch (IOException | RuntimeException failure) {
-            LOG.atWarn()
-                .addKeyValue("history", name)
-                .addKeyValue("error", failure)
-                .log("cannot write replicas of another node's events");
-          } finally {
-            work.giveCopy(bytes);
-            then.accept(work.isLeaving() ? HistoryStorage.REFUSED : last);
-          }
+    CopyPage page;
+    try {
+      page = CopyPage.read(ours);
+    } catch (RuntimeException malformed) {
+      work.giveCopy(bytes);
+      then.accept(refusal(malformed));
+      return;
+    }
+    inbox.add(
+        page,
+        generation,
+        last -> {
+          work.giveCopy(bytes);
+          then.accept(work.isLeaving() ? HistoryStorage.REFUSED : last);
         });
+  }
+
+  private long tryToStore(CopyPage page, long generation) {
+    try {
+      return store(page, generation);
+    } catch (IOException | RuntimeException | OutOfMemoryError failure) {
+      return refusal(failure);
+    }
+  }
+
+  private long refusal(Throwable cause) {
+    LOG.atWarn()
+        .addKeyValue("history", name)
+        .addKeyValue("error", cause)
+        .log("cannot write replicas of another node's events");
+    return HistoryStorage.REFUSED;
   }
 
   private long store(CopyPage page, long generation) throws IOException {

@@ -75,7 +75,8 @@ record Searches(EventFiles files, HistorySettings bounds, @Nullable TopicPattern
   private static Place rewound(Place place, EventLog log, boolean isOwn) throws IOException {
     Mark mark = place.marks().get(log.sequence());
     long number = place.of(log.sequence());
-    if (mark == null || number < log.first() || (!isOwn && number > log.latest())) {
+    boolean mayLag = !isOwn || log.earlySends().isInDoubt();
+    if (mark == null || number < log.first() || (mayLag && number > log.latest())) {
       return place;
     }
     if (log.number(mark.publication()) != 0 || (log.has(number) && mark(log, number) == null)) {

@@ -23,8 +23,6 @@ final class TopicKeys implements KeyIndex.Keys {
   private static final int FNV_BASIS = 0x811C_9DC5;
   private static final int FNV_PRIME = 0x0100_0193;
 
-  private static final ThreadLocal<EventReader> READER = ThreadLocal.withInitial(EventReader::new);
-
   private final boolean hasOneTopic;
 
   /** The length of the prefix that all topics of the history share. */
@@ -42,7 +40,7 @@ final class TopicKeys implements KeyIndex.Keys {
 
   @Override
   public boolean of(JournalEntry stored, IntConsumer keys) {
-    Entry entry = READER.get().read(stored);
+    Entry entry = EventReader.ofThread().read(stored);
     if (entry == null) {
       return false;
     }

@@ -41,6 +41,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -63,6 +64,8 @@ final class CopiedNode implements RemoteNode, RemoteRoutes, HistoryContext, Auto
   private EventHistory history;
   private NamedPublications named;
   private volatile boolean isAway;
+  private volatile boolean isHolding;
+  private final List<Runnable> held = new CopyOnWriteArrayList<>();
   private volatile List<Place> readers = List.of();
   private int incarnation;
   private long generation;
@@ -101,7 +104,9 @@ final class CopiedNode implements RemoteNode, RemoteRoutes, HistoryContext, Auto
           @Override
           public void copy(RemoteNode to, Copy copy, LongConsumer then) {
             sent.incrementAndGet();
-            if (nodes().contains(to)) {
+            if (isHolding) {
+              held.add(() -> ((CopiedNode) to).storage.keep(copy, then));
+            } else if (nodes().contains(to)) {
               ((CopiedNode) to).storage.keep(copy, then);
             } else {
               then.accept(HistoryStorage.REFUSED);
@@ -229,6 +234,21 @@ final class CopiedNode implements RemoteNode, RemoteRoutes, HistoryContext, Auto
   /** Cuts the node off from all others. */
   void leave() {
     isAway = true;
+  }
+
+  /** Keeps the pages that this node sends, and returns the list of their deliveries. */
+  List<Runnable> holdPages() {
+    isHolding = true;
+    return held;
+  }
+
+  /** Delivers the following pages again. */
+  void releasePages() {
+    isHolding = false;
+  }
+
+  Path folder() {
+    return folder;
   }
 
   void comeBack() {

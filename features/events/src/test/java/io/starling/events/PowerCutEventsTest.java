@@ -11,6 +11,7 @@ import io.starling.store.disk.SimulatedDisk;
 import io.starling.store.disk.SimulatedDisk.PowerLost;
 import io.starling.store.log.JournalEntry;
 import io.starling.store.log.JournalKeys;
+import io.starling.store.log.LogFailedException;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.Receivers;
 import io.starling.wamp.uri.MatchPolicy;
@@ -25,9 +26,9 @@ import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
 /**
- * Two nodes, one of which publishes and has the other keep copies. The power of either is cut ten
- * times in each of 100 seeds, or {@code -Dseeds=100000} that change from run to run; {@code
- * -Dseed=} replays one.
+ * Two nodes, one of which publishes and sends its events to the other during its own sync. The
+ * power of either is cut ten times in each of 100 seeds, or {@code -Dseeds=100000} that change from
+ * run to run; {@code -Dseed=} replays one.
  */
 class PowerCutEventsTest {
 
@@ -49,17 +50,20 @@ class PowerCutEventsTest {
       return;
     }
     long first = Integer.getInteger("seeds") == null ? 1 : System.nanoTime() & 0xFFFF_FFFFL;
+    int replicasAhead = 0;
     for (int i = 0; i < Integer.getInteger("seeds", SEEDS); i++) {
-      run(first + i);
+      replicasAhead += run(first + i);
     }
+    assertThat(replicasAhead).as("cuts that left the replica ahead").isPositive();
   }
 
-  private static void run(long seed) {
+  private static int run(long seed) {
     try {
       Nodes nodes = new Nodes(new Random(seed));
       for (int i = 0; i < CUTS_OF_SEED; i++) {
         nodes.liveUntilCut();
       }
+      return nodes.replicasAhead;
     } catch (IOException | RuntimeException | AssertionError failure) {
       throw new AssertionError("replay with -Dseed=" + seed + ": " + failure, failure);
     }
@@ -71,6 +75,8 @@ class PowerCutEventsTest {
     private final RandomGenerator random;
     private SimulatedDisk own;
     private SimulatedDisk other;
+    private boolean isOwnCut;
+    private int replicasAhead;
 
     /** The last event whose publisher was told that it is safe. */
     private long told;
@@ -87,15 +93,22 @@ class PowerCutEventsTest {
       this.other = new SimulatedDisk(random);
     }
 
+    private void cutPower() {
+      (isOwnCut ? own : other).losePowerAfter(random.nextInt(150));
+    }
+
     void liveUntilCut() throws IOException {
-      boolean isOwn = random.nextBoolean();
-      (isOwn ? own : other).losePowerAfter(random.nextInt(150));
+      isOwnCut = random.nextBoolean();
+      cutPower();
       try {
         while (true) {
           live();
         }
-      } catch (PowerLost cut) {
-        if (isOwn) {
+      } catch (PowerLost | LogFailedException cut) {
+        if (cut instanceof LogFailedException) { // The replica has lost power during a send.
+          assertThat(cut).hasRootCauseInstanceOf(PowerLost.class);
+        }
+        if (isOwnCut) {
           own = own.restart();
         } else {
           other = other.restart();
@@ -103,7 +116,7 @@ class PowerCutEventsTest {
       }
     }
 
-    /** From the start of both nodes until both are killed. */
+    /** From the start of both nodes until both are killed or stopped. */
     private void live() throws IOException {
       EventLog log = EventLog.open(own, REALM, BOUNDS, JournalKeys.NONE, Numbers.OWN);
       Numbers numbers = new Numbers(log.sequence(), log.oldest());
@@ -113,9 +126,17 @@ class PowerCutEventsTest {
           .isEqualTo(sequence == 0 ? log.sequence() : sequence);
       check(log);
       check(copy);
-      assertThat(copy.latest()).isLessThanOrEqualTo(log.latest());
+      if (copy.latest() > log.latest()) {
+        assertThat(log.earlySends().isInDoubt())
+            .as("it knows that the replica may be ahead")
+            .isTrue();
+        replicasAhead++;
+        beginSequence();
+        return;
+      }
+      log.earlySends().clearDoubt();
       for (int turns = random.nextInt(30); turns >= 0; turns--) {
-        publish(log);
+        publish(log, copy);
         while (copy.latest() < log.latest()) {
           long next = copy.latest() + 1;
           copy.follow(next, log.page(next));
@@ -129,14 +150,37 @@ class PowerCutEventsTest {
         log.trim(BOUNDS, 0);
         copy.forget(log.oldest());
       }
+      if (random.nextInt(4) == 0) {
+        log.close();
+      }
     }
 
-    private void publish(EventLog log) throws IOException {
+    /** The old logs have been checked, and are never written again. */
+    private void beginSequence() {
+      own = new SimulatedDisk(random);
+      other = new SimulatedDisk(random);
+      told = 0;
+      sequence = 0;
+      cleared = 0;
+      cutPower();
+    }
+
+    private void publish(EventLog log, EventLog copy) throws IOException {
       List<Entry> events = new ArrayList<>();
       for (long id = log.latest() + 1 + random.nextInt(4); id > log.latest(); id--) {
         events.addFirst(new Entry(id, id, event(id)));
       }
-      log.add(events, new Horizon());
+      long first = log.latest() + 1;
+      log.add(
+          events,
+          new Horizon(),
+          written -> {
+            try {
+              copy.follow(first, written);
+            } catch (IOException failure) {
+              throw new AssertionError(failure);
+            }
+          });
     }
 
     private KeptEvent event(long id) {

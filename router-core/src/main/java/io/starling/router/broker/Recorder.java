@@ -2,6 +2,7 @@ package io.starling.router.broker;
 
 import io.starling.router.history.Histories;
 import io.starling.router.history.History;
+import io.starling.router.history.api.EventHistory;
 import io.starling.router.history.api.EventHistory.Added;
 import io.starling.router.loop.Loop;
 import io.starling.router.memory.KeptEvent;
@@ -13,7 +14,9 @@ import io.starling.router.routing.Matches;
 import io.starling.router.routing.PatternTable;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +37,7 @@ final class Recorder {
 
   private final Loop loop;
   private final Histories histories;
+  private final Set<EventHistory> batches = new LinkedHashSet<>();
   private @Nullable Topic[] topics = {};
   private PatternTable<History> table = PatternTable.empty();
 
@@ -101,12 +105,29 @@ final class Recorder {
     long unixMillis = loop.unixMillis();
     KeptEvent dated = event.publishedAt(unixMillis);
     for (History history : of(event.topic())) {
-      Added added = history.events().add(dated, unixMillis, loop.now());
+      Added added = history.events().addToBatch(dated, unixMillis, loop.now());
+      if (history.isDurable()) {
+        endBatchSoon(history.events());
+      }
       counters.add(added.kept() ? Counter.HISTORY_EVENTS : Counter.HISTORY_EVENTS_REFUSED);
       counters.add(Counter.HISTORY_EVENTS_FORGOTTEN_NUMBER, added.overNumber());
       counters.add(Counter.HISTORY_EVENTS_FORGOTTEN_SIZE, added.overBytes());
       counters.add(Counter.HISTORY_EVENTS_FORGOTTEN_TIME, added.overTime());
     }
+  }
+
+  /** Lets the publications that the loop reads in one iteration share a sync and a round trip. */
+  private void endBatchSoon(EventHistory history) {
+    if (batches.isEmpty()) {
+      loop.post(loop, this::endBatches, 0);
+    }
+    batches.add(history);
+  }
+
+  private void endBatches() {
+    List<EventHistory> all = List.copyOf(batches);
+    batches.clear();
+    all.forEach(EventHistory::endBatch);
   }
 
   /** Whether the realm has any history; what is known of topics ends when the settings change. */

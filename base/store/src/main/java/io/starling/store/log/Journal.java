@@ -83,6 +83,14 @@ public final class Journal implements Closeable {
    * @throws LogFailedException when nobody knows what is on the medium
    */
   public long append(List<JournalEntry> entries) throws IOException {
+    return append(entries, () -> {});
+  }
+
+  /**
+   * Like the other method, with a task that overlaps with the sync. Once the task has run, the
+   * entries are either appended or the journal has a {@link #failure()}.
+   */
+  public long append(List<JournalEntry> entries, Runnable beforeSync) throws IOException {
     List<ByteBuffer> payloads = new ArrayList<>(entries.size());
     long number = log.last();
     for (JournalEntry entry : entries) {
@@ -94,7 +102,7 @@ public final class Journal implements Closeable {
     if (log.end().size() >= settings.segmentBytes()) {
       IndexFile.write(disk, present.open()); // First, since nothing may fail behind the entries.
     }
-    long last = log.append(sealing == null ? CLEAR : SEALED, payloads);
+    long last = log.append(sealing == null ? CLEAR : SEALED, payloads, beforeSync);
     log.mentionAcknowledged();
     present = present.rolledTo(log.all().getLast().base());
     for (ByteBuffer payload : payloads) {

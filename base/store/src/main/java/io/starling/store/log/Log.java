@@ -130,6 +130,11 @@ public final class Log implements Closeable {
    * @throws LogFailedException when nobody knows what is on the medium
    */
   public long append(int kind, List<ByteBuffer> payloads) throws IOException {
+    return append(kind, payloads, () -> {});
+  }
+
+  /** Like the other method, with a task that runs between the write and the sync. */
+  long append(int kind, List<ByteBuffer> payloads, Runnable beforeSync) throws IOException {
     check();
     if (size >= settings.segmentBytes()) {
       roll();
@@ -141,6 +146,11 @@ public final class Log implements Closeable {
     } catch (IOException notWritten) {
       takeBack();
       throw notWritten;
+    }
+    try {
+      beforeSync.run();
+    } catch (RuntimeException | Error bug) { // Others may know the records by now.
+      throw fail(new IOException(bug));
     }
     sync(file);
     size += length;

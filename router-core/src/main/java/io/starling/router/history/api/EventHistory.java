@@ -51,6 +51,14 @@ public interface EventHistory {
    */
   Added add(KeptEvent event, long unixMillis, long now);
 
+  /** Like {@link #add}, but the event may not be written until {@link #endBatch}. */
+  default Added addToBatch(KeptEvent event, long unixMillis, long now) {
+    return add(event, unixMillis, now);
+  }
+
+  /** Starts to write the events that were added, all with one sync. */
+  default void endBatch() {}
+
   /** Returns whether it takes more events now; otherwise nobody may get them. */
   default boolean hasRoom() {
     return true;
