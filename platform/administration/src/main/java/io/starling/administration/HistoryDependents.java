@@ -69,6 +69,19 @@ final class HistoryDependents {
   }
 
   /**
+   * Returns what deleting the whole realm would do; waits for the disks.
+   *
+   * @throws AdminException if unread events would be lost and the deletion is not forced
+   */
+  List<Effect> ofDeletingRealm(boolean isForced) {
+    List<Effect> effects = effectsOfKeeping(List.of());
+    if (!isForced) {
+      requireNoLoss(effects, "deleting the realm", "set force");
+    }
+    return effects;
+  }
+
+  /**
    * Refuses an edit that removes durable histories, or makes them non-durable, while readers need
    * their events; waits for the disks.
    *

@@ -36,6 +36,11 @@ public interface HistoryReader {
     return false;
   }
 
+  /** Returns whether it still exists after its realm was deleted, as a bridge does. */
+  default boolean outlivesRealm() {
+    return false;
+  }
+
   /** Reads its topics without moving its position. */
   Following follow(Start from, EventReader reader);
 

@@ -373,6 +373,10 @@ final class RealmProcedures {
       throw AdminException.invalid("the master realm cannot be deleted");
     }
     boolean force = call.flagKeyword("force");
+    List<HistoryReader> survivors =
+        readers.apply(realm.uri()).stream().filter(HistoryReader::outlivesRealm).toList();
+    List<HistoryDependents.Effect> effects =
+        new HistoryDependents(realm, survivors).ofDeletingRealm(force);
     context
         .changes()
         .run(
@@ -383,6 +387,7 @@ final class RealmProcedures {
               }
               draft.remove(realm.uri());
             });
+    effects.forEach(effect -> effect.report(call));
     return null;
   }
 
