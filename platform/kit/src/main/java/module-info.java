@@ -19,6 +19,8 @@ module io.starling.kit {
 
   exports io.starling.kit;
   exports io.starling.kit.assignment;
+  exports io.starling.kit.history;
+  exports io.starling.kit.job;
   exports io.starling.kit.http;
   exports io.starling.kit.endpoint;
   exports io.starling.kit.report;

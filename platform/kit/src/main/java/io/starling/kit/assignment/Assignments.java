@@ -2,6 +2,7 @@ package io.starling.kit.assignment;
 
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -167,6 +168,21 @@ public final class Assignments<K, C> {
     return nodes.hasLegacyNodes() ? legacy.owner(key, nodes.all()) : placement.nodeOf(key);
   }
 
+  /** Returns the checkpoint of the claim with the highest epoch, or null if there is none. */
+  public @Nullable C checkpoint(K key) {
+    Claim<C> latest =
+        claims(key).stream()
+            .filter(claim -> claim.checkpoint() != null)
+            .max(Comparator.<Claim<C>>comparingLong(Claim::epoch).thenComparing(Claim::node))
+            .orElse(null);
+    return latest == null ? null : latest.checkpoint();
+  }
+
+  /** Returns a view of the claims on a key. */
+  public Collection<Claim<C>> claims(K key) {
+    return Collections.unmodifiableCollection(claims.getOrDefault(key, Map.of()).values());
+  }
+
   private void balance() {
     if (needsBalance) {
       needsBalance = false;
@@ -198,14 +214,14 @@ public final class Assignments<K, C> {
 
   /** Returns whether another node has taken the key, which happens in a network partition. */
   private boolean isContested(K key, Lease<C> lease) {
-    return claimsOn(key).stream()
+    return claims(key).stream()
         .anyMatch(claim -> !claim.node().equals(self) && claim.epoch() >= lease.epoch());
   }
 
   /** Returns how long this node waits for the previous owner of a key. */
   private Duration patience(K key) {
     long latest = latestEpoch(key);
-    for (Claim<C> claim : claimsOn(key)) {
+    for (Claim<C> claim : claims(key)) {
       boolean isOtherLiveNode = !claim.node().equals(self) && nodes.all().contains(claim.node());
       if (isOtherLiveNode && claim.epoch() == latest && !claim.isReleased()) {
         return RELEASE_TIMEOUT;
@@ -216,22 +232,13 @@ public final class Assignments<K, C> {
 
   private void acquire(K key) {
     long epoch = latestEpoch(key) + 1;
-    Claim<C> latest =
-        claimsOn(key).stream()
-            .filter(claim -> claim.checkpoint() != null)
-            .max(Comparator.<Claim<C>>comparingLong(Claim::epoch).thenComparing(Claim::node))
-            .orElse(null);
     usedEpochs.put(key, epoch);
-    leases.put(key, new Lease<>(epoch, latest == null ? null : latest.checkpoint()));
+    leases.put(key, new Lease<>(epoch, checkpoint(key)));
   }
 
   private long latestEpoch(K key) {
-    return claimsOn(key).stream()
+    return claims(key).stream()
         .mapToLong(Claim::epoch)
         .reduce(usedEpochs.getOrDefault(key, 0L), Math::max);
-  }
-
-  private Collection<Claim<C>> claimsOn(K key) {
-    return claims.getOrDefault(key, Map.of()).values();
   }
 }

@@ -1,0 +1,31 @@
+package io.starling.kit.history;
+
+import io.starling.router.history.api.Place;
+import io.starling.router.memory.TopicMatch;
+import io.starling.router.port.HistorySettings;
+import io.starling.security.directory.Realm;
+import io.starling.wamp.uri.MatchPolicy;
+import io.starling.wamp.uri.Uri;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Looks up the event histories of a local realm. */
+public final class DurableHistories {
+
+  private DurableHistories() {}
+
+  /** Returns whether a durable history stores all topics that match a pattern. */
+  public static boolean isDurable(@Nullable Realm realm, MatchPolicy match, String uri) {
+    return realm != null
+        && realm.effectiveRouting().routing().eventHistory().stream()
+            .filter(HistorySettings::durable)
+            .anyMatch(each -> TopicMatch.covers(each.match(), each.uri(), match, Uri.of(uri)));
+  }
+
+  /** Returns the durable history that a position belongs to, if it still exists. */
+  static Optional<HistorySettings> of(Realm realm, Place position) {
+    return realm.effectiveRouting().routing().eventHistory().stream()
+        .filter(each -> each.durable() && position.belongsTo(each))
+        .findFirst();
+  }
+}

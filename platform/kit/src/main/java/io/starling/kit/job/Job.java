@@ -1,0 +1,25 @@
+package io.starling.kit.job;
+
+import io.starling.security.token.SecretStore;
+import java.util.List;
+import java.util.Map;
+
+/** The running work of one document, on the node that owns it. */
+public interface Job {
+
+  /** Begins to stop, and returns at once. */
+  void stop();
+
+  /** Waits until the job has stopped, for a few seconds at most. */
+  void awaitEnd();
+
+  /** Returns the progress from which the next job continues, on any node. */
+  default Map<String, String> checkpoint() {
+    return Map.of();
+  }
+
+  /** Returns further state that has changed. It is saved together with the checkpoint. */
+  default List<SecretStore.Entry> unsaved() {
+    return List.of();
+  }
+}

@@ -1,0 +1,335 @@
+package io.starling.kit.job;
+
+import io.starling.kit.FeatureContext;
+import io.starling.kit.assignment.Assignments;
+import io.starling.kit.assignment.Claim;
+import io.starling.kit.assignment.Lease;
+import io.starling.kit.assignment.LegacyPlacement;
+import io.starling.kit.document.Document;
+import io.starling.kit.document.DocumentHandler.Change;
+import io.starling.kit.document.DocumentId;
+import io.starling.security.token.SecretStore;
+import io.starling.security.token.SecretStore.Entry;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs a {@link Job} for each document that this node owns, unless the document is paused. It
+ * restarts a job when its document changes, and saves the checkpoints once per second. Owners are
+ * chosen by {@link Assignments}.
+ *
+ * <p>Threads: safe for all. Jobs are started and stopped on the runner's thread, which exists only
+ * after there has been a document.
+ *
+ * @param <T> the documents' content
+ * @param <J> the jobs
+ */
+public final class JobRunner<T, J extends Job> {
+
+  private static final Logger LOG = LoggerFactory.getLogger(JobRunner.class);
+  private static final long SAVE_PERIOD_NANOS = Duration.ofSeconds(1).toNanos();
+  private static final Duration STOP_MAX = Duration.ofSeconds(10);
+
+  /** Starts jobs. */
+  @FunctionalInterface
+  public interface Starter<T, J> {
+    /** Starts a document's job from the latest checkpoint, which is empty for a new document. */
+    J start(Document<T> document, Map<String, String> checkpoint);
+  }
+
+  /**
+   * A document as it is stored now.
+   *
+   * @param life differs after a deletion, so that a stopping job cannot save state for a successor
+   * @param version differs after each change
+   */
+  private record Stored<T>(Document<T> document, long life, long version) {}
+
+  private record Run<T, J>(DocumentId key, Stored<T> stored, long epoch, J job) {}
+
+  private final FeatureContext node;
+  private final String claimType;
+  private final Starter<T, J> starter;
+  private final Map<DocumentId, Run<T, J>> running = new ConcurrentHashMap<>();
+  private final Semaphore wakeUps = new Semaphore(0);
+  private final Thread thread;
+
+  /** Stopped jobs whose final state is not saved yet. Confined to the thread. */
+  private final Map<DocumentId, Run<T, J>> stopped = new HashMap<>();
+
+  // Guarded by this.
+  private final Assignments<DocumentId, Map<String, String>> assignments;
+  private final Map<DocumentId, Stored<T>> documents = new HashMap<>();
+  private final Map<DocumentId, Claim<Map<String, String>>> savedClaims = new HashMap<>();
+  private long versions;
+  private boolean isStarted;
+  private boolean isStopping;
+
+  /**
+   * Creates a runner that knows the saved claims and runs nothing yet.
+   *
+   * @param kind the documents' kind, which names the thread and the store's entries
+   */
+  public JobRunner(
+      FeatureContext node, String kind, LegacyPlacement<DocumentId> legacy, Starter<T, J> starter) {
+    this.node = node;
+    this.claimType = kind + "-claim";
+    this.starter = starter;
+    this.assignments = new Assignments<>(node.name(), legacy);
+    this.thread = Thread.ofVirtual().name("starling-" + kind + "-jobs").unstarted(this::run);
+    node.secrets().follow(claimType, kept -> update(() -> kept.forEach(this::claimChanged)));
+    node.followNodes(live -> update(() -> assignments.setNodes(live)));
+  }
+
+  /** Takes the changes of the documents. Call it from {@code DocumentHandler.changed}. */
+  public void changed(List<Change<T>> changes) {
+    update(() -> changes.forEach(this::documentChanged));
+  }
+
+  /** Removes the checkpoints of a document, in the transaction that deletes it. */
+  public synchronized void forget(Document<T> document, SecretStore.Writing writing) {
+    DocumentId key = key(document);
+    assignments.claims(key).forEach(claim -> remove(key, claim, writing));
+  }
+
+  /** Begins to run jobs. */
+  public void start() {
+    update(() -> isStarted = true);
+  }
+
+  /** Stops all jobs, and returns when their checkpoints are saved for the next owners. */
+  public void stop() {
+    update(
+        () -> {
+          isStopping = true;
+          assignments.stop();
+        });
+    try {
+      if (thread.isAlive()) {
+        thread.join(STOP_MAX);
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Returns a document's job if it runs on this node, or null. */
+  public @Nullable J job(Document<T> document) {
+    Run<T, J> run = running.get(key(document));
+    return run == null ? null : run.job();
+  }
+
+  /** Returns the jobs that run on this node. */
+  public List<J> jobs() {
+    return running.values().stream().map(Run::job).toList();
+  }
+
+  /** Returns the node that runs a document's job, or would run it if it were not paused. */
+  public synchronized String owner(Document<T> document) {
+    return assignments.owner(key(document));
+  }
+
+  /** Returns the latest checkpoint that this node knows for a document. */
+  public Map<String, String> checkpoint(Document<T> document) {
+    J job = job(document);
+    return job == null ? savedCheckpoint(key(document)) : job.checkpoint();
+  }
+
+  private synchronized Map<String, String> savedCheckpoint(DocumentId key) {
+    return Objects.requireNonNullElse(assignments.checkpoint(key), Map.of());
+  }
+
+  private static DocumentId key(Document<?> document) {
+    return new DocumentId(document.realm(), document.id());
+  }
+
+  // ------------------------------------------------------------------------------------ inputs
+
+  private synchronized void update(Runnable change) {
+    change.run();
+    if (isStarted && !isStopping && !documents.isEmpty() && thread.getState() == Thread.State.NEW) {
+      thread.start();
+    }
+    if (wakeUps.availablePermits() == 0) {
+      wakeUps.release();
+    }
+  }
+
+  private void documentChanged(Change<T> change) {
+    Document<T> after = change.after();
+    if (after == null) {
+      DocumentId key = key(Objects.requireNonNull(change.before()));
+      documents.remove(key);
+      savedClaims.remove(key);
+      assignments.remove(key);
+    } else {
+      long version = ++versions;
+      documents.merge(
+          key(after),
+          new Stored<>(after, version, version),
+          (old, _) -> new Stored<>(after, old.life(), version));
+      assignments.add(key(after));
+    }
+  }
+
+  private void claimChanged(SecretStore.Kept kept) {
+    Entry entry = Objects.requireNonNull(kept.after() == null ? kept.before() : kept.after());
+    Claim<Map<String, String>> claim = StoredClaims.read(entry);
+    if (kept.after() == null) {
+      assignments.removeClaim(StoredClaims.key(entry), claim.node());
+    } else {
+      assignments.putClaim(StoredClaims.key(entry), claim);
+    }
+  }
+
+  // ----------------------------------------------------------------------------------- running
+
+  private void run() {
+    long savedAt = System.nanoTime();
+    while (!isFinished()) {
+      try {
+        awaitWork(savedAt + SAVE_PERIOD_NANOS);
+        if (adjust() || System.nanoTime() - savedAt >= SAVE_PERIOD_NANOS) {
+          savedAt = System.nanoTime();
+          save();
+        }
+      } catch (InterruptedException _) {
+        return;
+      } catch (RuntimeException bug) {
+        LOG.atError().setCause(bug).log("cannot stop jobs");
+      }
+    }
+  }
+
+  private synchronized boolean isFinished() {
+    return isStopping && running.isEmpty();
+  }
+
+  private void awaitWork(long nextSave) throws InterruptedException {
+    long now = System.nanoTime();
+    long nanos = running.isEmpty() && stopped.isEmpty() ? Long.MAX_VALUE : nextSave - now;
+    synchronized (this) {
+      nanos = Math.min(nanos, assignments.deadline().orElse(now + nanos) - now);
+    }
+    if (wakeUps.tryAcquire(nanos, TimeUnit.NANOSECONDS)) {
+      wakeUps.drainPermits();
+    }
+  }
+
+  /** Stops and starts jobs, and returns whether it has started any. */
+  private boolean adjust() {
+    Map<DocumentId, Stored<T>> wanted = new HashMap<>();
+    Set<DocumentId> reassigned;
+    synchronized (this) {
+      reassigned = assignments.reconcile(System.nanoTime());
+      wanted.putAll(documents);
+    }
+    List<Run<T, J>> outdated =
+        running.values().stream()
+            .filter(run -> reassigned.contains(run.key()) || !isCurrent(run, wanted))
+            .toList();
+    if (!outdated.isEmpty()) {
+      outdated.forEach(run -> run.job().stop());
+      outdated.forEach(run -> run.job().awaitEnd());
+      outdated.forEach(run -> stopped.put(run.key(), run));
+      outdated.forEach(run -> running.remove(run.key()));
+      save();
+    }
+    int before = running.size();
+    wanted.forEach(this::startIfOwned);
+    return running.size() > before;
+  }
+
+  private boolean isCurrent(Run<T, J> run, Map<DocumentId, Stored<T>> wanted) {
+    Stored<T> stored = wanted.get(run.key());
+    return stored != null && stored.version() == run.stored().version();
+  }
+
+  private void startIfOwned(DocumentId key, Stored<T> stored) {
+    Lease<Map<String, String>> lease;
+    synchronized (this) {
+      lease = assignments.lease(key);
+    }
+    if (lease != null && !stored.document().isPaused() && !running.containsKey(key)) {
+      try {
+        J job = starter.start(stored.document(), savedCheckpoint(key));
+        running.put(key, new Run<>(key, stored, lease.epoch(), job));
+        stopped.remove(key);
+      } catch (RuntimeException bug) {
+        LOG.atError().addKeyValue("document", key.id()).setCause(bug).log("cannot start a job");
+      }
+    }
+  }
+
+  // ------------------------------------------------------------------------------------ saving
+
+  /** What is to be saved for one job. */
+  private record Update<T, J>(Run<T, J> run, Claim<Map<String, String>> claim, List<Entry> more) {}
+
+  private void save() {
+    List<Update<T, J>> updates = new ArrayList<>();
+    stopped.values().forEach(run -> updates.add(update(run, true)));
+    running.values().forEach(run -> updates.add(update(run, false)));
+    updates.removeIf(update -> update.more().isEmpty() && isSaved(update));
+    try {
+      if (!updates.isEmpty()) {
+        node.secrets().change(writing -> write(updates, writing));
+        markSaved(updates);
+      }
+      stopped.clear();
+    } catch (RuntimeException full) {
+      LOG.atWarn().addKeyValue("error", full.getMessage()).log("cannot save the progress of jobs");
+    }
+  }
+
+  private Update<T, J> update(Run<T, J> run, boolean isReleased) {
+    Claim<Map<String, String>> claim =
+        new Claim<>(node.name(), run.epoch(), isReleased, run.job().checkpoint());
+    return new Update<>(run, claim, run.job().unsaved());
+  }
+
+  private synchronized boolean isSaved(Update<T, J> update) {
+    return update.claim().equals(savedClaims.get(update.run().key()));
+  }
+
+  private synchronized boolean write(List<Update<T, J>> updates, SecretStore.Writing writing) {
+    for (Update<T, J> update : updates) {
+      DocumentId key = update.run().key();
+      if (exists(update.run())) {
+        writing.put(StoredClaims.write(claimType, key, update.claim()));
+        update.more().forEach(writing::put);
+        assignments.claims(key).stream()
+            .filter(old -> !old.node().equals(node.name()))
+            .filter(old -> old.epoch() < update.claim().epoch() - 1)
+            .forEach(old -> remove(key, old, writing));
+      }
+    }
+    return true;
+  }
+
+  private synchronized void markSaved(List<Update<T, J>> updates) {
+    updates.stream()
+        .filter(update -> exists(update.run()))
+        .forEach(update -> savedClaims.put(update.run().key(), update.claim()));
+  }
+
+  private boolean exists(Run<T, J> run) {
+    Stored<T> stored = documents.get(run.key());
+    return stored != null && stored.life() == run.stored().life();
+  }
+
+  private void remove(DocumentId key, Claim<?> claim, SecretStore.Writing writing) {
+    writing.remove(key.realm(), claimType, StoredClaims.id(key, claim.node()));
+  }
+}
