@@ -97,7 +97,8 @@ class Site:
 
         def is_open():
             running = [host for host in self.hosts if host.process.poll() is None]
-            found.extend(host for host in running for row in ask(host, 'bridge.status') if row['state'] == 'open')
+            found.extend(host for host in running for row in ask(host, 'bridge.status')
+                         if (row['state'], row['node']) == ('open', host.name))
             return found
         until(is_open, f'the bridge of {self.name} is open')
         return found[0]

@@ -207,10 +207,6 @@ groups:
         expr: starling_alarm{name="bridge_cloned_realm"} == 1
         labels: {severity: warning}
         annotations: {summary: "The bridge {{ $labels.subject }} has found a clone of its site: starling alarm list shows the fix"}
-      - alert: StarlingBridgeEventsLost
-        expr: starling_alarm{name="bridge_events_lost"} == 1
-        labels: {severity: critical}
-        annotations: {summary: "The bridge {{ $labels.subject }} has lost durable events: starling alarm list shows how many and why"}
       - alert: StarlingDurableDataLost
         expr: starling_alarm{name="durable_data_lost"} == 1
         labels: {severity: critical}

@@ -231,7 +231,7 @@ export interface Crossed {
   lost: number
 }
 
-/** A realm of a bridge; or the bridge as a whole, when it is paused or on another node. */
+/** A realm of a bridge. */
 export interface Span {
   bridge: string
   node: string | null
@@ -243,6 +243,10 @@ export interface Span {
   refused?: Record<string, string>
   /** When the oldest event was published that has yet to cross, by durable topics. */
   waits?: Record<string, string>
+  pending?: number
+  in_flight?: number
+  rate?: number
+  lost?: number
   out?: Crossed
   in?: Crossed
 }

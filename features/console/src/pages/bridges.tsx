@@ -39,7 +39,7 @@ function Edit({ bridge, onDone }: { bridge?: Bridge; onDone: () => void }) {
           onDone={onDone}
           close={close}
         >
-          {bridge && <p>The node does not show secrets: enter them again in place of “(hidden)”.</p>}
+          {bridge && <p>A secret that is shown as “(hidden)” keeps its value.</p>}
         </EditDocument>
       )}
     </Opener>
@@ -156,6 +156,10 @@ function Crossing({ span }: { span: Span }) {
           ['Node', span.node ?? undefined],
           ['Out', crossed(span.out)],
           ['In', crossed(span.in)],
+          ['Pending', span.pending === undefined ? undefined : count(span.pending)],
+          ['In flight', span.in_flight === undefined ? undefined : count(span.in_flight)],
+          ['Events per second', span.rate?.toString()],
+          ['Lost', span.lost === undefined ? undefined : count(span.lost)],
           ['Events wait', waits.join(', ') || undefined],
         ]}
       />

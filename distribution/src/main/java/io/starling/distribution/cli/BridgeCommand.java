@@ -57,8 +57,12 @@ final class BridgeCommand {
   @Command(
       name = "delete",
       description = "Deletes a bridge, including its positions in durable topics.")
-  int delete(@Mixin AdminOptions admin, @Parameters(paramLabel = "NAME") String name) {
-    return admin.run("bridge.delete", List.of(name));
+  int delete(
+      @Mixin AdminOptions admin,
+      @Option(names = "--force", description = "Deletes it even if durable events are waiting.")
+          boolean force,
+      @Parameters(paramLabel = "NAME") String name) {
+    return admin.run("bridge.delete", List.of(name), force ? Map.of("force", true) : Map.of());
   }
 
   @Command(
@@ -73,7 +77,9 @@ final class BridgeCommand {
         "node",
         "state",
         "since",
-        "waits",
+        "pending",
+        "oldest_pending_seconds",
+        "rate",
         "lost",
         "problem",
         "refused");

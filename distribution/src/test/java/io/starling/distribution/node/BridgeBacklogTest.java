@@ -178,8 +178,8 @@ class BridgeBacklogTest {
     root.call("starling.bridge.skip", "large").join();
 
     assertArrives(centre, "com.ok.large", List.of(1L, 2L));
-    assertThat(status("large").get("out").toString()).contains("skipped=1");
-    awaitAlarm("bridge large (realm shop) has lost durable events");
+    assertThat(status("large").get("lost_by_cause").toString()).contains("skipped=1");
+    awaitAlarm("bridge large in shop");
     root.call("starling.bridge.pause", "large").join();
     awaitState("large", "paused");
     assertThat(status("large").get("durable_lost")).isEqualTo(1L);
@@ -232,7 +232,8 @@ class BridgeBacklogTest {
         .hasMessageContainingAll("would discard 10 waiting events of com.ok.n.", "--force");
     root.call(edit.withKwargs(Map.of("force", true))).join();
 
-    awaitAlarm("bridge narrow (realm shop) has lost durable events, 10 in total");
+    awaitAlarm("bridge narrow in shop");
+    assertThat(status("narrow").get("durable_lost")).isEqualTo(10L);
     root.call("starling.bridge.resume", "narrow").join();
     assertArrives(centre, "com.ok.n.kept", numbers(3));
   }

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -64,6 +65,15 @@ class ClusterBridgeTest {
     client.publish(PublishRequest.to("com.sold").withArgs(value).withAcknowledge()).join();
   }
 
+  private static String state(TestNode node) {
+    Authentication login = Authentication.wampCra("bootstrap", node.node().bootstrapToken());
+    try (WampClient root = node.join("starling.master", login)) {
+      List<?> rows = (List<?>) root.call("starling.bridge.status").join().value();
+      Map<?, ?> row = (Map<?, ?>) rows.getFirst();
+      return row.get("state") + " on " + row.get("node");
+    }
+  }
+
   /** Whichever has the bridge, one of the two cases takes it away. */
   @ParameterizedTest
   @ValueSource(strings = {"a", "b"})
@@ -83,6 +93,9 @@ class ClusterBridgeTest {
     publish(client, "last");
     await().until(() -> arrived.contains("last"));
     assertThat(arrived).containsOnlyOnce("once");
+    await()
+        .atMost(Duration.ofSeconds(30))
+        .until(() -> state(first).startsWith("open on ") && state(first).equals(state(second)));
 
     leaving.close();
 

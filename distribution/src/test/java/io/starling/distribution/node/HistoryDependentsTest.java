@@ -121,7 +121,7 @@ class HistoryDependentsTest {
         .join();
 
     assertThat(missed()).isEqualTo(Map.of("history_deleted", 3L));
-    awaitAlarms("consumer_missed_events", "bridge_events_lost");
+    awaitAlarms("consumer_missed_events", "durable_data_lost");
     assertThat(admin("why.dropped", "shop").value().toString())
         .contains("consumer billing", "cause=history_deleted", "number=3");
 

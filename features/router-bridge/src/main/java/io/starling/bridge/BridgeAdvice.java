@@ -1,5 +1,6 @@
 package io.starling.bridge;
 
+import io.starling.kit.history.DurableHistories;
 import io.starling.router.memory.TopicMatch;
 import io.starling.security.directory.Realm;
 import io.starling.security.directory.SecurityDirectory;
@@ -58,7 +59,7 @@ final class BridgeAdvice {
 
   private static void addForTopic(Realm realm, Share share, List<String> warnings) {
     String uri = share.names().from();
-    boolean hasHistory = LocalHistories.isDurable(realm, share.names().match(), uri);
+    boolean hasHistory = DurableHistories.isDurable(realm, share.names().match(), uri);
     if (share.direction().isOut() && hasHistory && share.isLiveByDefault()) {
       warnings.add(
           uri
@@ -70,7 +71,7 @@ final class BridgeAdvice {
     }
     share
         .deadLetter()
-        .filter(topic -> !LocalHistories.isDurable(realm, MatchPolicy.EXACT, topic))
+        .filter(topic -> !DurableHistories.isDurable(realm, MatchPolicy.EXACT, topic))
         .ifPresent(
             topic ->
                 warnings.add(

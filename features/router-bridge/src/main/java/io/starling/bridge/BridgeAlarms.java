@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
-import java.util.stream.Collectors;
 
 /** The alarms of bridges. */
 final class BridgeAlarms {
@@ -23,17 +22,14 @@ final class BridgeAlarms {
           + " bridges again";
 
   private final Bridges bridges;
-  private final BridgeLoader loader;
 
-  BridgeAlarms(Bridges bridges, BridgeLoader loader) {
-    this.loader = loader;
+  BridgeAlarms(Bridges bridges) {
     this.bridges = bridges;
   }
 
   List<Condition> conditions() {
     return List.of(
         new Condition("bridge_down", Severity.WARNING, this::down),
-        new Condition("bridge_events_lost", Severity.CRITICAL, this::losses),
         new Condition("bridge_misconfigured", Severity.WARNING, this::misconfigured),
         new Condition("bridge_cloned_realm", Severity.WARNING, this::clones));
   }
@@ -52,16 +48,11 @@ final class BridgeAlarms {
   }
 
   private void forEachSpan(BiConsumer<SpanId, Span> action) {
-    bridges
-        .spans()
-        .forEach(
-            (name, spans) ->
-                spans.forEach(span -> action.accept(new SpanId(name, span.realm()), span)));
+    bridges.spans().forEach(span -> action.accept(span.id(), span));
   }
 
   private Map<String, String> misconfigured() {
-    Map<String, String> alarms = new TreeMap<>(bridges.problems());
-    loader.unapplied().forEach((name, why) -> alarms.merge(name, why, (a, b) -> a + "; " + b));
+    Map<String, String> alarms = bridges.problems();
     alarms.replaceAll((name, problem) -> "bridge " + name + " needs correction: " + problem);
     return alarms;
   }
@@ -72,7 +63,7 @@ final class BridgeAlarms {
         (id, span) -> {
           SpanState state = span.state();
           if (state.needsAttention()) {
-            alarms.put(id.toString(), describe(id) + " " + describe(state));
+            alarms.put(id.toString(), describe(id) + " " + state.describe());
           }
         });
     return alarms;
@@ -80,41 +71,5 @@ final class BridgeAlarms {
 
   private static String describe(SpanId id) {
     return "bridge " + id.bridge() + " (realm " + id.realm() + ")";
-  }
-
-  private static String describe(SpanState state) {
-    return switch (state.kind()) {
-      case DOWN -> "has been down since " + state.since() + ": " + state.problem();
-      case BLOCKED ->
-          "is blocked and retrying: "
-              + state.problem()
-              + ". Fix the cause, or drop a refused event with 'starling bridge skip'";
-      case OPEN ->
-          state.refused().entrySet().stream()
-              .map(each -> each.getKey() + ": " + each.getValue())
-              .collect(Collectors.joining("; ", "has refused entries: ", ""));
-    };
-  }
-
-  private Map<String, String> losses() {
-    Map<String, String> alarms = new TreeMap<>();
-    Instant oldest = Instant.now().minus(HOLD);
-    bridges
-        .durableLosses()
-        .forEach(
-            (id, total) -> {
-              if (total.at().isAfter(oldest)) {
-                alarms.put(
-                    id.toString(),
-                    describe(id)
-                        + " has lost durable events, "
-                        + total.events()
-                        + " in total; latest at "
-                        + total.at()
-                        + ": "
-                        + total.last());
-              }
-            });
-    return alarms;
   }
 }

@@ -1,199 +1,152 @@
 package io.starling.bridge;
 
+import static io.starling.administration.AdminProcedure.ofMaster;
+import static io.starling.administration.Argument.text;
+
+import io.starling.administration.AdminCall;
+import io.starling.administration.AdminException;
 import io.starling.administration.AdminProcedure;
-import io.starling.administration.DurableLoss;
 import io.starling.administration.HistoryReader;
-import io.starling.documents.Findings;
 import io.starling.kit.Condition;
 import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
-import io.starling.kit.FeatureException;
-import io.starling.kit.Metric;
-import io.starling.kit.Metrics;
+import io.starling.kit.document.Document;
+import io.starling.kit.document.DocumentStore;
+import io.starling.kit.history.Backlog;
+import io.starling.kit.report.Status;
 import io.starling.router.Router;
-import io.starling.settings.ConfigException;
-import io.starling.settings.FileTrouble;
 import io.starling.wamp.uri.Uri;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.function.Supplier;
 
 /** Bridges to other clusters. */
 public final class BridgeFeature implements Feature {
 
-  private static final Logger LOG = LoggerFactory.getLogger(BridgeFeature.class);
-
-  static final Metrics METRICS = new Metrics("starling.bridge");
-
-  private static final Metric UP =
-      METRICS.gauge(
-          "up", "1 if a bridge that this node owns is open, otherwise 0.", "bridge", "realm");
-  private static final Metric EVENTS =
-      METRICS.counterWithAlias(
-          "events", "Events forwarded by the bridge.", "bridge", "realm", "direction");
-  private static final Metric EVENTS_LOST =
-      METRICS.counterWithAlias(
-          "events.lost",
-          "Events that did not cross, for any cause.",
-          "bridge",
-          "realm",
-          "direction");
-  private static final Metric LOSSES =
-      METRICS.counter(
-          "losses",
-          "Events that did not cross, by cause.",
-          "bridge",
-          "realm",
-          "direction",
-          "cause");
-  private static final Metric DEAD_LETTERS =
-      METRICS.counter(
-          "dead.letters",
-          "Durable events that the bridge published to a dead-letter topic.",
-          "bridge",
-          "realm",
-          "direction");
-  private static final Metric CALLS =
-      METRICS.counterWithAlias(
-          "calls", "Calls forwarded by the bridge.", "bridge", "realm", "direction");
-
   private final BridgeSettings settings;
   private final FeatureContext node;
   private final Bridges bridges;
-  private final BridgeLoader loader;
-  private final CompletableFuture<Router> started = new CompletableFuture<>();
 
-  /** Makes it; it has the bridges that the node has kept. */
+  /** Reads the stored bridges. */
   public BridgeFeature(BridgeSettings settings, FeatureContext node) {
     this.settings = settings;
-    this.bridges = new Bridges(settings, node);
     this.node = node;
-    this.loader = new BridgeLoader(bridges, node, started::join);
+    this.bridges = new Bridges(settings, node);
   }
 
   /**
    * Checks a document without a node, whose realms may be any.
    *
    * @return warnings about what has no effect
-   * @throws IllegalArgumentException with all faults
+   * @throws IllegalArgumentException with all errors
    */
   public static List<String> check(String text) {
-    List<String> warnings = new ArrayList<>();
-    BridgeReader.read(text, _ -> true, new Findings(), warnings);
-    return warnings;
+    return new BridgeKind().check(text);
   }
 
-  /**
-   * Checks the files that a configuration names, as {@link #check} does.
-   *
-   * @return warnings, each starting with its file
-   * @throws ConfigException for the first file that cannot be read or has errors
-   */
-  public static List<String> checkFiles(BridgeSettings settings) {
-    List<String> warnings = new ArrayList<>();
-    for (Path file : settings.files()) {
-      try {
-        check(Files.readString(file)).forEach(warning -> warnings.add(file + ": " + warning));
-      } catch (IOException | IllegalArgumentException e) {
-        throw ConfigException.of("bridges.files", file + ": " + FileTrouble.reason(e));
-      }
-    }
-    return warnings;
+  @Override
+  public List<DocumentStore<?>> documents() {
+    return List.of(bridges.documents());
   }
 
   @Override
   public List<AdminProcedure> procedures() {
-    return new BridgeProcedures(bridges, loader, node.directory(), started::join).all();
+    return bridges
+        .documents()
+        .procedures(
+            ofMaster("bridge.status", this::status)
+                .at("GET /services/bridge_status")
+                .formerly("router.bridge.status"),
+            ofMaster("bridge.skip", this::skip, text("name"))
+                .tells("bridge.skipped")
+                .at("POST /bridges/{name}/skip"));
   }
 
-  /**
-   * Loads the files of the configuration, and begins.
-   *
-   * @throws FeatureException when one cannot be read or has faults
-   */
+  private Object status(AdminCall call) {
+    BridgeStatus status = new BridgeStatus(bridges, node);
+    status.warnings().forEach(call::warn);
+    return status.rows();
+  }
+
+  private Object skip(AdminCall call) {
+    String name = call.text(0);
+    Document<StoredBridge> bridge = bridges.documents().find(node.masterRealm(), name);
+    if (bridge == null) {
+      throw bridges.documents().editor().missing(name);
+    }
+    List<Span> spans = bridges.spans(bridge);
+    if (spans.isEmpty()) {
+      throw AdminException.invalid(
+          bridge.isPaused()
+              ? "bridge " + name + " is paused; resume it first"
+              : "bridge " + name + " runs on node " + bridges.owner(bridge) + "; ask that node");
+    }
+    List<String> skipped = spans.stream().flatMap(span -> span.skip().stream()).toList();
+    if (skipped.isEmpty()) {
+      throw AdminException.invalid("no refused event is blocking bridge " + name);
+    }
+    return Map.of("skipped", skipped);
+  }
+
   @Override
   public void start(Router router) {
-    started.complete(router);
-    for (Path file : settings.files()) {
-      try {
-        for (String warning : loader.loadFile(Files.readString(file)).warnings()) {
-          LOG.atWarn()
-              .addKeyValue("file", file)
-              .addKeyValue("warning", warning)
-              .log("a bridge file has a warning");
-        }
-      } catch (IOException | IllegalArgumentException e) {
-        throw new FeatureException("bridges.files: " + file + ": " + FileTrouble.reason(e), e);
-      }
-    }
-    bridges.start();
+    bridges.start(router, settings);
   }
 
   @Override
   public List<Measure> measures() {
-    List<Measure> all = new ArrayList<>();
-    bridges
-        .spans()
-        .forEach(
-            (name, spans) -> {
-              for (Span span : spans) {
-                boolean isOpen = span.state().kind() == SpanState.Kind.OPEN;
-                all.add(UP.of(isOpen ? 1 : 0, name, span.realm()));
-                add(all, span.ledger().out(), name, span.realm(), "out");
-                add(all, span.ledger().in(), name, span.realm(), "in");
-              }
-            });
-    return all;
+    return BridgeMetrics.of(bridges, node.name());
   }
 
-  private static void add(
-      List<Measure> all, Traffic traffic, String bridge, String realm, String direction) {
-    all.add(EVENTS.of(traffic.events(), bridge, realm, direction));
-    all.add(EVENTS_LOST.of(traffic.lost(), bridge, realm, direction));
-    all.add(CALLS.of(traffic.calls(), bridge, realm, direction));
-    all.add(DEAD_LETTERS.of(traffic.deadLetters(), bridge, realm, direction));
-    Map<String, Long> lost = traffic.lostByCause();
-    for (LossCause cause : LossCause.values()) {
-      long events = lost.getOrDefault(cause.label(), 0L);
-      all.add(LOSSES.of(events, bridge, realm, direction, cause.label()));
+  @Override
+  public Map<String, Supplier<Object>> reports() {
+    return Map.of(BridgeStatus.REPORT, () -> BridgeStatus.report(bridges, node.name()));
+  }
+
+  @Override
+  public List<Status> statuses() {
+    List<Status> all = new ArrayList<>();
+    bridges.spans().forEach(span -> all.add(span.status()));
+    for (Document<StoredBridge> bridge : bridges.documents().all()) {
+      if (bridge.isPaused() && bridges.owner(bridge).equals(node.name())) {
+        for (SpanDocument shared : bridge.content().bridge().realms()) {
+          all.add(new Status(bridge.content().id(shared).subject(), Status.State.PAUSED, ""));
+        }
+      }
     }
+    return all;
   }
 
   @Override
   public List<HistoryReader> historyReaders(Uri realm) {
-    return EntryPosition.allIn(realm, bridges, started::join);
+    List<HistoryReader> all = new ArrayList<>();
+    for (Document<StoredBridge> bridge : bridges.documents().all()) {
+      bridge.content().bridge().realms().stream()
+          .filter(shared -> shared.realm().equals(realm))
+          .forEach(shared -> addReaders(bridge, shared, all));
+    }
+    return all;
   }
 
-  @Override
-  public List<DurableLoss> durableLosses() {
-    List<DurableLoss> all = new ArrayList<>();
-    bridges
-        .durableLosses()
-        .forEach(
-            (span, total) ->
-                all.add(
-                    new DurableLoss(
-                        Uri.of(span.realm()),
-                        null,
-                        null,
-                        "bridge " + span.bridge(),
-                        "not_bridged",
-                        "durable events did not cross; the last loss was " + total.last(),
-                        "see the causes in starling bridge status",
-                        total.at().toEpochMilli(),
-                        total.events())));
-    return all;
+  private void addReaders(
+      Document<StoredBridge> bridge, SpanDocument shared, List<HistoryReader> all) {
+    Ledger ledger = bridges.ledger(bridge.content().id(shared));
+    Map<String, String> positions = bridges.positions(bridge, shared);
+    for (DurableEntry entry : DurableEntry.allOf(shared)) {
+      String position = positions.get(entry.key());
+      if (entry.direction() == Direction.OUT && position != null) {
+        all.add(
+            Backlog.of(bridges::router, shared.realm(), entry.match(), entry.source(), position)
+                .asReader(
+                    "bridge " + bridge.id(), true, events -> ledger.deleted(entry.uri(), events)));
+      }
+    }
   }
 
   @Override
   public List<Condition> conditions() {
-    return new BridgeAlarms(bridges, loader).conditions();
+    return new BridgeAlarms(bridges).conditions();
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
 import io.starling.kit.FeatureProvider;
 import io.starling.kit.Metrics;
+import io.starling.kit.document.DocumentKind;
 import io.starling.settings.Key;
 import java.util.List;
 
@@ -26,11 +27,16 @@ public final class BridgeProvider implements FeatureProvider<BridgeSettings> {
 
   @Override
   public List<String> check(BridgeSettings settings) {
-    return BridgeFeature.checkFiles(settings);
+    return settings.documentFiles().check(new BridgeKind());
+  }
+
+  @Override
+  public List<DocumentKind<?>> kinds() {
+    return List.of(new BridgeKind());
   }
 
   @Override
   public Metrics metrics() {
-    return BridgeFeature.METRICS;
+    return BridgeMetrics.ALL;
   }
 }

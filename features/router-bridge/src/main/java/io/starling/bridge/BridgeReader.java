@@ -4,12 +4,13 @@ import io.starling.client.ClientCertificate;
 import io.starling.client.HttpProxy;
 import io.starling.client.TlsTrust;
 import io.starling.client.auth.Authentication;
-import io.starling.documents.DocumentText;
 import io.starling.documents.Fields;
 import io.starling.documents.Findings;
 import io.starling.documents.expression.Compiler;
 import io.starling.documents.expression.Expression;
 import io.starling.documents.expression.MemoryLimit;
+import io.starling.kit.document.Reading;
+import io.starling.settings.UrlSecrets;
 import io.starling.wamp.uri.Uri;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -23,7 +24,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,24 +35,19 @@ final class BridgeReader {
 
   private static final int MESSAGE_SIZE_MIN = 4096;
 
-  private static final String PLACEHOLDER =
-      "contains a redacted placeholder; write the secret again";
+  /** Stands for a named secret while a document is checked without a node. It is a valid key. */
+  private static final String UNRESOLVED = "0".repeat(64);
 
   /** Keys whose values may be written in any case. */
   private static final Set<String> CHOICES = Set.of("match", "direction");
 
-  private final Predicate<Uri> hasRealm;
+  private final Reading reading;
   private final Findings findings;
   private final Compiler compiler;
 
-  /**
-   * Makes a reader of one document.
-   *
-   * @param hasRealm whether there is a realm on this side
-   */
-  private BridgeReader(Predicate<Uri> hasRealm, Findings findings) {
-    this.hasRealm = hasRealm;
-    this.findings = findings;
+  BridgeReader(Reading reading) {
+    this.reading = reading;
+    this.findings = reading.findings();
     this.compiler =
         new Compiler(
             Map.of(),
@@ -61,35 +56,8 @@ final class BridgeReader {
             MemoryLimit.ofDocument(null));
   }
 
-  /**
-   * Reads a document.
-   *
-   * @param document as values or as text
-   * @param findings decides by the document's origin which mistakes are errors
-   * @param warnings receives the other mistakes
-   * @throws IllegalArgumentException with all errors
-   */
-  static BridgeDocument read(
-      @Nullable Object document,
-      Predicate<Uri> hasRealm,
-      Findings findings,
-      List<String> warnings) {
-    String text = document instanceof String written ? written : "";
-    BridgeDocument read =
-        new BridgeReader(hasRealm, findings)
-            .bridge(document instanceof String ? DocumentText.read(text) : document);
-    if (read == null) {
-      throw new IllegalArgumentException(String.join("\n", findings.faults(text)));
-    }
-    warnings.addAll(findings.warnings(text));
-    return read;
-  }
-
-  private @Nullable BridgeDocument bridge(@Nullable Object value) {
-    if (!(value instanceof Map<?, ?> object)) {
-      findings.fault("", "must be an object with name, urls and realms");
-      return null;
-    }
+  /** Returns the bridge, or null after reporting its errors. */
+  @Nullable BridgeDocument bridge(Map<?, ?> object) {
     Fields fields = fields(object, "", Set.of("realms"));
     String name = fields.name("name", null);
     List<String> urls = fields.texts("urls", List.of());
@@ -98,7 +66,7 @@ final class BridgeReader {
     }
     urls.forEach(url -> checkUrl(url, fields.pointer("urls")));
     boolean isEnabled = fields.flag("enabled", true);
-    Optional<HttpProxy> proxy = proxy(fields);
+    Optional<HttpProxy> proxy = proxy(fields, object);
     Fields tls = fields.section("tls");
     String authorities = tls.text("ca", "");
     Optional<ClientCertificate> certificate = certificate(tls);
@@ -129,10 +97,8 @@ final class BridgeReader {
   }
 
   private void checkUrl(String url, String at) {
-    String shown = Urls.redact(url);
-    if (url.contains(BridgeDocument.HIDDEN)) {
-      findings.unusable(at, shown + " " + PLACEHOLDER);
-    } else if (!url.matches("(ws|wss|rs|rss)://.+")) {
+    String shown = UrlSecrets.hiddenIn(url);
+    if (!url.matches("(ws|wss|rs|rss)://.+")) {
       findings.fault(at, shown + " is not ws://, wss://, rs:// or rss://");
     } else if (!hasHost(url)) {
       findings.fault(at, shown + " is not a valid URL with a host");
@@ -158,8 +124,8 @@ final class BridgeReader {
     return (int) Math.min(bytes, Integer.MAX_VALUE);
   }
 
-  private Optional<HttpProxy> proxy(Fields fields) {
-    String url = fields.text("proxy", "");
+  private Optional<HttpProxy> proxy(Fields fields, Map<?, ?> object) {
+    String url = secret(fields, object, "proxy", "http://proxy:1");
     try {
       return url.isEmpty() ? Optional.empty() : Optional.of(HttpProxy.at(url));
     } catch (IllegalArgumentException unsound) {
@@ -184,11 +150,12 @@ final class BridgeReader {
   private SpanDocument realm(Map<?, ?> object, String at, boolean hasCertificate) {
     Fields fields = fields(object, at, Set.of("topics", "procedures"));
     String uri = fields.name("uri", null);
-    if (!uri.equals("null") && !hasRealm.test(Uri.of(uri))) {
+    if (!uri.equals("null") && !reading.hasRealm().test(Uri.of(uri))) {
       findings.fault(fields.pointer("uri"), "there is no realm " + uri);
     }
     String remote = fields.name("remote_uri", uri);
-    List<Authentication> logins = logins(fields, hasCertificate);
+    String former = fields.name("former_remote_uri", remote);
+    List<Authentication> logins = logins(fields, object, hasCertificate);
     Optional<String> runAs =
         fields.find("run_as") == null ? Optional.empty() : Optional.of(fields.name("run_as", null));
     fields.find("topics", "procedures");
@@ -199,35 +166,37 @@ final class BridgeReader {
     if (topics.isEmpty() && procedures.isEmpty()) {
       findings.fault(at, "has neither topics nor procedures, so nothing would cross");
     }
-    return new SpanDocument(Uri.of(uri), remote, logins, runAs, topics, procedures);
+    return new SpanDocument(Uri.of(uri), remote, former, logins, runAs, topics, procedures);
   }
 
   /** Returns the ways to log in on the other side, the best one first. */
-  private List<Authentication> logins(Fields realm, boolean hasCertificate) {
+  private List<Authentication> logins(Fields realm, Map<?, ?> object, boolean hasCertificate) {
     String authid = realm.text("authid", "");
     Fields cryptosign = realm.section("cryptosign");
     List<Authentication> all = new ArrayList<>();
-    login(realm, "ticket", ticket -> List.of(Authentication.ticket(authid, ticket)), all);
+    login(realm, object, "ticket", ticket -> List.of(Authentication.ticket(authid, ticket)), all);
     login(
         realm,
+        object,
         "password",
         password ->
             List.of(
                 Authentication.scram(authid, password), Authentication.wampCra(authid, password)),
         all);
-    login(cryptosign, "privkey", key -> List.of(Authentication.cryptosign(authid, key)), all);
+    Map<?, ?> keys = object.get("cryptosign") instanceof Map<?, ?> map ? map : Map.of();
+    login(cryptosign, keys, "privkey", key -> List.of(Authentication.cryptosign(authid, key)), all);
     cryptosign.ignore("pubkey");
     for (String name : List.of("privkey_env_var", "exec", "procedure")) {
       if (cryptosign.find(name) != null) {
         findings.fault(
             cryptosign.pointer(name),
-            "is not supported; put the key in privkey, which the node encrypts and never shows");
+            "is not supported; put the key in privkey, or write privkey: {secret: NAME}");
       }
     }
     cryptosign.warnOfOthers();
     if (!all.isEmpty() && authid.isEmpty()) {
       findings.fault(realm.pointer(), "authid is missing; name the user on the remote side");
-    } else if (all.isEmpty() && !authid.isEmpty() && !hasCertificate && !hasSecret(realm)) {
+    } else if (all.isEmpty() && !authid.isEmpty() && !hasCertificate) {
       findings.fault(realm.pointer("authid"), "needs a password, a ticket or cryptosign");
     }
     if (all.isEmpty()) {
@@ -236,29 +205,28 @@ final class BridgeReader {
     return List.copyOf(all);
   }
 
-  private static boolean hasSecret(Fields realm) {
-    return realm.find("password", "ticket") instanceof Expression.Members;
+  /**
+   * Returns a secret that is written in the document or named by it; empty if there is none.
+   *
+   * @param unresolved stands for a named secret that cannot be read
+   */
+  private String secret(Fields fields, Map<?, ?> object, String name, String unresolved) {
+    if (!(fields.find(name) instanceof Expression.Members)) {
+      return fields.text(name, "");
+    }
+    String value = reading.secret(object.get(name), fields.pointer(name)).reveal();
+    return reading.secrets() == null || findings.hasFaults() ? unresolved : value;
   }
 
   private void login(
       Fields fields,
+      Map<?, ?> object,
       String name,
       Function<String, List<Authentication>> made,
       List<Authentication> all) {
-    if (fields.find(name) instanceof Expression.Members) {
-      findings.fault(
-          fields.pointer(name),
-          "must be the secret itself, as in \""
-              + name
-              + "\": \"...\"; it cannot name a file. To keep it out of files, pipe the"
-              + " document to 'starling bridge load -'");
-      return;
-    }
-    String secret = fields.text(name, "");
+    String secret = secret(fields, object, name, UNRESOLVED);
     try {
-      if (secret.equals(BridgeDocument.HIDDEN)) {
-        findings.fault(fields.pointer(name), PLACEHOLDER);
-      } else if (!secret.isEmpty()) {
+      if (!secret.isEmpty()) {
         all.addAll(made.apply(secret));
       }
     } catch (IllegalArgumentException unsound) {
@@ -302,14 +270,14 @@ final class BridgeReader {
   }
 
   private <T> List<T> each(
-      Map<?, ?> object, String name, String at, BiFunction<Map<?, ?>, String, T> reading) {
+      Map<?, ?> object, String name, String at, BiFunction<Map<?, ?>, String, T> reader) {
     Object value = object.get(name);
     String pointer = Compiler.pointer(at, name);
     List<T> all = new ArrayList<>();
     if (value instanceof List<?> list) {
       for (int i = 0; i < list.size(); i++) {
         if (list.get(i) instanceof Map<?, ?> one) {
-          all.add(reading.apply(one, pointer + "/" + i));
+          all.add(reader.apply(one, pointer + "/" + i));
         } else {
           findings.fault(pointer + "/" + i, "must be an object");
         }

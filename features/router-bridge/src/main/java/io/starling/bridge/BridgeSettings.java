@@ -1,5 +1,6 @@
 package io.starling.bridge;
 
+import io.starling.kit.DocumentFiles;
 import io.starling.settings.ByteSize;
 import io.starling.settings.Key;
 import java.nio.file.Path;
@@ -34,5 +35,9 @@ public record BridgeSettings(
 
   public BridgeSettings {
     files = List.copyOf(files);
+  }
+
+  DocumentFiles documentFiles() {
+    return new DocumentFiles("bridges.files", files);
   }
 }

@@ -1,117 +1,123 @@
 package io.starling.bridge;
 
-import io.starling.router.Router;
-import io.starling.security.directory.SecurityDirectory;
-import io.starling.wamp.uri.Uri;
+import io.starling.kit.FeatureContext;
+import io.starling.kit.document.Document;
+import io.starling.kit.history.Pending;
+import io.starling.kit.report.NodeAnswers;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the result of {@code starling.bridge.status}; one instance for each call. */
+/** The state of all bridges in the cluster. Creating an instance asks all nodes, and blocks. */
 final class BridgeStatus {
 
+  /** The name of the report in which a node describes the spans that it runs. */
+  static final String REPORT = "bridge.status";
+
+  private static final String POSITIONS = "positions";
+
   private final Bridges bridges;
-  private final Router router;
-  private final SecurityDirectory directory;
-  private final Map<SpanId, DurableLosses.Total> losses;
+  private final NodeAnswers answers;
 
-  /** The time of the oldest waiting event by topic. All searches run concurrently. */
-  private final Map<Span, Map<String, CompletableFuture<Optional<String>>>> searches =
-      new HashMap<>();
+  /** What the nodes have reported, by {@link SpanId}. */
+  private final Map<Object, Map<?, ?>> reported = new HashMap<>();
 
-  BridgeStatus(Bridges bridges, Router router, SecurityDirectory directory) {
-    this.directory = directory;
+  BridgeStatus(Bridges bridges, FeatureContext node) {
     this.bridges = bridges;
-    this.router = router;
-    this.losses = bridges.durableLosses();
-  }
-
-  /** Returns a row for each realm of the bridges that this node runs, and for each other bridge. */
-  List<Map<String, @Nullable Object>> rows() {
-    Map<String, List<Span>> here = bridges.spans();
-    here.values().forEach(spans -> spans.forEach(span -> searches.put(span, search(span))));
-    List<Map<String, @Nullable Object>> rows = new ArrayList<>();
-    bridges
-        .all()
-        .forEach(
-            (name, held) -> {
-              if (here.containsKey(name)) {
-                here.get(name).forEach(span -> rows.add(row(name, span)));
-              } else {
-                rows.add(idleRow(name, held.isPaused() ? "paused" : "on another node"));
-              }
-            });
-    return rows;
-  }
-
-  private Map<String, CompletableFuture<Optional<String>>> search(Span span) {
-    Map<String, CompletableFuture<Optional<String>>> oldest = new HashMap<>();
-    Uri realm = Uri.of(span.realm());
-    Map<String, String> positions = span.places();
-    for (DurableEntry entry : span.durableEntries()) {
-      String position = positions.get(entry.key());
-      if (entry.direction() == Direction.OUT && position != null) {
-        Backlog.ifStored(router, directory.realm(realm), entry, position)
-            .ifPresent(backlog -> oldest.put(entry.uri(), backlog.since(Backlog.PATIENCE)));
+    this.answers = node.ask(REPORT);
+    for (Object answer : answers.byNode().values()) {
+      if (answer instanceof Map<?, ?> spans) {
+        spans.forEach((span, row) -> reported.put(span, (Map<?, ?>) row));
       }
     }
-    return oldest;
   }
 
-  private Map<String, @Nullable Object> head(String name, String state) {
+  /** Returns this node's report. */
+  static Object report(Bridges bridges, String node) {
+    Map<String, Object> spans = new TreeMap<>();
+    for (Span span : bridges.spans()) {
+      SpanState state = span.state();
+      Ledger ledger = span.ledger();
+      Map<String, @Nullable Object> row = new LinkedHashMap<>();
+      row.put("node", node);
+      row.put("state", state.kind().label());
+      row.put("since", state.since().toString());
+      row.put("problem", state.problem());
+      row.put("refused", state.refused());
+      row.put("in_flight", span.inFlight());
+      row.put("dead_letters", ledger.out().deadLetters() + ledger.in().deadLetters());
+      row.put("rate", ledger.rate());
+      row.put("out", ledger.out().view());
+      row.put("in", ledger.in().view());
+      row.put(POSITIONS, span.places());
+      spans.put(span.id().toString(), row);
+    }
+    return spans;
+  }
+
+  /** Returns a warning for each node that has not answered. */
+  List<String> warnings() {
+    return answers.warnings();
+  }
+
+  boolean isOpen(SpanId span) {
+    return SpanState.Kind.OPEN.label().equals(reportOn(span).get("state"));
+  }
+
+  private Map<?, ?> reportOn(SpanId span) {
+    return reported.getOrDefault(span.toString(), Map.of());
+  }
+
+  /** Returns a row for each realm of each bridge. All backlogs are counted concurrently. */
+  List<Map<String, @Nullable Object>> rows() {
+    List<Supplier<Map<String, @Nullable Object>>> rows = new ArrayList<>();
+    for (Document<StoredBridge> bridge : bridges.documents().all()) {
+      for (SpanDocument shared : bridge.content().bridge().realms()) {
+        SpanId id = bridge.content().id(shared);
+        Map<String, String> positions = bridges.positions(bridge, shared);
+        positions.putAll(Places.strings(reportOn(id).get(POSITIONS)));
+        Map<String, CompletableFuture<Pending>> counts = new TreeMap<>();
+        bridges
+            .backlogs(shared, positions)
+            .forEach((entry, all) -> counts.put(entry.uri(), all.count()));
+        rows.add(() -> row(bridge, id, counts));
+      }
+    }
+    return rows.stream().map(Supplier::get).toList();
+  }
+
+  private Map<String, @Nullable Object> row(
+      Document<StoredBridge> bridge, SpanId id, Map<String, CompletableFuture<Pending>> counts) {
+    String owner = bridges.owner(bridge);
+    String idle = answers.byNode().containsKey(owner) ? "starting" : "on another node";
     Map<String, @Nullable Object> row = new LinkedHashMap<>();
-    row.put("bridge", name);
-    row.put("node", bridges.holder(name));
-    row.put("state", state);
-    return row;
-  }
-
-  private Map<String, @Nullable Object> idleRow(String name, String state) {
-    Map<String, @Nullable Object> row = head(name, state);
-    row.put(
-        "durable_lost",
-        losses.entrySet().stream()
-            .filter(each -> each.getKey().bridge().equals(name))
-            .mapToLong(each -> each.getValue().events())
-            .sum());
-    return row;
-  }
-
-  private Map<String, @Nullable Object> row(String name, Span span) {
+    row.put("bridge", id.bridge());
+    row.put("realm", id.realm());
+    row.put("node", owner);
+    row.put("state", bridge.isPaused() ? "paused" : idle);
+    reportOn(id).forEach((name, value) -> row.put((String) name, value));
+    row.remove(POSITIONS);
+    Pending total = Pending.NONE;
     Map<String, String> waits = new TreeMap<>();
-    searches
-        .getOrDefault(span, Map.of())
-        .forEach((topics, since) -> since.join().ifPresent(time -> waits.put(topics, time)));
-    SpanState state = span.state();
-    Ledger ledger = span.ledger();
-    DurableLosses.Total durable = losses.get(new SpanId(name, span.realm()));
-    Map<String, @Nullable Object> row = head(name, state.kind().label());
-    row.put("realm", span.realm());
-    row.put("since", state.since().toString());
-    row.put("problem", state.problem());
-    row.put("refused", state.refused());
+    for (Map.Entry<String, CompletableFuture<Pending>> count : counts.entrySet()) {
+      Pending pending = count.getValue().join();
+      total = total.plus(pending);
+      if (!pending.isEmpty()) {
+        waits.put(
+            count.getKey(), pending.oldest() == null ? "unknown" : pending.oldest().toString());
+      }
+    }
+    row.put("pending", total.events());
+    row.put("pending_is_exact", total.isComplete());
+    row.put("oldest_pending_seconds", total.oldestSeconds());
     row.put("waits", waits);
-    row.put("lost", ledger.out().lost() + ledger.in().lost());
-    row.put("durable_lost", durable == null ? 0 : durable.events());
-    row.put("out", counts(ledger.out()));
-    row.put("in", counts(ledger.in()));
+    row.putAll(bridges.ledger(id).losses());
     return row;
-  }
-
-  private static Map<String, @Nullable Object> counts(Traffic traffic) {
-    Map<String, @Nullable Object> counts = new LinkedHashMap<>();
-    counts.put("events", traffic.events());
-    counts.put("calls", traffic.calls());
-    counts.put("dead_letters", traffic.deadLetters());
-    counts.put("lost", traffic.lost());
-    counts.put("lost_by_cause", traffic.lostByCause());
-    counts.put("last_loss", traffic.lastLoss());
-    return counts;
   }
 }

@@ -12,6 +12,11 @@ interface Crossing {
   /** Does periodic work; must not block. */
   default void poll() {}
 
+  /** Returns how many events are sent and not acknowledged yet. */
+  default int inFlight() {
+    return 0;
+  }
+
   /** Returns which event holds up the others and why; null if none does. */
   default @Nullable String blockage() {
     return null;

@@ -150,6 +150,15 @@ final class Crossings implements AutoCloseable {
     return refused;
   }
 
+  /** Returns how many events are sent and not acknowledged yet. */
+  int inFlight() {
+    return entries.stream()
+        .map(entry -> entry.crossing)
+        .filter(Objects::nonNull)
+        .mapToInt(Crossing::inFlight)
+        .sum();
+  }
+
   /** Returns why durable events cannot cross, for each entry that is blocked. */
   List<String> blockages() {
     return entries.stream().map(Entry::blockage).filter(Objects::nonNull).toList();
@@ -196,7 +205,7 @@ final class Crossings implements AutoCloseable {
       @Override
       public void eventDropped(Subscription subscription, long dropped) {
         traffic.lost(
-            LossCause.BACKLOG_FULL, subscription.topic(), 1, "too many events are waiting");
+            BridgeLosses.BACKLOG_FULL, subscription.topic(), 1, "too many events are waiting");
       }
     };
   }

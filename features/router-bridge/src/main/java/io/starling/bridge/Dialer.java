@@ -63,6 +63,7 @@ final class Dialer implements AutoCloseable {
   public synchronized void close() {
     if (loops != null) {
       loops.close();
+      loops = null;
     }
   }
 }

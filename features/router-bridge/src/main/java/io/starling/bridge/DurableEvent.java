@@ -1,6 +1,7 @@
 package io.starling.bridge;
 
 import io.starling.client.Event;
+import io.starling.kit.report.LossCause;
 import io.starling.wamp.message.PublishOptions;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -56,7 +57,7 @@ final class DurableEvent extends OutgoingEvent {
     if (refusal.isPoison() && deadLetters != null && deadLetters.isDurable().getAsBoolean()) {
       poison = poison == null ? refusal : poison;
     } else if (refusal.kind() == Refusal.Kind.UNREPRESENTABLE) {
-      lose(LossCause.UNREPRESENTABLE, "cannot be encoded", refusal); // No setting can fix that.
+      lose(BridgeLosses.UNDELIVERABLE, "cannot be encoded", refusal); // No setting can fix that.
       return false;
     }
     return true;
@@ -64,12 +65,12 @@ final class DurableEvent extends OutgoingEvent {
 
   @Override
   public void skipped(Refusal refusal) {
-    lose(LossCause.SKIPPED, "was skipped", refusal);
+    lose(BridgeLosses.SKIPPED, "was skipped", refusal);
   }
 
   private void lose(LossCause cause, String what, Refusal refusal) {
     String reason = "event " + event.publication() + " " + what + ": " + refusal.text();
-    way.traffic().lostDurable(cause, event.topic(), 1, reason);
+    way.traffic().lost(cause, event.topic(), 1, reason);
     advance.run();
   }
 

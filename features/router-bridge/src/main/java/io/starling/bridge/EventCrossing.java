@@ -4,6 +4,7 @@ import io.starling.client.Event;
 import io.starling.client.EventHandler;
 import io.starling.client.SubscribeRequest;
 import io.starling.client.Subscription;
+import io.starling.kit.report.LossCause;
 import io.starling.wamp.message.PublishOptions;
 import java.util.List;
 import java.util.Map;
@@ -77,7 +78,7 @@ final class EventCrossing implements Crossing, EventHandler {
   public void handle(Event event) throws InterruptedException {
     Map<String, Object> attributes = event.details().attributes();
     if (attributes.get(End.MISSED) instanceof Long missed && missed > 0) {
-      lose(LossCause.EXPIRED, event, missed, "deleted from the history before they crossed");
+      lose(BridgeLosses.EXPIRED, event, missed, "deleted from the history before they crossed");
     }
     Runnable advance =
         progress != null && attributes.get(End.PLACE) instanceof String place
@@ -86,7 +87,8 @@ final class EventCrossing implements Crossing, EventHandler {
     Map<String, Object> next = way.from().attributesTo(way.to(), attributes);
     if (next == null) {
       if (!way.to().hasSeen(attributes)) {
-        lose(LossCause.HOP_LIMIT, event, 1, "has crossed too many bridges");
+        LossCause cause = progress == null ? BridgeLosses.HOP_LIMIT : BridgeLosses.UNDELIVERABLE;
+        lose(cause, event, 1, "has crossed too many bridges");
       }
       advance.run();
     } else if (progress == null) {
@@ -114,17 +116,13 @@ final class EventCrossing implements Crossing, EventHandler {
   }
 
   private void lose(LossCause cause, Event event, long number, String reason) {
-    if (progress == null) {
-      way.traffic().lost(cause, event.topic(), number, reason);
-    } else {
-      way.traffic().lostDurable(cause, event.topic(), number, reason);
-    }
+    way.traffic().lost(cause, event.topic(), number, reason);
   }
 
   @Override
   public void discarded(Event event) {
     if (progress == null && !way.to().hasSeen(event.details().attributes())) {
-      lose(LossCause.DISCONNECTED, event, 1, "still waiting at a disconnect");
+      lose(BridgeLosses.DISCONNECTED, event, 1, "still waiting at a disconnect");
     }
   }
 
@@ -133,6 +131,11 @@ final class EventCrossing implements Crossing, EventHandler {
     if (mirror != null) {
       mirror.poll();
     }
+  }
+
+  @Override
+  public int inFlight() {
+    return outbox.inFlight();
   }
 
   @Override

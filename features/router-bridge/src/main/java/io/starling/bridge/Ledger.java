@@ -1,30 +1,42 @@
 package io.starling.bridge;
 
+import io.starling.kit.FeatureContext;
+import io.starling.kit.history.BacklogGauge;
+import io.starling.kit.job.Throughput;
+import io.starling.kit.report.Losses;
+import io.starling.kit.report.Subject;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.ObjLongConsumer;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node remembers about one realm of a bridge across reconnects, pauses and edits.
+ * What a node counts for one realm of a bridge, across reconnects, pauses and edits.
  *
  * <p>Threads: safe for all.
  */
 final class Ledger {
 
-  private record RetainedEntry(Direction direction, Names names) {}
+  private final FeatureContext node;
+  private final Subject subject;
+
+  /** Holds the losses that a realm's deletion has caused. The realm's own counts go with it. */
+  private final Subject afterDeletion;
 
   private final Traffic out;
   private final Traffic in;
-  private final Map<RetainedEntry, Set<String>> mirrored = new ConcurrentHashMap<>();
+  private final Throughput throughput = new Throughput();
+  private final BacklogGauge backlog = new BacklogGauge();
   private volatile @Nullable Instant cloneSeenAt;
 
-  /** Creates an empty ledger that reports lost durable events to {@code durableLosses}. */
-  Ledger(ObjLongConsumer<String> durableLosses) {
-    this.out = new Traffic(durableLosses);
-    this.in = new Traffic(durableLosses);
+  Ledger(SpanId span, FeatureContext node) {
+    this.node = node;
+    this.subject = span.subject();
+    this.afterDeletion =
+        new Subject(node.masterRealm(), subject.kind(), span.bridge() + " of " + span.realm());
+    this.out = new Traffic(node.losses(), subject);
+    this.in = new Traffic(node.losses(), subject);
   }
 
   /** Returns the counts of what goes to the remote side. */
@@ -37,10 +49,48 @@ final class Ledger {
     return in;
   }
 
-  /** Returns the topics that an entry's {@link RetainedMirror} watches. */
-  Set<String> mirrored(Direction direction, Names names) {
-    return mirrored.computeIfAbsent(
-        new RetainedEntry(direction, names), _ -> ConcurrentHashMap.newKeySet());
+  BacklogGauge backlog() {
+    return backlog;
+  }
+
+  void sampleRate() {
+    throughput.sample(out.events() + in.events(), System.nanoTime());
+  }
+
+  /** Returns the events per second, in both directions together. */
+  double rate() {
+    return throughput.perSecond(out.events() + in.events(), System.nanoTime());
+  }
+
+  /** Counts waiting events that were deleted with their history or their realm. */
+  void deleted(String topic, long events) {
+    if (node.directory().realm(subject.realm()) == null) {
+      node.losses().count(afterDeletion, BridgeLosses.REALM_DELETED, events);
+    } else {
+      out.lost(BridgeLosses.DISCARDED, topic, events, "deleted with their history");
+    }
+  }
+
+  /** Returns the status fields about losses, which cover all nodes. */
+  Map<String, Object> losses() {
+    List<Losses.Count> counts =
+        node.losses().all().stream()
+            .filter(count -> List.of(subject, afterDeletion).contains(count.subject()))
+            .toList();
+    Map<String, Long> byCause = new TreeMap<>();
+    counts.forEach(count -> byCause.merge(count.cause().label(), count.messages(), Long::sum));
+    long durable =
+        counts.stream()
+            .filter(it -> it.cause().isDurable())
+            .mapToLong(Losses.Count::messages)
+            .sum();
+    long all = counts.stream().mapToLong(Losses.Count::messages).sum();
+    return new TreeMap<>(Map.of("lost", all, "durable_lost", durable, "lost_by_cause", byCause));
+  }
+
+  void forgetLosses() {
+    node.losses().forget(subject);
+    node.losses().forget(afterDeletion);
   }
 
   /** Records that another cluster uses the id of the local realm. */

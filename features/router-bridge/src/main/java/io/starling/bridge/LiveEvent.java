@@ -1,6 +1,7 @@
 package io.starling.bridge;
 
 import io.starling.client.Event;
+import io.starling.kit.report.LossCause;
 import io.starling.wamp.message.PublishOptions;
 
 /** An event that crosses at most once. It waits for a rate limit; any other failure loses it. */
@@ -22,9 +23,9 @@ final class LiveEvent extends OutgoingEvent {
     }
     LossCause cause =
         switch (refusal.kind()) {
-          case TOO_LARGE -> LossCause.TOO_LARGE;
-          case UNREPRESENTABLE -> LossCause.UNREPRESENTABLE;
-          default -> LossCause.REFUSED;
+          case TOO_LARGE -> BridgeLosses.TOO_LARGE;
+          case UNREPRESENTABLE -> BridgeLosses.UNREPRESENTABLE;
+          default -> BridgeLosses.REFUSED;
         };
     way.traffic().lost(cause, event.topic(), 1, refusal.text());
     return false;
@@ -32,12 +33,12 @@ final class LiveEvent extends OutgoingEvent {
 
   @Override
   public void skipped(Refusal refusal) {
-    way.traffic().lost(LossCause.SKIPPED, event.topic(), 1, refusal.text());
+    way.traffic().lost(BridgeLosses.SKIPPED, event.topic(), 1, refusal.text());
   }
 
   @Override
   public void abandoned() {
     way.traffic()
-        .lost(LossCause.DISCONNECTED, event.topic(), 1, "not acknowledged before a disconnect");
+        .lost(BridgeLosses.DISCONNECTED, event.topic(), 1, "not acknowledged before a disconnect");
   }
 }

@@ -52,7 +52,7 @@ final class OutageCounter {
   }
 
   private void count(Event event) {
-    out.lost(LossCause.DISCONNECTED, event.topic(), 1, "published while the bridge was down");
+    out.lost(BridgeLosses.DISCONNECTED, event.topic(), 1, "published while the bridge was down");
   }
 
   void stop() {

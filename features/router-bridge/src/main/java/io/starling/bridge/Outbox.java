@@ -227,6 +227,11 @@ final class Outbox {
     }
   }
 
+  /** Returns how many events are sent and not answered yet. */
+  synchronized int inFlight() {
+    return inFlight;
+  }
+
   /** Returns whether events wait to be sent. */
   synchronized boolean isCongested() {
     return !waiting.isEmpty();

@@ -4,16 +4,15 @@ import io.starling.documents.json.Json;
 import io.starling.kit.FeatureContext;
 import io.starling.security.token.SecretStore;
 import io.starling.security.token.SecretStore.Entry;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far durable topics have crossed, as all nodes know it: whoever has a bridge next goes on from
- * there.
+ * The saved positions of durable entries. They are not part of a job's checkpoint, because nodes of
+ * cluster protocol 4 read and write these entries too.
  *
  * <p>Threads: safe for all.
  */
@@ -21,26 +20,23 @@ final class Places {
 
   private static final String KIND = "bridge-places";
 
-  private final FeatureContext node;
-  private volatile Map<String, Map<String, String>> kept = Map.of();
+  /** Names the remote realm that the positions are for. Older nodes omit it. */
+  private static final String REMOTE = "remote";
 
-  /** Has what the store keeps. */
+  private final FeatureContext node;
+  private final Map<String, Map<String, String>> saved = new ConcurrentHashMap<>();
+
   Places(FeatureContext node) {
     this.node = node;
-    node.secrets().follow(KIND, this::take);
+    node.secrets().follow(KIND, changes -> changes.forEach(this::apply));
   }
 
-  private synchronized void take(List<SecretStore.Kept> together) {
-    Map<String, Map<String, String>> all = new HashMap<>(kept);
-    for (SecretStore.Kept change : together) {
-      Entry after = change.after();
-      if (after != null) {
-        all.put(after.id(), strings(Json.read(after.value())));
-      } else if (change.before() != null) {
-        all.remove(change.before().id());
-      }
+  private void apply(SecretStore.Kept change) {
+    if (change.after() != null) {
+      saved.put(change.after().id(), strings(Json.read(change.after().value())));
+    } else if (change.before() != null) {
+      saved.remove(change.before().id());
     }
-    kept = Map.copyOf(all);
   }
 
   /** Returns the positions in a stored object, by {@link DurableEntry#key}. */
@@ -52,40 +48,32 @@ final class Places {
     return places;
   }
 
-  /** Returns the places of a realm of a bridge, by topics. */
-  Map<String, String> of(SpanId span) {
-    return kept.getOrDefault(span.toString(), Map.of());
+  /** Returns where the entries of one realm continue, by {@link DurableEntry#key}. */
+  Map<String, String> of(StoredBridge stored, SpanDocument shared) {
+    SpanId id = stored.id(shared);
+    Map<String, String> positions =
+        new TreeMap<>(stored.starts().getOrDefault(id.realm(), Map.of()));
+    Map<String, String> latest = saved.getOrDefault(id.toString(), Map.of());
+    if (shared.continues(latest.getOrDefault(REMOTE, shared.remoteRealm()))) {
+      positions.putAll(latest);
+      positions.remove(REMOTE);
+    }
+    return positions;
   }
 
-  /** Keeps where bridges are now, if any has moved on. */
-  void keep(Map<String, List<Span>> bridges) {
-    List<Entry> moved = new ArrayList<>();
-    bridges.forEach(
-        (bridge, spans) -> {
-          for (Span span : spans) {
-            Map<String, String> places = span.places();
-            SpanId id = new SpanId(bridge, span.realm());
-            if (!places.equals(of(id))) {
-              moved.add(
-                  new Entry(node.masterRealm(), KIND, id.toString(), Json.write(places), null));
-            }
-          }
-        });
-    if (!moved.isEmpty()) {
-      node.secrets()
-          .change(
-              writing -> {
-                moved.forEach(writing::put);
-                return true;
-              });
+  /** Returns the entry to save if a span has moved on. */
+  Optional<Entry> unsaved(Span span) {
+    Map<String, String> positions = new TreeMap<>(span.places());
+    if (!positions.isEmpty()) {
+      positions.put(REMOTE, span.shared().remoteRealm());
     }
+    String id = span.id().toString();
+    return positions.equals(saved.getOrDefault(id, Map.of()))
+        ? Optional.empty()
+        : Optional.of(new Entry(node.masterRealm(), KIND, id, Json.write(positions), null));
   }
 
-  /** Forgets a bridge, in a change that removes it. */
-  void forget(BridgeDocument bridge, SecretStore.Writing writing) {
-    for (SpanDocument realm : bridge.realms()) {
-      writing.remove(
-          node.masterRealm(), KIND, new SpanId(bridge.name(), realm.realm().text()).toString());
-    }
+  void forget(SpanId span, SecretStore.Writing writing) {
+    writing.remove(node.masterRealm(), KIND, span.toString());
   }
 }

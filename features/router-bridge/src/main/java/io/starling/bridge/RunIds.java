@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Random ids of the recent runs of this cluster's nodes. They tell this cluster from a clone of its
@@ -20,6 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class RunIds {
 
+  private static final Logger LOG = LoggerFactory.getLogger(RunIds.class);
   private static final String KIND = "bridge-runs";
   private static final String PREFIX = "run:";
 
@@ -56,13 +59,18 @@ final class RunIds {
     List<Object> ids = new ArrayList<>(byNode.getOrDefault(node.name(), List.of()));
     ids.add(id);
     String value = Json.write(ids.subList(Math.max(0, ids.size() - KEPT), ids.size()));
-    node.secrets()
-        .change(
-            writing -> {
-              writing.put(new Entry(node.masterRealm(), KIND, node.name(), value, null));
-              return true;
-            });
-    own = Optional.of(id);
+    Entry entry = new Entry(node.masterRealm(), KIND, node.name(), value, null);
+    try {
+      node.secrets()
+          .change(
+              writing -> {
+                writing.put(entry);
+                return true;
+              });
+      own = Optional.of(id);
+    } catch (RuntimeException full) {
+      LOG.atWarn().addKeyValue("error", full.getMessage()).log("cannot save the run id of bridges");
+    }
   }
 
   /** Returns the id of this run; empty until it is stored. */

@@ -3,16 +3,24 @@ package io.starling.bridge;
 import io.starling.client.SessionListener;
 import io.starling.client.WampClient;
 import io.starling.kit.FeatureContext;
+import io.starling.kit.history.DurableHistories;
+import io.starling.kit.report.Status;
 import io.starling.router.port.MemoryHolder;
 import io.starling.router.port.Pauses;
+import io.starling.security.token.SecretStore;
+import io.starling.settings.UrlSecrets;
 import io.starling.wamp.uri.MatchPolicy;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -41,16 +49,21 @@ final class Span {
   private static final String NOT_YET = "not connected yet";
 
   /** What all spans of a node use. */
-  record Services(FeatureContext node, Dialer dialer, RunIds runs) {}
+  record Services(
+      FeatureContext node, Dialer dialer, RunIds runs, Places places, MirroredTopics mirrored) {}
 
   private final BridgeDocument bridge;
   private final SpanDocument shared;
   private final FeatureContext node;
-  private final Dialer dialer;
-  private final RunIds runs;
+  private final Services services;
+  private final SpanId id;
   private final Ledger ledger;
   private final Positions positions;
   private final OutageCounter outage;
+
+  /** The topics that each {@link RetainedMirror} watches, by the key of its entry. */
+  private final Map<String, Set<String>> mirrored = new ConcurrentHashMap<>();
+
   private final Pauses soon = pauses(Duration.ofMillis(200), Duration.ofSeconds(10));
   private final Pauses later = pauses(Duration.ofMinutes(1), Duration.ofMinutes(1));
   private final Thread thread;
@@ -64,19 +77,19 @@ final class Span {
   /** When the connection was opened or lost. */
   private volatile Instant since = Instant.now();
 
-  private Span(
-      BridgeDocument bridge,
-      SpanDocument shared,
-      Map<String, String> saved,
-      Ledger ledger,
-      Services services) {
-    this.dialer = services.dialer();
-    this.runs = services.runs();
-    this.bridge = bridge;
+  private Span(StoredBridge stored, SpanDocument shared, Ledger ledger, Services services) {
+    this.services = services;
+    this.id = stored.id(shared);
+    this.bridge = stored.bridge();
     this.shared = shared;
     this.ledger = ledger;
     this.node = services.node();
-    this.positions = new Positions(shared, saved, since);
+    this.positions = new Positions(shared, services.places().of(stored, shared), since);
+    for (Share share : shared.topics()) {
+      if (share.delivery() == Delivery.RETAINED) {
+        mirrored.put(mirrorKey(share), services.mirrored().load(id, mirrorKey(share)));
+      }
+    }
     this.outage =
         new OutageCounter(
             shared,
@@ -85,18 +98,15 @@ final class Span {
     this.thread = Thread.ofVirtual().name("starling-bridge-" + bridge.name()).unstarted(this::run);
   }
 
-  /**
-   * Starts a span.
-   *
-   * @param saved the positions of durable entries, from an earlier call of {@link #places}
-   */
-  static Span start(
-      BridgeDocument bridge,
-      SpanDocument shared,
-      Map<String, String> saved,
-      Ledger ledger,
-      Services services) {
-    Span span = new Span(bridge, shared, saved, ledger, services);
+  private static String mirrorKey(Share share) {
+    Names names = share.names();
+    return String.join(
+        " ", share.direction().name(), names.match().wireName(), names.from(), names.to());
+  }
+
+  /** Starts a span from its saved state. */
+  static Span start(StoredBridge stored, SpanDocument shared, Ledger ledger, Services services) {
+    Span span = new Span(stored, shared, ledger, services);
     span.thread.start();
     return span;
   }
@@ -150,10 +160,12 @@ final class Span {
   private void join() throws InterruptedException, ExecutionException {
     InnerConnection inner = new InnerConnection();
     try (Crossings all = new Crossings();
-        WampClient there = await(dialer.join(bridge, shared, all.listener(ledger.in())));
+        WampClient there =
+            await(services.dialer().join(bridge, shared, all.listener(ledger.in())));
         WampClient here = await(joinLocally(inner, all.listener(ledger.out())))) {
-      String remoteName = Urls.redact(bridge.urls().getFirst()) + " " + shared.remoteRealm();
-      End.Local local = new End.Local(inner::pace, runs, ledger::cloneSeen);
+      String remoteName =
+          UrlSecrets.hiddenIn(bridge.urls().getFirst()) + " " + shared.remoteRealm();
+      End.Local local = new End.Local(inner::pace, services.runs(), ledger::cloneSeen);
       End localEnd = End.of(here, shared.realm().text(), Integer.MAX_VALUE, local);
       End remoteEnd = End.of(there, remoteName, bridge.messageSize(), null);
       if (localEnd.realm().equals(remoteEnd.realm())) {
@@ -164,12 +176,14 @@ final class Span {
       all.begin();
       crossings = all;
       connected();
+      ledger.sampleRate();
       CountDownLatch ended = new CountDownLatch(1);
       CompletableFuture<?> _ =
           CompletableFuture.anyOf(here.closed(), there.closed()).thenRun(ended::countDown);
       while (!ended.await(RETRY_PERIOD.toMillis(), TimeUnit.MILLISECONDS)) {
         all.begin();
         all.poll();
+        ledger.sampleRate();
       }
       disconnected("the connection is lost: " + all.end());
     }
@@ -178,7 +192,7 @@ final class Span {
   private CompletableFuture<WampClient> joinLocally(
       InnerConnection inner, SessionListener listener) {
     LocalLogin login = LocalLogin.of(bridge, shared, node.directory().realm(shared.realm()));
-    return inner.join(node, shared.realm(), login, dialer.limits(), listener);
+    return inner.join(node, shared.realm(), login, services.dialer().limits(), listener);
   }
 
   private static <T> T await(CompletableFuture<T> future)
@@ -227,7 +241,8 @@ final class Span {
   private Crossing events(Way way, Share share, Direction direction, End here) {
     return switch (share.delivery()) {
       case LIVE -> EventCrossing.live(way);
-      case RETAINED -> EventCrossing.retained(way, ledger.mirrored(direction, share.names()));
+      case RETAINED ->
+          EventCrossing.retained(way, Objects.requireNonNull(mirrored.get(mirrorKey(share))));
       case DURABLE ->
           EventCrossing.durable(
               way,
@@ -241,7 +256,7 @@ final class Span {
         here,
         topic,
         () ->
-            LocalHistories.isDurable(
+            DurableHistories.isDurable(
                 node.directory().realm(shared.realm()), MatchPolicy.EXACT, topic));
   }
 
@@ -259,7 +274,7 @@ final class Span {
   }
 
   private void disconnected(String failure) {
-    String reason = bridge.redact(failure);
+    String reason = UrlSecrets.hiddenIn(failure);
     if (outageReason == null) {
       since = Instant.now();
     }
@@ -275,14 +290,32 @@ final class Span {
 
   // ------------------------------------------------------------------------------ state
 
-  /** Returns the local realm. */
-  String realm() {
-    return shared.realm().text();
+  SpanId id() {
+    return id;
   }
 
-  /** Returns the durable entries. */
-  List<DurableEntry> durableEntries() {
-    return DurableEntry.allOf(shared);
+  SpanDocument shared() {
+    return shared;
+  }
+
+  int inFlight() {
+    return crossings.inFlight();
+  }
+
+  /** Returns the state in the terms that all features share. */
+  Status status() {
+    SpanState state = state();
+    Status.State healthy = ledger.rate() > 0 ? Status.State.FLOWING : Status.State.IDLE;
+    return state.needsAttention() || state.kind() != SpanState.Kind.OPEN
+        ? new Status(id.subject(), Status.State.BLOCKED, state.describe())
+        : new Status(id.subject(), healthy, "");
+  }
+
+  /** Returns the store entries that differ from this span's positions and mirrored topics. */
+  List<SecretStore.Entry> unsaved() {
+    List<SecretStore.Entry> entries = new ArrayList<>(services.mirrored().unsaved(id, mirrored));
+    services.places().unsaved(this).ifPresent(entries::add);
+    return entries;
   }
 
   /** Returns the current state. */

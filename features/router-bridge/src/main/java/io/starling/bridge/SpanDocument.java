@@ -10,13 +10,21 @@ import java.util.Optional;
  *
  * @param realm on this side
  * @param remoteRealm on the other one
+ * @param formerRemoteRealm an earlier name of the remote realm; otherwise its current name
  * @param logins the ways to log in there, the best one first
  * @param runAs the local user whose permissions the bridge has
  */
 record SpanDocument(
     Uri realm,
     String remoteRealm,
+    String formerRemoteRealm,
     List<Authentication> logins,
     Optional<String> runAs,
     List<Share> topics,
-    List<Share> procedures) {}
+    List<Share> procedures) {
+
+  /** Returns whether the positions that were reached with a remote realm apply to this span. */
+  boolean continues(String remote) {
+    return remote.equals(remoteRealm) || remote.equals(formerRemoteRealm);
+  }
+}

@@ -3,6 +3,7 @@ package io.starling.bridge;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +20,21 @@ record SpanState(
     @Nullable String problem,
     Map<String, String> refused,
     boolean needsAttention) {
+
+  /** Says what is wrong, as the predicate of a sentence about the bridge. */
+  String describe() {
+    return switch (kind()) {
+      case DOWN -> "has been down since " + since() + ": " + problem();
+      case BLOCKED ->
+          "is blocked and retrying: "
+              + problem()
+              + ". Fix the cause, or drop a refused event with 'starling bridge skip'";
+      case OPEN ->
+          refused().entrySet().stream()
+              .map(each -> each.getKey() + ": " + each.getValue())
+              .collect(Collectors.joining("; ", "has refused entries: ", ""));
+    };
+  }
 
   /** The state in the status table. */
   enum Kind {

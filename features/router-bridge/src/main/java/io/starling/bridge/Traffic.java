@@ -1,10 +1,11 @@
 package io.starling.bridge;
 
+import io.starling.kit.report.LossCause;
+import io.starling.kit.report.Losses;
+import io.starling.kit.report.Subject;
+import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,17 +18,14 @@ final class Traffic {
   private final LongAdder events = new LongAdder();
   private final LongAdder calls = new LongAdder();
   private final LongAdder deadLetters = new LongAdder();
-  private final Map<LossCause, Long> lost = new ConcurrentHashMap<>();
-  private final ObjLongConsumer<String> durableLosses;
+  private final LongAdder lost = new LongAdder();
+  private final Losses losses;
+  private final Subject subject;
   private volatile @Nullable String lastLoss;
 
-  /**
-   * Starts at zero.
-   *
-   * @param durableLosses receives the description and number of lost durable events
-   */
-  Traffic(ObjLongConsumer<String> durableLosses) {
-    this.durableLosses = durableLosses;
+  Traffic(Losses losses, Subject subject) {
+    this.losses = losses;
+    this.subject = subject;
   }
 
   /** Counts an event that has arrived. */
@@ -45,16 +43,11 @@ final class Traffic {
     deadLetters.increment();
   }
 
-  /** Counts live events that did not arrive. */
+  /** Counts events that did not arrive. */
   void lost(LossCause cause, String topic, long number, String reason) {
     lastLoss = topic + ": " + reason;
-    lost.merge(cause, number, Long::sum);
-  }
-
-  /** Counts durable events that did not arrive, which raises an alarm. */
-  void lostDurable(LossCause cause, String topic, long number, String reason) {
-    durableLosses.accept(topic + ": " + reason, number);
-    lost(cause, topic, number, reason);
+    lost.add(number);
+    losses.count(subject, cause, number);
   }
 
   long events() {
@@ -70,18 +63,17 @@ final class Traffic {
   }
 
   long lost() {
-    return lost.values().stream().mapToLong(Long::longValue).sum();
+    return lost.sum();
   }
 
-  /** Returns the number of lost events by the label of their cause. */
-  Map<String, Long> lostByCause() {
-    Map<String, Long> byLabel = new TreeMap<>();
-    lost.forEach((cause, number) -> byLabel.put(cause.label(), number));
-    return byLabel;
-  }
-
-  /** Returns the topic and reason of the latest loss; null if there was none. */
-  @Nullable String lastLoss() {
-    return lastLoss;
+  /** Returns the counts for the status. */
+  Map<String, @Nullable Object> view() {
+    Map<String, @Nullable Object> counts = new LinkedHashMap<>();
+    counts.put("events", events());
+    counts.put("calls", calls());
+    counts.put("dead_letters", deadLetters());
+    counts.put("lost", lost());
+    counts.put("last_loss", lastLoss);
+    return counts;
   }
 }

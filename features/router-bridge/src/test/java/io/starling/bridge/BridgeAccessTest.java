@@ -13,8 +13,6 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a bridge may do on its own side, and what it shows of its secrets. */
 @Timeout(120)
@@ -70,21 +68,6 @@ class BridgeAccessTest {
           .atMost(Duration.ofMinutes(1))
           .until(() -> SmallNode.outcome(caller, "com.granted").contains("not_authorized"));
     }
-  }
-
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      textBlock =
-          """
-          wss://hub.example/ws | wss://hub.example/ws
-          wss://ann:s3cret@hub.example/ws | wss://(hidden)@hub.example/ws
-          wss://hub.example/ws?api_key=s3cret&s3cret | wss://hub.example/ws?api_key=(hidden)&(hidden)
-          wss://ann:s3/cret@hub.example/ws | (hidden)
-          wss://ann:s3 cret@hub.example/ws | (hidden)
-          """)
-  void secretsInAUrlAreRedacted(String url, String shown) {
-    assertThat(Urls.redact(url)).isEqualTo(shown);
   }
 
   @Test

@@ -28,9 +28,10 @@ class BridgeFilesTest {
 
   private static List<String> check(Path file) {
     BridgeSettings usual = Schema.defaults(BridgeSettings.class);
-    return BridgeFeature.checkFiles(
-        new BridgeSettings(
-            List.of(file), usual.backlog(), usual.pingInterval(), usual.pingTimeout()));
+    return new BridgeProvider()
+        .check(
+            new BridgeSettings(
+                List.of(file), usual.backlog(), usual.pingInterval(), usual.pingTimeout()));
   }
 
   @Test

@@ -3,8 +3,8 @@ package io.starling.bridge;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.starling.documents.Findings;
-import java.util.ArrayList;
+import io.starling.documents.json.Json;
+import io.starling.kit.document.Reading;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -41,8 +41,22 @@ class BridgeReaderTest {
     assertThat(read(upper).document()).isEqualTo(read(SOUND).document());
   }
 
+  @Test
+  void secretsCanBeNamedInYaml() {
+    String yaml =
+        """
+        name: plant
+        urls: [wss://hub.example/ws]
+        proxy: {secret: proxy}
+        realms:
+          - {uri: shop, authid: plant, cryptosign: {privkey: {secret: key}}, topics: [{uri: com.t}]}
+        """;
+
+    assertThat(BridgeFeature.check(yaml)).isEmpty();
+  }
+
   private static BridgeDocument read(String text) {
-    return BridgeReader.read(text, _ -> true, new Findings(), new ArrayList<>());
+    return Reading.offline().parse(new BridgeKind(), Json.read(text)).bridge();
   }
 
   @ParameterizedTest
@@ -55,7 +69,6 @@ class BridgeReaderTest {
           wss://hub.example/ws | http://hub.example | is not ws://
           "password": "secret" | "cryptosign": {"privkey_env_var": "KEY"} | is not supported
           "password": "secret" | "cryptosign": {"privkey": "12"} | expected 64
-          "password": "secret" | "password": "(hidden)" | a redacted placeholder
           "password" | "pasword" | password
           "authid": "plant", | `` | authid is missing
           , "key": "plant.key" | `` | need each other
@@ -69,8 +82,7 @@ class BridgeReaderTest {
           "uri": "com.", "match": "prefix" | "uri": "com.heat.*" | write 'com.heat.' with match: prefix
           "uri": "com.", "match": "prefix" | "uri": "com.heat." | add match: prefix
           "as": "org." | "as": "org.*" | /as (line 4)
-          "password": "secret" | "password": {"file": "plant.password"} | "password": "..."
-          hub.example/ws | hub.example/ws?api_key=(hidden) | write the secret again
+          "password": "secret" | "password": {"file": "plant.password"} | {"secret": "NAME"}
           "direction": "both" | "dead_letter": "org.dead" | no effect without
           "direction": "both" | "durable": true, "dead_letter": "com.dead" | matches the entry itself
           """)

@@ -39,11 +39,9 @@ final class TwoSites implements AutoCloseable {
     return BridgeTest.status(root);
   }
 
-  /** Returns how many outgoing events the plant's bridge has lost for a cause. */
+  /** Returns how many events the plant's bridge has lost for a cause. */
   double lost(String cause) {
-    return plant.measured(
-        "starling.bridge.losses",
-        Map.of("bridge", "b", "realm", "shop", "direction", "out", "cause", cause));
+    return plant.losses().byCause(new SpanId("b", "shop").subject()).getOrDefault(cause, 0L);
   }
 
   static WampClient join(SmallNode node) {

@@ -1,0 +1,57 @@
+package io.starling.bridge;
+
+import io.starling.kit.report.LossCause;
+
+/** Why an event did not cross a bridge. */
+final class BridgeLosses {
+
+  private static final String USE_DURABLE =
+      "set durable: true for topics that must not lose events";
+
+  static final LossCause DISCONNECTED =
+      LossCause.live("disconnected", "the bridge was down", USE_DURABLE);
+  static final LossCause BACKLOG_FULL =
+      LossCause.live("backlog_full", "more events waited than bridges.backlog allows", USE_DURABLE);
+  static final LossCause REFUSED =
+      LossCause.live(
+          "refused",
+          "the receiving side refused the event",
+          "check the grants of the bridge's user");
+  static final LossCause TOO_LARGE =
+      LossCause.live(
+          "too_large",
+          "the event exceeded a size limit",
+          "raise limits.message-size on the receiving side");
+  static final LossCause UNREPRESENTABLE =
+      LossCause.live(
+          "unrepresentable",
+          "the payload cannot be encoded as MessagePack",
+          "publish only values that MessagePack has");
+  static final LossCause HOP_LIMIT =
+      LossCause.live(
+          "hop_limit", "the event had crossed eight bridges", "shorten the chain of bridges");
+  static final LossCause UNDELIVERABLE =
+      LossCause.durable(
+          "undeliverable",
+          "a durable event cannot be encoded, or had crossed eight bridges",
+          "see last_loss in starling bridge status --json, and set dead_letter");
+  static final LossCause EXPIRED =
+      LossCause.durable(
+          "expired",
+          "the history deleted events before they had crossed",
+          "make the history large enough for the longest outage");
+  static final LossCause SKIPPED =
+      LossCause.durable("skipped", "an operator ran bridge skip", "set dead_letter to keep them");
+  static final LossCause DISCARDED =
+      LossCause.durable(
+          "discarded",
+          "an operator forced a change that discarded the backlog",
+          "wait until the backlog has crossed before you force a change");
+  static final LossCause REALM_DELETED =
+      LossCause.durable(
+          "realm_deleted",
+          "the realm was deleted with events that had not crossed",
+          "wait until the backlog has crossed before you delete a realm");
+
+  private BridgeLosses() {}
+}
