@@ -44,9 +44,6 @@ final class Copying {
 
   private static final int PAGES_IN_FLIGHT_MAX = 4;
 
-  /** Batches in memory are combined into one page up to this size. */
-  private static final long PAGE_BYTES = 1 << 20;
-
   /** What is known of the replicas of a log that is {@linkplain EarlySends in doubt}. */
   enum Verdict {
     /** Some nodes have yet to answer. */
@@ -100,14 +97,6 @@ final class Copying {
    */
   record Batch(int count, long bytes, long last) {}
 
-  /** A batch that is still in memory. */
-  private record Recent(long first, List<JournalEntry> events) {
-
-    long last() {
-      return first + events.size() - 1;
-    }
-  }
-
   /** A node that has events, or may get some. */
   private static final class Holder {
     private final RemoteNode node;
@@ -132,6 +121,27 @@ final class Copying {
       this.node = node;
     }
 
+    /** Returns whether a batch that starts at a number can follow the pages in flight. */
+    private boolean isReadyFor(long first) {
+      return isStreaming
+          && isAwaited
+          && !isToBeAsked
+          && sent == first - 1
+          && pagesInFlight < PAGES_IN_FLIGHT_MAX
+          && node.keepsUp();
+    }
+
+    /** Takes the number of its last event, or a refusal. */
+    private void answered(long reached, boolean isStored) {
+      isCompared |= reached == 0 || (reached > 0 && claimed > 0);
+      claimed = isCompared ? 0 : Math.max(reached, 0);
+      last = claimed > 0 ? UNKNOWN : reached;
+      isStreaming = isStored;
+      if (--pagesInFlight == 0) {
+        sent = last;
+      }
+    }
+
     /** Returns whether it may count soon: when it has answered, or the log is a new sequence. */
     private boolean isUnsettled() {
       return last == UNKNOWN || last == DIVERGED;
@@ -146,7 +156,7 @@ final class Copying {
   private final Deque<Batch> waiting = new ArrayDeque<>();
   private final List<Holder> holders = new ArrayList<>();
 
-  private final Deque<Recent> recent = new ArrayDeque<>();
+  private final RecentBatches recent = new RecentBatches();
 
   /** The log that {@link #recent} belongs to. */
   private @Nullable EventLog current;
@@ -183,16 +193,16 @@ final class Copying {
 
   /** Sends events that are written but not yet synced; {@link #add} follows. Never waits. */
   void sendEarly(EventLog log, List<JournalEntry> events) {
-    Recent batch = new Recent(log.latest() + 1, events);
+    long first = log.latest() + 1;
     List<Holder> ready = new ArrayList<>();
     synchronized (this) {
       if (!log.equals(current)) {
         return;
       }
-      recent.add(batch);
-      last = batch.last();
+      recent.add(first, events);
+      last = recent.last();
       for (Holder holder : chosen()) {
-        if (isReadyFor(batch, holder)) {
+        if (holder.isReadyFor(first)) {
           holder.pagesInFlight++;
           holder.sent = last;
           ready.add(holder);
@@ -200,20 +210,10 @@ final class Copying {
       }
     }
     if (!ready.isEmpty()) {
-      byte[] page =
-          new CopyPage(log.sequence(), log.oldest(), log.latest(), batch.first, events).write();
+      byte[] page = new CopyPage(log.sequence(), log.oldest(), log.latest(), first, events).write();
       ready.forEach(
           holder -> nodes.send(holder.node, page, reached -> answered(holder, false, reached)));
     }
-  }
-
-  private static boolean isReadyFor(Recent batch, Holder holder) {
-    return holder.isStreaming
-        && holder.isAwaited
-        && !holder.isToBeAsked
-        && holder.sent == batch.first - 1
-        && holder.pagesInFlight < PAGES_IN_FLIGHT_MAX
-        && holder.node.keepsUp();
   }
 
   /** Asks the nodes that have not answered yet, and returns what is known so far. */
@@ -306,7 +306,7 @@ final class Copying {
       holders.clear();
       forgetNumbersBehind(log.latest());
     }
-    last = Math.max(log.latest(), recent.isEmpty() ? 0 : recent.getLast().last());
+    last = Math.max(log.latest(), recent.last());
     if (holders.stream().anyMatch(this::hasWhatIsLost)) {
       return null;
     }
@@ -401,23 +401,9 @@ final class Copying {
       }
       holder.isToBeAsked = false;
     }
-    List<JournalEntry> inMemory = recentFrom(claimed);
+    List<JournalEntry> inMemory = recent.from(claimed);
     List<JournalEntry> compared = inMemory.isEmpty() ? log.only(claimed) : inMemory.subList(0, 1);
     return new CopyPage(log.sequence(), log.oldest(), log.latest(), claimed, compared);
-  }
-
-  /** Returns one page of the events from a number on; none unless they are in memory. */
-  private synchronized List<JournalEntry> recentFrom(long first) {
-    List<JournalEntry> events = new ArrayList<>();
-    long bytes = 0;
-    for (Recent batch : recent) {
-      long skipped = first + events.size() - batch.first;
-      if (skipped >= 0 && skipped < batch.events.size() && bytes < PAGE_BYTES) {
-        events.addAll(batch.events.subList((int) skipped, batch.events.size()));
-        bytes += batch.events.stream().mapToLong(event -> event.bytes().length).sum();
-      }
-    }
-    return events;
   }
 
   private CopyPage page(EventLog log, Holder holder) throws IOException {
@@ -426,7 +412,7 @@ final class Copying {
     synchronized (this) {
       first = firstFor(holder, oldest);
     }
-    List<JournalEntry> inMemory = recentFrom(first);
+    List<JournalEntry> inMemory = recent.from(first);
     List<JournalEntry> events = inMemory.isEmpty() ? log.page(first) : inMemory;
     synchronized (this) {
       holder.sent = first + events.size() - 1;
@@ -441,13 +427,7 @@ final class Copying {
     boolean isStored = !wasQuestion && reached > 0;
     boolean isUpToDate;
     synchronized (this) {
-      holder.isCompared |= reached == 0 || (reached > 0 && holder.claimed > 0);
-      holder.claimed = holder.isCompared ? 0 : Math.max(reached, 0);
-      holder.last = holder.claimed > 0 ? UNKNOWN : reached;
-      holder.isStreaming = isStored;
-      if (--holder.pagesInFlight == 0) {
-        holder.sent = holder.last;
-      }
+      holder.answered(reached, isStored);
       isUpToDate =
           isStored
               && holder.sent == last
@@ -496,7 +476,7 @@ final class Copying {
         settled.add(waiting.remove());
       }
       if (!settled.isEmpty()) {
-        recent.removeIf(batch -> batch.last() <= settled.getLast().last);
+        recent.removeUpTo(settled.getLast().last);
       }
     }
     settled.forEach(original::copied);

@@ -96,7 +96,7 @@ public final class EventFeature implements Feature {
             () -> node.nodes().size(),
             EventDisk.of(node.data().resolve(FOLDER), node.data()),
             settings.spaceLeft());
-    HistoryGeneration.follow(node.secrets(), storage::setGeneration);
+    HistoryGeneration.follow(node.secrets(), storage.removed()::setGeneration);
     storage.readRetained(directory.realms().stream().map(Realm::uri).toList());
   }
 

@@ -38,10 +38,7 @@ final class EventLog implements Closeable {
   private static final Logger LOG = LoggerFactory.getLogger(EventLog.class);
 
   /** What is read at once, but for the last event of it. */
-  private static final long BYTES_AT_ONCE = 4 << 20;
-
-  /** How many are read at once where the latest come first. */
-  private static final int BACKWARDS_AT_ONCE = 64;
+  static final long BYTES_AT_ONCE = 4 << 20;
 
   /** The oldest go a segment at a time, so there have to be some. */
   private static final int SEGMENTS = 16;
@@ -62,6 +59,7 @@ final class EventLog implements Closeable {
   private final EarlySends earlySends;
   private volatile boolean isClosed;
   private final TopicIndex index;
+  private final StampSearch byStamp = new StampSearch(this);
 
   /** The events that were found to be unreadable since the log was opened. */
   private final Ranges damaged = new Ranges();
@@ -75,19 +73,13 @@ final class EventLog implements Closeable {
   /** Null while it cannot be told where they are. */
   private @Nullable List<Place> readers = List.of();
 
-  /** Where the latest search has stopped: the next one most often goes on there. */
-  private volatile Stop stop = new Stop(0, 0);
-
   private volatile List<Long> times = List.of();
 
   /** The number of the oldest event whose time was noted. */
   private long timedFrom;
 
   /** Some events, and the number of the one behind them. */
-  private record Page(List<Entry> events, long next) {}
-
-  /** The number of the first event behind a position. */
-  private record Stop(long position, long number) {}
+  record Page(List<Entry> events, long next) {}
 
   private EventLog(
       Disk disk,
@@ -228,6 +220,10 @@ final class EventLog implements Closeable {
   /** Tells where the events come from: another number for each log that is no copy. */
   long sequence() {
     return sequence;
+  }
+
+  StampSearch byStamp() {
+    return byStamp;
   }
 
   TopicIndex index() {
@@ -395,69 +391,6 @@ final class EventLog implements Closeable {
     return number < first() ? 0 : number;
   }
 
-  /**
-   * Returns some of the first events behind a position; none only at the end.
-   *
-   * @param topics events of other topics may be left out; null for all
-   */
-  List<Entry> after(long position, int wanted, @Nullable TopicPattern topics) throws IOException {
-    Stop known = stop;
-    long behind = known.position == position ? known.number : firstBehind(position);
-    long from = Math.max(behind, first());
-    List<Numbered> indexed =
-        from > latest() ? List.of() : index.find(topics, from, latest(), wanted, BYTES_AT_ONCE);
-    Page found =
-        indexed.isEmpty()
-            ? read(from, wanted)
-            : new Page(decode(indexed), indexed.getLast().number() + 1);
-    if (found.events.isEmpty() && first() > from) {
-      return after(
-          position, wanted, topics); // They were forgotten just now, and later ones are there.
-    }
-    if (!found.events.isEmpty()) {
-      stop = new Stop(found.events.getLast().position(), found.next);
-    }
-    return found.events;
-  }
-
-  /** Like {@link #after}, for the last events before a position, the latest first. */
-  List<Entry> before(long position, int wanted, @Nullable TopicPattern topics) throws IOException {
-    long end = firstBehind(position - 1);
-    long oldest = first();
-    List<Numbered> indexed =
-        end <= oldest ? List.of() : index.find(topics, end - 1, oldest, wanted, BYTES_AT_ONCE);
-    if (!indexed.isEmpty()) {
-      return decode(indexed);
-    }
-    while (end > first()) {
-      long from = Math.max(first(), end - Math.min(wanted, BACKWARDS_AT_ONCE));
-      Page page = read(from, (int) (end - from));
-      if (page.next < end) { // They are large.
-        Entry one = read(end - 1);
-        if (one != null) {
-          return List.of(one);
-        }
-        end--;
-        continue;
-      }
-      List<Entry> found = // Behind damaged ones come those that stand there.
-          page.events.stream().filter(entry -> entry.position() < position).toList();
-      if (!found.isEmpty()) {
-        return found.reversed();
-      }
-      end = from;
-    }
-    return List.of();
-  }
-
-  /** The index finds only intact events. */
-  private static List<Entry> decode(List<Numbered> events) {
-    EventReader reader = EventReader.ofThread();
-    return events.stream()
-        .map(event -> Objects.requireNonNull(reader.read(event.entry())))
-        .toList();
-  }
-
   /** Returns the number of the oldest event within the limit of events. */
   long first() {
     int shown = shownMax;
@@ -465,23 +398,8 @@ final class EventLog implements Closeable {
     return Math.max(journal.first(), Math.min(bound, held));
   }
 
-  /** Returns the number of the first event behind a position, which may have yet to come. */
-  private long firstBehind(long position) throws IOException {
-    long low = first();
-    long high = journal.last() + 1;
-    while (low < high) {
-      long middle = (low + high) >>> 1;
-      List<Entry> there = read(middle, 1).events; // Or the next one, if this is gone or damaged.
-      if (there.isEmpty() || there.getFirst().position() <= position) {
-        low = middle + 1;
-      } else {
-        high = middle;
-      }
-    }
-    return low;
-  }
-
-  private @Nullable Entry read(long number) throws IOException {
+  /** Returns null for an event that is deleted or damaged. */
+  @Nullable Entry read(long number) throws IOException {
     if (number < 1) {
       return null;
     }
@@ -490,7 +408,7 @@ final class EventLog implements Closeable {
   }
 
   /** Reads events; those that are damaged are left out. */
-  private Page read(long from, int most) throws IOException {
+  Page read(long from, int most) throws IOException {
     EventReader events = EventReader.ofThread();
     List<Entry> found = new ArrayList<>();
     try (JournalReader reader = journal.read(from)) {

@@ -1,31 +1,24 @@
 package io.starling.events;
 
-import io.starling.events.EventLog.Numbers;
 import io.starling.router.history.api.EventHistory;
 import io.starling.router.history.api.HistoryStorage;
-import io.starling.router.history.api.Place;
 import io.starling.router.loop.Stamps;
 import io.starling.router.memory.RetainedStorage;
 import io.starling.router.port.HistorySettings;
-import io.starling.router.port.HistorySettings.MissingCopies;
 import io.starling.router.port.RemoteNode;
 import io.starling.router.port.TopicPattern;
-import io.starling.security.durable.HistoryGeneration;
 import io.starling.store.log.JournalKeys;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -39,7 +32,6 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -48,17 +40,11 @@ import org.slf4j.LoggerFactory;
 /**
  * The durable histories of a node, each in a folder of its own, and its retained events.
  *
- * <p>Threads: safe for all. {@link #sweep}, {@link #handOver} and {@link #close} wait for the disk.
+ * <p>Threads: safe for all. {@link #handOver} and {@link #close} wait for the disk.
  */
 public final class EventStorage implements HistoryStorage, AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(EventStorage.class);
-
-  /** How long the files of a history stay that no settings name any more. */
-  private static final Duration KEPT_UNNAMED = Duration.ofDays(7);
-
-  /** Says since when no settings name a history: the time of this file. */
-  private static final String UNNAMED = "unnamed";
 
   private static final long SCRUB_BYTES_PER_SECOND = 4 << 20;
   private static final long CLOSE_SECONDS = 10;
@@ -75,15 +61,13 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
   }
 
   private final HistoryFolders folders;
-  private final Clock clock;
+
   private final HistoryContext context;
   private final EventWork work;
   private final JournalKeys keys;
   private final RetainedOnDisk retained;
+  private final RemovedHistories removed;
   private final Map<Name, DurableHistory> open = new ConcurrentHashMap<>();
-
-  /** The current generation of each history that was ever deleted. */
-  private final Map<Name, HistoryGeneration> generations = new ConcurrentHashMap<>();
 
   private final AtomicBoolean isScrubbing = new AtomicBoolean();
   private final Lock handOverLock = new ReentrantLock();
@@ -106,8 +90,9 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
     this.context = context;
     this.keys = keys;
     this.folders = new HistoryFolders(folder);
-    this.clock = clock;
+
     this.work = new EventWork(folder, settings, clock);
+    this.removed = new RemovedHistories(open, folders, work, keys, context);
     this.retained = new RetainedOnDisk(folders, keys, clock, RETAINED_PAUSE, context::incarnation);
   }
 
@@ -127,9 +112,9 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
                   work,
                   realm,
                   keys,
-                  generationOf(name),
+                  removed.generationOf(name),
                   () -> context.readers(name),
-                  lateEventsOf(name));
+                  removed.lateEventsOf(name));
           Incarnation incarnation =
               new Incarnation(context.incarnation(realm), files::generation, this::hasOlderPeer);
           OtherNodes others = new OtherNodes(name, incarnation, files);
@@ -347,106 +332,8 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
     return work.queued();
   }
 
-  /** Deletes the events that a history stored before this generation, soon. */
-  void setGeneration(HistoryGeneration generation) {
-    Name name = new Name(generation.realm(), generation.match(), generation.uri());
-    long number = generation.number();
-    open.compute(
-        name,
-        (_, history) -> {
-          generations.compute(name, (_, _) -> number == 0 ? null : generation);
-          if (history != null) {
-            history
-                .recording()
-                .setGeneration(number, dropped -> context.deletedLate(name, dropped));
-          } else {
-            work.read(() -> deleteOlder(name, number));
-          }
-          return history;
-        });
-  }
-
-  private void deleteOlder(Name history, long generation) {
-    try {
-      work.generations().deleteOlder(folders.of(history), generation, lateEventsOf(history));
-    } catch (IOException failure) { // Opening the history tries again.
-      LOG.atWarn()
-          .addKeyValue("history", history)
-          .addKeyValue("error", failure)
-          .log("the events of a deleted history cannot be deleted yet");
-    }
-  }
-
-  private long generationOf(Name history) {
-    HistoryGeneration known = generations.get(history);
-    return known == null ? 0 : known.number();
-  }
-
-  /**
-   * Counts the events after the time of the deletion, which is the generation's number, and those
-   * that the count of unread events did not reach. Replicas are counted by their owners.
-   */
-  private Generations.Inspection lateEventsOf(Name history) {
-    return (folder, generation) -> {
-      try (EventLog log = openUnused(history.realm, folder)) {
-        HistoryGeneration known = generations.get(history);
-        Place counted = known == null ? null : Place.of(known.counted());
-        long first =
-            Math.min(
-                log.firstSince(generation), counted == null ? Long.MAX_VALUE : log.next(counted));
-        context.deletedLate(history, Math.max(0, log.latest() + 1 - Math.max(first, log.oldest())));
-      } catch (IOException unreadable) {
-        LOG.atError()
-            .addKeyValue("history", history)
-            .addKeyValue("error", unreadable)
-            .log("the events of a deleted history cannot be counted");
-      }
-    };
-  }
-
-  /** Opens this node's log of a history that has no settings. */
-  private EventLog openUnused(Uri realm, Path folder) throws IOException {
-    HistorySettings unbounded =
-        new HistorySettings(
-            MatchPolicy.EXACT, realm, 0, 0, Duration.ZERO, true, 1, MissingCopies.ACCEPT);
-    return EventLog.open(work.openFiles().open(folder), realm, unbounded, keys, Numbers.OWN);
-  }
-
-  /** Returns this node's log of a history, with the queued events written; null if not open. */
-  @Nullable EventLog ownLog(Name name) throws IOException {
-    DurableHistory history = open.get(name);
-    return history == null ? null : history.recording().flushedLog();
-  }
-
-  /** Counts a backlog in the stored histories of a realm other than these, in a second. */
-  void inspectRemoved(Uri realm, Collection<Name> left, AbandonedBacklog backlog) {
-    Set<Path> kept = left.stream().map(folders::of).collect(Collectors.toSet());
-    List<Path> removed =
-        folders.historiesOf(realm).stream().filter(folder -> !kept.contains(folder)).toList();
-    if (!removed.isEmpty()) {
-      later(() -> removed.forEach(folder -> inspectRemoved(realm, folder, backlog)));
-    }
-  }
-
-  /** The events of a deleted history are gone by now, and were counted by the deletion. */
-  private void inspectRemoved(Uri realm, Path folder, AbandonedBacklog backlog) {
-    Predicate<Name> isHere = name -> folders.of(name).equals(folder);
-    try {
-      Name opened = open.keySet().stream().filter(isHere).findAny().orElse(null);
-      EventLog inUse = opened == null ? null : ownLog(opened);
-      if (inUse != null) {
-        backlog.count(inUse, folder);
-      } else if (Files.isDirectory(folder)) {
-        try (EventLog log = openUnused(realm, folder)) {
-          backlog.count(log, folder);
-        }
-      }
-    } catch (IOException unreadable) {
-      LOG.atError()
-          .addKeyValue("folder", folder)
-          .addKeyValue("error", unreadable)
-          .log("the unread events of a removed history cannot be counted");
-    }
+  RemovedHistories removed() {
+    return removed;
   }
 
   /** Runs a task that may wait for the disk, in a second. */
@@ -466,19 +353,10 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
 
   /** Deletes the events of a realm that is gone, soon: another one of its name inherits nothing. */
   public void removeRealm(Uri realm) {
-    end(name -> name.realm.equals(realm));
+    removed.end(name -> name.realm.equals(realm));
     retained.removeRealm(realm);
-    Path removed = folders.setAside(realm); // At once, since another one may begin there.
-    work.write(() -> HistoryFolders.delete(removed));
-  }
-
-  private void end(Predicate<Name> which) {
-    for (Name name : Set.copyOf(open.keySet())) {
-      DurableHistory history = which.test(name) ? open.remove(name) : null;
-      if (history != null) {
-        history.recording().end();
-      }
-    }
+    Path aside = folders.setAside(realm); // At once, since another one may begin there.
+    work.write(() -> HistoryFolders.delete(aside));
   }
 
   /**
@@ -487,7 +365,7 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
    */
   public void follow(Supplier<Collection<Name>> settings) {
     named = settings;
-    work.hourly(() -> sweep(settings.get()));
+    work.hourly(() -> removed.sweep(settings.get()));
   }
 
   /** Looks after the bounds of histories, and closes those that no settings name any more. */
@@ -496,60 +374,9 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
     work.write(work.retention()::save);
     Supplier<Collection<Name>> settings = named;
     if (settings != null) {
-      work.write(() -> closeUnnamed(settings));
+      work.write(() -> removed.closeUnnamed(settings));
     }
     recordings().forEach(Recording::tidy);
-  }
-
-  private void closeUnnamed(Supplier<Collection<Name>> settings) {
-    Set<Name> unnamed = new HashSet<>(open.keySet());
-    unnamed.removeAll(settings.get());
-    for (Name name : unnamed) {
-      open.computeIfPresent(
-          name,
-          (_, history) -> {
-            if (settings.get().contains(name)) { // Since just now: somebody else may use it.
-              return history;
-            }
-            history.recording().end();
-            return null;
-          });
-    }
-  }
-
-  /**
-   * Deletes histories that no settings have named for a week, so that a typing mistake does no
-   * harm.
-   *
-   * @param named all that settings name
-   */
-  void sweep(Collection<Name> named) {
-    Set<Path> wanted = named.stream().map(folders::of).collect(Collectors.toSet());
-    try {
-      folders.deleteRemoved();
-      for (Path folder : folders.all()) {
-        Path mark = folder.resolve(UNNAMED);
-        if (wanted.contains(folder)) {
-          Files.deleteIfExists(mark);
-        } else if (!Files.exists(mark)) {
-          Files.createFile(mark);
-          Files.setLastModifiedTime(mark, FileTime.from(clock.instant()));
-        } else if (isOver(Files.getLastModifiedTime(mark))) {
-          LOG.atInfo()
-              .addKeyValue("folder", folder)
-              .log("deleting a history that is no longer configured");
-          end(name -> folders.of(name).equals(folder));
-          HistoryFolders.delete(folder);
-        }
-      }
-    } catch (IOException unreadable) {
-      LOG.atWarn().addKeyValue("error", unreadable).log("cannot search for old histories");
-    }
-  }
-
-  private boolean isOver(FileTime unnamedSince) {
-    return unnamedSince.toMillis()
-        < work.retention().millis(KEPT_UNNAMED) - KEPT_UNNAMED.toMillis();
   }
 
   /** Ends when all events are on disk, or cannot be written. */
@@ -568,7 +395,7 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
           .log("some events could not be written to disk");
     }
     work.close();
-    end(name -> true);
+    removed.end(name -> true);
     try {
       work.openFiles().close();
     } catch (IOException failure) {

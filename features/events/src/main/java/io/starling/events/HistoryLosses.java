@@ -116,18 +116,21 @@ final class HistoryLosses {
 
   private void countBacklog(Uri realm, List<HistoryReader> readers, List<HistorySettings> left) {
     if (!readers.isEmpty()) {
-      storage.inspectRemoved(
-          realm,
-          names(realm, left),
-          new AbandonedBacklog(
-              readers,
-              reader -> {
-                HistorySettings next = TopicMatch.closest(left, reader.match(), reader.topic());
-                return next == null
-                    ? null
-                    : storage.ownLog(new Name(realm, next.match(), next.uri()));
-              },
-              (reader, events) -> node.losses().count(subject(realm, reader), REMOVED, events)));
+      storage
+          .removed()
+          .countBacklog(
+              realm,
+              names(realm, left),
+              new AbandonedBacklog(
+                  readers,
+                  reader -> {
+                    HistorySettings next = TopicMatch.closest(left, reader.match(), reader.topic());
+                    return next == null
+                        ? null
+                        : storage.removed().ownLog(new Name(realm, next.match(), next.uri()));
+                  },
+                  (reader, events) ->
+                      node.losses().count(subject(realm, reader), REMOVED, events)));
     }
   }
 

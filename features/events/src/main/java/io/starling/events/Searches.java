@@ -107,7 +107,7 @@ record Searches(EventFiles files, HistorySettings bounds, @Nullable TopicPattern
   List<Entry> after(long position, int wanted) throws IOException {
     List<List<Entry>> found = new ArrayList<>();
     for (EventLog log : files.all(bounds)) {
-      found.add(log.after(position, wanted, topics));
+      found.add(log.byStamp().after(position, wanted, topics));
     }
     return merged(found, Comparator.comparingLong(Entry::position), wanted);
   }
@@ -116,7 +116,7 @@ record Searches(EventFiles files, HistorySettings bounds, @Nullable TopicPattern
   List<Entry> before(long position, int wanted) throws IOException {
     List<List<Entry>> found = new ArrayList<>();
     for (EventLog log : files.all(bounds)) {
-      found.add(log.before(position, wanted, topics));
+      found.add(log.byStamp().before(position, wanted, topics));
     }
     return merged(found, Comparator.comparingLong(Entry::position).reversed(), wanted);
   }

@@ -88,7 +88,7 @@ final class CopiedNode implements RemoteNode, RemoteRoutes, HistoryContext, Auto
   private EventStorage open() {
     starts.incrementAndGet();
     EventStorage opened = new EventStorage(folder, limits, JournalKeys.NONE, clock(), this);
-    opened.setGeneration(generation());
+    opened.removed().setGeneration(generation());
     opened.copyBy(
         new HistoryStorage.Copier() {
           @Override
@@ -178,7 +178,7 @@ final class CopiedNode implements RemoteNode, RemoteRoutes, HistoryContext, Auto
   /** Learns that the history was deleted and created again. */
   void learnOfGeneration(long number) {
     generation = number;
-    storage.setGeneration(generation());
+    storage.removed().setGeneration(generation());
   }
 
   /** Learns of a deletion whose count of unread events ended at a position. */

@@ -120,7 +120,7 @@ class EventVolumeTest {
     Path foreign = Files.createDirectories(folder.resolve("backup/monday"));
     Path unused = Files.createDirectories(folder.resolve("realm1/exact-com.shop.old"));
 
-    storage.sweep(List.of());
+    storage.removed().sweep(List.of());
 
     assertThat(recovered).isEmptyDirectory();
     assertThat(foreign).isEmptyDirectory();

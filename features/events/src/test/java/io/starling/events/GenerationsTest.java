@@ -113,6 +113,7 @@ class GenerationsTest {
     Files.createDirectories(closed.resolve("generation-0"));
 
     one.storage()
+        .removed()
         .setGeneration(
             new HistoryGeneration(Uri.of("realm1"), MatchPolicy.PREFIX, Uri.of("com."), 5, ""));
 

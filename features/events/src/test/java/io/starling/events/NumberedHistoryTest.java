@@ -238,8 +238,8 @@ class NumberedHistoryTest {
     }
 
     try (EventLog log = small(files)) {
-      assertThat(log.after(0, 1, null)).extracting(Entry::position).containsExactly(1L);
-      assertThat(log.after(1, 1, null)).extracting(Entry::position).containsExactly(3L);
+      assertThat(log.byStamp().after(0, 1, null)).extracting(Entry::position).containsExactly(1L);
+      assertThat(log.byStamp().after(1, 1, null)).extracting(Entry::position).containsExactly(3L);
       assertThat(log.page(2)).hasSize(1);
     }
   }

@@ -212,7 +212,10 @@ class TopicIndexTest {
     given = 0;
     long stamp = isReverse ? Long.MAX_VALUE : 0;
     while (true) {
-      List<Entry> page = isReverse ? log.before(stamp, 7, topics) : log.after(stamp, 7, topics);
+      List<Entry> page =
+          isReverse
+              ? log.byStamp().before(stamp, 7, topics)
+              : log.byStamp().after(stamp, 7, topics);
       if (page.isEmpty()) {
         return ids;
       }

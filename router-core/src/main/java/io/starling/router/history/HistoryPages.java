@@ -1,7 +1,6 @@
 package io.starling.router.history;
 
 import io.starling.router.history.api.EventPage;
-import io.starling.router.history.api.LogExtent;
 import io.starling.router.history.api.NumberedHistory;
 import io.starling.router.history.api.PageRequest;
 import io.starling.router.history.api.Place;
@@ -16,7 +15,6 @@ import io.starling.router.meta.MetaProcedures;
 import io.starling.router.meta.NodeQuestions.Reply;
 import io.starling.router.meta.Refusal;
 import io.starling.router.meta.Signature;
-import io.starling.router.port.RemoteNode;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.MatchPolicy;
@@ -25,12 +23,9 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -46,18 +41,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HistoryPages {
 
-  private static final String PART = "starling.nodes.history_part";
   private static final String PLACE = "starling.nodes.history_place";
-
-  /** A keyword of {@link #PART}: the asking node handles marks, and runs that rewind. */
-  private static final String WITH_MARKS = "with_marks";
-
-  /** Keywords of {@link #PART}: events of other topics may be left out. */
-  private static final String MATCH = "match";
-
-  private static final String TOPIC = "topic";
-
-  private static final int PART_BYTES_MIN = 16 << 10;
 
   /** Behind all that is there. */
   private static final Place END = Place.at(Long.MAX_VALUE);
@@ -68,7 +52,7 @@ public final class HistoryPages {
   private final NumberedHistory events;
   private final ReadMemory memory;
   private final Function<Place, @Nullable HistoryPages> owners;
-  private ReplicaMap replicas = ReplicaMap.UNKNOWN;
+  private final PageReads reads;
 
   /**
    * Makes a reader of a history on a loop.
@@ -89,6 +73,7 @@ public final class HistoryPages {
     this.events = Objects.requireNonNull(history.numbered());
     this.memory = memory;
     this.owners = owners;
+    this.reads = new PageReads(loop, procedures, history, memory);
   }
 
   public History history() {
@@ -119,140 +104,7 @@ public final class HistoryPages {
     if (place.hasHistory() && !place.belongsTo(history)) {
       new Handover(this, then, otherwise).read(place, owners.apply(place));
     } else {
-      new PageRead(place.hasHistory() ? place : place.in(history), topics, then, otherwise).begin();
-    }
-  }
-
-  /** A page, and where the following events are if that is worth knowing. */
-  private record Answer(EventPage page, @Nullable ReplicaMap replicas) {}
-
-  /** Reads one page from as few nodes as possible. */
-  private final class PageRead {
-
-    private final Place place;
-    private final @Nullable TopicFilter topics;
-    private final Consumer<EventPage> then;
-    private final Consumer<Refusal> otherwise;
-
-    PageRead(
-        Place place,
-        @Nullable TopicFilter topics,
-        Consumer<EventPage> then,
-        Consumer<Refusal> otherwise) {
-      this.place = place;
-      this.topics = topics;
-      this.then = then;
-      this.otherwise = otherwise;
-    }
-
-    void begin() {
-      ReplicaMap known = replicas;
-      Set<String> holders = known.holders(place);
-      List<RemoteNode> nodes =
-          holders == null
-              ? List.of()
-              : loop.nodes().nodes().stream()
-                  .filter(node -> holders.contains(node.name()))
-                  .toList();
-      if (holders == null || nodes.size() < holders.size()) {
-        fromAll();
-        return;
-      }
-      PageRequest request = request(nodes);
-      ask(
-          nodes,
-          request,
-          replies ->
-              search(
-                  loop,
-                  events,
-                  () -> events.next(request, Reply.results(replies), false),
-                  page -> {
-                    EventPage confirmed =
-                        Reply.results(replies).size() < nodes.size()
-                            ? null
-                            : known.confirmed(place, page);
-                    if (confirmed == null) {
-                      replicas = ReplicaMap.UNKNOWN;
-                      fromAll();
-                    } else {
-                      deliver(confirmed, false);
-                    }
-                  },
-                  otherwise));
-    }
-
-    private void fromAll() {
-      List<RemoteNode> nodes = loop.nodes().nodes();
-      PageRequest request = request(nodes);
-      ask(
-          nodes,
-          request,
-          replies -> {
-            boolean isWhole =
-                loop.nodes().isWhole() && replies.stream().allMatch(HistoryPages::hasToldAll);
-            search(
-                loop,
-                events,
-                () -> answer(request, replies, isWhole),
-                answer -> {
-                  replicas = Objects.requireNonNullElse(answer.replicas, replicas);
-                  deliver(answer.page, isWhole);
-                },
-                otherwise);
-          });
-    }
-
-    /** Runs where it may wait. A short page is probably the last one, and needs no map. */
-    private Answer answer(PageRequest request, List<Reply<byte[]>> replies, boolean isWhole) {
-      EventPage page = events.next(request, Reply.results(replies), isWhole);
-      if (!isWhole || replies.isEmpty() || page.bytes() < request.bytes()) {
-        return new Answer(page, null);
-      }
-      Map<String, List<LogExtent>> remote = new TreeMap<>();
-      for (Reply<byte[]> reply : replies) {
-        byte[] part = reply.result();
-        remote.put(reply.node(), part == null ? List.of() : events.extents(part));
-      }
-      return new Answer(page, new ReplicaMap(events.extents(), remote));
-    }
-
-    private PageRequest request(List<RemoteNode> others) {
-      int bytes = (int) Math.max(memory.pageBytes() / (1 + others.size()), PART_BYTES_MIN);
-      return new PageRequest(place.withSince(place.newSequencesSince()), bytes, topics);
-    }
-
-    private void ask(
-        List<RemoteNode> nodes, PageRequest request, Consumer<List<Reply<byte[]>>> answered) {
-      if (nodes.isEmpty()) {
-        answered.accept(List.of());
-        return;
-      }
-      procedures.ask(
-          nodes,
-          PART,
-          Payload.of(
-              List.of(
-                  history.match().wireName(),
-                  history.uri().text(),
-                  request.place().text(),
-                  request.bytes()),
-              topics == null
-                  ? Map.of(WITH_MARKS, true)
-                  : Map.of(
-                      WITH_MARKS,
-                      true,
-                      MATCH,
-                      topics.match().wireName(),
-                      TOPIC,
-                      topics.uri().text())),
-          result -> (byte[]) Objects.requireNonNull(result.getFirst()),
-          answered);
-    }
-
-    private void deliver(EventPage page, boolean isWhole) {
-      Place start = page.start().withSince(place.since());
-      then.accept(new EventPage(isWhole ? start.completed() : start, page.events(), page.missed()));
+      reads.read(place.hasHistory() ? place : place.in(history), topics, then, otherwise);
     }
   }
 
@@ -271,14 +123,8 @@ public final class HistoryPages {
         otherwise);
   }
 
-  /** A node that cannot read its disk now may have what others lack. */
-  private static boolean hasToldAll(Reply<?> reply) {
-    Refusal refusal = reply.refusal();
-    return refusal == null ? !reply.isSilent() : refusal.error().equals(WampUris.NO_SUCH_HISTORY);
-  }
-
   /** Searches where it may wait, and goes on with what is found on the loop. */
-  private static <T extends @Nullable Object> void search(
+  static <T extends @Nullable Object> void search(
       Loop loop,
       NumberedHistory events,
       Supplier<T> search,
@@ -400,13 +246,10 @@ public final class HistoryPages {
   /** Adds what other nodes ask for. */
   public static void addTo(MetaProcedures procedures, Histories histories) {
     procedures.addPart(
-        PART,
+        PageReads.PART,
         Signature.of(Argument.TEXT, Argument.TEXT, Argument.TEXT, Argument.ID),
         call -> {
-          Place asked = Objects.requireNonNull(Place.of(call.text(2)));
-          Place place =
-              call.flagKeyword(WITH_MARKS) ? asked : new Place(asked.since(), asked.numbers());
-          PageRequest request = new PageRequest(place, (int) call.id(3), topics(call));
+          PageRequest request = PageReads.request(call);
           answer(call, histories, events -> events.part(request));
         });
     procedures.addPart(
@@ -420,14 +263,6 @@ public final class HistoryPages {
                   Place place = events.behind(call.id(2));
                   return place == null ? null : place.text();
                 }));
-  }
-
-  private static @Nullable TopicFilter topics(MetaCall call) {
-    String match = call.textKeyword(MATCH);
-    String topic = call.textKeyword(TOPIC);
-    return match == null || topic == null
-        ? null
-        : new TopicFilter(Objects.requireNonNull(MatchPolicy.of(match)), Uri.of(topic));
   }
 
   private static void answer(

@@ -1,0 +1,232 @@
+package io.starling.events;
+
+import io.starling.events.EventLog.Numbers;
+import io.starling.events.EventStorage.Name;
+import io.starling.router.history.api.Place;
+import io.starling.router.port.HistorySettings;
+import io.starling.router.port.HistorySettings.MissingCopies;
+import io.starling.security.durable.HistoryGeneration;
+import io.starling.store.log.JournalKeys;
+import io.starling.wamp.uri.MatchPolicy;
+import io.starling.wamp.uri.Uri;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Disposes of the files of histories that were deleted or removed from their realm, and counts the
+ * events that are lost with them.
+ *
+ * <p>Threads: safe for all.
+ */
+final class RemovedHistories {
+
+  private static final Logger LOG = LoggerFactory.getLogger(RemovedHistories.class);
+
+  /** How long the files of a history stay that no settings name any more. */
+  private static final Duration KEPT_UNNAMED = Duration.ofDays(7);
+
+  /** Says since when no settings name a history: the time of this file. */
+  private static final String UNNAMED = "unnamed";
+
+  private final Map<Name, DurableHistory> open;
+  private final HistoryFolders folders;
+  private final EventWork work;
+  private final JournalKeys keys;
+  private final HistoryContext context;
+
+  /** The current generation of each history that was ever deleted. */
+  private final Map<Name, HistoryGeneration> generations = new ConcurrentHashMap<>();
+
+  /** Shares the map of open histories with the storage, which adds to it. */
+  RemovedHistories(
+      Map<Name, DurableHistory> open,
+      HistoryFolders folders,
+      EventWork work,
+      JournalKeys keys,
+      HistoryContext context) {
+    this.open = open;
+    this.folders = folders;
+    this.work = work;
+    this.keys = keys;
+    this.context = context;
+  }
+
+  /** Deletes the events that a history stored before this generation, soon. */
+  void setGeneration(HistoryGeneration generation) {
+    Name name = new Name(generation.realm(), generation.match(), generation.uri());
+    long number = generation.number();
+    open.compute(
+        name,
+        (_, history) -> {
+          generations.compute(name, (_, _) -> number == 0 ? null : generation);
+          if (history != null) {
+            history
+                .recording()
+                .setGeneration(number, dropped -> context.deletedLate(name, dropped));
+          } else {
+            work.read(() -> deleteOlder(name, number));
+          }
+          return history;
+        });
+  }
+
+  private void deleteOlder(Name history, long generation) {
+    try {
+      work.generations().deleteOlder(folders.of(history), generation, lateEventsOf(history));
+    } catch (IOException failure) { // Opening the history tries again.
+      LOG.atWarn()
+          .addKeyValue("history", history)
+          .addKeyValue("error", failure)
+          .log("the events of a deleted history cannot be deleted yet");
+    }
+  }
+
+  long generationOf(Name history) {
+    HistoryGeneration known = generations.get(history);
+    return known == null ? 0 : known.number();
+  }
+
+  /**
+   * Counts the events after the time of the deletion, which is the generation's number, and those
+   * that the count of unread events did not reach. Replicas are counted by their owners.
+   */
+  Generations.Inspection lateEventsOf(Name history) {
+    return (folder, generation) -> {
+      try (EventLog log = openUnused(history.realm(), folder)) {
+        HistoryGeneration known = generations.get(history);
+        Place counted = known == null ? null : Place.of(known.counted());
+        long first =
+            Math.min(
+                log.firstSince(generation), counted == null ? Long.MAX_VALUE : log.next(counted));
+        context.deletedLate(history, Math.max(0, log.latest() + 1 - Math.max(first, log.oldest())));
+      } catch (IOException unreadable) {
+        LOG.atError()
+            .addKeyValue("history", history)
+            .addKeyValue("error", unreadable)
+            .log("the events of a deleted history cannot be counted");
+      }
+    };
+  }
+
+  /** Opens this node's log of a history that has no settings. */
+  private EventLog openUnused(Uri realm, Path folder) throws IOException {
+    HistorySettings unbounded =
+        new HistorySettings(
+            MatchPolicy.EXACT, realm, 0, 0, Duration.ZERO, true, 1, MissingCopies.ACCEPT);
+    return EventLog.open(work.openFiles().open(folder), realm, unbounded, keys, Numbers.OWN);
+  }
+
+  /** Returns this node's log of a history, with the queued events written; null if not open. */
+  @Nullable EventLog ownLog(Name name) throws IOException {
+    DurableHistory history = open.get(name);
+    return history == null ? null : history.recording().flushedLog();
+  }
+
+  /** Counts a backlog in the stored histories of a realm other than these, in a second. */
+  void countBacklog(Uri realm, Collection<Name> left, AbandonedBacklog backlog) {
+    Set<Path> kept = left.stream().map(folders::of).collect(Collectors.toSet());
+    List<Path> removed =
+        folders.historiesOf(realm).stream().filter(folder -> !kept.contains(folder)).toList();
+    if (!removed.isEmpty()) {
+      work.readLater(() -> removed.forEach(folder -> countBacklog(realm, folder, backlog)));
+    }
+  }
+
+  /** The events of a deleted history are gone by now, and were counted by the deletion. */
+  private void countBacklog(Uri realm, Path folder, AbandonedBacklog backlog) {
+    Predicate<Name> isHere = name -> folders.of(name).equals(folder);
+    try {
+      Name opened = open.keySet().stream().filter(isHere).findAny().orElse(null);
+      EventLog inUse = opened == null ? null : ownLog(opened);
+      if (inUse != null) {
+        backlog.count(inUse, folder);
+      } else if (Files.isDirectory(folder)) {
+        try (EventLog log = openUnused(realm, folder)) {
+          backlog.count(log, folder);
+        }
+      }
+    } catch (IOException unreadable) {
+      LOG.atError()
+          .addKeyValue("folder", folder)
+          .addKeyValue("error", unreadable)
+          .log("the unread events of a removed history cannot be counted");
+    }
+  }
+
+  /** Closes histories; their files stay. */
+  void end(Predicate<Name> which) {
+    for (Name name : Set.copyOf(open.keySet())) {
+      DurableHistory history = which.test(name) ? open.remove(name) : null;
+      if (history != null) {
+        history.recording().end();
+      }
+    }
+  }
+
+  /** Closes the histories that no settings name any more. */
+  void closeUnnamed(Supplier<Collection<Name>> settings) {
+    Set<Name> unnamed = new HashSet<>(open.keySet());
+    unnamed.removeAll(settings.get());
+    for (Name name : unnamed) {
+      open.computeIfPresent(
+          name,
+          (_, history) -> {
+            if (settings.get().contains(name)) { // Since just now: somebody else may use it.
+              return history;
+            }
+            history.recording().end();
+            return null;
+          });
+    }
+  }
+
+  /**
+   * Deletes histories that no settings have named for a week, so that a typing mistake does no
+   * harm.
+   *
+   * @param named all that settings name
+   */
+  void sweep(Collection<Name> named) {
+    Set<Path> wanted = named.stream().map(folders::of).collect(Collectors.toSet());
+    try {
+      folders.deleteRemoved();
+      for (Path folder : folders.all()) {
+        Path mark = folder.resolve(UNNAMED);
+        if (wanted.contains(folder)) {
+          Files.deleteIfExists(mark);
+        } else if (!Files.exists(mark)) {
+          Files.createFile(mark);
+          Files.setLastModifiedTime(mark, FileTime.from(work.clock().instant()));
+        } else if (isOver(Files.getLastModifiedTime(mark))) {
+          LOG.atInfo()
+              .addKeyValue("folder", folder)
+              .log("deleting a history that is no longer configured");
+          end(name -> folders.of(name).equals(folder));
+          HistoryFolders.delete(folder);
+        }
+      }
+    } catch (IOException unreadable) {
+      LOG.atWarn().addKeyValue("error", unreadable).log("cannot search for old histories");
+    }
+  }
+
+  private boolean isOver(FileTime unnamedSince) {
+    return unnamedSince.toMillis()
+        < work.retention().millis(KEPT_UNNAMED) - KEPT_UNNAMED.toMillis();
+  }
+}

@@ -1,0 +1,222 @@
+package io.starling.router.history;
+
+import io.starling.router.history.api.EventPage;
+import io.starling.router.history.api.LogExtent;
+import io.starling.router.history.api.NumberedHistory;
+import io.starling.router.history.api.PageRequest;
+import io.starling.router.history.api.Place;
+import io.starling.router.loop.Loop;
+import io.starling.router.meta.MetaCall;
+import io.starling.router.meta.MetaProcedures;
+import io.starling.router.meta.NodeQuestions.Reply;
+import io.starling.router.meta.Refusal;
+import io.starling.router.port.RemoteNode;
+import io.starling.wamp.message.Payload;
+import io.starling.wamp.message.WampUris;
+import io.starling.wamp.uri.MatchPolicy;
+import io.starling.wamp.uri.Uri;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Collects the pages of one durable history from the nodes that have them; see {@link ReplicaMap}.
+ *
+ * <p>Threads: belongs to one loop.
+ */
+final class PageReads {
+
+  static final String PART = "starling.nodes.history_part";
+
+  /** A keyword of {@link #PART}: the asking node handles marks, and runs that rewind. */
+  private static final String WITH_MARKS = "with_marks";
+
+  /** Keywords of {@link #PART}: events of other topics may be left out. */
+  private static final String MATCH = "match";
+
+  private static final String TOPIC = "topic";
+
+  private static final int PART_BYTES_MIN = 16 << 10;
+
+  private final Loop loop;
+  private final MetaProcedures procedures;
+  private final History history;
+  private final NumberedHistory events;
+  private final ReadMemory memory;
+  private ReplicaMap replicas = ReplicaMap.UNKNOWN;
+
+  PageReads(Loop loop, MetaProcedures procedures, History history, ReadMemory memory) {
+    this.loop = loop;
+    this.procedures = procedures;
+    this.history = history;
+    this.events = Objects.requireNonNull(history.numbered());
+    this.memory = memory;
+  }
+
+  /** Reads the page after a position of this history; a null filter reads all topics. */
+  void read(
+      Place place,
+      @Nullable TopicFilter topics,
+      Consumer<EventPage> then,
+      Consumer<Refusal> otherwise) {
+    new PageRead(place, topics, then, otherwise).begin();
+  }
+
+  /** A page, and where the following events are if that is worth knowing. */
+  private record Answer(EventPage page, @Nullable ReplicaMap replicas) {}
+
+  /** Reads one page from as few nodes as possible. */
+  private final class PageRead {
+
+    private final Place place;
+    private final @Nullable TopicFilter topics;
+    private final Consumer<EventPage> then;
+    private final Consumer<Refusal> otherwise;
+
+    PageRead(
+        Place place,
+        @Nullable TopicFilter topics,
+        Consumer<EventPage> then,
+        Consumer<Refusal> otherwise) {
+      this.place = place;
+      this.topics = topics;
+      this.then = then;
+      this.otherwise = otherwise;
+    }
+
+    void begin() {
+      ReplicaMap known = replicas;
+      Set<String> holders = known.holders(place);
+      List<RemoteNode> nodes =
+          holders == null
+              ? List.of()
+              : loop.nodes().nodes().stream()
+                  .filter(node -> holders.contains(node.name()))
+                  .toList();
+      if (holders == null || nodes.size() < holders.size()) {
+        fromAll();
+        return;
+      }
+      PageRequest request = request(nodes);
+      ask(
+          nodes,
+          request,
+          replies ->
+              HistoryPages.search(
+                  loop,
+                  events,
+                  () -> events.next(request, Reply.results(replies), false),
+                  page -> {
+                    EventPage confirmed =
+                        Reply.results(replies).size() < nodes.size()
+                            ? null
+                            : known.confirmed(place, page);
+                    if (confirmed == null) {
+                      replicas = ReplicaMap.UNKNOWN;
+                      fromAll();
+                    } else {
+                      deliver(confirmed, false);
+                    }
+                  },
+                  otherwise));
+    }
+
+    private void fromAll() {
+      List<RemoteNode> nodes = loop.nodes().nodes();
+      PageRequest request = request(nodes);
+      ask(
+          nodes,
+          request,
+          replies -> {
+            boolean isWhole =
+                loop.nodes().isWhole() && replies.stream().allMatch(PageReads::hasToldAll);
+            HistoryPages.search(
+                loop,
+                events,
+                () -> answer(request, replies, isWhole),
+                answer -> {
+                  replicas = Objects.requireNonNullElse(answer.replicas, replicas);
+                  deliver(answer.page, isWhole);
+                },
+                otherwise);
+          });
+    }
+
+    /** Runs where it may wait. A short page is probably the last one, and needs no map. */
+    private Answer answer(PageRequest request, List<Reply<byte[]>> replies, boolean isWhole) {
+      EventPage page = events.next(request, Reply.results(replies), isWhole);
+      if (!isWhole || replies.isEmpty() || page.bytes() < request.bytes()) {
+        return new Answer(page, null);
+      }
+      Map<String, List<LogExtent>> remote = new TreeMap<>();
+      for (Reply<byte[]> reply : replies) {
+        byte[] part = reply.result();
+        remote.put(reply.node(), part == null ? List.of() : events.extents(part));
+      }
+      return new Answer(page, new ReplicaMap(events.extents(), remote));
+    }
+
+    private PageRequest request(List<RemoteNode> others) {
+      int bytes = (int) Math.max(memory.pageBytes() / (1 + others.size()), PART_BYTES_MIN);
+      return new PageRequest(place.withSince(place.newSequencesSince()), bytes, topics);
+    }
+
+    private void ask(
+        List<RemoteNode> nodes, PageRequest request, Consumer<List<Reply<byte[]>>> answered) {
+      if (nodes.isEmpty()) {
+        answered.accept(List.of());
+        return;
+      }
+      procedures.ask(
+          nodes,
+          PART,
+          Payload.of(
+              List.of(
+                  history.match().wireName(),
+                  history.uri().text(),
+                  request.place().text(),
+                  request.bytes()),
+              topics == null
+                  ? Map.of(WITH_MARKS, true)
+                  : Map.of(
+                      WITH_MARKS,
+                      true,
+                      MATCH,
+                      topics.match().wireName(),
+                      TOPIC,
+                      topics.uri().text())),
+          result -> (byte[]) Objects.requireNonNull(result.getFirst()),
+          answered);
+    }
+
+    private void deliver(EventPage page, boolean isWhole) {
+      Place start = page.start().withSince(place.since());
+      then.accept(new EventPage(isWhole ? start.completed() : start, page.events(), page.missed()));
+    }
+  }
+
+  /** A node that cannot read its disk now may have what others lack. */
+  private static boolean hasToldAll(Reply<?> reply) {
+    Refusal refusal = reply.refusal();
+    return refusal == null ? !reply.isSilent() : refusal.error().equals(WampUris.NO_SUCH_HISTORY);
+  }
+
+  /** Returns what another node asks for in a call of {@link #PART}. */
+  static PageRequest request(MetaCall call) {
+    Place asked = Objects.requireNonNull(Place.of(call.text(2)));
+    Place place = call.flagKeyword(WITH_MARKS) ? asked : new Place(asked.since(), asked.numbers());
+    return new PageRequest(place, (int) call.id(3), topics(call));
+  }
+
+  private static @Nullable TopicFilter topics(MetaCall call) {
+    String match = call.textKeyword(MATCH);
+    String topic = call.textKeyword(TOPIC);
+    return match == null || topic == null
+        ? null
+        : new TopicFilter(Objects.requireNonNull(MatchPolicy.of(match)), Uri.of(topic));
+  }
+}
