@@ -313,6 +313,26 @@ class PositionScenarioTest extends ScenarioTest {
   }
 
   @Test
+  void aBacklogIsNotRequestedFromNodesThatHaveNoneOfIt() {
+    keep(WIDE);
+    for (int i = 1; i <= 15; i++) {
+      play("P -> [16, %d, {}, 'com.shop.orders', ['%s']]".formatted(i, "x".repeat(180_000)));
+    }
+
+    Reader reader = new Reader();
+    try (Following _ = follow(WIDE, new Start.Earliest(), reader)) {
+      play("after 200 ms");
+    }
+
+    assertThat(reader.events).hasSize(15).doesNotHaveDuplicates();
+    assertThat(histories)
+        .filteredOn(TestHistories::isEmpty)
+        .allSatisfy(
+            node ->
+                assertThat(node.parts()).as("the first page and the end").isLessThanOrEqualTo(2));
+  }
+
+  @Test
   void queriesWaitForTheMemoryBudgetAndReleaseItHoweverTheyEnd() {
     keep(WIDE);
     publish(ORDERS, 1);

@@ -10,11 +10,14 @@ import io.starling.router.history.api.PageRequest;
 import io.starling.router.history.api.Place;
 import io.starling.router.loop.Stamps;
 import io.starling.router.memory.KeptEvent;
+import io.starling.router.memory.TopicMatch;
 import io.starling.router.port.HistorySettings;
+import io.starling.router.port.TopicPattern;
 import io.starling.wamp.uri.Uri;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The durable histories of a node as the core sees them, without disks. */
@@ -28,6 +31,7 @@ final class TestHistories implements HistoryStorage {
   private final List<Numbered> all = new ArrayList<>();
   private long sequences;
   private long clockAhead;
+  private int parts;
 
   /**
    * Makes the histories of a node.
@@ -58,6 +62,15 @@ final class TestHistories implements HistoryStorage {
     return made;
   }
 
+  /** Returns how often other nodes have asked this one for events. */
+  int parts() {
+    return parts;
+  }
+
+  boolean isEmpty() {
+    return all.stream().allMatch(history -> history.events.isEmpty());
+  }
+
   /** Forgets the oldest events. */
   void forget(int events) {
     all.forEach(history -> history.forgotten += events);
@@ -81,6 +94,7 @@ final class TestHistories implements HistoryStorage {
       long from,
       long last,
       List<EventHistory.Entry> events,
+      List<Integer> numbers,
       Place.@Nullable Mark previous)
       implements EventRun {
 
@@ -91,7 +105,12 @@ final class TestHistories implements HistoryStorage {
 
     @Override
     public long to() {
-      return from + events.size() - 1;
+      return numbers.isEmpty() ? from - 1 : numbers.getLast();
+    }
+
+    @Override
+    public long number(int index) {
+      return numbers.get(index);
     }
   }
 
@@ -107,7 +126,10 @@ final class TestHistories implements HistoryStorage {
       this.stamps = stamps;
     }
 
-    private List<EventRun> runs(Place place) {
+    /** Leaves out other topics as an index does: all but the last event searched. */
+    private List<EventRun> runs(PageRequest request) {
+      Place place = request.place();
+      TopicPattern topics = request.topics();
       long next = 1;
       if (place.has(sequence)) {
         next = place.of(sequence) + 1;
@@ -118,12 +140,23 @@ final class TestHistories implements HistoryStorage {
       }
       int from = (int) Math.max(next, forgotten + 1);
       int to = Math.min(events.size(), from - 1 + AT_ONCE);
+      List<Integer> numbers =
+          IntStream.rangeClosed(from, to)
+              .filter(
+                  number ->
+                      number == to
+                          || topics == null
+                          || TopicMatch.matches(
+                              topics.match(), topics.uri(), events.get(number - 1).event().topic()))
+              .boxed()
+              .toList();
       return List.of(
           new Run(
               sequence,
               from,
               events.size(),
-              from > to ? List.of() : events.subList(from - 1, to),
+              numbers.stream().map(number -> events.get(number - 1)).toList(),
+              numbers,
               mark(from - 1)));
     }
 
@@ -138,7 +171,7 @@ final class TestHistories implements HistoryStorage {
     @Override
     public EventPage next(PageRequest request, List<byte[]> others, boolean isWhole) {
       Place place = request.place();
-      List<EventRun> runs = new ArrayList<>(runs(place));
+      List<EventRun> runs = new ArrayList<>(runs(request));
       others.forEach(part -> runs.addAll(told.get(ByteBuffer.wrap(part).getInt())));
       return EventPage.of(place, runs, isWhole);
     }
@@ -157,7 +190,8 @@ final class TestHistories implements HistoryStorage {
 
     @Override
     public byte[] part(PageRequest request) {
-      told.add(runs(request.place()));
+      parts++;
+      told.add(runs(request));
       return ByteBuffer.allocate(Integer.BYTES).putInt(told.size() - 1).array();
     }
 
