@@ -304,7 +304,7 @@ step('each page fits, shows texts as texts, and passes the audit for people who 
 step('an observer sees, and is offered no change and no payload', async () => {
   const nina = await (await person()).logIn('nina');
   const places = {
-    'kafka/shop': 'Sent by this node',
+    'kafka/shop': 'Not sent',
     'bridges/centre': '(hidden)',
     [`realms/${REALM}/consumers/billing`]: 'com.shop.bill',
     [`realms/${REALM}/histories/${ORDERS}`]: '8MiB',

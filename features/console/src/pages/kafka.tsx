@@ -27,7 +27,7 @@ function State({ status }: { status: RulesStatus | undefined }) {
   }
   const isAway =
     Object.values(status.connections).some((each) => typeof each === 'object' && each.away) ||
-    status.consumers.some(({ state }) => state === 'Kafka is unreachable')
+    status.consumers.some(({ state }) => state === 'Kafka is away')
   return isAway ? <Tag mood="bad">Kafka is unreachable</Tag> : <Tag mood="good">running</Tag>
 }
 
@@ -143,7 +143,7 @@ function Status({ status }: { status: RulesStatus }) {
       <Facts
         of={[
           ['State', <State status={status} />],
-          ['Sent by this node', count(status.sent)],
+          ['Sent', count(status.sent)],
           ['Not sent', count(status.send_errors)],
           ['Received', count(status.received)],
           ['Unreadable', count(status.unreadable)],

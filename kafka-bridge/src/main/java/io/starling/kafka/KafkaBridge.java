@@ -12,14 +12,18 @@ import io.starling.kafka.out.Production;
 import io.starling.kafka.out.Writers;
 import io.starling.kafka.out.WritingRights;
 import io.starling.kafka.rule.IncomingRule;
+import io.starling.kafka.rule.OutgoingRule;
 import io.starling.kafka.rule.RuleDocument;
 import io.starling.kafka.rule.RuleReader;
 import io.starling.kit.Condition;
 import io.starling.kit.Feature.Measure;
 import io.starling.kit.document.Document;
 import io.starling.kit.document.DocumentHandler;
+import io.starling.kit.document.DocumentId;
 import io.starling.kit.document.DocumentStore;
 import io.starling.kit.document.Reading;
+import io.starling.kit.report.Status;
+import io.starling.kit.report.Subject;
 import io.starling.router.Router;
 import io.starling.router.port.Outlet;
 import io.starling.router.port.Services;
@@ -29,12 +33,14 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -94,7 +100,15 @@ final class KafkaBridge implements BrokerBridge, DocumentHandler<RuleDocument> {
   }
 
   private Traffic trafficOf(String document) {
-    return traffic.computeIfAbsent(document, _ -> new Traffic());
+    return traffic.computeIfAbsent(
+        document,
+        _ ->
+            new Traffic(
+                (cause, lost) -> surroundings.losses().count(subject(document), cause, lost)));
+  }
+
+  private Subject subject(String document) {
+    return new Subject(surroundings.documents().masterRealm(), "kafka", document);
   }
 
   private List<RuleDocument> allRules() {
@@ -103,6 +117,15 @@ final class KafkaBridge implements BrokerBridge, DocumentHandler<RuleDocument> {
 
   @Override
   public void changed(List<Change<RuleDocument>> changed) {
+    for (Change<RuleDocument> change : changed) {
+      Document<RuleDocument> before = change.before();
+      if (before != null
+          && change.after() == null
+          && !rules.problems().containsKey(new DocumentId(before.realm(), before.id()))) {
+        traffic.remove(before.id());
+        surroundings.losses().forget(subject(before.id()));
+      }
+    }
     outgoing.follow(allRules().stream().map(this::withConnections).toList());
     if (router != null) {
       changes.execute(this::followFromKafka);
@@ -210,7 +233,9 @@ final class KafkaBridge implements BrokerBridge, DocumentHandler<RuleDocument> {
     readers.forEach(
         (rule, reader) -> {
           if (rule.document().equals(document)) {
-            found.add(reader.status());
+            Map<String, @Nullable Object> status = reader.status();
+            status.put("node", surroundings.node());
+            found.add(status);
           }
         });
     return found;
@@ -270,6 +295,38 @@ final class KafkaBridge implements BrokerBridge, DocumentHandler<RuleDocument> {
           measures.add(KafkaMetrics.SPOOL_BYTES.of(writers.spoolBytes(name), name));
         });
     return measures;
+  }
+
+  @Override
+  public List<Status> statuses() {
+    Map<String, String> away = away();
+    return rules.all().stream().map(document -> state(document, away)).toList();
+  }
+
+  private Status state(Document<RuleDocument> document, Map<String, String> away) {
+    Subject subject = subject(document.id());
+    if (document.isPaused()) {
+      return new Status(subject, Status.State.PAUSED, "");
+    }
+    RuleDocument own = document.content();
+    List<String> writing =
+        own.outgoing().stream().map(OutgoingRule::client).filter(connections::containsKey).toList();
+    Optional<String> problem =
+        Stream.concat(writing.stream(), own.incoming().stream().map(IncomingRule::client))
+            .filter(away::containsKey)
+            .map(away::get)
+            .findFirst();
+    if (problem.isPresent()) {
+      return new Status(subject, Status.State.BLOCKED, problem.get());
+    }
+    boolean hasWork =
+        calls.open(document.id()) > 0
+            || writing.stream()
+                .anyMatch(name -> writers.waitingBytes(name) + writers.spoolBytes(name) > 0)
+            || own.incoming().stream()
+                .map(readers::get)
+                .anyMatch(reader -> reader != null && reader.lag() > 0);
+    return new Status(subject, hasWork ? Status.State.FLOWING : Status.State.IDLE, "");
   }
 
   @Override

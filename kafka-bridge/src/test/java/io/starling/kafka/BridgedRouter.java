@@ -11,6 +11,7 @@ import io.starling.kit.document.DocumentContext;
 import io.starling.kit.document.DocumentEditor.Request;
 import io.starling.kit.document.Edit.Action;
 import io.starling.kit.http.OutboundPolicy;
+import io.starling.kit.report.Losses;
 import io.starling.kit.secret.NamedSecrets;
 import io.starling.router.port.Outlet;
 import io.starling.router.port.Ports;
@@ -32,6 +33,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -57,6 +59,8 @@ final class BridgedRouter implements AutoCloseable {
     this(address, new MemorySecrets(new SecurityDirectory()), temporary(), 1 << 30, false);
   }
 
+  final Losses losses;
+
   /** Makes one with rules and a spool of its own, which may be those of another one before it. */
   BridgedRouter(
       String address, SecretStore store, Path spool, long spoolBytes, boolean dropsOldest) {
@@ -78,6 +82,7 @@ final class BridgedRouter implements AutoCloseable {
 
   /** Makes one with a connection, rules and a spool of its own. */
   BridgedRouter(BrokerBridge.Client connection, SecretStore store, Path spool) {
+    losses = new Losses("node1", store, _ -> true, InstantSource.system(), _ -> {});
     bridge =
         new KafkaBridgeProvider()
             .open(
@@ -85,6 +90,7 @@ final class BridgedRouter implements AutoCloseable {
                     "node1",
                     new DocumentContext(
                         store, MASTER, realm -> realm.text().equals("realm1"), NamedSecrets.NONE),
+                    losses,
                     Map.of("default", connection),
                     Map.of("orders", "shop-orders"),
                     spool,

@@ -24,7 +24,7 @@ final class KafkaCommand extends DocumentCommand {
   @Override
   protected Map<String, String> descriptions() {
     return Map.of(
-        "status", "Shows a node's statistics for the rules.",
+        "status", "Shows the rules' statistics, summed over all nodes.",
         "pause", "Pauses reading from Kafka for a rule document, on all nodes.",
         "resume", "Resumes reading from Kafka where it was paused.");
   }
@@ -32,7 +32,7 @@ final class KafkaCommand extends DocumentCommand {
   @Override
   protected List<String> statusColumns() {
     return List.of(
-        "id", "paused", "sent", "received", "send_errors", "unreadable", "last_error", "problem");
+        "id", "paused", "sent", "received", "send_errors", "unreadable", "lost", "last_error", "problem");
   }
 
   @Command(

@@ -12,6 +12,7 @@ import io.starling.kafka.feature.BrokerBridge;
 import io.starling.kafka.feature.KafkaSettings;
 import io.starling.kit.document.DocumentContext;
 import io.starling.kit.http.OutboundPolicy;
+import io.starling.kit.report.Losses;
 import io.starling.kit.secret.NamedSecrets;
 import io.starling.router.port.Tracer;
 import io.starling.security.directory.SecurityDirectory;
@@ -25,6 +26,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
+import java.time.InstantSource;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -189,6 +191,12 @@ class KafkaLoginTest {
                         Uri.of("master"),
                         _ -> true,
                         NamedSecrets.NONE),
+                    new Losses(
+                        "node1",
+                        new MemorySecrets(new SecurityDirectory()),
+                        _ -> true,
+                        InstantSource.system(),
+                        _ -> {}),
                     kafka.connections(),
                     Map.of(),
                     Files.createTempDirectory(directory, "spool"),

@@ -2,9 +2,11 @@ package io.starling.kafka.link;
 
 import io.starling.kafka.feature.KafkaMetrics;
 import io.starling.kit.Metric;
+import io.starling.kit.report.LossCause;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,28 +16,56 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Traffic {
 
+  private static final String SEE_STATUS = "see the last error in starling kafka status";
+
+  private static final LossCause NOT_SPOOLED = LossCause.live("not_spooled", "Kafka was unreachable, and the event could not be written to disk", "repair the connection, and check the disk");
+
   /** What is counted; the metric's help text describes each count. */
   @SuppressWarnings("ImmutableEnumChecker") // A metric copies its labels.
   public enum Count {
     SENT(KafkaMetrics.SENT),
     SENT_BYTES(KafkaMetrics.SENT_BYTES),
     SENT_MILLIS(KafkaMetrics.SENT_MILLIS),
-    SEND_ERRORS(KafkaMetrics.SEND_ERRORS),
+    SEND_ERRORS(
+        KafkaMetrics.SEND_ERRORS,
+        LossCause.live(
+            "send_failed",
+            "Kafka refused the record, or the message lacks a value that the rule needs",
+            SEE_STATUS)),
     SPOOLED(KafkaMetrics.SPOOLED),
-    DROPPED(KafkaMetrics.DROPPED),
-    REFUSED(KafkaMetrics.REFUSED),
+    DROPPED(
+        KafkaMetrics.DROPPED,
+        LossCause.durable(
+            "spool_full",
+            "Kafka was unreachable, and the spool had no room for the events",
+            "repair the connection, or raise the size of its spool")),
+    REFUSED(
+        KafkaMetrics.REFUSED,
+        LossCause.live(
+            "queue_full",
+            "too many messages were waiting for Kafka",
+            "send less, or find out why Kafka is slow")),
     RECEIVED(KafkaMetrics.RECEIVED),
     RECEIVED_BYTES(KafkaMetrics.RECEIVED_BYTES),
-    UNREADABLE(KafkaMetrics.UNREADABLE),
+    UNREADABLE(
+        KafkaMetrics.UNREADABLE,
+        LossCause.live(
+            "unreadable", "the Kafka record cannot be converted to a message", SEE_STATUS)),
     CALLS(KafkaMetrics.CALLS),
     CALL_TIMEOUTS(KafkaMetrics.CALL_TIMEOUTS),
     LATE_REPLIES(KafkaMetrics.LATE_REPLIES),
     HELD_UP(KafkaMetrics.HELD_UP);
 
     private final Metric metric;
+    private final @Nullable LossCause cause;
 
     Count(Metric metric) {
+      this(metric, null);
+    }
+
+    Count(Metric metric, @Nullable LossCause cause) {
       this.metric = metric;
+      this.cause = cause;
     }
 
     /** Returns the metric that exports the count. */
@@ -45,10 +75,12 @@ public final class Traffic {
   }
 
   private final Map<Count, LongAdder> counts = new EnumMap<>(Count.class);
+  private final ObjLongConsumer<LossCause> losses;
   private volatile @Nullable String lastError;
 
-  /** Counts nothing yet. */
-  public Traffic() {
+  /** Creates empty counts, and passes those that are losses on. */
+  public Traffic(ObjLongConsumer<LossCause> losses) {
+    this.losses = losses;
     for (Count count : Count.values()) {
       counts.put(count, new LongAdder());
     }
@@ -56,9 +88,21 @@ public final class Traffic {
 
   /** Counts some. */
   public void add(Count count, long number) {
+    add(count, count.cause, number);
+  }
+
+  /** Counts an event that the spool did not take. Its publisher got no acknowledgement. */
+  public void notSpooled() {
+    add(Count.DROPPED, NOT_SPOOLED, 1);
+  }
+
+  private void add(Count count, @Nullable LossCause cause, long number) {
     LongAdder adder = counts.get(count);
     if (adder != null) {
       adder.add(number);
+    }
+    if (cause != null) {
+      losses.accept(cause, number);
     }
   }
 

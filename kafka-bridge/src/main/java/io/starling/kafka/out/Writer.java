@@ -245,7 +245,7 @@ final class Writer {
         trafficOf(made.waiting).add(Count.SPOOLED, 1);
         made.waiting.tellOfDelay();
       } else {
-        trafficOf(made.waiting).add(Count.DROPPED, 1);
+        trafficOf(made.waiting).notSpooled();
         made.waiting.tell("Kafka is unreachable, and the event cannot be written to disk");
       }
     }

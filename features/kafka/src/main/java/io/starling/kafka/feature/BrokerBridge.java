@@ -5,6 +5,7 @@ import io.starling.kit.document.DocumentContext;
 import io.starling.kit.document.DocumentStore;
 import io.starling.kit.document.Reading;
 import io.starling.kit.http.OutboundPolicy;
+import io.starling.kit.report.Losses;
 import io.starling.router.port.Tracer;
 import io.starling.store.log.JournalKeys;
 import io.starling.wamp.uri.Uri;
@@ -59,6 +60,7 @@ public interface BrokerBridge extends Feature {
    *
    * @param node the name of the node
    * @param documents stores the rules
+   * @param losses counts the messages that rules lose
    * @param clients by the names of connections
    * @param topics names that rules have for topics of the broker
    * @param directory for what waits on disk
@@ -68,6 +70,7 @@ public interface BrokerBridge extends Feature {
   record Surroundings(
       String node,
       DocumentContext documents,
+      Losses losses,
       Map<String, Client> clients,
       Map<String, String> topics,
       Path directory,

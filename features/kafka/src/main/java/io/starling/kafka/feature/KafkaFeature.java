@@ -12,12 +12,15 @@ import io.starling.kit.DocumentFiles;
 import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
 import io.starling.kit.FeatureException;
+import io.starling.kit.document.DocumentEditor.Request;
 import io.starling.kit.document.DocumentStore;
+import io.starling.kit.report.Status;
 import io.starling.router.Router;
 import io.starling.router.port.Outlet;
 import io.starling.router.port.Services;
 import io.starling.router.port.Tracer;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 
 /** The bridge to Kafka, which is loaded when a connection is configured. */
@@ -26,6 +29,7 @@ public final class KafkaFeature implements Feature {
   private static final String FOLDER = "kafka";
 
   private final KafkaSettings settings;
+  private final FeatureContext node;
   private final BrokerBridge bridge;
 
   /**
@@ -42,6 +46,7 @@ public final class KafkaFeature implements Feature {
       Tracer tracer,
       Supplier<BrokerBridge.Provider> library) {
     this.settings = settings;
+    this.node = node;
     this.bridge =
         settings.clients().isEmpty()
             ? new AbsentBridge(node.documents())
@@ -54,6 +59,7 @@ public final class KafkaFeature implements Feature {
         new BrokerBridge.Surroundings(
             node.name(),
             node.documents(),
+            node.losses(),
             settings.connections(),
             settings.topics(),
             node.data().resolve(FOLDER),
@@ -84,14 +90,26 @@ public final class KafkaFeature implements Feature {
 
   @Override
   public List<AdminProcedure> procedures() {
-    return procedures(bridge);
+    return procedures(bridge, call -> RuleStatus.ofAllNodes(node, call));
+  }
+
+  @Override
+  public Map<String, Supplier<Object>> reports() {
+    Request all = new Request(null, node.masterRealm(), false, false);
+    return Map.of(RuleStatus.REPORT, () -> bridge.rules().status(all));
+  }
+
+  @Override
+  public List<Status> statuses() {
+    return bridge.statuses();
   }
 
   /** Any realm can call {@code produce}, for the topics that a rule allows. */
-  static List<AdminProcedure> procedures(BrokerBridge bridge) {
+  static List<AdminProcedure> procedures(BrokerBridge bridge, AdminProcedure.Work status) {
     return bridge
         .rules()
         .procedures(
+            ofMaster("kafka.status", status).at("GET /services/kafka_status"),
             ofMaster("kafka.test", call -> bridge.test(call.dict(0)), object("event"))
                 .at("POST /services/kafka_test"),
             ofRealm("kafka.produce", call -> produce(bridge, call), object("record")));

@@ -8,6 +8,7 @@ import io.starling.administration.AdminProcedures;
 import io.starling.administration.TestCall;
 import io.starling.administration.Uploads;
 import io.starling.kit.document.DocumentContext;
+import io.starling.kit.document.DocumentEditor.Request;
 import io.starling.kit.document.DocumentStore;
 import io.starling.kit.secret.NamedSecrets;
 import io.starling.router.port.RealmSettings;
@@ -56,7 +57,8 @@ class KafkaProceduresTest {
 
   @BeforeEach
   void addRealms() {
-    procedures.with(KafkaFeature.procedures(bridge));
+    procedures.with(
+        KafkaFeature.procedures(bridge, call -> bridge.rules().status(Request.of(call))));
     for (String realm : List.of(MASTER, SHOP)) {
       directory.merge(
           new RealmContent(

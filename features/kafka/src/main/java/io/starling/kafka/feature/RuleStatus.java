@@ -1,0 +1,55 @@
+package io.starling.kafka.feature;
+
+import io.starling.administration.AdminCall;
+import io.starling.kit.FeatureContext;
+import io.starling.kit.report.NodeAnswers;
+import io.starling.kit.report.Subject;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The result of {@code kafka.status}. Every node runs every rule, so it adds up their rows. */
+final class RuleStatus {
+
+  static final String REPORT = "kafka.status";
+
+  private RuleStatus() {}
+
+  static List<Map<Object, @Nullable Object>> ofAllNodes(FeatureContext node, AdminCall call) {
+    NodeAnswers answers = node.ask(REPORT);
+    answers.warnings().forEach(call::warn);
+    Map<String, Map<Object, @Nullable Object>> rows = new TreeMap<>();
+    for (Object report : answers.byNode().values()) {
+      for (Object each : (List<?>) report) {
+        Map<?, ?> row = (Map<?, ?>) each;
+        String id = String.valueOf(row.get("id"));
+        rows.put(id, add(rows.getOrDefault(id, Map.of()), row));
+      }
+    }
+    rows.forEach(
+        (id, row) ->
+            row.put("lost", node.losses().byCause(new Subject(node.masterRealm(), "kafka", id))));
+    return List.copyOf(rows.values());
+  }
+
+  /** Adds numbers, joins lists, and keeps a flag or a string that any node has set. */
+  static Map<Object, @Nullable Object> add(Map<?, ?> one, Map<?, ?> other) {
+    Map<Object, @Nullable Object> sum = new LinkedHashMap<>(one);
+    other.forEach((key, value) -> sum.put(key, addValues(sum.get(key), value)));
+    return sum;
+  }
+
+  private static @Nullable Object addValues(@Nullable Object one, @Nullable Object other) {
+    return switch (other) {
+      case Number added when one instanceof Number count -> count.longValue() + added.longValue();
+      case Boolean added when one instanceof Boolean flag -> flag || added;
+      case List<?> added when one instanceof List<?> list ->
+          Stream.concat(list.stream(), added.stream()).toList();
+      case Map<?, ?> added -> one instanceof Map<?, ?> map ? add(map, added) : added;
+      case null, default -> one == null ? other : one;
+    };
+  }
+}
