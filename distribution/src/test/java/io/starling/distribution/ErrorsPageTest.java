@@ -1,5 +1,8 @@
 package io.starling.distribution;
 
+import io.starling.kit.FeatureProvider;
+import io.starling.settings.Schema;
+import io.starling.distribution.feature.FeatureSettings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.router.port.KnownErrors;
@@ -37,7 +40,7 @@ class ErrorsPageTest {
   /** Administration names the last part of its errors only. */
   private static final Pattern CODE =
       Pattern.compile(
-          "(?:new AdminException\\(\\s*|INVALID_TICKET = |_FAILED = )\"([a-z_]*[a-z])\""
+          "(?:new AdminException\\(\\s*|INVALID_TICKET = |CONFLICT = |_FAILED = )\"([a-z_]*[a-z])\""
               + "|\"(no_such_[a-z_]*[a-z])\"");
 
   @Test
@@ -53,6 +56,9 @@ class ErrorsPageTest {
             .forEach(sent::add);
       }
     }
+    for (FeatureProvider<?> feature : Schema.defaults(FeatureSettings.class).providers()) {
+      feature.kinds().forEach(kind -> sent.add("starling.error." + kind.missingError()));
+    }
     assertThat(sent).hasSizeGreaterThan(60);
 
     Set<String> onPage = new TreeSet<>();
@@ -61,7 +67,7 @@ class ErrorsPageTest {
         .map(error -> error.group(1))
         .forEach(onPage::add);
 
-    assertThat(onPage).isEqualTo(sent);
+    assertThat(onPage).containsExactlyInAnyOrderElementsOf(sent);
     assertThat(KnownErrors.ALL.stream().map(Uri::text))
         .as("errors that are counted one by one")
         .containsExactlyInAnyOrderElementsOf(

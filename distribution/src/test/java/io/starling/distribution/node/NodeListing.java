@@ -107,6 +107,8 @@ public final class NodeListing implements AutoCloseable {
 
   /** The metrics with their types and labels. */
   public Promises metrics() throws IOException {
+    isProcedure("wamp.session.count"); // The call histogram exists only after a call.
+    isProcedure("wamp.session.get"); // Fails, because it lacks its argument.
     Promises metrics = new Promises();
     String page =
         HttpGet.of("http://" + node.listeners().get("admin-http").getFirst() + "/metrics").body();

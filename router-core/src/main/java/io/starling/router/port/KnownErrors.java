@@ -59,6 +59,7 @@ public final class KnownErrors {
                   backup_failed
                   bad_password
                   command_failed
+                  conflict
                   deferred
                   events_forgotten
                   internal_error
