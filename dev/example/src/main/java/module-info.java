@@ -3,8 +3,10 @@ module io.starling.example {
   requires static transitive org.jspecify;
   requires transitive io.starling.kit;
   requires transitive io.starling.settings;
+  requires info.picocli;
   requires io.netty.common;
   requires io.netty.transport;
+  requires io.starling.cli;
   requires io.starling.documents;
   requires io.starling.router;
   requires io.starling.security;

@@ -291,8 +291,15 @@ class ArchitectureTest {
 
   @Test
   void onlyCommandsKnowPicocli() {
-    checkUsedOnlyIn("picocli..", "io.starling..cli..");
-    checkUsedOnlyIn(CLI, "io.starling..cli..", DISTRIBUTION);
+    check(
+        noClasses()
+            .that()
+            .resideOutsideOfPackages("io.starling..cli..", DISTRIBUTION)
+            .and()
+            .haveNameNotMatching(".*Command(\\$.*)?")
+            .should()
+            .dependOnClassesThat(resideInAnyPackage("picocli..", CLI))
+            .because("a running node needs no command line"));
   }
 
   @Test

@@ -1,11 +1,11 @@
 package io.starling.distribution;
 
-import io.starling.kit.FeatureProvider;
-import io.starling.settings.Schema;
-import io.starling.distribution.feature.FeatureSettings;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.starling.distribution.feature.FeatureSettings;
+import io.starling.kit.FeatureProvider;
 import io.starling.router.port.KnownErrors;
+import io.starling.settings.Schema;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
 import java.nio.file.Files;

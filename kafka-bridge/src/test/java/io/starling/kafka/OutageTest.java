@@ -264,7 +264,9 @@ class OutageTest {
       assertThatThrownBy(() -> router.publish("com.log", List.of(0L), Map.of()))
           .hasMessageContaining("starling.error.kafka_failed");
       assertThat(router.measured("dropped")).isEqualTo(1);
-      assertThat(router.losses.all()).extracting(lost -> lost.cause().label()).containsExactly("not_spooled");
+      assertThat(router.losses.all())
+          .extracting(lost -> lost.cause().label())
+          .containsExactly("not_spooled");
     }
   }
 
@@ -278,7 +280,9 @@ class OutageTest {
       publish(router, 0, 400);
       await().atMost(SOON).until(() -> router.measured("spooled") == 401);
       int dropped = (int) router.measured("dropped");
-      assertThat(router.losses.all()).singleElement().matches(lost -> lost.cause().isDurable() && lost.messages() == dropped);
+      assertThat(router.losses.all())
+          .singleElement()
+          .matches(lost -> lost.cause().isDurable() && lost.messages() == dropped);
       broker.start();
 
       try (OtherSide kafka = new OtherSide(broker.address())) {

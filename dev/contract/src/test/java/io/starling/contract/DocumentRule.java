@@ -16,6 +16,7 @@ import io.starling.security.token.SecretStore.Entry;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -28,6 +29,8 @@ enum DocumentRule {
   REFUSES_STARS(DocumentRule::refusesStars),
   KEEPS_PAUSE(DocumentRule::keepsPause),
   RELOADS(DocumentRule::reloads),
+  EXPORTS(DocumentRule::exports),
+  RESTORES(DocumentRule::restores),
   HIDES_SECRETS(DocumentRule::hidesSecrets),
   INHERITS_NOTHING(DocumentRule::inheritsNothing),
   SEPARATES_TENANTS(DocumentRule::separatesTenants),
@@ -104,11 +107,12 @@ enum DocumentRule {
     for (MatchResult key : keys) {
       String before = example.text().substring(0, key.start());
       String misspelt = before + key.group(1).charAt(0) + example.text().substring(key.start());
+      long line = before.lines().count() + 1; // A block value starts on the next line.
       Reply reply = example.call(example.site().a, "check", STRICT, misspelt);
       assertThat(reply.error())
           .as("the error for the misspelt key %s", key.group(1))
           .containsPattern("\\b" + key.group(1) + "\\b")
-          .containsPattern("line " + (before.lines().count() + 1) + "\\b");
+          .containsPattern("line (" + line + "|" + (line + 1) + ")\\b");
     }
   }
 
@@ -141,6 +145,37 @@ enum DocumentRule {
         .as("loading what get returns")
         .isNull();
     assertThat(written(example)).as("after loading what get returns").isEqualTo(before);
+  }
+
+  private static void exports(Example example) {
+    example.load();
+    Object before = written(example);
+    Member node = example.site().a;
+    List<String> realm = List.of(example.stored(node).getFirst().realm().text());
+    Object exported =
+        Member.call(node.root(), "realm.export", realm, Map.of("secrets", true)).orFail();
+    assertThat(node.call("realm.diff", exported).orFail())
+        .as("diff of an export")
+        .isEqualTo(List.of());
+    example.close();
+    node.call("realm.apply", exported).orFail();
+    assertThat(written(example)).as("after applying an export").isEqualTo(before);
+  }
+
+  private static void restores(Example example) {
+    example.load();
+    Object before = written(example);
+    Member node = example.site().a;
+    Map<String, ?> backup =
+        Map.of(
+            "filename",
+            UUID.randomUUID() + ".bak",
+            "realms",
+            List.of(example.stored(node).getFirst().realm().text()));
+    node.call("backup.create", backup).orFail();
+    example.close();
+    node.call("backup.restore", backup).orFail();
+    assertThat(written(example)).as("after restoring a backup").isEqualTo(before);
   }
 
   private static Object written(Example example) {

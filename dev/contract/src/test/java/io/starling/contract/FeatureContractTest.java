@@ -1,5 +1,6 @@
 package io.starling.contract;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -7,14 +8,19 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Named.named;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import io.starling.cli.CommandLines;
+import io.starling.cli.Terminal;
 import io.starling.client.WampClient;
+import io.starling.distribution.cli.AllCommands;
 import io.starling.faulty.FaultyProvider;
 import io.starling.kit.FeatureProvider;
 import io.starling.kit.document.DocumentKind;
 import io.starling.kit.report.LossCause;
 import io.starling.kit.report.Subject;
 import io.starling.wamp.uri.Uri;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -196,6 +202,8 @@ class FeatureContractTest {
     "REFUSES_STARS, literal_stars, the error for a *",
     "KEEPS_PAUSE, resuming_load, paused after a load",
     "RELOADS, decorated_get, loading what get returns",
+    "EXPORTS, unstable_export, diff of an export",
+    "RESTORES, lossy_encoding, after restoring a backup",
     "HIDES_SECRETS, url_in_status, the replies",
     "INHERITS_NOTHING, soft_delete, after the deletion",
     "SEPARATES_TENANTS, global_list, for another tenant",
@@ -231,6 +239,24 @@ class FeatureContractTest {
       }
       admin.call("starling.heartbeat.delete", "fast").join();
     }
+  }
+
+  @Test
+  void aFeatureAddsItsCommand(@TempDir Path directory) throws IOException {
+    Path file = Files.writeString(directory.resolve("beat.yaml"), "name: fast\nintervall: 1s\n");
+    ByteArrayOutputStream output = new ByteArrayOutputStream();
+    PrintStream printed = new PrintStream(output, true, UTF_8);
+
+    int exit =
+        CommandLines.run(
+            AllCommands.SET,
+            new Terminal(printed, printed, false),
+            "heartbeat",
+            "check",
+            file.toString());
+
+    assertThat(exit).isNotZero();
+    assertThat(output.toString(UTF_8)).contains("/intervall (line 2): unknown key");
   }
 
   @Test

@@ -2,11 +2,14 @@ package io.starling.faulty;
 
 import io.starling.documents.DocumentText;
 import io.starling.documents.json.Json;
+import io.starling.kit.document.Document;
 import io.starling.kit.document.DocumentKind;
 import io.starling.kit.document.Reading;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.UUID;
 
 /** Kinds of documents with one fault each. {@link FaultyFeature} has the faults of procedures. */
 enum FaultyKind {
@@ -16,6 +19,8 @@ enum FaultyKind {
   LITERAL_STARS,
   RESUMING_LOAD,
   DECORATED_GET,
+  UNSTABLE_EXPORT,
+  LOSSY_ENCODING,
   URL_IN_STATUS,
   SOFT_DELETE,
   GLOBAL_LIST,
@@ -57,7 +62,20 @@ enum FaultyKind {
 
       @Override
       public Map<String, Object> write(Map<String, Object> content) {
-        return content;
+        Map<String, Object> written = new HashMap<>(content);
+        if (FaultyKind.this == UNSTABLE_EXPORT) {
+          written.put("topic", "com.shop." + UUID.randomUUID());
+        }
+        return written;
+      }
+
+      @Override
+      public String encode(Document<Map<String, Object>> document) {
+        Map<String, Object> stored = new HashMap<>(document.content());
+        if (FaultyKind.this == LOSSY_ENCODING) {
+          stored.remove("topic");
+        }
+        return DocumentKind.super.encode(document.with(stored));
       }
 
       @Override

@@ -32,6 +32,11 @@ public final class HeartbeatProvider implements FeatureProvider<HeartbeatSetting
   }
 
   @Override
+  public List<Class<?>> commands() {
+    return List.of(HeartbeatCommand.class);
+  }
+
+  @Override
   public Metrics metrics() {
     return Heartbeats.METRICS;
   }

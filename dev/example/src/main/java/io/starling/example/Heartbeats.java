@@ -7,13 +7,12 @@ import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
 import io.starling.kit.Metric;
 import io.starling.kit.Metrics;
-import io.starling.kit.assignment.Assignments;
-import io.starling.kit.assignment.LiveNodes;
 import io.starling.kit.document.Document;
 import io.starling.kit.document.DocumentHandler;
-import io.starling.kit.document.DocumentId;
 import io.starling.kit.document.DocumentStore;
 import io.starling.kit.document.Edit;
+import io.starling.kit.job.Job;
+import io.starling.kit.job.JobRunner;
 import io.starling.kit.report.Status;
 import io.starling.kit.report.Subject;
 import io.starling.router.Router;
@@ -21,10 +20,9 @@ import io.starling.security.token.SecretStore;
 import io.starling.wamp.message.ValuePayload;
 import io.starling.wamp.uri.Uri;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
@@ -40,19 +38,30 @@ final class Heartbeats implements Feature, DocumentHandler<Heartbeat> {
   private static final Metric BEATS = METRICS.counter("beats", "Heartbeats that were published.");
   private static final Uri TOPIC = Uri.of("starling.heartbeat");
 
+  private record Timer(Future<?> schedule) implements Job {
+
+    @Override
+    public void stop() {
+      schedule.cancel(false);
+    }
+
+    @Override
+    public void awaitEnd() {}
+  }
+
   private final HeartbeatSettings settings;
   private final FeatureContext node;
   private final DocumentStore<Heartbeat> store;
-  private final Assignments<DocumentId, Void> owners;
-  private final Map<DocumentId, Future<?>> timers = new HashMap<>();
+  private final JobRunner<Heartbeat, Timer> timers;
   private final LongAdder beats = new LongAdder();
-  private @Nullable Router router;
+  private final CompletableFuture<Router> router = new CompletableFuture<>();
 
   Heartbeats(HeartbeatSettings settings, FeatureContext node) {
     this.settings = settings;
     this.node = node;
     this.store = new DocumentStore<>(new HeartbeatKind(), node.documents(), this);
-    this.owners = new Assignments<>(node.name(), (_, nodes) -> Collections.min(nodes));
+    this.timers =
+        new JobRunner<>(node, "heartbeat", (_, nodes) -> Collections.min(nodes), this::startTimer);
     store.open();
   }
 
@@ -69,77 +78,49 @@ final class Heartbeats implements Feature, DocumentHandler<Heartbeat> {
       throw new IllegalArgumentException(
           "heartbeats.per-realm allows " + settings.perRealm() + " heartbeats");
     }
+    edits.stream()
+        .filter(edit -> edit.action() == Edit.Action.DELETE)
+        .forEach(edit -> timers.forget(edit.document(), writing));
   }
 
   @Override
-  public synchronized void changed(List<Change<Heartbeat>> changes) {
-    for (Change<Heartbeat> change : changes) {
-      DocumentId id = id(Objects.requireNonNullElse(change.after(), change.before()));
-      owners.remove(id);
-      reconcile(); // Stops the timer of the previous version.
-      if (change.after() != null) {
-        owners.add(id);
-      }
-    }
-    reconcile();
+  public void changed(List<Change<Heartbeat>> changes) {
+    timers.changed(changes);
   }
 
   @Override
   public void start(Router started) {
-    synchronized (this) {
-      router = started;
-    }
-    node.followNodes(this::nodesChanged);
+    router.complete(started);
+    timers.start();
   }
 
-  private synchronized void nodesChanged(LiveNodes live) {
-    owners.setNodes(live);
-    reconcile();
+  /** Called on the node that owns the heartbeat. */
+  private Timer startTimer(Document<Heartbeat> document, Map<String, String> checkpoint) {
+    long interval = document.content().interval().toNanos();
+    return new Timer(
+        node.loop().scheduleWithFixedDelay(() -> beat(document), interval, interval, NANOSECONDS));
   }
 
-  /** Starts and stops the timers whose owner has changed. */
-  private synchronized void reconcile() {
-    Router publisher = router;
-    if (publisher == null) {
-      return;
-    }
-    for (DocumentId id : owners.reconcile(System.nanoTime())) {
-      Future<?> timer = timers.remove(id);
-      if (timer != null) {
-        timer.cancel(false);
-      }
-      Document<Heartbeat> document = store.find(id.realm(), id.id());
-      if (owners.lease(id) != null && document != null && !document.isPaused()) {
-        long interval = document.content().interval().toNanos();
-        timers.put(
-            id,
-            node.loop()
-                .scheduleWithFixedDelay(
-                    () -> beat(publisher, id), interval, interval, NANOSECONDS));
-      }
-    }
-    owners.deadline().ifPresent(this::reconcileAt);
-  }
-
-  private void reconcileAt(long nanos) {
-    Future<?> _ = node.loop().schedule(this::reconcile, nanos - System.nanoTime(), NANOSECONDS);
-  }
-
-  private void beat(Router publisher, DocumentId id) {
+  private void beat(Document<Heartbeat> document) {
     beats.increment();
-    publisher.publish(id.realm(), TOPIC, new ValuePayload(List.of(id.id(), node.name()), Map.of()));
+    router
+        .join()
+        .publish(
+            document.realm(),
+            TOPIC,
+            new ValuePayload(List.of(document.id(), node.name()), Map.of()));
   }
 
   /** Every node computes the same owner, so this needs no {@link FeatureContext#ask}. */
   @Override
-  public synchronized Map<String, @Nullable Object> status(Document<Heartbeat> document) {
-    return Map.of("node", owners.owner(id(document)));
+  public Map<String, @Nullable Object> status(Document<Heartbeat> document) {
+    return Map.of("node", timers.owner(document));
   }
 
   @Override
-  public synchronized List<Status> statuses() {
+  public List<Status> statuses() {
     return store.all().stream()
-        .filter(document -> owners.lease(id(document)) != null)
+        .filter(document -> timers.owner(document).equals(node.name()))
         .map(
             document ->
                 new Status(
@@ -155,12 +136,7 @@ final class Heartbeats implements Feature, DocumentHandler<Heartbeat> {
   }
 
   @Override
-  public synchronized void close() {
-    owners.stop();
-    reconcile();
-  }
-
-  private static DocumentId id(Document<?> document) {
-    return new DocumentId(document.realm(), document.id());
+  public void close() {
+    timers.stop();
   }
 }

@@ -32,7 +32,15 @@ final class KafkaCommand extends DocumentCommand {
   @Override
   protected List<String> statusColumns() {
     return List.of(
-        "id", "paused", "sent", "received", "send_errors", "unreadable", "lost", "last_error", "problem");
+        "id",
+        "paused",
+        "sent",
+        "received",
+        "send_errors",
+        "unreadable",
+        "lost",
+        "last_error",
+        "problem");
   }
 
   @Command(

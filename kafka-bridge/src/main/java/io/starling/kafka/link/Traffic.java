@@ -18,7 +18,11 @@ public final class Traffic {
 
   private static final String SEE_STATUS = "see the last error in starling kafka status";
 
-  private static final LossCause NOT_SPOOLED = LossCause.live("not_spooled", "Kafka was unreachable, and the event could not be written to disk", "repair the connection, and check the disk");
+  private static final LossCause NOT_SPOOLED =
+      LossCause.live(
+          "not_spooled",
+          "Kafka was unreachable, and the event could not be written to disk",
+          "repair the connection, and check the disk");
 
   /** What is counted; the metric's help text describes each count. */
   @SuppressWarnings("ImmutableEnumChecker") // A metric copies its labels.
