@@ -41,7 +41,8 @@ public final class Improvement {
   }
 
   private boolean isWeak(PasswordRecord record) {
-    return (record instanceof PasswordRecord.Cra cra && cra.keyLength() < KEY_BYTES)
+    return MosquittoHash.isIn(record)
+        || (record instanceof PasswordRecord.Cra cra && cra.keyLength() < KEY_BYTES)
         || isWeaker(record.kdf(), settings.cost(Form.of(record)));
   }
 

@@ -185,6 +185,8 @@ public final class Passwords implements PasswordMaker {
   /** Whether a password is that of a stored form; takes as long for a wrong one. */
   public static boolean verify(String password, PasswordRecord record) {
     return switch (record) {
+      case PasswordRecord.Cra cra when MosquittoHash.isIn(cra) ->
+          MosquittoHash.verify(password, cra);
       case PasswordRecord.Cra cra -> {
         byte[] key = derive(password, cra.salt().getBytes(UTF_8), cra.kdf(), cra.keyLength());
         yield MessageDigest.isEqual(BASE64.encode(key), cra.saltedPassword().getBytes(US_ASCII));
