@@ -25,7 +25,8 @@ import picocli.CommandLine.Spec;
       BenchCommand.Rpc.class,
       BenchCommand.Pubsub.class,
       BenchCommand.Latency.class,
-      BenchCommand.Connect.class
+      BenchCommand.Connect.class,
+      MqttBenchCommand.class
     })
 final class BenchCommand implements Runnable {
   private static final int SESSIONS_MAX = 100_000;
@@ -39,7 +40,7 @@ final class BenchCommand implements Runnable {
   @Override
   public void run() {
     throw new ParameterException(
-        spec.commandLine(), "bench: rpc, pubsub, latency or connect is missing");
+        spec.commandLine(), "bench: rpc, pubsub, latency, connect or mqtt is missing");
   }
 
   /** Checks a rate; 0 when there is none. */

@@ -80,7 +80,7 @@ public final class Documents {
   }
 
   /** Returns a value as YAML, of several lines. */
-  static String yaml(@Nullable Object value) {
+  public static String yaml(@Nullable Object value) {
     return new Dump(DumpSettings.builder().setDefaultFlowStyle(FlowStyle.BLOCK).build())
         .dumpToString(value);
   }

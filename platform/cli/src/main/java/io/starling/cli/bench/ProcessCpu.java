@@ -29,7 +29,7 @@ public final class ProcessCpu {
   }
 
   /** Returns the processor time used so far; empty when the process is gone. */
-  Optional<Duration> used() {
+  public Optional<Duration> used() {
     return process.info().totalCpuDuration();
   }
 }
