@@ -37,6 +37,7 @@
     <module>features/agents</module>
     <module>features/kafka</module>
     <module>kafka-bridge</module>
+    <module>features/mqtt</module>
     <module>features/router-bridge</module>
     <module>features/telemetry</module>
     <module>testkit</module>
@@ -202,6 +203,11 @@
       <dependency>
         <groupId>io.starling</groupId>
         <artifactId>starling-router-bridge</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.starling</groupId>
+        <artifactId>starling-mqtt</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -112,6 +112,11 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>io.starling</groupId>
+      <artifactId>starling-mqtt</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
       <!-- Its libraries are in lib/telemetry, which is not on the class path. -->
       <groupId>io.starling</groupId>
       <artifactId>starling-telemetry</artifactId>

@@ -180,6 +180,8 @@ listeners:
     # forwarded-header: x-forwarded-for
     # required when they speak the PROXY protocol.
     proxy-protocol: off
+    # MQTT over WebSocket.
+    # mqtt: { realm: realm1, path: /mqtt}
 
   admin-http:
     type: admin-http
@@ -194,6 +196,11 @@ listeners:
     type: raw-unix
     bind: []                           # for example ./starling.sock
     socket-mode: "0660"
+
+  # MQTT; see docs/mqtt.md. A listener with another name needs type: mqtt.
+  # mqtt:
+  #   bind: 127.0.0.1:1883
+  #   realm: realm1
 
   # HTTPS and WSS. The names https (port 18083), admin-https (18084) and raw-tls (18085) know their
   # type and their port.
@@ -460,3 +467,13 @@ telemetry:
   headers: {}                          # like {X-Api-Key: {file: key}}
   # The share of those that begin at this node.
   sample: 0.01
+
+# Limits for MQTT clients.
+mqtt:
+  receive-maximum: 1024
+  send-maximum: 1024
+  topic-aliases: 64
+  max-keep-alive: off
+  backpressure-timeout: 10s
+  call-timeout: 60s
+  delayed-wills-size: 32MiB

@@ -52,6 +52,13 @@ final class NodeOptions implements AutoCloseable {
               + " listeners use the following ports.")
   private @Nullable Integer port;
 
+  @Option(
+      names = "--mqtt",
+      description =
+          "In development mode, serves MQTT for the realm realm1 on port 1883, and over WebSocket"
+              + " at /mqtt.")
+  private boolean mqtt;
+
   private @Nullable PortBlock ports;
 
   NodeOptions() {}
@@ -76,10 +83,17 @@ final class NodeOptions implements AutoCloseable {
       if (port != null) {
         throw wrong("--port is for development mode; a configuration has listeners.http.bind");
       }
+      if (mqtt) {
+        throw wrong("--mqtt is for development mode; a configuration has listeners.mqtt");
+      }
       if (name != null) {
         configuration.set("node.name=" + name);
       }
       return configuration.load();
+    }
+    if (mqtt) {
+      configuration.set("listeners.mqtt.realm=realm1");
+      configuration.set("listeners.http.mqtt.realm=realm1");
     }
     DevelopmentNode one = name == null ? null : developmentNode(name);
     return configuration.load(one, portOffset(one));

@@ -34,6 +34,9 @@ final class EmbeddedDefaults {
           new Named("admin-https", "admin-http", 18084),
           new Named("raw-tls", "raw-tcp", 18085));
 
+  /** Exists as soon as one of its keys is written. */
+  private static final Named MQTT_LISTENER = new Named("mqtt", "mqtt", 1883);
+
   private static final Named CLUSTER_LISTENER = new Named(CLUSTER, CLUSTER, 18086);
 
   private static final Path HOST_NAME = Path.of("/proc/sys/kernel/hostname");
@@ -86,6 +89,9 @@ final class EmbeddedDefaults {
       if (written.contains(listener.name)) {
         listeners.add(listener.at(hostEnvironment.host(), offset, ", tls: {}"));
       }
+    }
+    if (written.contains(MQTT_LISTENER.name)) {
+      listeners.add(MQTT_LISTENER.at(hostEnvironment.host(), offset, ""));
     }
     if (isInCluster || written.contains(CLUSTER)) {
       listeners.add(

@@ -37,8 +37,8 @@ import org.jspecify.annotations.Nullable;
 public record ListenerSettings(
     @Key(
             doc =
-                "Protocol: HTTP with WebSocket, HTTP administration, raw sockets, or cluster"
-                    + " links.")
+                "Protocol: HTTP with WebSocket, HTTP administration, raw sockets, MQTT, or"
+                    + " cluster links.")
         Type type,
     @Key(unset = "true when bind is set", doc = "Whether the listener is opened.") Boolean enabled,
     @Key(
@@ -58,7 +58,7 @@ public record ListenerSettings(
         List<String> realms,
     @Key(
             fallback = "[]",
-            onlyFor = {"http", "admin-http", "raw-tcp"},
+            onlyFor = {"http", "admin-http", "raw-tcp", "mqtt"},
             doc =
                 "Networks of [proxies](security.md#trusted-proxies) that are"
                     + " trusted to report the client's address in `Forwarded`,"
@@ -73,7 +73,7 @@ public record ListenerSettings(
         @Nullable Way forwardedHeader,
     @Key(
             fallback = "off",
-            onlyFor = {"http", "admin-http", "raw-tcp"},
+            onlyFor = {"http", "admin-http", "raw-tcp", "mqtt"},
             doc =
                 "Whether connections from trusted proxies start with a PROXY protocol header."
                     + " With `optional`, a client can forge the header if its proxy sends none.")
@@ -94,7 +94,7 @@ public record ListenerSettings(
     @Key(onlyFor = "http", doc = "HTTP/2.") Http2 http2,
     @Key(
             unset = "not encrypted",
-            onlyFor = {"http", "admin-http", "raw-tcp"},
+            onlyFor = {"http", "admin-http", "raw-tcp", "mqtt"},
             doc = "Enables TLS. An `http` listener then serves HTTPS and WSS.")
         @Nullable ListenerTls tls,
     @Key(
@@ -113,7 +113,13 @@ public record ListenerSettings(
             doc = "Accepts the batched WebSocket subprotocols (`wamp.2.json.batched`).")
         boolean batched,
     @Key(fallback = "0660", onlyFor = "raw-unix", doc = "Permissions of the socket file, in octal.")
-        FileMode socketMode) {
+        FileMode socketMode,
+    @Key(
+            unset = "required for `mqtt`",
+            onlyFor = "mqtt",
+            doc = "Realm that [MQTT](mqtt.md) clients join.")
+        @Nullable String realm,
+    @Key(onlyFor = "http", doc = "MQTT over WebSocket.") MqttOverWebSocket mqtt) {
   private static final String ANY = "*";
   private static final Pattern PATH = Pattern.compile("/[A-Za-z0-9._~/-]*");
   private static final Pattern ORIGIN =
@@ -131,6 +137,8 @@ public record ListenerSettings(
     RAW_TCP,
     /** WAMP raw sockets over a Unix socket. */
     RAW_UNIX,
+    /** MQTT over TCP. */
+    MQTT,
     /** What the nodes of a cluster tell each other. */
     CLUSTER;
 
@@ -155,9 +163,8 @@ public record ListenerSettings(
     if (enabled == null) {
       enabled = !bind.isEmpty();
     }
-    if (!PATH.matcher(path).matches()) {
-      throw ConfigException.of("path", "'" + path + "' is not allowed; write it like /ws");
-    }
+    checkPath(path, "/ws");
+    checkMqtt(type, realm, mqtt, realms, path);
     for (int i = 0; i < realms.size(); i++) {
       RealmEntry.checkUri("realms[" + i + "]", realms.get(i));
     }
@@ -178,6 +185,30 @@ public record ListenerSettings(
     }
     if (serializers.isEmpty() || Set.copyOf(serializers).size() < serializers.size()) {
       throw ConfigException.of("serializers", "at least one serializer, each once");
+    }
+  }
+
+  static void checkPath(String path, String example) {
+    if (!PATH.matcher(path).matches()) {
+      throw ConfigException.of("path", "'" + path + "' is not allowed; write it like " + example);
+    }
+  }
+
+  private static void checkMqtt(
+      Type type, @Nullable String realm, MqttOverWebSocket mqtt, List<String> realms, String path) {
+    if (type == Type.MQTT && realm == null) {
+      throw ConfigException.of(
+          "realm", "missing; MQTT clients cannot name a realm, so write the one that they join");
+    }
+    if (realm != null) {
+      RealmEntry.checkUri("realm", realm);
+    }
+    if (mqtt.realm() != null && !realms.isEmpty() && !realms.contains(mqtt.realm())) {
+      throw ConfigException.of(
+          "mqtt.realm", mqtt.realm() + " is not among the listener's realms; add it there");
+    }
+    if (mqtt.realm() != null && mqtt.path().equals(path)) {
+      throw ConfigException.of("mqtt.path", path + " is already the path for WAMP");
     }
   }
 

@@ -150,6 +150,7 @@ public final class Banner {
       case HTTP -> (encrypted ? "wss://" : "ws://") + address + settings.path();
       case ADMIN_HTTP -> (encrypted ? "https://" : "http://") + address;
       case RAW_TCP -> (encrypted ? "rss://" : "rs://") + address;
+      case MQTT -> (encrypted ? "mqtts://" : "mqtt://") + address;
       case RAW_UNIX -> "rs+unix://" + address;
       case CLUSTER -> address;
     };

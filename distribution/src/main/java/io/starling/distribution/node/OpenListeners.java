@@ -8,6 +8,8 @@ import io.starling.transport.Listener;
 import io.starling.transport.NettyTransport;
 import io.starling.transport.http.HttpRoutes;
 import io.starling.transport.http.HttpSettings;
+import io.starling.transport.link.StreamProtocol;
+import io.starling.wamp.uri.Uri;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
@@ -23,6 +25,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -78,7 +81,14 @@ final class OpenListeners {
         .listeners()
         .forEach(
             (name, settings) -> {
-              if (settings.enabled() && kind.test(settings.type())) {
+              if (!settings.enabled() || !kind.test(settings.type())) {
+                return;
+              }
+              if (settings.type() == ListenerSettings.Type.MQTT) {
+                Listener plain =
+                    Listener.stream(name, mqtt(settings.realm()), Wiring.tcpAddresses(settings));
+                open(Wiring.secured(plain, settings, data));
+              } else {
                 Listener listener =
                     Wiring.listener(
                         name,
@@ -107,7 +117,20 @@ final class OpenListeners {
     HttpRoutes routes =
         new HttpRoutes().withFrontPage(FrontPages.ofClients(version, settings.path()));
     features.addTo(routes);
+    if (settings.mqtt().realm() != null) {
+      routes.addWebSocket(settings.mqtt().path(), mqtt(settings.mqtt().realm()));
+    }
     return routes;
+  }
+
+  private StreamProtocol mqtt(@Nullable String realm) {
+    StreamProtocol protocol =
+        features.protocol(
+            ListenerSettings.Type.MQTT.toString(), Uri.of(Objects.requireNonNull(realm)));
+    if (protocol == null) {
+      throw new NodeException("a listener serves MQTT, but that feature is not installed");
+    }
+    return protocol;
   }
 
   private void open(Listener listener) {

@@ -81,6 +81,9 @@ final class Wiring {
     for (ListenerSettings listener : configuration.listeners().values()) {
       if (listener.enabled() && listener.type() == ListenerSettings.Type.HTTP) {
         taken.add(listener.path());
+        if (listener.mqtt().realm() != null) {
+          taken.add(listener.mqtt().path());
+        }
         if (listener.longPoll().enabled()) {
           taken.add(listener.longPoll().path());
         }
@@ -150,20 +153,27 @@ final class Wiring {
           case RAW_UNIX ->
               Listener.rawUnix(name, socketPath(settings))
                   .withSocketMode(settings.socketMode().permissions());
-          case CLUSTER -> throw new IllegalArgumentException(name + " is not for clients");
+          case MQTT, CLUSTER ->
+              throw new IllegalArgumentException(name + " is not for WAMP or HTTP");
         };
-    ListenerTls tls = settings.tls();
-    listener =
-        listener.withHttp(
-            listener
-                .http()
-                .withIdleTimeout(httpIdleTimeout)
-                .withPages(settings.origins(), strangers));
-    listener = tls == null ? listener : listener.withTls(tls.settings(dataDir.resolve(name)));
-    return listener
+    return secured(
+            listener.withHttp(
+                listener
+                    .http()
+                    .withIdleTimeout(httpIdleTimeout)
+                    .withPages(settings.origins(), strangers)),
+            settings,
+            dataDir)
         .withRealms(Set.copyOf(settings.realms()))
-        .withFormats(Set.copyOf(settings.serializers()))
-        .withProxies(settings.proxies());
+        .withFormats(Set.copyOf(settings.serializers()));
+  }
+
+  /** Adds the TLS and proxy settings, which listeners of all protocols have. */
+  static Listener secured(Listener listener, ListenerSettings settings, Path dataDir) {
+    ListenerTls tls = settings.tls();
+    Listener encrypted =
+        tls == null ? listener : listener.withTls(tls.settings(dataDir.resolve(listener.name())));
+    return encrypted.withProxies(settings.proxies());
   }
 
   /** Returns where a listener of an internet type listens. */

@@ -81,7 +81,7 @@ final class MqttBenchCommand implements Callable<Integer> {
   private Duration duration = Duration.ofSeconds(10);
 
   @Option(
-      names = "--router-pid",
+      names = "--pid",
       paramLabel = "PID",
       description = "Also reports the CPU time of this local process per delivered message.")
   private @Nullable Long pid;
@@ -101,7 +101,7 @@ final class MqttBenchCommand implements Callable<Integer> {
             .map(
                 id ->
                     ProcessCpu.of(id)
-                        .orElseThrow(() -> wrong("--router-pid " + id + ": no such process")));
+                        .orElseThrow(() -> wrong("--pid " + id + ": no such process")));
     try (MqttLoad load = new MqttLoad(settings)) {
       load.connect();
       load.run(warmup);

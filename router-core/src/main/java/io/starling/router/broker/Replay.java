@@ -111,7 +111,7 @@ final class Replay {
     return new Event(
         due.subscription(),
         due.publication(),
-        new EventDetails(
+        EventDetails.of(
             details.topic(),
             details.publisher(),
             details.trustlevel(),

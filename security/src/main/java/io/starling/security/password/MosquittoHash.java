@@ -46,7 +46,7 @@ public final class MosquittoHash {
       throw new IllegalArgumentException(
           text.startsWith("$")
               ? "the hash is damaged, or is not sha512 or sha512-pbkdf2; set the password again"
-                    + " with mosquitto_passwd -H sha512-pbkdf2"
+                  + " with mosquitto_passwd -H sha512-pbkdf2"
               : "the password is not hashed; convert the file with mosquitto_passwd -U");
     }
     String iterations = hash.group(1);

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +50,7 @@ public final class NettyLoop {
 
   private final EventLoop eventLoop;
   private final RouterLoop core;
+  private final LongSupplier clock;
   private final Serializers serializers;
   private final LinkSettings settings;
   private final int messageSize;
@@ -83,6 +85,13 @@ public final class NettyLoop {
 
   /** Joins a router's loop to an event loop; {@link #start()} follows. */
   public NettyLoop(EventLoop eventLoop, RouterLoop core, LinkSettings settings) {
+    this(eventLoop, core, settings, System::nanoTime);
+  }
+
+  /** Like the other constructor, with the clock that {@link #readClock} reads. */
+  public NettyLoop(
+      EventLoop eventLoop, RouterLoop core, LinkSettings settings, LongSupplier clock) {
+    this.clock = clock;
     this.eventLoop = eventLoop;
     this.core = core;
     this.settings = settings;
@@ -294,7 +303,7 @@ public final class NettyLoop {
 
   /** Reads the clock: once per read of a connection, for all messages in it. */
   public void readClock() {
-    now = System.nanoTime();
+    now = clock.getAsLong();
   }
 
   /** Returns the time when the present read began. */

@@ -1,0 +1,110 @@
+package io.starling.mqtt.session;
+
+import io.starling.mqtt.packet.Packet;
+import io.starling.mqtt.packet.PacketType;
+import io.starling.mqtt.packet.ReasonCode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * One SUBSCRIBE or UNSUBSCRIBE packet. Its filters are handled one after the other, because each
+ * may wait for a dynamic authorizer. Other packets and messages wait until it is acknowledged.
+ */
+final class FilterRequest {
+
+  /** The router pauses after this many filters, so that other connections are served. */
+  private static final int FILTERS_AT_ONCE = 256;
+
+  @FunctionalInterface
+  private interface Step {
+    void run(int index, Consumer<Outcome> then);
+  }
+
+  private final MqttSession session;
+  private final PacketType ack;
+  private final int packetId;
+  private final int count;
+  private final Step step;
+  private final List<ReasonCode> reasons = new ArrayList<>();
+  private String firstProblem = "";
+  private boolean isHolding;
+  private boolean isWaiting;
+
+  private FilterRequest(MqttSession session, PacketType ack, int packetId, int count, Step step) {
+    this.session = session;
+    this.ack = ack;
+    this.packetId = packetId;
+    this.count = count;
+    this.step = step;
+  }
+
+  static void subscribe(MqttSession session, Packet.Subscribe packet) {
+    List<Packet.Subscription> wanted = packet.subscriptions();
+    Step step =
+        (index, then) -> {
+          if (wanted.get(index).filter().startsWith(ServedProcedures.REQUESTS)) {
+            session.procedures().register(wanted.get(index), then);
+          } else {
+            session.subscriptions().subscribe(wanted.get(index), then);
+          }
+        };
+    session.outbound().pause();
+    new FilterRequest(session, PacketType.SUBACK, packet.packetId(), wanted.size(), step).proceed();
+  }
+
+  static void unsubscribe(MqttSession session, Packet.Unsubscribe packet) {
+    List<String> filters = packet.filters();
+    Step step =
+        (index, then) -> {
+          if (filters.get(index).startsWith(ServedProcedures.REQUESTS)) {
+            session.procedures().unregister(filters.get(index), then);
+          } else {
+            session.subscriptions().unsubscribe(filters.get(index), then);
+          }
+        };
+    new FilterRequest(session, PacketType.UNSUBACK, packet.packetId(), filters.size(), step)
+        .proceed();
+  }
+
+  private void proceed() {
+    for (int done = 0; reasons.size() < count && session.isConnected(); done++) {
+      int index = reasons.size();
+      if (done == FILTERS_AT_ONCE) {
+        hold();
+        session.link().execute(this::proceed);
+        return;
+      }
+      step.run(index, this::finished);
+      if (reasons.size() == index) {
+        isWaiting = true;
+        hold();
+        return;
+      }
+    }
+    session.write(out -> session.encoder().filterAck(out, ack, packetId, reasons, firstProblem));
+    session.outbound().resume();
+    if (isHolding) {
+      session.releaseInput();
+    }
+  }
+
+  private void hold() {
+    if (!isHolding) {
+      isHolding = true;
+      session.holdInput();
+    }
+  }
+
+  private void finished(Outcome outcome) {
+    ReasonCode reason = outcome.reason();
+    reasons.add(reason == ReasonCode.TOPIC_NAME_INVALID ? ReasonCode.TOPIC_FILTER_INVALID : reason);
+    if (firstProblem.isEmpty()) {
+      firstProblem = outcome.text();
+    }
+    if (isWaiting) {
+      isWaiting = false;
+      session.link().execute(this::proceed);
+    }
+  }
+}

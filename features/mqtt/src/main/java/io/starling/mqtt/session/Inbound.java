@@ -1,0 +1,281 @@
+package io.starling.mqtt.session;
+
+import io.starling.mqtt.packet.MqttMessage;
+import io.starling.mqtt.packet.Packet;
+import io.starling.mqtt.packet.PacketException;
+import io.starling.mqtt.packet.PacketType;
+import io.starling.mqtt.packet.ReasonCode;
+import io.starling.mqtt.packet.Version;
+import io.starling.mqtt.topic.Topic;
+import io.starling.router.loop.Timer;
+import io.starling.router.port.Fate;
+import io.starling.wamp.message.Ids;
+import java.util.ArrayDeque;
+import java.util.BitSet;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The messages from one client: topic aliases, QoS 2 state, and acknowledgements.
+ *
+ * <p>The QoS 1 and 2 messages of one read form a batch. A message is acknowledged when the router
+ * has confirmed it, every subscriber of its batch has room again, and all earlier messages are
+ * acknowledged. A slow subscriber therefore throttles the publisher through its in-flight window.
+ */
+final class Inbound {
+
+  /** A client with more unacknowledged bytes is not read from, whatever its window. */
+  private static final long UNACKNOWLEDGED_BYTES_MAX = 1 << 20;
+
+  private static final long RECHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
+  /** A message that is not acknowledged yet. */
+  private static final class Pending {
+    final int packetId;
+    final int qos;
+    final int bytes;
+    long request;
+    long batch;
+    boolean isConfirmed;
+    @Nullable Outcome refusal;
+
+    Pending(int packetId, int qos, int bytes) {
+      this.packetId = packetId;
+      this.qos = qos;
+      this.bytes = bytes;
+    }
+  }
+
+  private final MqttSession session;
+  private final ArrayDeque<Pending> pending = new ArrayDeque<>(1);
+  private long pendingBytes;
+
+  /** The ids of QoS 2 messages that were published, and wait for PUBREL. */
+  private final BitSet unreleased = new BitSet(0);
+
+  /** The messages that count against the Receive Maximum. */
+  private int inFlight;
+
+  private @Nullable Topic @Nullable [] aliases;
+
+  /** The numbers of the batches that are open or wait for subscribers, in ascending order. */
+  private final ArrayDeque<Long> waitingBatches = new ArrayDeque<>(1);
+
+  private long lastBatch;
+  private boolean isBatchOpen;
+  private boolean isThrottled;
+
+  Inbound(MqttSession session) {
+    this.session = session;
+  }
+
+  void publish(Packet.Publish packet) {
+    session.realm().statistics().received().increment();
+    MqttMessage message =
+        new MqttMessage(
+            topicOf(packet), packet.qos(), packet.retain(), packet.properties(), packet.payload());
+    if (packet.qos() == 0) {
+      route(message, null);
+      return;
+    }
+    boolean isRepeated = packet.qos() == 2 && unreleased.get(packet.packetId());
+    if (!isRepeated
+        && ++inFlight > session.settings().receiveMaximum()
+        && session.encoder().version() == Version.V5) {
+      throw new PacketException(
+          ReasonCode.RECEIVE_MAXIMUM_EXCEEDED,
+          "more messages are in flight than the Receive Maximum");
+    }
+    Pending entry = new Pending(packet.packetId(), packet.qos(), message.memory());
+    entry.batch = openBatch();
+    pending.add(entry);
+    pendingBytes += entry.bytes;
+    if (packet.qos() == 2) {
+      unreleased.set(packet.packetId());
+    }
+    if (isRepeated) {
+      entry.isConfirmed = true;
+    } else {
+      route(message, entry);
+    }
+  }
+
+  private Topic topicOf(Packet.Publish packet) {
+    int alias = packet.alias();
+    if (alias == 0) {
+      return Objects.requireNonNull(packet.topic());
+    }
+    if (alias > session.settings().topicAliases()) {
+      throw new PacketException(
+          ReasonCode.TOPIC_ALIAS_INVALID, "the topic alias is above the Topic Alias Maximum");
+    }
+    if (aliases == null) {
+      aliases = new Topic[session.settings().topicAliases()];
+    }
+    Topic topic = packet.topic() == null ? aliases[alias - 1] : packet.topic();
+    if (topic == null) {
+      throw PacketException.protocolError("the topic alias " + alias + " is not defined");
+    }
+    aliases[alias - 1] = topic;
+    return topic;
+  }
+
+  private void route(MqttMessage message, @Nullable Pending entry) {
+    Topic topic = message.topic();
+    if (topic.isSpecial() && topic.name().startsWith(ServedProcedures.RESPONSES)) {
+      settle(entry, session.procedures().respond(message));
+    } else if (Publications.isReserved(topic)) {
+      settle(entry, refuseReserved(message));
+    } else if (Request.isCall(session, message)) {
+      settle(entry, Request.call(session, message));
+    } else {
+      long request = session.nextRequest();
+      if (entry != null) {
+        entry.request = request;
+      }
+      session.subscriptions().publish(request, message);
+    }
+  }
+
+  private Outcome refuseReserved(MqttMessage message) {
+    String text = "clients cannot publish on " + message.topic();
+    session
+        .handle()
+        .refused(
+            message.topic().uri(),
+            Publications.confirmed(Ids.MAX, message, false),
+            Fate.INVALID_URI,
+            text);
+    return new Outcome(ReasonCode.TOPIC_NAME_INVALID, text);
+  }
+
+  private static void settle(@Nullable Pending entry, @Nullable Outcome refusal) {
+    if (entry != null) {
+      entry.isConfirmed = true;
+      entry.refusal = refusal;
+    }
+  }
+
+  /** The router has accepted or refused a publication. That is usually the latest one. */
+  void confirmed(long request, @Nullable Outcome refusal) {
+    Pending last = pending.peekLast();
+    if (last != null && last.request == request) {
+      settle(last, refusal);
+    } else {
+      for (Pending entry : pending) {
+        if (entry.request == request) {
+          settle(entry, refusal);
+          break;
+        }
+      }
+    }
+    if (!isBatchOpen) {
+      acknowledge();
+    }
+  }
+
+  /** Handles PUBREL. */
+  void release(int packetId) {
+    boolean isKnown = unreleased.get(packetId);
+    if (isKnown) {
+      unreleased.clear(packetId);
+      inFlight--;
+    }
+    session.acknowledge(
+        PacketType.PUBCOMP,
+        packetId,
+        isKnown ? ReasonCode.SUCCESS : ReasonCode.PACKET_IDENTIFIER_NOT_FOUND,
+        "");
+  }
+
+  // Back-pressure.
+
+  private long openBatch() {
+    if (!isBatchOpen) {
+      isBatchOpen = true;
+      waitingBatches.add(++lastBatch);
+      session.handle().beginBatch(session.settings().backpressureTimeout());
+    }
+    return lastBatch;
+  }
+
+  /** Ends the batch of this read, if it has one. */
+  void endBatch() {
+    if (!isBatchOpen) {
+      return;
+    }
+    isBatchOpen = false;
+    long batch = lastBatch;
+    session.handle().endBatch(() -> delivered(batch));
+    if (pendingBytes > UNACKNOWLEDGED_BYTES_MAX && !isThrottled) {
+      isThrottled = true;
+      session.holdInput();
+    }
+    if (!session.router().takesEvents()) {
+      session.holdInput();
+      new Congestion().expired(session.now());
+    }
+  }
+
+  /** Called on any loop. */
+  private void delivered(long batch) {
+    if (session.link().loop().eventLoop().inEventLoop()) {
+      waitingBatches.remove(batch);
+      acknowledge();
+    } else {
+      session.link().execute(() -> delivered(batch));
+    }
+  }
+
+  private void acknowledge() {
+    Long waiting = waitingBatches.peek();
+    for (Pending first = pending.peek();
+        first != null && first.isConfirmed && (waiting == null || first.batch < waiting);
+        first = pending.peek()) {
+      pending.remove();
+      pendingBytes -= first.bytes;
+      acknowledge(first);
+    }
+    if (isThrottled && pendingBytes <= UNACKNOWLEDGED_BYTES_MAX / 2) {
+      isThrottled = false;
+      session.releaseInput();
+    }
+  }
+
+  /**
+   * MQTT 3 has no negative acknowledgement. If a retry can succeed, the connection is closed, so
+   * that the client keeps the message.
+   */
+  private void acknowledge(Pending entry) {
+    Outcome refusal = entry.refusal;
+    boolean isV5 = session.encoder().version() == Version.V5;
+    if (refusal != null && !isV5 && !refusal.isPermanent()) {
+      session.close(refusal.reason(), refusal.text());
+      return;
+    }
+    if (entry.qos == 1) {
+      inFlight--;
+    } else if (refusal != null && isV5) {
+      unreleased.clear(entry.packetId);
+      inFlight--;
+    }
+    session.acknowledge(
+        entry.qos == 1 ? PacketType.PUBACK : PacketType.PUBREC,
+        entry.packetId,
+        refusal == null ? ReasonCode.SUCCESS : refusal.reason(),
+        refusal == null ? "" : refusal.text());
+  }
+
+  /** Waits until the queues between loops and nodes have room again. */
+  private final class Congestion extends Timer {
+    @Override
+    public void expired(long nowNanos) {
+      if (session.router().takesEvents() || !session.isConnected()) {
+        session.releaseInput();
+      } else {
+        session.router().timers().schedule(this, nowNanos + RECHECK_NANOS);
+      }
+    }
+  }
+}

@@ -1,0 +1,66 @@
+package io.starling.mqtt.session;
+
+import io.starling.transport.link.NettyLoop;
+import io.starling.wamp.uri.Uri;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.ObjLongConsumer;
+
+/**
+ * What the MQTT connections of a node share.
+ *
+ * <p>Threads: safe for all.
+ */
+public final class MqttService {
+
+  private final MqttSettings settings;
+  private final String version;
+  private final ObjLongConsumer<Uri> discarded;
+  private final long startedNanos = System.nanoTime();
+  private final Map<Uri, MqttRealm> realms = new ConcurrentHashMap<>();
+  private final Map<NettyLoop, LoopState> loops = new ConcurrentHashMap<>();
+
+  /**
+   * Creates a service without clients.
+   *
+   * @param version of this software
+   * @param discarded counts a realm's messages that were lost with a client's connection
+   */
+  public MqttService(MqttSettings settings, String version, ObjLongConsumer<Uri> discarded) {
+    this.discarded = discarded;
+    this.settings = settings;
+    this.version = version;
+  }
+
+  /** Returns the protocol for all listeners of a realm. The realm need not exist yet. */
+  public MqttRealm realm(Uri uri) {
+    return realms.computeIfAbsent(uri, _ -> new MqttRealm(this, uri));
+  }
+
+  /** Returns the realms that have an MQTT listener. */
+  public Collection<MqttRealm> realms() {
+    return realms.values();
+  }
+
+  MqttSettings settings() {
+    return settings;
+  }
+
+  String version() {
+    return version;
+  }
+
+  void discarded(Uri realm, long messages) {
+    discarded.accept(realm, messages);
+  }
+
+  Duration uptime(long now) {
+    return Duration.ofNanos(now - startedNanos);
+  }
+
+  LoopState stateOf(NettyLoop loop) {
+    return loops.computeIfAbsent(loop, _ -> new LoopState());
+  }
+}

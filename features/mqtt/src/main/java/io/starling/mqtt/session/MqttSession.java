@@ -1,0 +1,559 @@
+package io.starling.mqtt.session;
+
+import io.netty.buffer.ByteBuf;
+import io.starling.mqtt.packet.MessageProperties;
+import io.starling.mqtt.packet.Packet;
+import io.starling.mqtt.packet.PacketDecoder;
+import io.starling.mqtt.packet.PacketEncoder;
+import io.starling.mqtt.packet.PacketException;
+import io.starling.mqtt.packet.PacketType;
+import io.starling.mqtt.packet.ReasonCode;
+import io.starling.mqtt.packet.Version;
+import io.starling.router.RouterLoop;
+import io.starling.router.loop.LongMap;
+import io.starling.router.port.CloseCause;
+import io.starling.router.port.SendResult;
+import io.starling.router.port.SharedFrames;
+import io.starling.router.session.Connection;
+import io.starling.router.session.SessionHandle;
+import io.starling.transport.link.StreamHandler;
+import io.starling.transport.link.StreamLink;
+import io.starling.wamp.message.Abort;
+import io.starling.wamp.message.Challenge;
+import io.starling.wamp.message.Error;
+import io.starling.wamp.message.Event;
+import io.starling.wamp.message.Goodbye;
+import io.starling.wamp.message.Invocation;
+import io.starling.wamp.message.Message;
+import io.starling.wamp.message.MessageType;
+import io.starling.wamp.message.Published;
+import io.starling.wamp.message.Registered;
+import io.starling.wamp.message.Result;
+import io.starling.wamp.message.Subscribed;
+import io.starling.wamp.message.Unregistered;
+import io.starling.wamp.message.Unsubscribed;
+import io.starling.wamp.message.Welcome;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One MQTT connection. It passes the client's packets and the router's messages to the parts that
+ * handle them, and closes the connection.
+ *
+ * <pre>
+ *   CONNECTING --CONNECT--> JOINING --CONNACK--> OPEN --> CLOSED --will delay--> ENDED
+ * </pre>
+ *
+ * <p>In CLOSED the socket is closing or gone, but the router's session still exists. Ending that
+ * session publishes the will.
+ *
+ * <p>Threads: confined to its loop.
+ */
+final class MqttSession implements StreamHandler {
+
+  private static final Logger LOG = LoggerFactory.getLogger(MqttSession.class);
+  private static final Map<Version, PacketEncoder> USUAL_ENCODERS =
+      Arrays.stream(Version.values()).collect(Collectors.toMap(v -> v, PacketEncoder::of));
+
+  /** The usual size of a packet other than PUBLISH. */
+  private static final int CONTROL_BYTES = 4;
+
+  private enum State {
+    CONNECTING,
+    JOINING,
+    OPEN,
+    CLOSED,
+    ENDED
+  }
+
+  private final StreamLink link;
+  private final MqttRealm realm;
+  private final LoopState loop;
+  private final Outbound outbound = new Outbound(this);
+  private final Subscriptions subscriptions = new Subscriptions(this);
+
+  private State state = State.CONNECTING;
+  private PacketEncoder encoder = PacketEncoder.of(Version.V3_1_1);
+  private String clientId = "";
+  private boolean isBridge;
+  private boolean askedForSession;
+  private int keepAliveSeconds;
+  private int holds;
+  private long heardAt;
+  private long lastRequest;
+
+  private @Nullable Connection connection;
+  private @Nullable SessionHandle handle;
+  private @Nullable Login login;
+  private @Nullable Inbound inbound;
+  private @Nullable ServedProcedures procedures;
+  private @Nullable Departure departure;
+
+  /** Who waits for the router's answer to a request other than PUBLISH. */
+  private @Nullable LongMap<Consumer<Message>> awaited;
+
+  MqttSession(StreamLink link, MqttRealm realm, LoopState loop) {
+    this.link = link;
+    this.realm = realm;
+    this.loop = loop;
+  }
+
+  // Packets from the client.
+
+  @Override
+  public void connected(Connection client) {
+    connection = client;
+  }
+
+  @Override
+  public int packetSize(ByteBuf in) {
+    try {
+      return PacketDecoder.packetSize(in);
+    } catch (PacketException violation) {
+      close(violation.reason(), violation.text());
+      return 0;
+    }
+  }
+
+  @Override
+  public void packet(ByteBuf in, int size) {
+    heardAt = now();
+    try {
+      if (state == State.CONNECTING) {
+        encoder = PacketEncoder.of(loop.decoder.versionOf(in, size));
+      }
+      dispatch(loop.decoder.decode(in, size, encoder.version()));
+    } catch (PacketException violation) {
+      close(violation.reason(), violation.text());
+    }
+  }
+
+  private void dispatch(Packet packet) {
+    switch (packet) {
+      case Packet.Publish publish -> inbound().publish(publish);
+      case Packet.Ack ack when ack.type() == PacketType.PUBREL -> inbound().release(ack.packetId());
+      case Packet.Ack ack -> outbound.acknowledged(ack);
+      case Packet.Subscribe subscribe -> FilterRequest.subscribe(this, subscribe);
+      case Packet.Unsubscribe unsubscribe -> FilterRequest.unsubscribe(this, unsubscribe);
+      case Packet.PingRequest _ -> write(encoder::pingResponse);
+      case Packet.Connect connect -> connect(connect);
+      case Packet.Disconnect disconnect -> disconnect(disconnect);
+    }
+  }
+
+  private void connect(Packet.Connect connect) {
+    if (state != State.CONNECTING) {
+      throw PacketException.protocolError("a connection has only one CONNECT");
+    }
+    Packet.ConnectProperties asked = connect.properties();
+    PacketEncoder own =
+        new PacketEncoder(
+            connect.version(), asked.maximumPacketSize(), asked.wantsProblemInformation());
+    PacketEncoder usual = Objects.requireNonNull(USUAL_ENCODERS.get(connect.version()));
+    encoder = own.equals(usual) ? usual : own;
+    isBridge = connect.isBridge();
+    askedForSession = asked.sessionExpirySeconds() > 0;
+    outbound.limit(asked.receiveMaximum(), asked.topicAliasMaximum());
+    clientId = Login.clientIdOf(connect);
+    state = State.JOINING;
+    holdInput();
+    Login begun = new Login(this, connect);
+    login = begun;
+    begun.begin();
+  }
+
+  /** The router has opened the session. */
+  void joined() {
+    handle = router().handle(Objects.requireNonNull(connection));
+  }
+
+  void delayWill(long seconds, int bytes) {
+    if (seconds > 0) {
+      departure().delayWill(seconds, bytes);
+    }
+  }
+
+  /** Sends CONNACK, and continues with the packets that followed CONNECT. */
+  void accept(PacketEncoder.Terms terms, int keepAlive) {
+    login = null;
+    state = State.OPEN;
+    realm.statistics().clients().increment();
+    write(out -> encoder.accept(out, terms));
+    keepAliveSeconds = keepAlive;
+    heardAt = now();
+    timeout(heardAt);
+    releaseInput();
+  }
+
+  private void disconnect(Packet.Disconnect disconnect) {
+    if (disconnect.sessionExpirySeconds() > 0 && !askedForSession) {
+      throw PacketException.protocolError("CONNECT had no session expiry interval");
+    }
+    if (disconnect.isNormal()) {
+      handle().discardTestaments();
+      departure().limitDelay(0);
+      outbound.forgetInFlight();
+    } else if (disconnect.sessionExpirySeconds() != MessageProperties.ABSENT) {
+      departure().limitDelay(disconnect.sessionExpirySeconds());
+    }
+    packetsEnded();
+    link.close(CloseCause.GOODBYE);
+    disconnected();
+  }
+
+  @Override
+  public void packetsEnded() {
+    if (inbound != null) {
+      inbound.endBatch();
+    }
+  }
+
+  @Override
+  public void oversized(int size, int limit) {
+    close(
+        ReasonCode.PACKET_TOO_LARGE,
+        "the packet has " + size + " bytes, and the limit is " + limit);
+  }
+
+  @Override
+  public void timeout(long now) {
+    if (keepAliveSeconds == 0) {
+      return;
+    }
+    if (!link.isListening()) {
+      heardAt = now;
+    }
+    Duration left = Duration.ofMillis(1500L * keepAliveSeconds).minusNanos(now - heardAt);
+    if (left.isPositive()) {
+      link.setTimer(left, now);
+    } else {
+      close(ReasonCode.KEEP_ALIVE_TIMEOUT, "no packet arrived within the keep-alive interval");
+    }
+  }
+
+  /** Handles no further packet until each hold has had its {@link #releaseInput}. */
+  void holdInput() {
+    holds++;
+    link.holdInput();
+  }
+
+  void releaseInput() {
+    if (--holds == 0) {
+      link.execute(
+          () -> {
+            if (holds == 0) {
+              link.continueInput();
+            }
+          });
+    }
+  }
+
+  // Messages to and from the router.
+
+  long nextRequest() {
+    return ++lastRequest;
+  }
+
+  /** Passes a message to the router. Must not be called while the router is running. */
+  void submit(Message message) {
+    Connection client = connection;
+    if (client != null) {
+      router().receive(client, message, now());
+    }
+  }
+
+  /** Like {@link #submit(Message)}. The answer arrives while the router is running. */
+  void submit(long request, Message message, Consumer<Message> answer) {
+    if (awaited == null) {
+      awaited = new LongMap<>();
+    }
+    awaited.put(request, answer);
+    submit(message);
+  }
+
+  @Override
+  public SendResult send(Message message, @Nullable SharedFrames frames) {
+    if (!link.isConnected()) {
+      if (message instanceof Goodbye || message instanceof Abort) {
+        link.execute(this::end);
+      }
+      return SendResult.CLOSED;
+    }
+    return switch (message) {
+      case Event event -> subscriptions.deliver(event, frames);
+      case Invocation invocation -> procedures().invoke(invocation);
+      default -> {
+        control(message);
+        yield SendResult.SENT;
+      }
+    };
+  }
+
+  private void control(Message message) {
+    switch (message) {
+      case Published done -> inbound().confirmed(done.request(), null);
+      case Error error when error.requestType() == MessageType.PUBLISH ->
+          inbound().confirmed(error.request(), Outcome.of(error));
+      case Error error -> answered(error.request(), error);
+      case Result result -> answered(result.request(), result);
+      case Subscribed done -> answered(done.request(), done);
+      case Registered done -> answered(done.request(), done);
+      case Unsubscribed done when done.revocation() == null -> answered(done.request(), done);
+      case Unregistered done when done.revocation() == null -> answered(done.request(), done);
+      // MQTT cannot end one subscription. The client finds out which when it subscribes again.
+      case Unsubscribed _, Unregistered _ ->
+          close(ReasonCode.NOT_AUTHORIZED, "a subscription was revoked");
+      case Challenge _ -> link.execute(Objects.requireNonNull(login)::authenticate);
+      case Welcome _ -> link.execute(Objects.requireNonNull(login)::welcomed);
+      case Abort abort -> dismiss(Outcome.of(abort.reason(), abort.details().get("message")));
+      case Goodbye goodbye -> dismiss(Outcome.of(goodbye));
+      default -> throw new IllegalStateException("an MQTT client cannot get " + message.type());
+    }
+  }
+
+  private void answered(long request, Message answer) {
+    LongMap<Consumer<Message>> waiting = awaited;
+    Consumer<Message> next = waiting == null ? null : waiting.remove(request);
+    if (waiting != null && waiting.isEmpty()) {
+      awaited = null;
+    }
+    if (next != null) {
+      next.accept(answer);
+    }
+  }
+
+  // Output.
+
+  /** Appends a packet other than PUBLISH, unless the connection is closing. */
+  void write(Consumer<ByteBuf> packet) {
+    if (link.isConnected()) {
+      ByteBuf out = link.beginPacket(CONTROL_BYTES);
+      packet.accept(out);
+      link.endPacket(out);
+    }
+  }
+
+  void acknowledge(PacketType type, int packetId, ReasonCode reason, String text) {
+    write(out -> encoder.ack(out, type, packetId, reason, text));
+  }
+
+  @Override
+  public void writable() {
+    outbound.drain();
+  }
+
+  /** Releases the publishers that wait for this client. */
+  void caughtUp() {
+    if (connection != null) {
+      router().writable(connection, now());
+    }
+  }
+
+  @Override
+  public boolean mustDeliver(Event event) {
+    outbound.fellBehind();
+    return subscriptions.qosOf(event) > 0;
+  }
+
+  @Override
+  public boolean replaysAll() {
+    return true;
+  }
+
+  @Override
+  public long heldBytes() {
+    return outbound.queuedBytes();
+  }
+
+  @Override
+  public long queuedBytes() {
+    return link.queuedBytes();
+  }
+
+  @Override
+  public boolean isAbove(long queued) {
+    return link.isAbove(queued);
+  }
+
+  @Override
+  public void pauseReading() {
+    link.pauseReading();
+  }
+
+  @Override
+  public void resumeReading() {
+    link.resumeReading();
+  }
+
+  // The end.
+
+  @Override
+  public void close(CloseCause cause) {
+    if (cause == CloseCause.SLOW_RECEIVER) {
+      outbound.reportOverflow();
+    }
+    dismiss(Outcome.of(cause));
+  }
+
+  /** The router has ended the session, and has published the will. */
+  private void dismiss(Outcome refusal) {
+    close(refusal.reason(), refusal.text());
+    link.execute(this::end);
+  }
+
+  /** Tells the client why, if its version can say so, and closes the connection. */
+  void close(ReasonCode reason, String text) {
+    if (!link.isConnected()) {
+      return;
+    }
+    LOG.atDebug()
+        .addKeyValue("realm", realm.uri())
+        .addKeyValue("client_id", clientId)
+        .addKeyValue("reason", reason.label())
+        .addKeyValue("error", text)
+        .log("an MQTT connection is closed");
+    realm.statistics().disconnected(reason);
+    if (state == State.OPEN) {
+      write(out -> encoder.disconnect(out, reason, text));
+    } else if (state == State.JOINING || reason != ReasonCode.UNSPECIFIED_ERROR) {
+      write(out -> encoder.refuse(out, reason, text));
+    }
+    link.close(CloseCause.REFUSED);
+    link.execute(this::disconnected);
+  }
+
+  @Override
+  public void disconnected() {
+    if (state == State.CLOSED || state == State.ENDED) {
+      return;
+    }
+    boolean wasOpen = state == State.OPEN;
+    state = State.CLOSED;
+    if (wasOpen) {
+      realm.statistics().clients().decrement();
+      outbound.discard();
+      subscriptions.clear();
+      departure().begin();
+    } else {
+      end();
+    }
+  }
+
+  /**
+   * Ends this session because another connection has claimed its client id.
+   *
+   * @param resumes whether that connection asked to continue the session
+   */
+  void takenOver(boolean resumes) {
+    if (resumes && departure != null && departure.delaysWill()) {
+      handle().discardTestaments();
+    }
+    close(ReasonCode.SESSION_TAKEN_OVER, "another connection has the same client id");
+    end();
+  }
+
+  /** Ends the router's session, which publishes the will. */
+  void end() {
+    disconnected();
+    Connection client = connection;
+    state = State.ENDED;
+    connection = null;
+    if (departure != null) {
+      departure.cancel();
+    }
+    if (client != null) {
+      router().disconnected(client, now());
+      if (handle != null) {
+        realm.release(this);
+      }
+    }
+  }
+
+  // The parts, and what they need.
+
+  @Override
+  public String clientId() {
+    return clientId;
+  }
+
+  boolean isConnected() {
+    return link.isConnected();
+  }
+
+  boolean isBridge() {
+    return isBridge;
+  }
+
+  long now() {
+    return link.loop().now();
+  }
+
+  StreamLink link() {
+    return link;
+  }
+
+  RouterLoop router() {
+    return link.loop().core();
+  }
+
+  SessionHandle handle() {
+    return Objects.requireNonNull(handle);
+  }
+
+  /** Returns whether the router still had the session when {@link #joined} was called. */
+  boolean hasJoined() {
+    return handle != null;
+  }
+
+  MqttRealm realm() {
+    return realm;
+  }
+
+  MqttSettings settings() {
+    return realm.service().settings();
+  }
+
+  LoopState loop() {
+    return loop;
+  }
+
+  PacketEncoder encoder() {
+    return encoder;
+  }
+
+  Outbound outbound() {
+    return outbound;
+  }
+
+  Subscriptions subscriptions() {
+    return subscriptions;
+  }
+
+  Inbound inbound() {
+    if (inbound == null) {
+      inbound = new Inbound(this);
+    }
+    return inbound;
+  }
+
+  ServedProcedures procedures() {
+    if (procedures == null) {
+      procedures = new ServedProcedures(this);
+    }
+    return procedures;
+  }
+
+  private Departure departure() {
+    if (departure == null) {
+      departure = new Departure(this);
+    }
+    return departure;
+  }
+}

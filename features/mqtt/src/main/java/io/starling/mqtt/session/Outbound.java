@@ -1,0 +1,245 @@
+package io.starling.mqtt.session;
+
+import io.netty.buffer.ByteBuf;
+import io.starling.mqtt.packet.Delivery;
+import io.starling.mqtt.packet.MessageProperties;
+import io.starling.mqtt.packet.MqttMessage;
+import io.starling.mqtt.packet.Packet;
+import io.starling.mqtt.packet.PacketEncoder;
+import io.starling.mqtt.packet.PacketException;
+import io.starling.mqtt.packet.PacketType;
+import io.starling.mqtt.packet.ReasonCode;
+import io.starling.mqtt.payload.MqttPayload;
+import io.starling.router.loop.LongMap;
+import io.starling.router.port.Fate;
+import io.starling.router.port.SendResult;
+import io.starling.router.port.SharedFrames;
+import io.starling.transport.link.StreamLink;
+import io.starling.wamp.message.Event;
+import io.starling.wamp.message.EventDetails;
+import io.starling.wamp.message.Ids;
+import io.starling.wamp.uri.Uri;
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The messages to one client: its in-flight window, topic aliases, and the queue of messages that
+ * wait for the window or the network. Queued messages are shared with other clients, and are
+ * encoded only when they are sent. A clean session never repeats a message, so only the packet
+ * identifiers of messages in flight are kept.
+ */
+final class Outbound {
+
+  /** With more encoded bytes waiting for the network, messages are queued instead. */
+  private static final int ENCODED_BYTES_MAX = 256 << 10;
+
+  private static final int PACKET_ID_MAX = 0xFFFF;
+
+  private record Queued(Delivery delivery, long since) {}
+
+  private final MqttSession session;
+  private int window;
+  private int aliasesMax;
+  private int lastPacketId;
+  private long queuedBytes;
+  private boolean isPaused;
+  private boolean isBehind;
+
+  /** The acknowledgement that each packet identifier waits for. */
+  private @Nullable LongMap<PacketType> inFlight;
+
+  private @Nullable ArrayDeque<Queued> queue;
+  private @Nullable Map<Uri, Integer> aliases;
+
+  Outbound(MqttSession session) {
+    this.session = session;
+  }
+
+  /** Applies the client's Receive Maximum and Topic Alias Maximum. */
+  void limit(int receiveMaximum, int topicAliasMaximum) {
+    window = Math.min(receiveMaximum, session.settings().sendMaximum());
+    aliasesMax = Math.min(topicAliasMaximum, session.settings().topicAliases());
+  }
+
+  long queuedBytes() {
+    return queuedBytes;
+  }
+
+  /**
+   * Sends or queues a message.
+   *
+   * @param frames shared with the other receivers of this event; null if there are none
+   */
+  SendResult send(Delivery delivery, @Nullable SharedFrames frames) {
+    int size = session.encoder().publishSize(delivery);
+    if (size > session.encoder().sizeMax()) {
+      return SendResult.TOO_LONG;
+    }
+    if (queue == null && canWrite(delivery)) {
+      write(delivery, size, delivery.message().properties().expirySeconds(), frames);
+      return SendResult.SENT;
+    }
+    if (queue == null) {
+      queue = new ArrayDeque<>();
+    }
+    session.link().loop().readClock();
+    queue.add(new Queued(delivery, session.now()));
+    queuedBytes += delivery.message().memory();
+    session.link().heldBytesChanged();
+    return SendResult.SENT;
+  }
+
+  private boolean canWrite(Delivery delivery) {
+    return !isPaused
+        && (delivery.qos() == 0 || inFlight == null || inFlight.size() < window)
+        && !session
+            .link()
+            .isOutputAbove(Math.min(ENCODED_BYTES_MAX, session.link().outboundSoft() / 2));
+  }
+
+  private void write(Delivery delivery, int size, long expiry, @Nullable SharedFrames frames) {
+    MqttMessage message = delivery.message();
+    int alias = 0;
+    boolean isKnown = false;
+    if (aliasesMax > 0 && size + PacketEncoder.ALIAS_BYTES <= session.encoder().sizeMax()) {
+      if (aliases == null) {
+        aliases = new HashMap<>();
+      }
+      alias = aliases.getOrDefault(message.topic().uri(), 0);
+      isKnown = alias > 0;
+      if (!isKnown && aliases.size() < aliasesMax) {
+        alias = aliases.size() + 1;
+        aliases.put(message.topic().uri(), alias);
+      }
+    }
+    int packetId = delivery.qos() == 0 ? 0 : nextPacketId(delivery.qos());
+    byte[] payload = message.payload();
+    boolean isShared = frames != null && payload.length > StreamLink.SMALL_PACKET;
+    StreamLink link = session.link();
+    ByteBuf out =
+        link.beginPacket(size + PacketEncoder.ALIAS_BYTES - (isShared ? payload.length : 0));
+    session
+        .encoder()
+        .publishHeader(out, delivery, new PacketEncoder.Envelope(packetId, alias, isKnown, expiry));
+    link.endPacket(isShared ? out : out.writeBytes(payload));
+    if (isShared) {
+      link.appendShared(Objects.requireNonNull(frames), payload, 0, payload.length);
+    }
+    session.realm().statistics().sent().increment();
+  }
+
+  private int nextPacketId(int qos) {
+    if (inFlight == null) {
+      inFlight = new LongMap<>();
+    }
+    do {
+      lastPacketId = lastPacketId == PACKET_ID_MAX ? 1 : lastPacketId + 1;
+    } while (inFlight.containsKey(lastPacketId));
+    inFlight.put(lastPacketId, qos == 1 ? PacketType.PUBACK : PacketType.PUBREC);
+    return lastPacketId;
+  }
+
+  /** Handles PUBACK, PUBREC and PUBCOMP. Clients repeat these, so unknown ones are ignored. */
+  void acknowledged(Packet.Ack ack) {
+    LongMap<PacketType> open = inFlight;
+    PacketType expected = open == null ? null : open.get(ack.packetId());
+    boolean continues = ack.type() == PacketType.PUBREC && !ack.isFailure();
+    if (open == null || expected == null) {
+      if (continues) {
+        session.acknowledge(
+            PacketType.PUBREL, ack.packetId(), ReasonCode.PACKET_IDENTIFIER_NOT_FOUND, "");
+      }
+    } else if (continues && expected != PacketType.PUBACK) {
+      open.put(ack.packetId(), PacketType.PUBCOMP);
+      session.acknowledge(PacketType.PUBREL, ack.packetId(), ReasonCode.SUCCESS, "");
+    } else if (ack.type() == expected) {
+      open.remove(ack.packetId());
+      drain();
+    } else {
+      throw PacketException.protocolError("expected " + expected + ", but got " + ack.type());
+    }
+  }
+
+  /** Queues all messages until {@link #resume}, so that SUBACK precedes retained messages. */
+  void pause() {
+    isPaused = true;
+  }
+
+  void resume() {
+    isPaused = false;
+    drain();
+  }
+
+  /** The router has found the queue too long, and may hold up publishers until it shrinks. */
+  void fellBehind() {
+    isBehind = true;
+  }
+
+  /**
+   * Sends what the window and the network allow. Must not be called while the router is running.
+   */
+  void drain() {
+    ArrayDeque<Queued> waiting = queue;
+    if (waiting != null && session.isConnected()) {
+      while (!waiting.isEmpty() && canWrite(waiting.element().delivery())) {
+        sendQueued(waiting.remove());
+      }
+      queue = waiting.isEmpty() ? null : waiting;
+    }
+    long soft = session.link().outboundSoft();
+    if (isBehind && !session.isAbove(soft - soft / 16)) {
+      isBehind = false;
+      session.caughtUp();
+    }
+  }
+
+  private void sendQueued(Queued queued) {
+    Delivery delivery = queued.delivery();
+    queuedBytes -= delivery.message().memory();
+    long expiry = delivery.message().properties().expirySeconds();
+    if (expiry != MessageProperties.ABSENT) {
+      long waited = TimeUnit.NANOSECONDS.toSeconds(session.now() - queued.since());
+      if (waited > 0 && waited >= expiry) {
+        report(delivery, Fate.EXPIRED);
+        return;
+      }
+      expiry -= waited;
+    }
+    write(delivery, session.encoder().publishSize(delivery), expiry, null);
+  }
+
+  /** Reports the queued messages as lost, because the client is disconnected for being slow. */
+  void reportOverflow() {
+    if (queue != null) {
+      queue.forEach(queued -> report(queued.delivery(), Fate.SLOW_READER));
+      queue = null;
+      queuedBytes = 0;
+    }
+  }
+
+  private void report(Delivery delivery, Fate fate) {
+    MqttMessage message = delivery.message();
+    Event event = new Event(Ids.MAX, Ids.MAX, EventDetails.DEFAULT, new MqttPayload(message));
+    session.handle().dropped(message.topic().uri(), event, fate);
+  }
+
+  /** The client has disconnected in good order, so it got or declined what was sent. */
+  void forgetInFlight() {
+    inFlight = null;
+  }
+
+  /** The connection is gone. */
+  void discard() {
+    int lost = (queue == null ? 0 : queue.size()) + (inFlight == null ? 0 : inFlight.size());
+    if (lost > 0) {
+      session.realm().service().discarded(session.realm().uri(), lost);
+    }
+    queue = null;
+    queuedBytes = 0;
+    inFlight = null;
+  }
+}

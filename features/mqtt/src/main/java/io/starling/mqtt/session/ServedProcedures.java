@@ -1,0 +1,158 @@
+package io.starling.mqtt.session;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import io.starling.mqtt.packet.Delivery;
+import io.starling.mqtt.packet.MessageProperties;
+import io.starling.mqtt.packet.MqttMessage;
+import io.starling.mqtt.packet.Packet;
+import io.starling.mqtt.packet.ReasonCode;
+import io.starling.mqtt.packet.Version;
+import io.starling.mqtt.payload.Attributes;
+import io.starling.mqtt.payload.MqttPayload;
+import io.starling.mqtt.topic.Topic;
+import io.starling.mqtt.topic.TopicFilter;
+import io.starling.router.loop.LongMap;
+import io.starling.router.port.SendResult;
+import io.starling.wamp.message.Error;
+import io.starling.wamp.message.ErrorDetails;
+import io.starling.wamp.message.Invocation;
+import io.starling.wamp.message.InvocationDetails;
+import io.starling.wamp.message.MessageType;
+import io.starling.wamp.message.Payload;
+import io.starling.wamp.message.Register;
+import io.starling.wamp.message.RegisterOptions;
+import io.starling.wamp.message.Registered;
+import io.starling.wamp.message.Unregister;
+import io.starling.wamp.message.WampUris;
+import io.starling.wamp.message.Yield;
+import io.starling.wamp.message.YieldOptions;
+import io.starling.wamp.uri.Uri;
+import io.starling.wamp.uri.UriRule;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The procedures that one client serves. Subscribing to {@code $rpc/TOPIC} registers a procedure.
+ * Each invocation is a request on that topic, with the response topic {@code $reply/ID}.
+ */
+final class ServedProcedures {
+
+  static final String REQUESTS = "$rpc/";
+  static final String RESPONSES = "$reply/";
+
+  private static final Pattern RESPONSE_TOPIC = Pattern.compile("\\$reply/([1-9][0-9]{0,14})");
+
+  private record Served(Uri uri, Packet.SubscriptionOptions options) {}
+
+  private final MqttSession session;
+  private final Map<String, Long> registrations = new HashMap<>();
+  private final LongMap<Served> served = new LongMap<>();
+
+  ServedProcedures(MqttSession session) {
+    this.session = session;
+  }
+
+  void register(Packet.Subscription wanted, Consumer<Outcome> then) {
+    TopicFilter pattern =
+        TopicFilter.of(wanted.filter().substring(REQUESTS.length())).asWampPattern();
+    Long present = registrations.get(wanted.filter());
+    if (session.encoder().version() != Version.V5) {
+      then.accept(new Outcome(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR, "requests need MQTT 5"));
+    } else if (pattern == null) {
+      then.accept(
+          new Outcome(ReasonCode.TOPIC_FILTER_INVALID, "a procedure cannot have both + and #"));
+    } else if (present != null) {
+      then.accept(add(wanted, pattern, present));
+    } else {
+      long request = session.nextRequest();
+      session.submit(
+          request,
+          new Register(request, RegisterOptions.DEFAULT.withMatch(pattern.match()), pattern.uri()),
+          answer ->
+              then.accept(
+                  answer instanceof Registered done
+                      ? add(wanted, pattern, done.registration())
+                      : Outcome.of((Error) answer)));
+    }
+  }
+
+  private Outcome add(Packet.Subscription wanted, TopicFilter pattern, long registration) {
+    registrations.put(wanted.filter(), registration);
+    served.put(registration, new Served(pattern.uri(), wanted.options()));
+    return new Outcome(ReasonCode.granted(wanted.options().qos()), "");
+  }
+
+  void unregister(String filter, Consumer<Outcome> then) {
+    Long registration = registrations.remove(filter);
+    if (registration == null) {
+      then.accept(new Outcome(ReasonCode.NO_SUBSCRIPTION_EXISTED, ""));
+      return;
+    }
+    long request = session.nextRequest();
+    session.submit(
+        request,
+        new Unregister(request, registration),
+        _ -> {
+          served.remove(registration);
+          then.accept(new Outcome(ReasonCode.SUCCESS, ""));
+        });
+  }
+
+  /** Sends an invocation to the client. */
+  SendResult invoke(Invocation invocation) {
+    Served procedure = Objects.requireNonNull(served.get(invocation.registration()));
+    InvocationDetails details = invocation.details();
+    Topic called = Topic.of(Objects.requireNonNullElse(details.procedure(), procedure.uri()));
+    if (called == null || !Topic.isName(REQUESTS + called)) {
+      return SendResult.UNREPRESENTABLE;
+    }
+    Topic topic = Topic.of(REQUESTS + called);
+    MqttMessage sent =
+        Attributes.toMessage(topic, details.attributes(), invocation.payload(), false);
+    if (sent == null) {
+      return SendResult.UNREPRESENTABLE;
+    }
+    String id = Long.toString(invocation.request());
+    MessageProperties given = sent.properties();
+    MessageProperties properties =
+        new MessageProperties(
+            given.payloadFormat(),
+            given.expirySeconds(),
+            given.contentType(),
+            RESPONSES + id,
+            id.getBytes(US_ASCII),
+            given.user());
+    int qos = Math.min(sent.qos(), procedure.options().qos());
+    MqttMessage request = new MqttMessage(topic, qos, false, properties, sent.payload());
+    return session
+        .outbound()
+        .send(
+            new Delivery(request, qos, false, Subscriptions.identifiers(procedure.options())),
+            null);
+  }
+
+  /** Answers an invocation with a message on its response topic. Returns why not, or null. */
+  @Nullable Outcome respond(MqttMessage response) {
+    Matcher topic = RESPONSE_TOPIC.matcher(response.topic().name());
+    if (!topic.matches()) {
+      return new Outcome(ReasonCode.TOPIC_NAME_INVALID, "no request has this response topic");
+    }
+    long invocation = Long.parseLong(topic.group(1));
+    String error = response.properties().userValue(Request.ERROR);
+    Payload payload = new MqttPayload(response);
+    if (error == null) {
+      session.submit(new Yield(invocation, YieldOptions.DEFAULT, payload));
+    } else {
+      Uri uri = Uri.of(error).isValid(UriRule.LOOSE) ? Uri.of(error) : WampUris.RUNTIME_ERROR;
+      session.submit(
+          new Error(MessageType.INVOCATION, invocation, ErrorDetails.DEFAULT, uri, payload));
+    }
+    return null;
+  }
+}

@@ -1,0 +1,248 @@
+package io.starling.mqtt.session;
+
+import io.starling.mqtt.packet.Delivery;
+import io.starling.mqtt.packet.MqttMessage;
+import io.starling.mqtt.packet.Packet;
+import io.starling.mqtt.packet.ReasonCode;
+import io.starling.mqtt.payload.Attributes;
+import io.starling.mqtt.topic.TopicFilter;
+import io.starling.router.port.SendResult;
+import io.starling.router.port.SharedFrames;
+import io.starling.router.routing.Matches;
+import io.starling.wamp.message.Error;
+import io.starling.wamp.message.Event;
+import io.starling.wamp.message.Subscribe;
+import io.starling.wamp.message.SubscribeOptions;
+import io.starling.wamp.message.Subscribed;
+import io.starling.wamp.message.Unsubscribe;
+import io.starling.wamp.uri.Uri;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The subscriptions of one client, and the delivery of their events.
+ *
+ * <p>The router sends an event once for each matching subscription, but the client gets one copy.
+ * The oldest matching subscription delivers it. That one also existed when the event was routed, so
+ * the rule needs no memory of earlier events.
+ */
+final class Subscriptions {
+
+  static final String SHARED = "$share/";
+
+  private static final int[] NO_IDS = {};
+
+  private final MqttSession session;
+  private final Filters filters = new Filters();
+  private @Nullable SystemTopics systemTopics;
+  private boolean usesNoLocal;
+
+  /** Whether the events that arrive now are the client's own. */
+  private boolean isPublishing;
+
+  Subscriptions(MqttSession session) {
+    this.session = session;
+  }
+
+  /** Subscribes to a filter, and reports the outcome. */
+  void subscribe(Packet.Subscription wanted, Consumer<Outcome> then) {
+    if (wanted.filter().startsWith(SHARED)) {
+      then.accept(
+          new Outcome(
+              ReasonCode.SHARED_SUBSCRIPTIONS_NOT_SUPPORTED,
+              "shared subscriptions are not supported"));
+      return;
+    }
+    Packet.SubscriptionOptions asked = wanted.options();
+    Packet.SubscriptionOptions options =
+        session.isBridge()
+            ? new Packet.SubscriptionOptions(
+                asked.qos(), true, true, asked.retainHandling(), asked.identifier())
+            : asked;
+    TopicFilter pattern = TopicFilter.of(wanted.filter());
+    Filter present = find(pattern);
+    subscribe(present == null ? pattern : present.pattern(), options, then);
+  }
+
+  private void subscribe(
+      TopicFilter pattern, Packet.SubscriptionOptions options, Consumer<Outcome> then) {
+    Filter present = filters.get(pattern);
+    boolean replays =
+        switch (options.retainHandling()) {
+          case ALWAYS -> true;
+          case IF_NEW -> present == null;
+          case NEVER -> false;
+        };
+    long request = session.nextRequest();
+    session.submit(
+        request,
+        new Subscribe(
+            request,
+            SubscribeOptions.DEFAULT.withMatch(pattern.match()).withGetRetained(replays),
+            pattern.uri()),
+        answer -> {
+          if (answer instanceof Subscribed done) {
+            long order = present == null ? request : present.order();
+            add(new Filter(pattern, done.subscription(), order, options), replays);
+            then.accept(new Outcome(ReasonCode.granted(options.qos()), ""));
+          } else {
+            refused(pattern, options, Outcome.of((Error) answer), then);
+          }
+        });
+  }
+
+  private void add(Filter filter, boolean replays) {
+    filters.put(filter);
+    usesNoLocal |= filter.options().noLocal();
+    if (SystemTopics.concern(filter.pattern())) {
+      if (systemTopics == null) {
+        systemTopics = new SystemTopics(session, filters);
+      }
+      systemTopics.subscribed(filter, replays);
+    }
+  }
+
+  /**
+   * A grant on the prefix {@code a.} allows {@code a/#}, but without the parent topic {@code a}.
+   */
+  private void refused(
+      TopicFilter pattern,
+      Packet.SubscriptionOptions options,
+      Outcome refusal,
+      Consumer<Outcome> then) {
+    TopicFilter narrower = pattern.withoutParent();
+    if (refusal.reason() == ReasonCode.NOT_AUTHORIZED && narrower != null) {
+      session.link().execute(() -> subscribe(narrower, options, then));
+    } else {
+      then.accept(refusal);
+    }
+  }
+
+  private @Nullable Filter find(TopicFilter pattern) {
+    Filter whole = filters.get(pattern);
+    TopicFilter narrower = pattern.withoutParent();
+    return whole == null && narrower != null ? filters.get(narrower) : whole;
+  }
+
+  /** Ends the subscription to a filter, and reports the outcome. */
+  void unsubscribe(String text, Consumer<Outcome> then) {
+    Filter filter = find(TopicFilter.of(text));
+    if (filter == null) {
+      then.accept(new Outcome(ReasonCode.NO_SUBSCRIPTION_EXISTED, ""));
+      return;
+    }
+    long request = session.nextRequest();
+    session.submit(
+        request,
+        new Unsubscribe(request, filter.subscription()),
+        _ -> {
+          filters.remove(filter);
+          then.accept(new Outcome(ReasonCode.SUCCESS, ""));
+        });
+  }
+
+  /** The connection is gone. */
+  void clear() {
+    if (systemTopics != null) {
+      systemTopics.stop();
+    }
+  }
+
+  // Messages.
+
+  /** Publishes a message of the client, which it gets back unless it asked for No Local. */
+  void publish(long request, MqttMessage message) {
+    boolean excludeMe = usesNoLocal && refusesOwn(message.topic().uri());
+    isPublishing = true;
+    try {
+      session.submit(Publications.confirmed(request, message, excludeMe));
+    } finally {
+      isPublishing = false;
+    }
+  }
+
+  private boolean refusesOwn(Uri topic) {
+    List<Filter> matching = matching(topic);
+    return !matching.isEmpty() && matching.stream().allMatch(filter -> filter.options().noLocal());
+  }
+
+  /** Returns the QoS at which an event is delivered. */
+  int qosOf(Event event) {
+    Filter via = filters.get(event.subscription());
+    int granted = 0;
+    for (Filter filter : via == null ? List.<Filter>of() : matching(via.topicOf(event))) {
+      granted = Math.max(granted, filter.options().qos());
+    }
+    return Math.min(granted, Attributes.qos(event.details().attributes()));
+  }
+
+  SendResult deliver(Event event, @Nullable SharedFrames frames) {
+    Filter via = filters.get(event.subscription());
+    if (via == null) {
+      return SendResult.CLOSED;
+    }
+    Uri topic = via.topicOf(event);
+    boolean isReplayed = event.details().retained();
+    List<Filter> overlapping = isReplayed || !filters.hasSeveral() ? List.of() : matching(topic);
+    for (int i = 0; i < overlapping.size(); i++) {
+      if (overlapping.get(i).order() < via.order()) {
+        return SendResult.CLOSED;
+      }
+    }
+    MqttMessage message = session.loop().messageOf(event, topic);
+    if (message == null) {
+      return SendResult.UNREPRESENTABLE;
+    }
+    if (isReplayed && message.properties().expirySeconds() == 0) {
+      return SendResult.CLOSED;
+    }
+    Delivery delivery =
+        overlapping.size() > 1 ? merged(message, overlapping) : through(via, message, isReplayed);
+    return session.outbound().send(delivery, frames);
+  }
+
+  /** Returns the delivery of a message through one subscription. */
+  static Delivery through(Filter filter, MqttMessage message, boolean isReplayed) {
+    Packet.SubscriptionOptions options = filter.options();
+    return new Delivery(
+        message,
+        Math.min(message.qos(), options.qos()),
+        isReplayed || (message.retain() && options.retainAsPublished()),
+        identifiers(options));
+  }
+
+  static int[] identifiers(Packet.SubscriptionOptions options) {
+    return options.identifier() == 0 ? NO_IDS : new int[] {options.identifier()};
+  }
+
+  /** One copy has the highest QoS and all identifiers of the matching subscriptions. */
+  private Delivery merged(MqttMessage message, List<Filter> overlapping) {
+    List<Packet.SubscriptionOptions> all =
+        overlapping.stream()
+            .map(Filter::options)
+            .filter(options -> !(isPublishing && options.noLocal()))
+            .toList();
+    int granted = all.stream().mapToInt(Packet.SubscriptionOptions::qos).max().orElse(0);
+    return new Delivery(
+        message,
+        Math.min(message.qos(), granted),
+        message.retain() && all.stream().anyMatch(Packet.SubscriptionOptions::retainAsPublished),
+        all.stream()
+            .mapToInt(Packet.SubscriptionOptions::identifier)
+            .filter(id -> id != 0)
+            .toArray());
+  }
+
+  private List<Filter> matching(Uri topic) {
+    Matches<Filter> matches = session.loop().matches;
+    filters.match(topic, matches);
+    List<Filter> all = new ArrayList<>(matches.size());
+    for (int i = 0; i < matches.size(); i++) {
+      all.add(matches.get(i));
+    }
+    matches.clear();
+    return all;
+  }
+}

@@ -1,0 +1,25 @@
+/**
+ * Serves MQTT 3.1, 3.1.1 and 5 clients as sessions of the router.
+ *
+ * <p>Start here: {@link io.starling.mqtt.MqttProvider}.
+ */
+module io.starling.mqtt {
+  requires static transitive org.jspecify;
+  requires info.picocli;
+  requires io.netty.buffer;
+  requires io.netty.transport;
+  requires io.starling.cli;
+  requires io.starling.kit;
+  requires io.starling.router;
+  requires io.starling.security;
+  requires io.starling.settings;
+  requires io.starling.transport;
+  requires io.starling.wamp;
+  requires org.slf4j;
+
+  opens io.starling.mqtt.cli to
+      info.picocli;
+
+  provides io.starling.kit.FeatureProvider with
+      io.starling.mqtt.MqttProvider;
+}
