@@ -116,12 +116,20 @@ public final class HistoryTail extends Timer {
     }
 
     private void share(EventPage page, boolean isEnd) {
+      // Each follower has to hear of missed events, and to say where a new sequence begins for it.
+      boolean isSeamless = page.start().equals(place);
+      List<Place> passed = isSeamless ? resting.passedBy(place, page.events()) : List.of();
       List<Follower> others = new ArrayList<>();
-      for (Follower woken : concerned(page)) {
+      for (Follower woken :
+          isSeamless ? resting.wakeFor(passed, page.events()) : resting.wakeAll(place)) {
+        woken.hasBacklog = !woken.place().numbers().equals(place.numbers());
         (woken.place().equals(place) ? readers : others).add(woken);
       }
       Place next = deliver(page, readers);
-      boolean haveMoved = resting.move(place, next);
+      boolean haveMoved = false;
+      for (Place group : passed) {
+        haveMoved |= resting.move(group, next);
+      }
       if (isEnd) {
         rest(readers);
       } else if (haveMoved && readers.isEmpty()) {
@@ -135,13 +143,6 @@ public final class HistoryTail extends Timer {
         readers.forEach(Follower::proceed);
       }
       others.forEach(Follower::proceed);
-    }
-
-    /** Wakes all when events are missed, or each has to say where a new sequence begins for it. */
-    private List<Follower> concerned(EventPage page) {
-      return page.start().equals(place)
-          ? resting.wakeFor(place, page.events())
-          : resting.wakeAll(place);
     }
 
     private void failed(Refusal refusal) {
@@ -263,7 +264,7 @@ public final class HistoryTail extends Timer {
   @Override
   public void expired(long nowNanos) {
     isTimeToTell = true;
-    resting.places().forEach(this::reading);
+    resting.sweep().forEach(this::reading);
     List.copyOf(waiting).forEach(this::wake);
     lookLater();
   }

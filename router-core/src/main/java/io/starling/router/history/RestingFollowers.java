@@ -1,22 +1,27 @@
 package io.starling.router.history;
 
 import io.starling.router.history.api.Place;
+import io.starling.router.history.api.Place.Mark;
 import io.starling.router.history.api.PlacedEvent;
 import io.starling.router.routing.Matches;
 import io.starling.router.routing.PatternTable;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The followers of a history that have caught up. Those at the same position are a group, which
  * goes along with whoever reads on from there. So an event costs nothing for the followers of other
- * topics, however many they are, and none of them falls behind.
+ * topics, however many they are, and none of them falls behind. Groups that have caught up at
+ * different moments merge when a page passes their positions.
  *
  * <p>Threads: belongs to one loop.
  */
@@ -28,6 +33,9 @@ final class RestingFollowers {
 
     /** Whether it has moved since its followers were told where they are. */
     private boolean hasMoved;
+
+    /** Whether the last sweep has left it to an earlier group, and it has not moved since. */
+    private boolean isLeftOut;
 
     private Group(Place place) {
       this.place = place;
@@ -70,11 +78,63 @@ final class RestingFollowers {
     return groups.isEmpty();
   }
 
-  /** Returns the place of one follower of each group. */
-  List<Place> places() {
-    return groups.values().stream()
+  /**
+   * Returns the positions from which a sweep reads. It leaves a group out once if the read of an
+   * earlier group will pass it.
+   */
+  List<Place> sweep() {
+    List<Group> earliest = new ArrayList<>();
+    List<Group> inOrder =
+        groups.values().stream()
+            .sorted(Comparator.comparingLong(group -> eventsBefore(group.place)))
+            .toList();
+    for (Group group : inOrder) {
+      group.isLeftOut =
+          !group.isLeftOut && earliest.stream().anyMatch(one -> precedes(one.place, group.place));
+      if (!group.isLeftOut) {
+        earliest.add(group);
+      }
+    }
+    return earliest.stream()
         .map(group -> placeIn(group, group.followers.iterator().next()))
         .toList();
+  }
+
+  private static long eventsBefore(Place place) {
+    return place.numbers().values().stream().mapToLong(Long::longValue).sum();
+  }
+
+  private static boolean precedes(Place one, Place other) {
+    return one.numbers().keySet().equals(other.numbers().keySet())
+        && one.numbers().keySet().stream()
+            .allMatch(sequence -> one.of(sequence) <= other.of(sequence));
+  }
+
+  /** Returns the start of a page, and the positions of the groups that are inside the page. */
+  List<Place> passedBy(Place start, List<PlacedEvent> events) {
+    Place shared = key(start);
+    List<Place> passed = new ArrayList<>(List.of(shared));
+    if (groups.size() > (groups.containsKey(shared) ? 1 : 0)) {
+      Set<Long> publications =
+          events.stream().map(event -> event.event().id()).collect(Collectors.toSet());
+      groups.keySet().stream()
+          .filter(place -> !place.equals(shared) && isInside(place, shared, publications))
+          .forEach(passed::add);
+    }
+    return passed;
+  }
+
+  /** Compares marks, because a restored log gives the same numbers to other events. */
+  private static boolean isInside(Place place, Place start, Set<Long> publications) {
+    return precedes(start, place)
+        && place.numbers().keySet().stream()
+            .allMatch(
+                sequence -> {
+                  Mark mark = place.marks().get(sequence);
+                  return place.of(sequence) == start.of(sequence)
+                      ? Objects.equals(mark, start.marks().get(sequence))
+                      : mark != null && publications.contains(mark.publication());
+                });
   }
 
   private static Place placeIn(Group group, Follower follower) {
@@ -109,10 +169,14 @@ final class RestingFollowers {
     return all;
   }
 
-  /** Ends the rest of those at a place that one of the next events is for, and returns them. */
-  List<Follower> wakeFor(Place place, List<PlacedEvent> events) {
-    Group group = groups.get(key(place));
-    if (group == null) {
+  /** Ends the rest of those at some places that one of the events is for, and returns them. */
+  List<Follower> wakeFor(List<Place> places, List<PlacedEvent> events) {
+    Set<Group> there =
+        places.stream()
+            .map(place -> groups.get(key(place)))
+            .filter(Objects::nonNull)
+            .collect(Collectors.toSet());
+    if (there.isEmpty()) {
       return List.of();
     }
     List<Follower> woken = new ArrayList<>();
@@ -121,7 +185,7 @@ final class RestingFollowers {
       byTopic.matchAll(topic, matches);
       for (int i = 0; i < matches.size(); i++) {
         for (Follower follower : matches.get(i)) {
-          if (group.followers.contains(follower) && wake(follower)) {
+          if (there.contains(groupOf.get(follower)) && wake(follower)) {
             woken.add(follower);
           }
         }
@@ -139,6 +203,7 @@ final class RestingFollowers {
     group.hasMoved |= !from.numbers().equals(to.numbers());
     Group joined = join(group, groups.get(key(to)));
     joined.place = key(to);
+    joined.isLeftOut = false;
     groups.put(joined.place, joined);
     return true;
   }

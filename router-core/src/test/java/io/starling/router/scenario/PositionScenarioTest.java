@@ -333,6 +333,27 @@ class PositionScenarioTest extends ScenarioTest {
   }
 
   @Test
+  void followersThatCaughtUpAtDifferentMomentsShareOneSweep() {
+    keep(WIDE);
+    List<Reader> idle = new ArrayList<>();
+    List<Following> followings = new ArrayList<>();
+    for (int i = 0; i < 30; i++) {
+      idle.add(new Reader());
+      followings.add(follow(durable(MatchPolicy.EXACT, RETURNS), new Start.Now(), idle.getLast()));
+      publish(ORDERS, 1);
+    }
+    int before = histories.stream().mapToInt(TestHistories::eventsRead).sum();
+
+    play("after 5100 ms");
+
+    assertThat(histories.stream().mapToInt(TestHistories::eventsRead).sum() - before)
+        .isBetween(30, 90);
+    List<Long> theirs = publish(RETURNS, 1);
+    assertThat(idle).allSatisfy(reader -> assertThat(reader.events).isEqualTo(theirs));
+    followings.forEach(Following::close);
+  }
+
+  @Test
   void queriesWaitForTheMemoryBudgetAndReleaseItHoweverTheyEnd() {
     keep(WIDE);
     publish(ORDERS, 1);

@@ -32,6 +32,7 @@ final class TestHistories implements HistoryStorage {
   private long sequences;
   private long clockAhead;
   private int parts;
+  private int eventsRead;
 
   /**
    * Makes the histories of a node.
@@ -65,6 +66,10 @@ final class TestHistories implements HistoryStorage {
   /** Returns how often other nodes have asked this one for events. */
   int parts() {
     return parts;
+  }
+
+  int eventsRead() {
+    return eventsRead;
   }
 
   boolean isEmpty() {
@@ -150,6 +155,7 @@ final class TestHistories implements HistoryStorage {
                               topics.match(), topics.uri(), events.get(number - 1).event().topic()))
               .boxed()
               .toList();
+      eventsRead += numbers.size();
       return List.of(
           new Run(
               sequence,
