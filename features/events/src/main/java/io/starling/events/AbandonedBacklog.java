@@ -13,10 +13,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.ObjLongConsumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Counts the unread events in the log of a removed history that their readers will not find in
@@ -32,11 +33,11 @@ record AbandonedBacklog(
 
   private static final String COUNTED = "counted-";
 
-  /** Finds this node's log of the history in which a reader continues. */
+  /** Finds the logs that this node has written for the history in which a reader continues. */
   @FunctionalInterface
   interface Successors {
 
-    @Nullable EventLog of(HistoryReader reader) throws IOException;
+    Collection<EventLog> of(HistoryReader reader) throws IOException;
   }
 
   /** The count of one reader. */
@@ -44,10 +45,10 @@ record AbandonedBacklog(
 
     private final HistoryReader reader;
     private final long first;
-    private final @Nullable EventLog successor;
+    private final Collection<EventLog> successor;
     private long events;
 
-    Tally(HistoryReader reader, long first, @Nullable EventLog successor) {
+    Tally(HistoryReader reader, long first, Collection<EventLog> successor) {
       this.reader = reader;
       this.first = first;
       this.successor = successor;
@@ -61,15 +62,25 @@ record AbandonedBacklog(
 
     /** A history has all events from its oldest one on. */
     private boolean isInSuccessor(PlacedEvent event) throws IOException {
-      List<Long> times = successor == null ? List.of() : successor.times();
-      if (successor == null || times.isEmpty() || event.unixMillis() < times.getFirst()) {
-        return false;
+      for (EventLog log : successor) {
+        long oldest = log.times().stream().findFirst().orElse(Long.MAX_VALUE);
+        if (event.unixMillis() > oldest
+            || (event.unixMillis() == oldest && log.number(event.event().id()) != 0)) {
+          return true;
+        }
       }
-      return event.unixMillis() > times.getFirst() || successor.number(event.event().id()) != 0;
+      return false;
     }
   }
 
-  void count(EventLog log, Path folder) throws IOException {
+  /** Counts in logs, which are given by their folders. */
+  void count(Map<Path, EventLog> logs) throws IOException {
+    for (Map.Entry<Path, EventLog> log : logs.entrySet()) {
+      count(log.getValue(), log.getKey());
+    }
+  }
+
+  private void count(EventLog log, Path folder) throws IOException {
     long counted =
         HistoryFolders.behind(COUNTED, folder).stream().mapToLong(Long::parseLong).max().orElse(0);
     long last = log.latest();

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -406,6 +407,17 @@ final class EventFiles {
   synchronized List<EventLog> held(HistorySettings bounds) throws IOException {
     own(bounds); // Opening it may make one.
     return List.copyOf(copies(bounds).values());
+  }
+
+  /** Returns the logs that this node has written by their folders: its own, and ended ones. */
+  synchronized Map<Path, EventLog> authored(HistorySettings bounds) throws IOException {
+    Map<Path, EventLog> authored = new HashMap<>(Map.of(folder, own(bounds)));
+    for (Map.Entry<CopyName, EventLog> copy : copies(bounds).entrySet()) {
+      if (OwnSequence.wasOwn(folderOf(copy.getKey()))) {
+        authored.put(folderOf(copy.getKey()), copy.getValue());
+      }
+    }
+    return authored;
   }
 
   /** Returns the copies, and last this node's own events. */

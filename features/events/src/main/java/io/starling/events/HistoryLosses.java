@@ -126,8 +126,8 @@ final class HistoryLosses {
                   reader -> {
                     HistorySettings next = TopicMatch.closest(left, reader.match(), reader.topic());
                     return next == null
-                        ? null
-                        : storage.removed().ownLog(new Name(realm, next.match(), next.uri()));
+                        ? List.of()
+                        : storage.removed().authoredLogs(new Name(realm, next.match(), next.uri()));
                   },
                   (reader, events) ->
                       node.losses().count(subject(realm, reader), REMOVED, events)));

@@ -49,6 +49,13 @@ record OwnSequence(Path folder, LongFunction<Path> copies) {
     return true;
   }
 
+  /**
+   * Returns whether the copy in a folder is a log of this node that has {@linkplain #end ended}.
+   */
+  static boolean wasOwn(Path copy) throws IOException {
+    return !HistoryFolders.behind(NOTE, copy).isEmpty();
+  }
+
   /** Lets the events pass for whatever sequence their log has when it is opened next. */
   void forget() throws IOException {
     for (long sequence : sequences(NOTE)) {

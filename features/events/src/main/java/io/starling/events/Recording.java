@@ -13,11 +13,13 @@ import io.starling.router.port.Outlet.Taken;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -564,10 +566,10 @@ final class Recording {
     return stored;
   }
 
-  /** Waits until the queued events are written or cannot be, and returns this node's log. */
-  EventLog flushedLog() throws IOException {
+  /** Waits until the queued events are written or cannot be; see {@link EventFiles#authored}. */
+  Map<Path, EventLog> authoredLogs() throws IOException {
     stored().join();
-    return files.own(settings);
+    return files.authored(settings);
   }
 
   /** Closes the files, which stay, and takes nothing more. */

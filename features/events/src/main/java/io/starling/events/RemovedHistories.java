@@ -1,6 +1,5 @@
 package io.starling.events;
 
-import io.starling.events.EventLog.Numbers;
 import io.starling.events.EventStorage.Name;
 import io.starling.router.history.api.Place;
 import io.starling.router.port.HistorySettings;
@@ -23,7 +22,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -107,34 +105,43 @@ final class RemovedHistories {
    */
   Generations.Inspection lateEventsOf(Name history) {
     return (folder, generation) -> {
-      try (EventLog log = openUnused(history.realm(), folder)) {
-        HistoryGeneration known = generations.get(history);
-        Place counted = known == null ? null : Place.of(known.counted());
-        long first =
-            Math.min(
-                log.firstSince(generation), counted == null ? Long.MAX_VALUE : log.next(counted));
-        context.deletedLate(history, Math.max(0, log.latest() + 1 - Math.max(first, log.oldest())));
+      HistoryGeneration known = generations.get(history);
+      Place counted = known == null ? null : Place.of(known.counted());
+      EventFiles files = unused(history.realm(), folder);
+      try {
+        for (EventLog log : files.authored(unbounded(history.realm())).values()) {
+          long first =
+              Math.min(
+                  log.firstSince(generation), counted == null ? Long.MAX_VALUE : log.next(counted));
+          context.deletedLate(
+              history, Math.max(0, log.latest() + 1 - Math.max(first, log.oldest())));
+        }
       } catch (IOException unreadable) {
         LOG.atError()
             .addKeyValue("history", history)
             .addKeyValue("error", unreadable)
             .log("the events of a deleted history cannot be counted");
+      } finally {
+        files.end();
       }
     };
   }
 
-  /** Opens this node's log of a history that has no settings. */
-  private EventLog openUnused(Uri realm, Path folder) throws IOException {
-    HistorySettings unbounded =
-        new HistorySettings(
-            MatchPolicy.EXACT, realm, 0, 0, Duration.ZERO, true, 1, MissingCopies.ACCEPT);
-    return EventLog.open(work.openFiles().open(folder), realm, unbounded, keys, Numbers.OWN);
+  /** Returns settings under which opening a log of any history removes nothing. */
+  private static HistorySettings unbounded(Uri realm) {
+    return new HistorySettings(
+        MatchPolicy.EXACT, realm, 0, 0, Duration.ZERO, true, 1, MissingCopies.ACCEPT);
   }
 
-  /** Returns this node's log of a history, with the queued events written; null if not open. */
-  @Nullable EventLog ownLog(Name name) throws IOException {
+  /** Opens the files of a history that is not in use. */
+  private EventFiles unused(Uri realm, Path folder) {
+    return new EventFiles(folder, work, realm, keys, 0, List::of, (_, _) -> {});
+  }
+
+  /** Returns the logs that this node has written for a history; none if it is not open. */
+  Collection<EventLog> authoredLogs(Name name) throws IOException {
     DurableHistory history = open.get(name);
-    return history == null ? null : history.recording().flushedLog();
+    return history == null ? List.of() : history.recording().authoredLogs().values();
   }
 
   /** Counts a backlog in the stored histories of a realm other than these, in a second. */
@@ -151,13 +158,16 @@ final class RemovedHistories {
   private void countBacklog(Uri realm, Path folder, AbandonedBacklog backlog) {
     Predicate<Name> isHere = name -> folders.of(name).equals(folder);
     try {
-      Name opened = open.keySet().stream().filter(isHere).findAny().orElse(null);
-      EventLog inUse = opened == null ? null : ownLog(opened);
+      DurableHistory inUse =
+          open.keySet().stream().filter(isHere).findAny().map(open::get).orElse(null);
       if (inUse != null) {
-        backlog.count(inUse, folder);
+        backlog.count(inUse.recording().authoredLogs());
       } else if (Files.isDirectory(folder)) {
-        try (EventLog log = openUnused(realm, folder)) {
-          backlog.count(log, folder);
+        EventFiles files = unused(realm, folder);
+        try {
+          backlog.count(files.authored(unbounded(realm)));
+        } finally {
+          files.end();
         }
       }
     } catch (IOException unreadable) {

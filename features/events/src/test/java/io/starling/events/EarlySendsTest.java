@@ -142,6 +142,16 @@ class EarlySendsTest {
     assertThat(replica.ids()).contains(4L, 5L);
   }
 
+  @Test
+  void aDeletionCountsLateEventsOfAnEndedSequenceToo() {
+    crashLosing(4, replica::leave);
+    publish(5);
+
+    origin.learnOfGeneration(1);
+
+    await().until(() -> origin.lateEvents() == 4);
+  }
+
   /** Leaves the origin's disk as a power cut does before the sync of an event. */
   private void crashLosing(long id, Runnable whileDown) {
     Path saved = snapshot();
