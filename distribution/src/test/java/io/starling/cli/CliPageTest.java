@@ -69,7 +69,7 @@ class CliPageTest {
 
   private static final String RELOAD = "config reload";
   private static final Set<String> WITHOUT_A_NODE =
-      Set.of("api check", "api test", "audit verify", "backup load", "kafka check", "bridge check");
+      Set.of("api test", "audit verify", "backup load");
 
   /** A row of the page about administration, with the command in its third cell. */
   private static final Pattern PROCEDURE =
@@ -109,7 +109,11 @@ class CliPageTest {
             .map(command -> command.replace("`", ""))
             .collect(Collectors.toCollection(TreeSet::new));
     Set<String> wanted = new TreeSet<>(commands.keySet());
-    wanted.removeIf(command -> !isAdministration(command) || WITHOUT_A_NODE.contains(command));
+    wanted.removeIf(
+        command ->
+            !isAdministration(command)
+                || WITHOUT_A_NODE.contains(command)
+                || command.endsWith(" check"));
 
     assertThat(beside).isEqualTo(wanted);
   }

@@ -9,6 +9,7 @@ import io.starling.kafka.link.Connection;
 import io.starling.kafka.link.Traffic;
 import io.starling.kafka.out.Outgoing;
 import io.starling.kafka.out.Production;
+import io.starling.kafka.out.RecordMaker;
 import io.starling.kafka.out.Writers;
 import io.starling.kafka.out.WritingRights;
 import io.starling.kafka.rule.IncomingRule;
@@ -27,6 +28,7 @@ import io.starling.kit.report.Subject;
 import io.starling.router.Router;
 import io.starling.router.port.Outlet;
 import io.starling.router.port.Services;
+import io.starling.router.port.Tracer;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -79,7 +81,8 @@ final class KafkaBridge implements BrokerBridge, DocumentHandler<RuleDocument> {
                         surroundings.node(),
                         client.properties(),
                         surroundings.tracer(),
-                        surroundings.outbound())));
+                        surroundings.outbound(),
+                        surroundings.budget())));
     this.writers =
         new Writers(
             surroundings.node(),
@@ -260,7 +263,8 @@ final class KafkaBridge implements BrokerBridge, DocumentHandler<RuleDocument> {
 
   @Override
   public List<Map<String, @Nullable Object>> test(Map<String, ?> event) {
-    return production.trial(outgoing, surroundings.node(), event);
+    return production.trial(
+        outgoing, new RecordMaker(surroundings.node(), Tracer.NONE, surroundings.budget()), event);
   }
 
   @Override

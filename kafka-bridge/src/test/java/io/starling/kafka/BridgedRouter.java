@@ -13,6 +13,7 @@ import io.starling.kit.document.Edit.Action;
 import io.starling.kit.http.OutboundPolicy;
 import io.starling.kit.report.Losses;
 import io.starling.kit.secret.NamedSecrets;
+import io.starling.router.port.MemoryBudget;
 import io.starling.router.port.Outlet;
 import io.starling.router.port.Ports;
 import io.starling.router.port.RealmDirectory;
@@ -45,6 +46,8 @@ final class BridgedRouter implements AutoCloseable {
 
   private static final Uri MASTER = Uri.of("com.leapsight.bondy");
   private static final Request REQUEST = new Request(null, MASTER, true, false);
+
+  final MemoryBudget budget = new MemoryBudget(256 << 20, 16 << 20);
 
   /** An event that the client has heard. */
   record Heard(String topic, List<Object> args) {}
@@ -93,6 +96,7 @@ final class BridgedRouter implements AutoCloseable {
                     losses,
                     Map.of("default", connection),
                     Map.of("orders", "shop-orders"),
+                    budget,
                     spool,
                     JournalKeys.NONE,
                     Tracer.NONE,

@@ -7,8 +7,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.starling.client.PublishRequest;
 import io.starling.kafka.BridgedRouter.Heard;
+import io.starling.router.port.MemoryHolder;
 import io.starling.router.port.Outlet;
 import io.starling.router.port.Outlet.Taken;
+import io.starling.router.port.Reservation;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -255,6 +257,29 @@ class KafkaBridgeTest {
     kafka.write(new ProducerRecord<>("tea", 0, null, json(3)));
 
     await().atMost(SOON).until(() -> router.eventsOf("com.tea").equals(List.of(1L, 2L, 3L)));
+  }
+
+  @Test
+  void aRecordWaitsForMemoryWhileEventsStillGoOut() throws Exception {
+    router.load(
+        """
+        {"id": "tight", "consumers": [{"topics": ["tight-in"], "start": "earliest",
+          "action": {"realm": "realm1", "topic": "com.tight", "args": ["{{record.value.a}}"]}}],
+         "subscriptions": [{"match": {"realm": "realm1", "topic": "com.tight.out"},
+          "action": {"topic": "tight-out", "value": "{{event.args}}"}}]}
+        """);
+    Reservation all = router.budget.account(Uri.of("realm1"), MemoryHolder.CONSUMERS).open();
+    all.resize(router.budget.size());
+
+    kafka.write(new ProducerRecord<>("tight-in", 0, null, "{\"a\": 1}".getBytes(UTF_8)));
+    await().atMost(SOON).until(() -> router.budget.refusals(MemoryHolder.BRIDGES) > 1);
+    router.publish("com.tight.out", List.of(7), Map.of());
+    await().atMost(SOON).until(() -> router.measured("sent") == 1);
+    assertThat(router.eventsOf("com.tight")).isEmpty();
+    all.close();
+
+    await().atMost(SOON).until(() -> router.eventsOf("com.tight").equals(List.of(1L)));
+    await().atMost(SOON).until(() -> router.budget.used() == 0);
   }
 
   /** New groups would begin at the end here, and this one has begun. */

@@ -14,6 +14,7 @@ import io.starling.kit.document.DocumentContext;
 import io.starling.kit.http.OutboundPolicy;
 import io.starling.kit.report.Losses;
 import io.starling.kit.secret.NamedSecrets;
+import io.starling.router.port.MemoryBudget;
 import io.starling.router.port.Tracer;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.token.MemorySecrets;
@@ -199,6 +200,7 @@ class KafkaLoginTest {
                         _ -> {}),
                     kafka.connections(),
                     Map.of(),
+                    new MemoryBudget(64 << 20, 8 << 20),
                     Files.createTempDirectory(directory, "spool"),
                     JournalKeys.NONE,
                     Tracer.NONE,

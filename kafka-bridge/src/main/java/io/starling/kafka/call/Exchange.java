@@ -10,6 +10,8 @@ import io.starling.kafka.link.Traffic.Count;
 import io.starling.kafka.out.RecordMaker;
 import io.starling.kafka.rule.CallRule;
 import io.starling.kafka.rule.CallRule.Reply;
+import io.starling.router.port.MemoryHolder;
+import io.starling.router.port.Reservation;
 import io.starling.router.port.ServiceCall;
 import io.starling.router.port.Services;
 import io.starling.router.port.ValueMemory;
@@ -17,7 +19,6 @@ import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.serializer.PayloadReader;
 import io.starling.wamp.serializer.Serializers;
-import io.starling.wamp.serializer.ValueBound;
 import io.starling.wamp.uri.Uri;
 import java.util.HashMap;
 import java.util.List;
@@ -49,9 +50,6 @@ final class Exchange implements Services.Service, AutoCloseable {
 
   private static final Uri FAILED = Uri.of("starling.error.kafka_failed");
 
-  /** The memory for the parsed values of a reply. Replies are parsed one at a time. */
-  private static final long REPLY_MAX = Runtime.getRuntime().maxMemory() / 8;
-
   /** A call that waits; the answer is what gives it. */
   private record Open(ServiceCall call, CompletableFuture<Runnable> answer) {}
 
@@ -74,7 +72,7 @@ final class Exchange implements Services.Service, AutoCloseable {
     this.rule = rule;
     this.connection = connection;
     this.traffic = traffic;
-    this.requests = new RecordMaker(node, connection.tracer());
+    this.requests = new RecordMaker(node, connection.tracer(), connection.budget());
     Reply reply = rule.reply();
     this.contents =
         new RecordReader(
@@ -178,11 +176,12 @@ final class Exchange implements Services.Service, AutoCloseable {
   // ---------------------------------------------------------------------------- the answer
 
   private void replied(ConsumerRecord<byte[], byte[]> reply) {
-    try {
-      Map<String, ?> context = contents.context(reply);
+    try (Reservation memory =
+        connection.budget().account(rule.realm(), MemoryHolder.BRIDGES).open()) {
+      Map<String, ?> context = contents.context(reply, memory);
       String id = String.valueOf(rule.reply().id().valueIn(context));
       if (id.startsWith(own)) {
-        answer(id, reply, context);
+        answer(id, reply, context, memory);
       }
     } catch (RuntimeException unreadable) {
       traffic.failed(Count.UNREADABLE, String.valueOf(unreadable.getMessage()));
@@ -190,7 +189,8 @@ final class Exchange implements Services.Service, AutoCloseable {
   }
 
   @SuppressWarnings("NullAway") // Values that were read may be null, which their type cannot tell.
-  private void answer(String id, ConsumerRecord<byte[], byte[]> reply, Map<String, ?> context) {
+  private void answer(
+      String id, ConsumerRecord<byte[], byte[]> reply, Map<String, ?> context, Reservation memory) {
     Open waiting = open.get(id);
     if (waiting == null) {
       traffic.add(Count.LATE_REPLIES, 1);
@@ -199,9 +199,8 @@ final class Exchange implements Services.Service, AutoCloseable {
     Runnable answer;
     try {
       Payload payload = contents.payload(reply, context);
-      ValueBound bound = new ValueBound(REPLY_MAX);
-      List<@Nullable Object> args = payloads.args(payload, bound);
-      Map<String, @Nullable Object> kwargs = payloads.kwargs(payload, bound);
+      List<@Nullable Object> args = payloads.args(payload, memory);
+      Map<String, @Nullable Object> kwargs = payloads.kwargs(payload, memory);
       Uri error = error(context);
       answer =
           error == null

@@ -5,6 +5,8 @@ import io.starling.kafka.link.Traffic.Count;
 import io.starling.kafka.rule.IncomingRule;
 import io.starling.router.Router;
 import io.starling.router.port.IngressEvent;
+import io.starling.router.port.MemoryRefusal;
+import io.starling.router.port.Reservation;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
@@ -38,6 +40,9 @@ final class Batch {
 
   /** The first record that is not on its way. */
   private int next;
+
+  /** Whether the memory budget had no room for even the next record. */
+  private boolean lacksMemory;
 
   /** What is on its way, and the place of the record of each event. */
   private List<IngressEvent> events = List.of();
@@ -93,14 +98,22 @@ final class Batch {
    */
   void route(Router router, Runnable then) {
     List<IngressEvent> made = new ArrayList<>();
+    List<Reservation> parsed = new ArrayList<>();
     long bytes = 0;
     for (; next < records.size() && bytes < BYTES_TOGETHER; next++) {
       ConsumerRecord<byte[], byte[]> record = records.get(next);
+      Reservation memory = maker.memory();
+      parsed.add(memory);
       try {
-        made.add(maker.event(record));
+        made.add(maker.event(record, memory));
         places.add(next);
         bytes += Math.max(0, record.serializedValueSize());
       } catch (RuntimeException unreadable) {
+        memory.close();
+        if (unreadable instanceof MemoryRefusal refusal && refusal.isFull()) {
+          lacksMemory = made.isEmpty(); // The record is parsed again later.
+          break;
+        }
         letters.add(deadLetters.add(record, String.valueOf(unreadable.getMessage())));
       }
     }
@@ -111,16 +124,18 @@ final class Batch {
         made,
         rule.patience(),
         told -> {
+          parsed.forEach(Reservation::close);
           refusals = told;
           then.run();
         });
   }
 
-  /** Takes up what came of them; false when the router had no room for all. */
+  /** Takes up what came of them; false when the router or the budget had no room. */
   boolean settle() {
     List<@Nullable Uri> told = refusals;
     refusals = List.of();
-    boolean hadRoom = true;
+    boolean hadRoom = !lacksMemory;
+    lacksMemory = false;
     for (int i = 0; i < told.size() && hadRoom; i++) {
       Uri refusal = told.get(i);
       ConsumerRecord<byte[], byte[]> record = records.get(places.get(i));

@@ -4,9 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.starling.documents.expression.Expression;
 import io.starling.documents.expression.ExpressionException;
+import io.starling.kafka.link.Connection;
 import io.starling.kafka.rule.EventOptions;
 import io.starling.kafka.rule.IncomingRule;
 import io.starling.router.port.IngressEvent;
+import io.starling.router.port.MemoryAccount;
+import io.starling.router.port.MemoryHolder;
+import io.starling.router.port.Reservation;
 import io.starling.router.port.Span;
 import io.starling.router.port.Tracer;
 import io.starling.wamp.message.PublishOptions;
@@ -33,9 +37,11 @@ final class EventMaker {
   private final RecordReader records;
   private final boolean hasOptions;
   private final Tracer tracer;
+  private final MemoryAccount account;
 
-  EventMaker(IncomingRule rule, String node, Tracer tracer) {
-    this.tracer = tracer;
+  EventMaker(IncomingRule rule, String node, Connection connection) {
+    this.tracer = connection.tracer();
+    this.account = connection.budget().account(rule.realm(), MemoryHolder.BRIDGES);
     this.rule = rule;
     List<Expression> expressions = new ArrayList<>(rule.options().all());
     this.hasOptions = !expressions.isEmpty();
@@ -43,13 +49,18 @@ final class EventMaker {
     this.records = new RecordReader(rule.content(), expressions, node);
   }
 
+  /** Returns an empty reservation for one record's parsed value. */
+  Reservation memory() {
+    return account.open();
+  }
+
   /**
    * Makes the event of a record.
    *
    * @throws RuntimeException when the record is not what the rule expects
    */
-  IngressEvent event(ConsumerRecord<byte[], byte[]> read) {
-    Map<String, ?> context = records.context(read);
+  IngressEvent event(ConsumerRecord<byte[], byte[]> read, Reservation memory) {
+    Map<String, ?> context = records.context(read, memory);
     if (!(rule.topic().valueIn(context) instanceof String topic) || topic.isEmpty()) {
       throw new ExpressionException("the topic of the event has to be a string");
     }

@@ -103,7 +103,7 @@ public final class Reader implements AutoCloseable, ConsumerThread.Work {
     this.isPaused = isPaused;
     this.router = router;
     this.traffic = traffic;
-    this.events = new EventMaker(rule, node, connection.tracer());
+    this.events = new EventMaker(rule, node, connection);
     this.deadLetters = new DeadLetters(connection, rule.deadLetters(), traffic);
     this.thread =
         new ConsumerThread(

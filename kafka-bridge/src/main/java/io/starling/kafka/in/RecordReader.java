@@ -8,7 +8,6 @@ import io.starling.documents.expression.ExpressionException;
 import io.starling.kafka.rule.Content;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.SerializerFormat;
-import io.starling.wamp.serializer.ValueBound;
 import io.starling.wamp.serializer.ValueCodec;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -16,6 +15,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongConsumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
@@ -28,9 +28,6 @@ import org.jspecify.annotations.Nullable;
 public final class RecordReader {
 
   private static final List<String> VALUE = List.of("record", "value");
-
-  /** Small objects take many times their octets; there is one record at a time. */
-  private static final long VALUE_MAX = Runtime.getRuntime().maxMemory() / 8;
 
   private final Content content;
   private final Map<String, Object> broker;
@@ -59,10 +56,11 @@ public final class RecordReader {
   /**
    * Returns what expressions can ask of a record.
    *
+   * @param memory is charged with the parsed value
    * @throws RuntimeException when the value is needed and cannot be read
    */
-  public Map<String, ?> context(ConsumerRecord<byte[], byte[]> read) {
-    return Map.of("record", facts(read), "broker", broker);
+  public Map<String, ?> context(ConsumerRecord<byte[], byte[]> read, LongConsumer memory) {
+    return Map.of("record", facts(read, memory), "broker", broker);
   }
 
   /**
@@ -75,7 +73,7 @@ public final class RecordReader {
     Expression kwargs = content.kwargs();
     if (args == null && kwargs == null) {
       return codec == null || read.value() == null
-          ? Payload.of(value(read.value()))
+          ? Payload.of(value(read.value(), _ -> {}))
           : codec.argument(read.value());
     }
     Context counted = Context.of(context);
@@ -105,7 +103,8 @@ public final class RecordReader {
   }
 
   /** Returns what expressions can ask of a record; the value is decoded only for those that ask. */
-  private Map<String, @Nullable Object> facts(ConsumerRecord<byte[], byte[]> read) {
+  private Map<String, @Nullable Object> facts(
+      ConsumerRecord<byte[], byte[]> read, LongConsumer memory) {
     Map<String, @Nullable Object> facts = new HashMap<>();
     facts.put("topic", read.topic());
     facts.put("partition", (long) read.partition());
@@ -118,17 +117,17 @@ public final class RecordReader {
     }
     facts.put("headers", headers);
     if (needsValue) {
-      facts.put("value", value(read.value()));
+      facts.put("value", value(read.value(), memory));
     }
     return facts;
   }
 
-  private @Nullable Object value(byte @Nullable [] encoded) {
+  private @Nullable Object value(byte @Nullable [] encoded, LongConsumer memory) {
     if (encoded == null) {
       return null;
     }
     return codec != null
-        ? codec.read(encoded, new ValueBound(VALUE_MAX))
+        ? codec.read(encoded, memory)
         : content.format() == Content.Format.BINARY ? encoded : checkedText(encoded);
   }
 

@@ -1,6 +1,9 @@
 package io.starling.kafka.link;
 
 import io.starling.kit.http.OutboundPolicy;
+import io.starling.router.port.MemoryAccount;
+import io.starling.router.port.MemoryBudget;
+import io.starling.router.port.MemoryHolder;
 import io.starling.router.port.Tracer;
 import java.time.Duration;
 import java.util.HashMap;
@@ -38,6 +41,7 @@ public final class Connection implements AutoCloseable {
   private final Map<String, String> properties;
   private final Tracer tracer;
   private final OutboundPolicy outbound;
+  private final MemoryBudget budget;
   private final SharedProducer producer = new SharedProducer(this::makeProducer);
 
   /**
@@ -47,7 +51,13 @@ public final class Connection implements AutoCloseable {
    * @param properties of Kafka's client library
    */
   public Connection(String name, String node, Map<String, String> properties) {
-    this(name, node, properties, Tracer.NONE, OutboundPolicy.DEFAULT);
+    this(
+        name,
+        node,
+        properties,
+        Tracer.NONE,
+        OutboundPolicy.DEFAULT,
+        MemoryAccount.unlimited(MemoryHolder.BRIDGES).budget());
   }
 
   /**
@@ -60,12 +70,19 @@ public final class Connection implements AutoCloseable {
       String node,
       Map<String, String> properties,
       Tracer tracer,
-      OutboundPolicy outbound) {
+      OutboundPolicy outbound,
+      MemoryBudget budget) {
+    this.budget = budget;
     this.name = name;
     this.node = node;
     this.properties = Map.copyOf(properties);
     this.tracer = tracer;
     this.outbound = outbound;
+  }
+
+  /** Returns the budget that is charged with the payloads parsed for this connection. */
+  public MemoryBudget budget() {
+    return budget;
   }
 
   /** Returns the name in the configuration. */

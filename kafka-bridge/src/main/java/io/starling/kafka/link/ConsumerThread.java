@@ -1,6 +1,6 @@
 package io.starling.kafka.link;
 
-import io.starling.router.port.Pauses;
+import io.starling.wamp.retry.Backoff;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Random;
@@ -50,7 +50,8 @@ public final class ConsumerThread implements AutoCloseable {
   private final Work work;
   private final CountDownLatch closing = new CountDownLatch(1);
   private final Thread thread;
-  private final Pauses pauses = new Pauses(PAUSE_MIN, PAUSE_MAX, new Random());
+  private final Backoff.Retries retries =
+      Backoff.doubling(PAUSE_MIN, PAUSE_MAX).start(new Random());
   private volatile @Nullable KafkaConsumer<byte[], byte[]> consumer;
   private long lastConnected = System.nanoTime();
   private volatile boolean isAway;
@@ -113,7 +114,7 @@ public final class ConsumerThread implements AutoCloseable {
             .log("reading from Kafka failed; restarting the consumer");
       }
       Duration lasted = Duration.ofNanos(System.nanoTime() - begun);
-      boolean _ = rests(pauses.next(lasted).toMillis());
+      boolean _ = rests(retries.next(lasted).toMillis());
     } finally {
       consumer = null;
     }

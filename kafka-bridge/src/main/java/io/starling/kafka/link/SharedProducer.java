@@ -1,6 +1,6 @@
 package io.starling.kafka.link;
 
-import io.starling.router.port.Pauses;
+import io.starling.wamp.retry.Backoff;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Random;
@@ -41,7 +41,7 @@ final class SharedProducer implements AutoCloseable {
   private final Executor later;
   private @Nullable Producer<byte[], byte[]> present;
   private @Nullable KafkaException failure;
-  private final Pauses pauses = new Pauses(TURN, PAUSE_MAX, new Random());
+  private final Backoff.Retries retries = Backoff.doubling(TURN, PAUSE_MAX).start(new Random());
   private boolean isEnding;
   private boolean isClosed;
 
@@ -93,7 +93,7 @@ final class SharedProducer implements AutoCloseable {
       return making.get();
     } catch (KafkaException e) {
       failure = e;
-      rest(pauses.next(Duration.ZERO));
+      rest(retries.next());
       throw e;
     }
   }

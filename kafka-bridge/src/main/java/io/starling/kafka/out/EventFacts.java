@@ -3,12 +3,12 @@ package io.starling.kafka.out;
 import io.starling.router.port.Outlet;
 import io.starling.wamp.message.Discloser;
 import io.starling.wamp.serializer.PayloadReader;
-import io.starling.wamp.serializer.ValueBound;
 import java.util.AbstractMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,13 +23,10 @@ final class EventFacts extends AbstractMap<String, Object> {
       List.of(
           "realm", "topic", "publication_id", "ingestion_timestamp", "details", "args", "kwargs");
 
-  /** Small objects take many times their octets; there is one event at a time. */
-  private static final long ARGUMENTS_MAX = Runtime.getRuntime().maxMemory() / 8;
-
   private final Outlet.Outgoing event;
   private final long time;
   private final PayloadReader payloads;
-  private final ValueBound bound = new ValueBound(ARGUMENTS_MAX);
+  private final LongConsumer memory;
   private @Nullable Object args;
   private @Nullable Object kwargs;
 
@@ -38,8 +35,10 @@ final class EventFacts extends AbstractMap<String, Object> {
    *
    * @param time when it was published, in milliseconds since 1970
    * @param payloads decodes the arguments
+   * @param memory is charged with them
    */
-  EventFacts(Outlet.Outgoing event, long time, PayloadReader payloads) {
+  EventFacts(Outlet.Outgoing event, long time, PayloadReader payloads, LongConsumer memory) {
+    this.memory = memory;
     this.event = event;
     this.time = time;
     this.payloads = payloads;
@@ -54,11 +53,11 @@ final class EventFacts extends AbstractMap<String, Object> {
       case "ingestion_timestamp" -> time;
       case "details" -> details();
       case "args" -> {
-        args = args == null ? payloads.args(event.payload(), bound) : args;
+        args = args == null ? payloads.args(event.payload(), memory) : args;
         yield args;
       }
       case "kwargs" -> {
-        kwargs = kwargs == null ? payloads.kwargs(event.payload(), bound) : kwargs;
+        kwargs = kwargs == null ? payloads.kwargs(event.payload(), memory) : kwargs;
         yield kwargs;
       }
       default -> null;

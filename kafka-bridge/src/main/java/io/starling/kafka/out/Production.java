@@ -8,7 +8,6 @@ import io.starling.kafka.link.Connection;
 import io.starling.kafka.rule.OutgoingRule;
 import io.starling.router.port.Outlet;
 import io.starling.router.port.Told;
-import io.starling.router.port.Tracer;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
@@ -126,7 +125,7 @@ public final class Production {
    * @param event realm, topic, args and kwargs
    */
   public List<Map<String, @Nullable Object>> trial(
-      Outgoing rules, String node, Map<String, ?> event) {
+      Outgoing rules, RecordMaker maker, Map<String, ?> event) {
     if (!(event.get("realm") instanceof String realm)
         || !(event.get("topic") instanceof String topic)) {
       throw new IllegalArgumentException("an event needs a realm and a topic, both strings");
@@ -146,7 +145,6 @@ public final class Production {
             Payload.of(args instanceof List<?> list ? list : List.of(), named),
             Told.NOTHING,
             false);
-    RecordMaker maker = new RecordMaker(node, Tracer.NONE);
     List<Map<String, @Nullable Object>> told = new ArrayList<>();
     for (OutgoingRule rule : rules.rules(tried.realm(), tried.topic())) {
       told.add(trial(maker, rule, tried));

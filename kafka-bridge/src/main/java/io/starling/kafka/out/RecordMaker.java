@@ -7,7 +7,11 @@ import io.starling.documents.expression.Expression;
 import io.starling.documents.expression.ExpressionException;
 import io.starling.kafka.rule.OutgoingRule;
 import io.starling.kafka.rule.RecordTemplate;
+import io.starling.router.port.MemoryBudget;
+import io.starling.router.port.MemoryHolder;
+import io.starling.router.port.MemoryRefusal;
 import io.starling.router.port.Outlet;
+import io.starling.router.port.Reservation;
 import io.starling.router.port.Span;
 import io.starling.router.port.Tracer;
 import io.starling.wamp.message.EncodedPayload.Transcodings.Part;
@@ -38,8 +42,11 @@ public final class RecordMaker {
   /** The longest name that Kafka gives to topics. */
   private static final int TOPIC_MAX = 249;
 
+  private static final long OVERDRAFT_STEP = 64 << 10;
+
   private final Map<String, Object> broker;
   private final Tracer tracer;
+  private final MemoryBudget budget;
   private final PayloadReader payloads = new PayloadReader(Serializers.NESTING_LIMIT);
   private final Map<SerializerFormat, ValueCodec> codecs = new EnumMap<>(SerializerFormat.class);
 
@@ -49,7 +56,8 @@ public final class RecordMaker {
    * @param node the name of this node, which rules can name
    * @param tracer records the records that belong to a trace
    */
-  public RecordMaker(String node, Tracer tracer) {
+  public RecordMaker(String node, Tracer tracer, MemoryBudget budget) {
+    this.budget = budget;
     this.tracer = tracer;
     this.broker = Map.of("node", node, "agent", "starling");
   }
@@ -62,9 +70,29 @@ public final class RecordMaker {
    */
   public ProducerRecord<byte[], byte[]> record(
       OutgoingRule rule, Outlet.Outgoing event, long time) {
-    ProducerRecord<byte[], byte[]> made =
-        make(rule.made(), "event", new EventFacts(event, time, payloads), event.payload(), time);
-    return traced(made, TraceContext.of(event.told().attributes()));
+    try (Reservation memory = budget.account(event.realm(), MemoryHolder.BRIDGES).open()) {
+      EventFacts facts = new EventFacts(event, time, payloads, bytes -> overdraw(memory, bytes));
+      return traced(
+          make(rule.made(), "event", facts, event.payload(), time),
+          TraceContext.of(event.told().attributes()));
+    }
+  }
+
+  /**
+   * Charges a parsed value even if the realm's share is in use. The event may be acknowledged, so
+   * it cannot be refused, and waiting would block the connection's other realms. A connection
+   * parses one event at a time, and the limit for one item still applies.
+   */
+  private static void overdraw(Reservation memory, long bytes) {
+    try {
+      memory.accept(bytes);
+    } catch (MemoryRefusal refusal) {
+      if (!refusal.isFull()) {
+        throw refusal;
+      }
+      memory.resize(memory.bytes() + bytes + OVERDRAFT_STEP);
+      memory.accept(bytes);
+    }
   }
 
   /** Returns a record with its place in a trace, if it has one. */

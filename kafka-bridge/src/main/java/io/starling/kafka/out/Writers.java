@@ -86,7 +86,7 @@ public final class Writers implements AutoCloseable {
                 Objects.requireNonNull(connections.get(kind.connection), kind.connection);
             return new Writer(
                 connection,
-                new RecordMaker(node, connection.tracer()),
+                new RecordMaker(node, connection.tracer(), connection.budget()),
                 traffic,
                 Spool.open(spool(kind), client(kind.connection).spool().spoolSize(), keys),
                 kind.whenFull == WhenFull.DROP_OLDEST);

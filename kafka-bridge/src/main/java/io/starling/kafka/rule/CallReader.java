@@ -34,8 +34,8 @@ final class CallReader {
         Fields.of(parts.compiler(OF_CALLS).compile(without(rule, "reply"), at), at, findings);
     Fields match = asking.section("match");
     Uri realm = parts.realm(match, "realm");
-    Uri pattern = Uri.of(match.text("procedure", null));
     MatchPolicy policy = parts.match(match);
+    Uri pattern = parts.pattern(match, "procedure", policy);
     match.warnOfOthers();
     Fields action = asking.section("action");
     Fields options = action.section("options");

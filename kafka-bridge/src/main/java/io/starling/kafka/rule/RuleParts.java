@@ -10,6 +10,7 @@ import io.starling.kafka.rule.RuleReader.Surroundings;
 import io.starling.wamp.message.SerializerFormat;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
+import io.starling.wamp.uri.UriPatterns;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -135,6 +136,15 @@ final class RuleParts {
         choice(matching, "match", "exact", name -> MatchPolicy.of(name), MatchPolicy.EXACT);
     matching.warnOfOthers();
     return policy;
+  }
+
+  Uri pattern(Fields match, String name, MatchPolicy policy) {
+    Uri pattern = Uri.of(match.text(name, null));
+    String mistake = UriPatterns.mistake(policy, pattern);
+    if (mistake != null) {
+      findings.unusable(match.pointer(name), mistake.replace("match: ", "options.match: "));
+    }
+    return pattern;
   }
 
   Uri realm(Fields fields, String name) {

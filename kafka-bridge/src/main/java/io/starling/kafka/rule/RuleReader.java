@@ -90,6 +90,7 @@ public final class RuleReader {
         });
     Fields fields = Fields.of(parts.compiler(Map.of()).compile(outer, ""), "", findings);
     id = fields.name("id", null);
+    fields.find("subscriptions", "consumers", "calls", "producers"); // For suggestions.
     fields.ignore("kind", "version", "meta", "description");
     fields.warnOfOthers();
     List<OutgoingRule> outgoing = new ArrayList<>();
@@ -151,8 +152,8 @@ public final class RuleReader {
     Fields action = fields.section("action");
     fields.warnOfOthers();
     Uri realm = parts.realm(match, "realm");
-    Uri pattern = Uri.of(match.text("topic", null));
     MatchPolicy policy = parts.match(match);
+    Uri pattern = parts.pattern(match, "topic", policy);
     match.warnOfOthers();
     parts.choice(
         action, "type", "produce_sync", name -> name.startsWith("produce") ? name : null, "");

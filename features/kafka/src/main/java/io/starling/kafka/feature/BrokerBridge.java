@@ -6,6 +6,7 @@ import io.starling.kit.document.DocumentStore;
 import io.starling.kit.document.Reading;
 import io.starling.kit.http.OutboundPolicy;
 import io.starling.kit.report.Losses;
+import io.starling.router.port.MemoryBudget;
 import io.starling.router.port.Tracer;
 import io.starling.store.log.JournalKeys;
 import io.starling.wamp.uri.Uri;
@@ -63,6 +64,7 @@ public interface BrokerBridge extends Feature {
    * @param losses counts the messages that rules lose
    * @param clients by the names of connections
    * @param topics names that rules have for topics of the broker
+   * @param budget is charged with parsed payloads
    * @param directory for what waits on disk
    * @param keys encrypt what waits there
    * @param tracer records what goes to and from the broker
@@ -73,6 +75,7 @@ public interface BrokerBridge extends Feature {
       Losses losses,
       Map<String, Client> clients,
       Map<String, String> topics,
+      MemoryBudget budget,
       Path directory,
       JournalKeys keys,
       Tracer tracer,

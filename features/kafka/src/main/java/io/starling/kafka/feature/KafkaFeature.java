@@ -62,6 +62,7 @@ public final class KafkaFeature implements Feature {
             node.losses(),
             settings.connections(),
             settings.topics(),
+            node.budget(),
             node.data().resolve(FOLDER),
             node.journalKeys(),
             tracer,

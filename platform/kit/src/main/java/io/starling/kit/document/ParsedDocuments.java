@@ -20,6 +20,9 @@ public record ParsedDocuments<T>(List<Item<T>> items, List<String> warnings, boo
 
   static final String PAUSED = "paused";
 
+  /** Ids appear in store keys, metrics and logs. */
+  private static final int ID_MAX = 512;
+
   /**
    * One document.
    *
@@ -60,7 +63,9 @@ public record ParsedDocuments<T>(List<Item<T>> items, List<String> warnings, boo
       if (item != null) {
         items.add(item);
         String id = kind.id(item.content());
-        if (!ids.add(id)) {
+        if (id.length() > ID_MAX) {
+          one.findings().unusable("/" + kind.key(), "is longer than " + ID_MAX + " characters");
+        } else if (!ids.add(id)) {
           one.findings()
               .fault(
                   "",
