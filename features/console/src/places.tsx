@@ -4,6 +4,7 @@ import type { Login } from './api'
 import { ApiPage, Apis } from './pages/apis'
 import { BridgePage, Bridges } from './pages/bridges'
 import { ConsumerPage, Consumers } from './pages/consumers'
+import { Documents } from './pages/documents'
 import { Grants } from './pages/grants'
 import { GroupPage, Groups } from './pages/groups'
 import { Histories, HistoryPage } from './pages/histories'
@@ -38,6 +39,7 @@ export const OF_CLUSTER: Kind[] = [
   { name: 'realms', title: 'Realms', Page: Realms },
   { name: 'kafka', title: 'Kafka rules', Page: KafkaRules, One: RulesPage },
   { name: 'bridges', title: 'Bridges', Page: Bridges, One: BridgePage },
+  { name: 'documents', title: 'Cluster documents', Page: Documents },
 ]
 
 /** At `why/NAME`. */
@@ -58,6 +60,7 @@ export const OF_REALM: Kind[] = [
   { name: 'histories', title: 'Histories', Page: Histories, One: HistoryPage },
   { name: 'consumers', title: 'Consumers', Page: Consumers, One: ConsumerPage },
   { name: 'apis', title: 'APIs', needs: 'api.list', Page: Apis, One: ApiPage },
+  { name: 'documents', title: 'Documents', Page: Documents },
   { name: 'users', title: 'Users', Page: Users, One: UserPage },
   { name: 'groups', title: 'Groups', Page: Groups, One: GroupPage },
   { name: 'grants', title: 'Grants', Page: Grants },

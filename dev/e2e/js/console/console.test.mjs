@@ -237,6 +237,17 @@ step('an API is loaded and edited, and nobody overwrites what they have not seen
   await night.sees('/api/prices');
 });
 
+step('a kind without a page of its own is loaded from its example, edited and deleted', async () => {
+  await night.choose('Documents');
+  await night.change('Load description', {}, 'Load');
+  await night.sees('com.shop.price');
+  await inspect(night, 'documents');
+  await night.change('Edit', { Document: 'procedure: com.shop.price\ntitle: Cost' }, 'Save');
+  assert.equal((await administer('tool.get', [REALM, 'com.shop.price'])).title, 'Cost');
+  await night.change('Delete');
+  await night.sees('There are no descriptions.');
+});
+
 step('rules for Kafka and a bridge are loaded, paused and resumed', async () => {
   await night.choose('Kafka rules');
   await night.change('Load rules', {}, 'Load');

@@ -1,4 +1,4 @@
-// Things that are written as JSON documents: APIs, rules for Kafka and bridges.
+// Shows and edits documents, such as APIs and bridges.
 import type { ComponentChildren } from 'preact'
 import { useId, useMemo, useState } from 'preact/hooks'
 import { type Answer, ask, Refusal } from '../api'
@@ -33,20 +33,20 @@ export function EditDocument({
   nameKey: string
   present?: object
   /** What a new one begins with. */
-  example?: object
+  example?: object | string
   /** Asks the node for the document of a name. */
-  find: (name: string) => Promise<object | undefined>
+  find?: (name: string) => Promise<object | undefined>
   onDone: () => void
   close: () => void
   children?: ComponentChildren
 }) {
   const id = useId()
   const [before, setBefore] = useState(present ? written(present) : '')
-  const [text, setText] = useState(before || written(example))
+  const [text, setText] = useState(before || (typeof example === 'string' ? example : written(example)))
 
   const apply = async (): Promise<Answer<unknown>> => {
     const name = parsed(text)?.[nameKey]
-    const found = typeof name === 'string' ? await find(name) : undefined
+    const found = typeof name === 'string' ? await find?.(name) : undefined
     if (found && written(found) !== before) {
       setBefore(written(found))
       throw new Refusal(
@@ -56,8 +56,8 @@ export function EditDocument({
       )
     }
     // As text, so that the node names the lines of faults.
-    const { value, warnings } = await ask<{ warnings: string[] }>(does, [...args, text])
-    return { value, warnings: [...new Set([...warnings, ...value.warnings])] }
+    const { value, warnings } = await ask<{ warnings?: string[] }>(does, [...args, text])
+    return { value, warnings: [...new Set([...warnings, ...(value.warnings ?? [])])] }
   }
 
   return (

@@ -110,6 +110,18 @@ class RealmDocumentsTest {
   }
 
   @Test
+  void aRestoreBringsDocumentsBackAndKeepsNewerOnes() throws IOException {
+    create("saved");
+    assertThat(run("backup", "create", "saved.backup", "--realm", "saved")).startsWith("0 ");
+    run("api", "delete", "saved");
+    run("tool", "load", "saved", file("[{procedure: com.price, title: Cost}, {topic: com.new}]"));
+
+    assertThat(run("backup", "restore", "saved.backup")).contains("title: Cost -> Price");
+
+    assertThat(run("export", "saved", "--secrets")).contains("s3cret", "com.new");
+  }
+
+  @Test
   void pruningDeletesOnlyFromTheListsThatTheFileHas() throws IOException {
     create("pruned");
 

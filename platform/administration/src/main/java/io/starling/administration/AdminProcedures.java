@@ -173,7 +173,7 @@ public final class AdminProcedures implements Services {
 
   /** Adds the procedures of backups. */
   public AdminProcedures with(Backups backups) {
-    return with(new BackupProcedures(context, backups).all());
+    return with(new BackupProcedures(context, backups, sections).all());
   }
 
   /** Adds the procedures of tickets, and of the keys that they are signed with. */

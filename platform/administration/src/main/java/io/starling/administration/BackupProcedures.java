@@ -32,8 +32,10 @@ final class BackupProcedures {
 
   private final AdminContext context;
   private final Backups backups;
+  private final RealmSections sections;
 
-  BackupProcedures(AdminContext context, Backups backups) {
+  BackupProcedures(AdminContext context, Backups backups, RealmSections sections) {
+    this.sections = sections;
     this.context = context;
     this.backups = backups;
   }
@@ -114,9 +116,10 @@ final class BackupProcedures {
     List<RealmDocuments.Document> documents = StoredDocuments.of(entries, context.routing());
     Set<Object> restored = new HashSet<>();
     documents.forEach(document -> restored.add(document.document().get("uri")));
-    return context
-        .uploads()
-        .first(call.call().session(), restored(call, documents, restored), Pages.limit(call));
+    List<Map<String, String>> items = new ArrayList<>(restored(call, documents, restored));
+    entries.keySet().removeIf(key -> !restored.contains(key.realm()));
+    items.addAll(sections.restore(call, entries));
+    return context.uploads().first(call.call().session(), items, Pages.limit(call));
   }
 
   private List<Map<String, String>> restored(
@@ -133,12 +136,8 @@ final class BackupProcedures {
                 RealmDifference difference = context.difference(directory, content, true);
                 difference.apply(directory);
                 call.remark(difference.findings(directory));
-                for (Map<String, String> item : difference.items()) {
-                  Map<String, String> named = new LinkedHashMap<>();
-                  named.put("realm", content.definition().uri().text());
-                  named.putAll(item);
-                  items.add(named);
-                }
+                String realm = content.definition().uri().text();
+                difference.items().forEach(item -> items.add(RealmSections.inRealm(realm, item)));
               }
               return items;
             });

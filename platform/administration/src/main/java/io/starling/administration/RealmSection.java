@@ -35,4 +35,14 @@ public interface RealmSection {
    * @throws IllegalArgumentException if a document is invalid, or a change has to be forced
    */
   Difference compare(AdminCall call, Uri realm, List<?> documents);
+
+  /** Returns the type of the section's entries in the store and in backups. */
+  String storeType();
+
+  /**
+   * Converts an entry of a backup into a document for {@link #compare}.
+   *
+   * @throws IllegalArgumentException if this node cannot read it
+   */
+  Map<String, @Nullable Object> read(Uri realm, String id, String value);
 }

@@ -1,6 +1,10 @@
 package io.starling.administration;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.starling.security.directory.Realm;
+import io.starling.store.Cell;
+import io.starling.store.Key;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -85,5 +89,45 @@ final class RealmSections {
       }
     }
     return differences;
+  }
+
+  /**
+   * Loads the documents of a backup, one by one, into realms that have been restored. A refused
+   * document is a warning. Newer documents stay, so a restore never discards a backlog.
+   */
+  List<Map<String, String>> restore(AdminCall call, Map<Key, Map<String, byte[]>> entries) {
+    List<Map<String, String>> items = new ArrayList<>();
+    for (RealmSection section : all) {
+      entries.forEach(
+          (key, fields) -> {
+            byte[] value = fields.get(Cell.WHOLE);
+            if (value != null && key.type().equals(section.storeType())) {
+              items.addAll(restore(call, section, key, new String(value, UTF_8)));
+            }
+          });
+    }
+    return items;
+  }
+
+  private static List<Map<String, String>> restore(
+      AdminCall call, RealmSection section, Key key, String value) {
+    Uri realm = Uri.of(key.realm());
+    try {
+      RealmSection.Difference difference =
+          section.compare(call, realm, List.of(section.read(realm, key.id(), value)));
+      difference.apply().run();
+      return difference.items().stream().map(item -> inRealm(key.realm(), item)).toList();
+    } catch (IllegalArgumentException | AdminException refused) {
+      call.warn(key.id() + " of " + realm + " was not restored: " + refused.getMessage());
+      return List.of();
+    }
+  }
+
+  /** Returns a row of a difference with its realm in front. */
+  static Map<String, String> inRealm(String realm, Map<String, String> item) {
+    Map<String, String> named = new LinkedHashMap<>();
+    named.put("realm", realm);
+    named.putAll(item);
+    return named;
   }
 }

@@ -1,5 +1,6 @@
 package io.starling.kit.document;
 
+import io.starling.documents.Findings;
 import io.starling.kit.secret.NamedSecrets;
 import io.starling.security.token.SecretStore;
 import io.starling.wamp.uri.Uri;
@@ -13,6 +14,12 @@ import java.util.function.Predicate;
  */
 public record DocumentContext(
     SecretStore store, Uri masterRealm, Predicate<Uri> hasRealm, NamedSecrets secrets) {
+
+  /** Returns the reading of a realm's stored document. */
+  Reading stored(Uri realm) {
+    return new Reading(
+        Reading.Source.STORE, Findings.ofStored(), realm, _ -> true, _ -> true, secretsOf(realm));
+  }
 
   /** Returns the secrets that a realm's documents can use. */
   NamedSecrets secretsOf(Uri realm) {

@@ -56,18 +56,28 @@ final class DocumentSection<T> implements RealmSection {
 
   @Override
   public List<Map<String, @Nullable Object>> export(Uri realm, boolean withSecrets) {
-    List<Map<String, @Nullable Object>> exported = new ArrayList<>();
-    for (Document<T> document : store.in(realm)) {
-      Map<String, @Nullable Object> written = store.redacted(document);
-      if (withSecrets) {
-        written.putAll(kind.write(document.content()));
-      }
-      if (document.isPaused()) {
-        written.put(ParsedDocuments.PAUSED, true);
-      }
-      exported.add(written);
+    return store.in(realm).stream().map(document -> export(document, withSecrets)).toList();
+  }
+
+  private Map<String, @Nullable Object> export(Document<T> document, boolean withSecrets) {
+    Map<String, @Nullable Object> written =
+        withSecrets
+            ? new LinkedHashMap<>(kind.write(document.content()))
+            : store.redacted(document);
+    if (document.isPaused()) {
+      written.put(ParsedDocuments.PAUSED, true);
     }
-    return exported;
+    return written;
+  }
+
+  @Override
+  public String storeType() {
+    return kind.storeType();
+  }
+
+  @Override
+  public Map<String, @Nullable Object> read(Uri realm, String id, String value) {
+    return export(kind.decode(id, value, context.stored(realm)), true);
   }
 
   @Override
@@ -77,19 +87,28 @@ final class DocumentSection<T> implements RealmSection {
     }
     Request request = new Request(call, realm, false, call.flagKeyword("force"));
     DocumentEditor<T> editor = new DocumentEditor<>(store, acceptingLaterRealms(call), handler);
-    List<Map<String, String>> items = new ArrayList<>();
-    List<Object> changed = new ArrayList<>();
     Set<DocumentId> unlisted = new LinkedHashSet<>();
     store.in(realm).forEach(document -> unlisted.add(DocumentId.of(document)));
+    List<Integer> edited = new ArrayList<>();
+    for (int i = 0; i < documents.size(); i++) {
+      Document<T> unedited = exportedAs(realm, documents.get(i));
+      if (unedited == null) {
+        edited.add(i);
+      } else {
+        unlisted.remove(DocumentId.of(unedited));
+      }
+    }
 
-    List<ParsedDocuments.Item<T>> parsed = parse(editor, documents, request, call);
+    List<Map<String, String>> items = new ArrayList<>();
+    List<Object> changed = new ArrayList<>();
+    List<ParsedDocuments.Item<T>> parsed = parse(editor, documents, edited, request, call);
     for (int i = 0; i < parsed.size(); i++) {
       Edit<T> edit = editor.edit(parsed.get(i), request);
       unlisted.remove(DocumentId.of(edit.document()));
       Map<String, String> item = difference(edit);
       if (item != null) {
         items.add(item);
-        changed.add(documents.get(i));
+        changed.add(documents.get(edited.get(i)));
       }
     }
     List<DocumentId> pruned = call.flagKeyword("prune") ? List.copyOf(unlisted) : List.of();
@@ -109,6 +128,22 @@ final class DocumentSection<T> implements RealmSection {
         });
   }
 
+  /**
+   * Returns the stored document of which a value is the unedited export. That value is not parsed,
+   * so a document that only an earlier release accepts does not block the rest of a file.
+   */
+  private @Nullable Document<T> exportedAs(Uri realm, @Nullable Object value) {
+    Document<T> stored =
+        value instanceof Map<?, ?> map && map.get(kind.key()) instanceof String id
+            ? store.find(realm, id)
+            : null;
+    return stored != null
+            && (plain(value).equals(plain(export(stored, false)))
+                || plain(value).equals(plain(export(stored, true))))
+        ? stored
+        : null;
+  }
+
   /** A bridge in the master realm can name a realm that comes later in the same file. */
   private DocumentContext acceptingLaterRealms(AdminCall call) {
     return new DocumentContext(
@@ -123,28 +158,35 @@ final class DocumentSection<T> implements RealmSection {
         context.secrets());
   }
 
+  /** Parses the documents at some indexes. */
   private List<ParsedDocuments.Item<T>> parse(
-      DocumentEditor<T> editor, List<?> documents, Request request, AdminCall call) {
+      DocumentEditor<T> editor,
+      List<?> documents,
+      List<Integer> indexes,
+      Request request,
+      AdminCall call) {
+    if (indexes.isEmpty()) {
+      return List.of();
+    }
     try {
-      if (documents.isEmpty()) {
-        return List.of();
-      }
-      ParsedDocuments<T> parsed = editor.parse(documents, request, new Findings());
-      parsed.warnings().forEach(warning -> call.warn(asPath(warning)));
+      List<?> some = indexes.stream().map(documents::get).toList();
+      ParsedDocuments<T> parsed = editor.parse(some, request, new Findings());
+      parsed.warnings().forEach(warning -> call.warn(asPath(warning, indexes)));
       return parsed.items();
     } catch (IllegalArgumentException wrong) {
-      throw AdminException.invalid(asPath(String.valueOf(wrong.getMessage())));
+      throw AdminException.invalid(asPath(String.valueOf(wrong.getMessage()), indexes));
     }
   }
 
   /** Rewrites {@code /0/key} as {@code consumers[0].key}, which the command finds in its file. */
-  private String asPath(String message) {
+  private String asPath(String message, List<Integer> indexes) {
     return POINTER
         .matcher(message)
         .replaceAll(
             found -> {
               String below = found.group(2).replaceAll("/(\\d+)(?=/|$)", "[$1]").replace('/', '.');
-              return Matcher.quoteReplacement(key() + "[" + found.group(1) + "]" + below + ": ");
+              int index = indexes.get(Integer.parseInt(found.group(1)));
+              return Matcher.quoteReplacement(key() + "[" + index + "]" + below + ": ");
             });
   }
 
@@ -195,8 +237,8 @@ final class DocumentSection<T> implements RealmSection {
 
   /** Names the keys that differ. Values are shown only if they are short and redacted. */
   private String changes(Document<T> before, Document<T> after) {
-    Map<?, ?> old = plain(before);
-    Map<?, ?> next = plain(after);
+    Map<?, ?> old = plain(export(before, true));
+    Map<?, ?> next = plain(export(after, true));
     Redaction redaction = new Redaction(kind.secretKeys());
     Map<?, ?> oldShown = redaction.hide(old);
     Map<?, ?> nextShown = redaction.hide(next);
@@ -208,10 +250,9 @@ final class DocumentSection<T> implements RealmSection {
         .collect(Collectors.joining("; "));
   }
 
-  private Map<?, ?> plain(Document<T> document) {
-    Map<String, @Nullable Object> written = new LinkedHashMap<>(kind.write(document.content()));
-    written.put(ParsedDocuments.PAUSED, document.isPaused());
-    return (Map<?, ?>) Objects.requireNonNull(Json.read(Json.write(written)));
+  /** Returns an object with the types of numbers and lists that all sources share. */
+  private static Map<?, ?> plain(@Nullable Object object) {
+    return (Map<?, ?>) Objects.requireNonNull(Json.read(Json.write(object)));
   }
 
   private static String change(@Nullable Object before, @Nullable Object after) {

@@ -2,7 +2,6 @@ package io.starling.kit.document;
 
 import io.starling.administration.AdminProcedure;
 import io.starling.administration.RealmSection;
-import io.starling.documents.Findings;
 import io.starling.kit.document.DocumentEditor.Request;
 import io.starling.kit.document.DocumentHandler.Change;
 import io.starling.security.token.SecretStore;
@@ -188,14 +187,7 @@ public final class DocumentStore<T> {
     if (known != null) {
       return known;
     }
-    Reading reading =
-        new Reading(
-            Reading.Source.STORE,
-            Findings.ofStored(),
-            key.realm(),
-            _ -> true,
-            _ -> true,
-            context.secretsOf(key.realm()));
+    Reading reading = context.stored(key.realm());
     try {
       return kind.decode(key.id(), entry.value(), reading);
     } catch (IllegalArgumentException | UncheckedIOException unreadable) {

@@ -1,0 +1,206 @@
+package io.starling.kit.document;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.starling.kit.document.DocumentEditor.Request;
+import io.starling.kit.document.Edit.Action;
+import io.starling.kit.secret.NamedSecrets;
+import io.starling.kit.secret.SecretSettings;
+import io.starling.security.directory.SecurityDirectory;
+import io.starling.security.token.MemorySecrets;
+import io.starling.wamp.uri.Uri;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+class DocumentStoreTest {
+
+  private static final Uri SHOP = Uri.of("shop");
+  private static final Request ASKED = new Request(null, SHOP, false, false);
+  private static final Request FORCED = new Request(null, SHOP, false, true);
+
+  private record Hook(Map<String, @Nullable Object> document, String token) {}
+
+  private static final class HookKind implements DocumentKind<Hook> {
+    @Override
+    public String name() {
+      return "hook";
+    }
+
+    @Override
+    public Scope scope() {
+      return Scope.REALM;
+    }
+
+    @Override
+    public Hook parse(Map<String, @Nullable Object> document, Reading reading) {
+      Object token = document.get("token");
+      String value = token == null ? "" : reading.secret(token, "/token").reveal();
+      if (document.containsKey("echo")) {
+        throw new IllegalArgumentException("echo: cannot send " + value);
+      }
+      return new Hook(document, value);
+    }
+
+    @Override
+    public String id(Hook hook) {
+      return String.valueOf(hook.document().get("name"));
+    }
+
+    @Override
+    public Map<String, @Nullable Object> write(Hook hook) {
+      return hook.document();
+    }
+
+    @Override
+    public List<String> examples() {
+      return List.of("name: a");
+    }
+
+    @Override
+    public Set<String> secretKeys() {
+      return Set.of("password");
+    }
+  }
+
+  private final MemorySecrets entries = new MemorySecrets(new SecurityDirectory());
+  private final List<DocumentHandler.Change<Hook>> changes = new ArrayList<>();
+  private Consumer<Edit<Hook>> prepare = _ -> {};
+  private final DocumentStore<Hook> hooks =
+      node(
+          NamedSecrets.read(
+              Map.of(
+                  "ours", new SecretSettings(null, "OURS", List.of(SHOP)),
+                  "theirs", new SecretSettings(null, "THEIRS", List.of(Uri.of("other")))),
+              Map.of("OURS", "s3cret", "THEIRS", "private")));
+
+  private DocumentStore<Hook> node(NamedSecrets secrets) {
+    DocumentStore<Hook> store =
+        new DocumentStore<>(
+            new HookKind(),
+            new DocumentContext(entries, Uri.of("master"), _ -> true, secrets),
+            new DocumentHandler<>() {
+              @Override
+              public void changed(List<Change<Hook>> some) {
+                changes.addAll(some);
+              }
+
+              @Override
+              public void prepare(Edit<Hook> edit) {
+                prepare.accept(edit);
+              }
+            });
+    store.open();
+    return store;
+  }
+
+  private void load(Object input) {
+    hooks.editor().load(input, ASKED);
+  }
+
+  private Document<Hook> stored() {
+    return hooks.editor().get("a", ASKED);
+  }
+
+  @Test
+  void aListIsLoadedWholeOrNotAtAll() {
+    assertThatThrownBy(() -> load("- name: a\n- name: b\n  echo: 1\n"))
+        .hasMessageStartingWith("/1/echo (line 3): ");
+    assertThat(hooks.all()).isEmpty();
+  }
+
+  @Test
+  void anUnchangedDocumentIsNotRestartedAndAnEditKeepsThePause() {
+    load("name: a");
+    load("{\"name\": \"a\"}");
+    assertThat(changes).hasSize(1);
+
+    hooks.editor().change(Action.PAUSE, "a", ASKED);
+    load("{name: a, url: x}");
+    assertThat(stored().isPaused()).isTrue();
+    load("{name: a, paused: false}");
+    assertThat(stored().isPaused()).isFalse();
+  }
+
+  @Test
+  void discardingABacklogNeedsForceAndIsCountedOnlyWhenItHappens() {
+    load("name: a");
+    List<Action> counted = new ArrayList<>();
+    prepare = edit -> edit.discards("3 events", () -> counted.add(edit.action()));
+
+    assertThatThrownBy(() -> load("{name: a, url: x}")).hasMessageContaining("discard 3 events");
+    assertThatThrownBy(() -> hooks.editor().change(Action.DELETE, "a", ASKED))
+        .hasMessageContaining("--force");
+    hooks.editor().check("{name: a, url: x}", FORCED);
+    hooks.editor().loadDeclared("{name: a, url: x}", SHOP, "hooks.yaml");
+    assertThat(hooks.status(ASKED).toString()).contains("hooks.yaml is ignored");
+    assertThat(changes).hasSize(1);
+
+    hooks.editor().change(Action.DELETE, "a", FORCED);
+    assertThat(counted).containsExactly(Action.DELETE);
+    assertThat(hooks.status(ASKED)).isEmpty();
+  }
+
+  @Test
+  void aPauseDoesNotUndoAConcurrentEdit() {
+    load("name: a");
+    prepare =
+        _ -> {
+          prepare = _ -> {};
+          load("{name: a, url: new}");
+        };
+
+    hooks.editor().change(Action.PAUSE, "a", ASKED);
+
+    assertThat(stored().isPaused()).isTrue();
+    assertThat(stored().content().document()).containsEntry("url", "new");
+  }
+
+  @Test
+  void hiddenValuesReturnToTheirOwnItems() {
+    load("{name: a, url: 'ws://u:p@h/', to: [{uri: x, password: 1}, {uri: y, password: two}]}");
+    assertThat(hooks.redacted(stored()).toString())
+        .isEqualTo(
+            "{name=a, url=ws://u:(hidden)@h/,"
+                + " to=[{uri=x, password=(hidden)}, {uri=y, password=(hidden)}]}");
+
+    load("{name: a, url: 'ws://u:(hidden)@h/', to: [{uri: y, password: (hidden)}]}");
+
+    assertThat(stored().content().document().toString())
+        .isEqualTo("{name=a, url=ws://u:p@h/, to=[{uri=y, password=two}]}");
+    assertThatThrownBy(() -> load("{name: a, to: [{uri: z, password: (hidden)}]}"))
+        .hasMessageContaining("/to/0/password (line 1): is hidden");
+    assertThatThrownBy(() -> load("{name: a, url: 'ws://u:(hidden)@elsewhere/'}"))
+        .hasMessageContaining("is hidden");
+  }
+
+  @Test
+  void aRealmUsesOnlyItsOwnSecretsAndErrorsDoNotQuoteThem() {
+    load("{name: a, token: {secret: ours}}");
+
+    assertThat(stored().content().token()).isEqualTo("s3cret");
+    assertThat(hooks.redacted(stored()).toString()).isEqualTo("{name=a, token={secret=ours}}");
+    assertThatThrownBy(() -> load("{name: a, token: {secret: theirs}}"))
+        .hasMessageContaining("no secret 'theirs' for this realm; define");
+    assertThatThrownBy(() -> load("{name: a, token: {secret: their}}"))
+        .hasMessageNotContaining("theirs");
+    assertThatThrownBy(() -> load("{name: a, token: {secret: ours}, echo: 1}"))
+        .hasMessageEndingWith("cannot send (hidden)");
+  }
+
+  @Test
+  void aNodeWithoutTheSecretReportsTheDocumentAndCanDeleteIt() {
+    load("{name: a, token: {secret: ours}}");
+    DocumentStore<Hook> other = node(NamedSecrets.NONE);
+
+    assertThat(other.status(ASKED).toString()).contains("cannot run", "no secret 'ours'");
+    other.editor().change(Action.DELETE, "a", ASKED);
+
+    assertThat(hooks.all()).isEmpty();
+  }
+}
