@@ -2,6 +2,7 @@ package io.starling.documents;
 
 import io.starling.documents.expression.Compiler;
 import io.starling.documents.expression.Expression;
+import io.starling.settings.Suggestion;
 import io.starling.settings.UnknownKey;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -19,6 +20,7 @@ public final class Fields {
   private final String pointer;
   private final Findings findings;
   private final List<String> known = new ArrayList<>();
+  private final List<String> elsewhere = new ArrayList<>();
   private final List<String> ignored = new ArrayList<>();
 
   private Fields(Map<String, Expression> members, String pointer, Findings findings) {
@@ -170,6 +172,11 @@ public final class Fields {
     Collections.addAll(ignored, names);
   }
 
+  /** Names keys of this object that are read without it, so that their misspellings are found. */
+  public void readElsewhere(String... names) {
+    Collections.addAll(elsewhere, names);
+  }
+
   /** Tells of an object that has a meaning elsewhere, which would be lost here. */
   public void misplaced(String name, String place) {
     if (!section(name).isEmpty()) {
@@ -189,6 +196,8 @@ public final class Fields {
       UnknownKey unknown = UnknownKey.of(name, known);
       if (unknown.kind() == UnknownKey.Kind.MISTAKE) {
         findings.mistake(pointer(name), unknown.message());
+      } else if (Suggestion.of(name, elsewhere).isPresent()) {
+        findings.unusable(pointer(name), UnknownKey.of(name, elsewhere).message());
       } else {
         findings.warn(pointer(name), "is not known");
       }

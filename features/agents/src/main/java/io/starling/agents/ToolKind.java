@@ -2,10 +2,15 @@ package io.starling.agents;
 
 import io.starling.agents.offer.Checks;
 import io.starling.agents.offer.DescriptionFaults;
+import io.starling.documents.Findings;
+import io.starling.documents.expression.Compiler;
 import io.starling.documents.json.Json;
 import io.starling.kit.document.Document;
 import io.starling.kit.document.DocumentKind;
 import io.starling.kit.document.Reading;
+import io.starling.router.port.UriPatterns;
+import io.starling.settings.Suggestion;
+import io.starling.settings.UnknownKey;
 import io.starling.wamp.uri.Uri;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,6 +22,11 @@ public final class ToolKind implements DocumentKind<ToolKind.Tool> {
 
   private static final String PROCEDURE = "procedure";
   private static final String TOPIC = "topic";
+  private static final List<String> KEYS =
+      List.of(
+          ("procedure topic title description arguments positional result hints name kind uri"
+                  + " media_type format server")
+              .split(" ", -1));
 
   /**
    * The description of one procedure or topic.
@@ -71,12 +81,20 @@ public final class ToolKind implements DocumentKind<ToolKind.Tool> {
               ? DescriptionFaults.of(description)
               : checks.run(reading.realm(), () -> DescriptionFaults.of(description));
       faults.forEach(fault -> reading.findings().fault("", uri + ": " + fault));
-      if (uri.contains("*")) {
-        reading.findings().fault("/" + key, "'" + uri + "' must be one URI, without '*'");
+      description.keySet().forEach(name -> checkKey(name, reading.findings()));
+      if (UriPatterns.hasStar(uri)) {
+        reading.findings().unusable("/" + key, "'" + uri + "' must be one URI, without '*'");
       }
     }
     description.remove(key);
     return new Tool(Uri.of(uri), isTopic, description);
+  }
+
+  /** Clients can read a description whole, so it may have keys of its author's own. */
+  private static void checkKey(String name, Findings findings) {
+    if (!KEYS.contains(name) && Suggestion.of(name, KEYS).isPresent()) {
+      findings.warn(Compiler.pointer("", name), UnknownKey.of(name, KEYS).message());
+    }
   }
 
   /** A procedure and a topic can have the same URI. */

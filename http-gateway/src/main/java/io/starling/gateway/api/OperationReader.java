@@ -10,6 +10,7 @@ import io.starling.gateway.api.Endpoint.Operation;
 import io.starling.gateway.api.Endpoint.Reply;
 import io.starling.gateway.api.Endpoint.Security;
 import io.starling.kit.http.Upstream;
+import io.starling.router.port.UriPatterns;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -106,7 +107,7 @@ final class OperationReader {
     Action.Call call =
         new Action.Call(
             level.ready(action.need("procedure")), arguments(action), orDefault(action, "retries"));
-    written.check(action.find("procedure"), action.pointer("procedure"), Arguments::uri);
+    checkUri(action, "procedure");
     Expression options = call.arguments().options();
     written.checkOptions(
         options, action.pointer("options"), Arguments.OF_CALLS, Arguments::callOptions);
@@ -119,13 +120,22 @@ final class OperationReader {
   private Action publish(Fields action) {
     Action.Publish publish =
         new Action.Publish(level.ready(action.need("topic")), arguments(action));
-    written.check(action.find("topic"), action.pointer("topic"), Arguments::uri);
+    checkUri(action, "topic");
     written.checkOptions(
         publish.arguments().options(),
         action.pointer("options"),
         Arguments.OF_EVENTS,
         Arguments::publishOptions);
     return publish;
+  }
+
+  private void checkUri(Fields action, String name) {
+    written.check(action.find(name), action.pointer(name), Arguments::uri);
+    if (action.find(name) instanceof Expression.Constant constant
+        && constant.value() instanceof String uri
+        && UriPatterns.hasStar(uri)) {
+      findings.unusable(action.pointer(name), "'" + uri + "' must be one URI, without '*'");
+    }
   }
 
   /** Looks at a value that may be a default. */

@@ -116,6 +116,7 @@ final class SpecificationReader {
     }
     api.misplaced("security", "into defaults");
     api.ignore("meta", "ts", "description", "info", Specifications.REFUSED);
+    api.readElsewhere("versions");
     api.warnOfOthers();
     versions(object.get("versions"), level, pointer(pointer, "versions"));
     if (findings.hasFaults()) {

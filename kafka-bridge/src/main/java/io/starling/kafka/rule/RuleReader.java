@@ -90,7 +90,7 @@ public final class RuleReader {
         });
     Fields fields = Fields.of(parts.compiler(Map.of()).compile(outer, ""), "", findings);
     id = fields.name("id", null);
-    fields.find("subscriptions", "consumers", "calls", "producers"); // For suggestions.
+    fields.readElsewhere("subscriptions", "consumers", "calls", "producers");
     fields.ignore("kind", "version", "meta", "description");
     fields.warnOfOthers();
     List<OutgoingRule> outgoing = new ArrayList<>();
