@@ -104,9 +104,7 @@ final class Yaml {
 
   private @Nullable Object value(String pointer, int depth) {
     NodeEvent event = (NodeEvent) parser.next();
-    if (pointers.contains(pointer) || pointers.contains("/0" + pointer)) {
-      event.getStartMark().ifPresent(mark -> lines.putIfAbsent(pointer, mark.getLine() + 1));
-    }
+    noteLine(pointer, event);
     if (event instanceof AliasEvent alias) {
       Anchored anchored = anchors.get(alias.getAlias().getValue());
       if (anchored == null) {
@@ -132,6 +130,12 @@ final class Yaml {
     event.getAnchor().ifPresent(anchor -> anchors.put(anchor.getValue(), anchored));
     deepest = Math.max(deepest, deepestBefore);
     return value;
+  }
+
+  private void noteLine(String pointer, Event event) {
+    if (pointers.contains(pointer) || pointers.contains("/0" + pointer)) {
+      event.getStartMark().ifPresent(mark -> lines.putIfAbsent(pointer, mark.getLine() + 1));
+    }
   }
 
   private void charge(long bytes, int depth, Event event) {
@@ -166,6 +170,7 @@ final class Yaml {
         throw malformed("duplicate key '" + name + "'", key);
       }
       charge(Sizes.text(name.length()), depth, key);
+      noteLine(below(pointer, name), key); // A nested value starts on a later line.
       mapping.put(name, value(below(pointer, name), depth + 1));
     }
     return mapping;

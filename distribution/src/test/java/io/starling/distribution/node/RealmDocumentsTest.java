@@ -116,9 +116,9 @@ class RealmDocumentsTest {
     run("api", "delete", "saved");
     run("tool", "load", "saved", file("[{procedure: com.price, title: Cost}, {topic: com.new}]"));
 
-    assertThat(run("backup", "restore", "saved.backup")).contains("title: Cost -> Price");
+    assertThat(run("backup", "restore", "saved.backup")).startsWith("0 ");
 
-    assertThat(run("export", "saved", "--secrets")).contains("s3cret", "com.new");
+    assertThat(run("export", "saved", "--secrets")).contains("s3cret", "com.new", "title: Price\n");
   }
 
   @Test
