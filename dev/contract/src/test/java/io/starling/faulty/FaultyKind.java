@@ -57,7 +57,8 @@ enum FaultyKind {
 
       @Override
       public String id(Map<String, Object> content) {
-        return String.valueOf(content.get("name"));
+        String name = String.valueOf(content.get("name"));
+        return name.substring(0, Math.min(100, name.length())); // Hides a long name from the kit.
       }
 
       @Override
