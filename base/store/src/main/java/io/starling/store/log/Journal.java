@@ -9,6 +9,10 @@ import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -43,12 +47,23 @@ public final class Journal implements Closeable {
   private final @Nullable Sealing sealing;
 
   private volatile Parts parts;
+  private volatile Redaction redaction = Redaction.NONE;
+  private final Purge purge;
+
+  /**
+   * Keeps the files open during a purge's writes. Closing cannot take the journal's own lock,
+   * because an append holds that while it runs its caller's task.
+   */
+  private final Object closing = new Object();
+
+  private boolean isClosed;
 
   private Journal(Disk disk, JournalSettings settings, Log log) throws IOException {
     this.disk = disk;
     this.settings = settings;
     this.log = log;
     this.indexes = new Indexes(disk);
+    this.purge = new Purge(this, disk);
     this.sealing = Sealing.open(disk, settings.keys());
     List<Summary> full = indexes.full(log.all(), settings.cutsDamage());
     OpenIndex open = indexes.scan(log.all().getLast()).whole();
@@ -90,13 +105,11 @@ public final class Journal implements Closeable {
    * Like the other method, with a task that overlaps with the sync. Once the task has run, the
    * entries are either appended or the journal has a {@link #failure()}.
    */
-  public long append(List<JournalEntry> entries, Runnable beforeSync) throws IOException {
+  public synchronized long append(List<JournalEntry> entries, Runnable beforeSync) throws IOException {
     List<ByteBuffer> payloads = new ArrayList<>(entries.size());
     long number = log.last();
     for (JournalEntry entry : entries) {
-      byte[] bytes = sealing == null ? entry.bytes() : sealing.seal(++number, entry);
-      ByteBuffer payload = ByteBuffer.allocate(ENTRY_HEADER + bytes.length);
-      payloads.add(payload.putLong(entry.id()).putLong(entry.millis()).put(bytes).flip());
+      payloads.add(payload(++number, redaction.apply(entry), sealing));
     }
     Parts present = parts;
     if (log.end().size() >= settings.segmentBytes()) {
@@ -112,7 +125,82 @@ public final class Journal implements Closeable {
     return last;
   }
 
+  private static ByteBuffer payload(long number, JournalEntry entry, @Nullable Sealing sealing) {
+    byte[] bytes = sealing == null ? entry.bytes() : sealing.seal(number, entry);
+    ByteBuffer payload = ByteBuffer.allocate(ENTRY_HEADER + bytes.length);
+    return payload.putLong(entry.id()).putLong(entry.millis()).put(bytes).flip();
+  }
+
+  // ---------------------------------------------------------------------------- redacting
+
+  /** Applies a redaction to all entries that are appended or read from now on. */
+  public void redactWith(Redaction other) {
+    redaction = other;
+  }
+
+  /**
+   * Removes redacted content from the files, from any thread. It is cheap if the redaction has not
+   * changed since the last call. Damaged entries are left as they are.
+   *
+   * @return the number of entries that were overwritten
+   */
+  public long purge() throws IOException {
+    return purge.run(redaction);
+  }
+
+  /** Returns {@link #last} after any running append has finished. */
+  synchronized long lastAfterAppend() {
+    return last();
+  }
+
+  /** Replaces entries of one segment with their redacted form. */
+  synchronized void overwrite(SortedSet<Long> numbers, Redaction by) throws IOException {
+    whileOpen(() -> rewrite(numbers, by));
+  }
+
+  private void rewrite(SortedSet<Long> numbers, Redaction by) throws IOException {
+    if (numbers.first() >= parts.open().summary().base()) {
+      roll();
+    }
+    Summary segment = segmentOf(numbers.first());
+    if (segment == null) {
+      return; // It was just removed.
+    }
+    SortedMap<Long, Long> byOffset = new TreeMap<>();
+    for (long number : numbers) {
+      byOffset.put(position(segment, number), number);
+    }
+    new SegmentRewrite(disk, new Segment(segment.base()))
+        .replace(
+            byOffset,
+            frame ->
+                payload(
+                    frame.number(),
+                    by.apply(Objects.requireNonNull(stored(frame))),
+                    frame.kind() == SEALED ? sealing : null));
+  }
+
+  /** A change to the files. */
+  interface Change {
+    void run() throws IOException;
+  }
+
+  void whileOpen(Change change) throws IOException {
+    synchronized (closing) {
+      if (isClosed || failure() != null) {
+        throw new IOException("the journal is closed or has failed");
+      }
+      change.run();
+    }
+  }
+
   // ---------------------------------------------------------------------------- removing
+
+  /** Starts a new segment, so that {@link #trimTo} can remove all present entries. */
+  public synchronized void roll() throws IOException {
+    log.roll();
+    parts = parts.rolledTo(log.all().getLast().base());
+  }
 
   /** Sets other bounds; what else the settings say counts when a journal is opened. */
   public void setBounds(JournalSettings others) {
@@ -153,14 +241,13 @@ public final class Journal implements Closeable {
     removeWhile(segment -> segment.end() <= number);
   }
 
-  private void removeWhile(Predicate<Summary> isOver) throws IOException {
+  private synchronized void removeWhile(Predicate<Summary> isOver) throws IOException {
     while (!parts.full().isEmpty() && isOver.test(parts.full().getFirst())) {
       removeOldest();
     }
     Summary open = parts.open().summary();
     if (parts.full().isEmpty() && open.count() > 0 && isOver.test(open)) {
-      log.roll();
-      parts = parts.rolledTo(log.all().getLast().base());
+      roll();
       removeOldest();
     }
   }
@@ -263,7 +350,7 @@ public final class Journal implements Closeable {
    * @param from its number
    */
   public JournalReader read(long from) {
-    return new JournalReader(this, disk, from);
+    return new JournalReader(this, disk, from, redaction);
   }
 
   /** Returns the number of the first entry that is there at or behind a number. */
@@ -293,6 +380,12 @@ public final class Journal implements Closeable {
 
   /** Returns the entry of a frame; null when it cannot be decrypted. */
   @Nullable JournalEntry entry(Frame frame) {
+    JournalEntry entry = stored(frame);
+    return entry == null ? null : redaction.apply(entry);
+  }
+
+  /** Like {@link #entry}, without the redaction. */
+  @Nullable JournalEntry stored(Frame frame) {
     ByteBuffer payload = frame.payload();
     long id = payload.getLong();
     long millis = payload.getLong();
@@ -314,6 +407,9 @@ public final class Journal implements Closeable {
   /** Closes the files, which stay. */
   @Override
   public void close() throws IOException {
+    synchronized (closing) {
+      isClosed = true;
+    }
     log.close();
   }
 }

@@ -23,6 +23,7 @@ public final class JournalReader implements Closeable {
 
   private final Journal journal;
   private final Disk disk;
+  private final Redaction redaction;
   private long next;
 
   /** Where it can go on after damage that it has told. */
@@ -37,7 +38,8 @@ public final class JournalReader implements Closeable {
 
   private long framesLast;
 
-  JournalReader(Journal journal, Disk disk, long from) {
+  JournalReader(Journal journal, Disk disk, long from, Redaction redaction) {
+    this.redaction = redaction;
     this.journal = journal;
     this.disk = disk;
     this.next = from;
@@ -98,12 +100,12 @@ public final class JournalReader implements Closeable {
         if (frame == null) {
           return read;
         }
-        JournalEntry entry = journal.entry(frame);
+        JournalEntry entry = journal.stored(frame);
         if (entry == null) {
           behindDamage = next + 1;
           throw damage(base, position, "the record is not encrypted with the key beside it");
         }
-        read.add(entry);
+        read.add(redaction.apply(entry));
         room -= entry.bytes().length;
         position += Frame.HEADER + frame.payload().limit();
         next++;
