@@ -165,6 +165,11 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations: {summary: "{{ $labels.instance }} refuses publications until consumers catch up: {{ $labels.subject }}"}
+      - alert: StarlingErasurePending
+        expr: starling_alarm{name="erasure_pending"} == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.instance }} cannot remove erased events of {{ $labels.subject }} from its disk"}
       - alert: StarlingConsumerMissedEvents
         expr: starling_alarm{name="consumer_missed_events"} == 1
         labels: {severity: critical}

@@ -16,7 +16,7 @@ module io.starling.events {
   requires io.starling.cluster;
   requires io.starling.documents;
   requires io.starling.security;
-  requires io.starling.store;
+  requires transitive io.starling.store;
   requires org.slf4j;
   requires roaringbitmap;
 

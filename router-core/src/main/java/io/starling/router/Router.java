@@ -1,6 +1,7 @@
 package io.starling.router;
 
 import io.starling.router.diagnostics.traffic.SlowCalls;
+import io.starling.router.history.api.EventHistory;
 import io.starling.router.history.api.EventReader;
 import io.starling.router.history.api.Following;
 import io.starling.router.history.api.HistoryStorage;
@@ -8,6 +9,7 @@ import io.starling.router.history.api.Start;
 import io.starling.router.loop.Observers;
 import io.starling.router.loop.RoutingMemory;
 import io.starling.router.loop.WallClock;
+import io.starling.router.memory.RetainedEvents;
 import io.starling.router.node.OtherNodes;
 import io.starling.router.port.Authorizer;
 import io.starling.router.port.CallOutcome;
@@ -41,6 +43,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -223,6 +226,18 @@ public final class Router {
   /** Opens a realm, and so its histories, before its first client comes. */
   public void takeUp(Uri realm, long now) {
     realm(realm, now);
+  }
+
+  /** Returns a realm's retained events; null if the realm is not in use. From any thread. */
+  public @Nullable RetainedEvents retained(Uri realm) {
+    Realm present = realms.get(realm);
+    return present == null ? null : present.retained();
+  }
+
+  /** Removes events from this node's in-memory histories, and counts them. From any thread. */
+  public int eraseInMemory(Uri realm, Predicate<EventHistory.Entry> which) {
+    Realm present = realms.get(realm);
+    return present == null ? 0 : present.eraseInMemory(which);
   }
 
   /** Returns what client addresses have taken of their limits. */
@@ -453,9 +468,12 @@ public final class Router {
     return true;
   }
 
-  /** Returns how far the fastest clock of a linked node is ahead of this node's; at least 0. */
-  public long clockLeadMillis() {
-    return routes.nodes().stream().mapToLong(RemoteNode::clockOffsetMillis).reduce(0, Math::max);
+  /** Returns how many milliseconds each linked node's clock is ahead, with 0 for this node. */
+  public LongSummaryStatistics clockOffsets() {
+    LongSummaryStatistics offsets =
+        routes.nodes().stream().mapToLong(RemoteNode::clockOffsetMillis).summaryStatistics();
+    offsets.accept(0);
+    return offsets;
   }
 
   /** Takes what the cluster tells of other nodes. */

@@ -9,6 +9,8 @@ import io.starling.cli.Terminal;
 import io.starling.distribution.config.EffectiveConfiguration;
 import io.starling.distribution.config.StorageSettings;
 import io.starling.events.EventFeature;
+import io.starling.events.EventRestore;
+import io.starling.security.sealing.JournalSealing;
 import io.starling.security.sealing.SealingCodec;
 import io.starling.settings.FileTrouble;
 import io.starling.store.Store;
@@ -21,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -44,13 +47,20 @@ final class BackupCommand {
               paramLabel = "URI",
               description = "Includes only this realm. Repeatable.")
           @Nullable List<String> realms,
+      @Option(
+              names = "--events",
+              description = "Includes the durable and retained events of the whole cluster.")
+          boolean events,
       @Parameters(
               paramLabel = "NAME",
               arity = "0..1",
               description = "The backup's file name. The default contains the current time.")
           @Nullable String name) {
     return admin.run(
-        "backup.create", List.of(AdminOptions.given("filename", name, "realms", realms)));
+        "backup.create",
+        List.of(
+            AdminOptions.given(
+                "filename", name, "realms", realms, "events", events ? true : null)));
   }
 
   @Command(name = "list", description = "Lists the backups of a running node.")
@@ -92,8 +102,8 @@ final class BackupCommand {
   @Command(
       name = "load",
       description =
-          "Loads a whole backup, with tickets and signing keys, into the data directory of a"
-              + " stopped or new node.")
+          "Loads a whole backup, with tickets, signing keys and any events, into the data directory"
+              + " of a stopped or new node.")
   int load(
       @Mixin ConfigurationOptions configuration,
       @Option(
@@ -105,6 +115,11 @@ final class BackupCommand {
               names = "--force",
               description = "Replaces realms that already exist in the data directory.")
           boolean force,
+      @Option(
+              names = "--without-events",
+              description =
+                  "Leaves the backup's events out, and keeps those in the data directory.")
+          boolean withoutEvents,
       @Parameters(paramLabel = "FILE") Path file) {
     EffectiveConfiguration effective = configuration.load();
     StorageSettings settings = effective.configuration().store();
@@ -125,14 +140,28 @@ final class BackupCommand {
           throw new CommandFailure(
               "starling: " + data + " has realms already; --force replaces them");
         }
+        Set<Uri> replaced =
+            (only == null ? backup.realmsWithEntries() : only)
+                .stream().map(Uri::of).collect(Collectors.toSet());
+        if (backup.hasEvents() && !withoutEvents) {
+          loadEvents(file, settings, data, replaced);
+        }
         long restored = backup.restoreTo(store, only);
-        Set<String> replaced = only == null ? backup.realmsWithEntries() : only;
-        EventFeature.keepRetained(data, replaced.stream().map(Uri::of).toList());
+        EventFeature.keepRetained(data, replaced);
         terminal.print(restored + " entries of " + backup.created() + " are in " + data);
       }
     } catch (IOException e) {
       throw new CommandFailure("starling: " + FileTrouble.withFile(e));
     }
     return ExitCode.DONE;
+  }
+
+  private void loadEvents(Path file, StorageSettings settings, Path data, Set<Uri> realms)
+      throws IOException {
+    try (EventRestore events =
+        new EventRestore(data, realms, new JournalSealing(settings.keyRing()))) {
+      Backup.readEvents(file, new SealingCodec(settings.keyRing()), events::write);
+      terminal.print(events.finish() + " durable events and the retained events are in " + data);
+    }
   }
 }

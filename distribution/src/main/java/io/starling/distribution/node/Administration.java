@@ -352,7 +352,7 @@ final class Administration implements AutoCloseable {
   /** Publishes changes by a router, and asks it about sessions. */
   void follow(Router router) {
     asked.complete(router);
-    durable.followClocks(router::clockLeadMillis);
+    durable.followClocks(() -> router.clockOffsets().getMax());
     witnesses.add(new ActEvents(router, masterRealm));
   }
 

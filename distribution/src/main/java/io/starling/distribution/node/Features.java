@@ -4,6 +4,7 @@ import io.starling.administration.AdminProcedure;
 import io.starling.administration.DurableLoss;
 import io.starling.administration.HistoryReader;
 import io.starling.administration.ProtectedProcedures;
+import io.starling.administration.backup.EventArchive;
 import io.starling.kit.Condition;
 import io.starling.kit.Feature;
 import io.starling.kit.document.DocumentStore;
@@ -91,6 +92,15 @@ final class Features implements Feature {
     return all.stream()
         .map(Feature::protectedProcedures)
         .reduce(ProtectedProcedures.NONE, ProtectedProcedures::and);
+  }
+
+  @Override
+  public EventArchive eventArchive() {
+    return all.stream()
+        .map(Feature::eventArchive)
+        .filter(it -> !it.equals(EventArchive.NONE))
+        .findFirst()
+        .orElse(EventArchive.NONE);
   }
 
   @Override

@@ -146,6 +146,7 @@ public final class Node {
     documents.addTo(administration);
     administration.procedures().explain(features.protectedProcedures());
     administration.procedures().consult(features::historyReaders, features::durableLosses);
+    administration.procedures().backUp(features.eventArchive());
     administration.onOtherCredentials(features::credentialsChanged);
     administration.onRealmRemoved(features::realmRemoved);
     this.cluster =

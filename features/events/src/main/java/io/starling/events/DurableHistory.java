@@ -67,6 +67,10 @@ final class DurableHistory implements NumberedHistory {
         new Replicas(name, incarnation, recording, work, files, nodes, this::tellNamesUpTo);
   }
 
+  EventFiles files() {
+    return files;
+  }
+
   Recording recording() {
     return recording;
   }
@@ -188,7 +192,7 @@ final class DurableHistory implements NumberedHistory {
         () -> searches(request.topics()).behind(request.place(), request.bytes(), oldestMillis()));
   }
 
-  private List<DiskRun> runsIn(byte[] part) {
+  List<DiskRun> runsIn(byte[] part) {
     ByteBuffer ours = incarnation.open(part);
     return ours == null ? List.of() : DiskRun.read(ours);
   }

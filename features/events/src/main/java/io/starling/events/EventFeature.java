@@ -1,6 +1,12 @@
 package io.starling.events;
 
+import io.starling.administration.AdminProcedure;
+import io.starling.administration.backup.EventArchive;
 import io.starling.events.EventStorage.Name;
+import io.starling.events.backup.EventBackup;
+import io.starling.events.erasure.EraseProcedure;
+import io.starling.events.erasure.Eraser;
+import io.starling.events.reading.ReadProcedure;
 import io.starling.kit.Condition;
 import io.starling.kit.Condition.Severity;
 import io.starling.kit.Feature;
@@ -15,6 +21,7 @@ import io.starling.router.port.TopicPattern;
 import io.starling.security.directory.Realm;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.durable.HistoryGeneration;
+import io.starling.store.log.Redaction;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -23,7 +30,9 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -38,13 +47,17 @@ public final class EventFeature implements Feature {
   private static final Metric QUEUED_BYTES =
       METRICS.gauge("queued.bytes", "Bytes of durable events waiting to be written to disk.");
 
-  private static final String FOLDER = "events";
+  static final String FOLDER = "events";
 
   private final SecurityDirectory directory;
   private final EventStorage storage;
   private final String folder;
   private final HistoryChecks checks;
   private final HistoryLosses losses;
+  private final FeatureContext node;
+  private final Eraser eraser;
+  private final StoredLogs logs;
+  private final CompletableFuture<Router> started = new CompletableFuture<>();
 
   /**
    * Makes the feature of a node, and reads the retained events.
@@ -53,8 +66,9 @@ public final class EventFeature implements Feature {
    */
   public EventFeature(
       EventSettings settings, FeatureContext node, Function<Name, List<Place>> readers) {
+    this.node = node;
     this.directory = node.directory();
-
+    this.eraser = new Eraser(node.secrets());
     this.storage =
         new EventStorage(
             node.data().resolve(FOLDER),
@@ -65,6 +79,11 @@ public final class EventFeature implements Feature {
               @Override
               public int incarnation(Uri realm) {
                 return node.secrets().incarnation(realm);
+              }
+
+              @Override
+              public Redaction erased(Name history) {
+                return new ErasedEvents(history, eraser);
               }
 
               @Override
@@ -87,6 +106,7 @@ public final class EventFeature implements Feature {
                 losses.published(realm, topic, onDisk);
               }
             });
+    this.logs = new StoredLogs(storage, started::join);
     this.losses = new HistoryLosses(node, storage);
     directory.onChange(losses::changed); // The router registers its listener later.
     this.folder = node.data().resolve(FOLDER).toString();
@@ -119,6 +139,23 @@ public final class EventFeature implements Feature {
   }
 
   @Override
+  public EventArchive eventArchive() {
+    return new EventBackup(logs);
+  }
+
+  @Override
+  public List<AdminProcedure> procedures() {
+    return List.of(
+        new ReadProcedure(started::join, node.values()).declaration(),
+        new EraseProcedure(node, started::join).declaration());
+  }
+
+  @Override
+  public Map<String, Supplier<Object>> reports() {
+    return Map.of(EraseProcedure.REPORT, eraser::report);
+  }
+
+  @Override
   public void start(Router router) {
     router.takeUpRetained(System.nanoTime());
     storage.forgetRead();
@@ -128,6 +165,9 @@ public final class EventFeature implements Feature {
     storage.awaitNames(); // Publishers who were not answered are the first to come.
     storage.follow(this::named);
     losses.start();
+    started.complete(router);
+    eraser.start(logs);
+    node.followNodes(_ -> eraser.nodesChanged());
   }
 
   private List<Name> named() {
@@ -149,6 +189,7 @@ public final class EventFeature implements Feature {
     return List.of(
         new Condition("events_unwritten", Severity.CRITICAL, storage::troubles),
         new Condition("event_copies_missing", Severity.WARNING, storage::copiesMissing),
+        new Condition("erasure_pending", Severity.WARNING, eraser::failures),
         new Condition("history_full", Severity.CRITICAL, storage::full),
         new Condition(
             "events_without_room",
@@ -170,10 +211,12 @@ public final class EventFeature implements Feature {
   @Override
   public void realmRemoved(Uri realm) {
     storage.removeRealm(realm);
+    eraser.realmRemoved(realm);
   }
 
   @Override
   public void closeStorage() {
+    eraser.close();
     storage.close();
   }
 }

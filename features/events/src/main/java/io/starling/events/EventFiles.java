@@ -6,6 +6,7 @@ import io.starling.router.history.api.Place;
 import io.starling.router.port.HistorySettings;
 import io.starling.router.port.HistorySettings.Full;
 import io.starling.store.log.JournalKeys;
+import io.starling.store.log.Redaction;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -44,6 +45,7 @@ final class EventFiles {
   private final JournalKeys keys;
   private final Supplier<List<Place>> readers;
   private final Generations.Inspection deleted;
+  private final Redaction erased;
   private final OwnSequence ownSequence;
 
   /** Several nodes may send the same events at once. Taken before the lock of this. */
@@ -73,7 +75,9 @@ final class EventFiles {
       JournalKeys keys,
       long generation,
       Supplier<List<Place>> readers,
-      Generations.Inspection deleted) {
+      Generations.Inspection deleted,
+      Redaction erased) {
+    this.erased = erased;
     this.deleted = deleted;
     this.readers = readers;
     this.folder = folder;
@@ -183,6 +187,7 @@ final class EventFiles {
   private EventLog open(Path where, HistorySettings bounds, Numbers numbers) throws IOException {
     requireGoingOn();
     EventLog log = EventLog.open(work.openFiles().open(where), realm, bounds, keys, numbers);
+    log.redactWith(erased);
     hold(log, bounds);
     return log;
   }

@@ -12,6 +12,7 @@ import io.starling.store.log.JournalKeys;
 import io.starling.store.log.JournalReader;
 import io.starling.store.log.JournalSettings;
 import io.starling.store.log.KeyIndex.Numbered;
+import io.starling.store.log.Redaction;
 import io.starling.wamp.uri.Uri;
 import java.io.Closeable;
 import java.io.IOException;
@@ -310,6 +311,16 @@ final class EventLog implements Closeable {
   List<Ranges.Range> damaged() {
     damaged.remove(0, first() - 1);
     return damaged.list();
+  }
+
+  /** See {@link Journal#redactWith}. */
+  void redactWith(Redaction erased) {
+    journal.redactWith(erased);
+  }
+
+  /** See {@link Journal#purge}. */
+  long purge() throws IOException {
+    return journal.purge();
   }
 
   /** Forgets all events before a number, as soon as a file has no others. */

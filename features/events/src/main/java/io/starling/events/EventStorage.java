@@ -3,6 +3,7 @@ package io.starling.events;
 import io.starling.router.history.api.EventHistory;
 import io.starling.router.history.api.HistoryStorage;
 import io.starling.router.loop.Stamps;
+import io.starling.router.memory.RetainedEvents;
 import io.starling.router.memory.RetainedStorage;
 import io.starling.router.port.HistorySettings;
 import io.starling.router.port.RemoteNode;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -114,7 +116,8 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
                   keys,
                   removed.generationOf(name),
                   () -> context.readers(name),
-                  removed.lateEventsOf(name));
+                  removed.lateEventsOf(name),
+                  context.erased(name));
           Incarnation incarnation =
               new Incarnation(context.incarnation(realm), files::generation, this::hasOlderPeer);
           OtherNodes others = new OtherNodes(name, incarnation, files);
@@ -124,6 +127,23 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
           made.recording().tidy(); // Opens the files.
           return made;
         });
+  }
+
+  /** Returns the open histories of a realm. */
+  Map<Name, DurableHistory> openIn(Uri realm) {
+    Map<Name, DurableHistory> found = new HashMap<>(open);
+    found.keySet().removeIf(name -> !name.realm.equals(realm));
+    return found;
+  }
+
+  /** Returns an open history, or null. */
+  @Nullable DurableHistory find(Name history) {
+    return open.get(history);
+  }
+
+  /** See {@link RetainedFile#purge}. */
+  void purgeRetained(Uri realm, RetainedEvents events) throws IOException {
+    retained.purge(realm, events);
   }
 
   private Stream<Recording> recordings() {

@@ -4,6 +4,7 @@ import io.starling.events.EventStorage.Name;
 import io.starling.router.history.api.HistoryStorage;
 import io.starling.router.history.api.Place;
 import io.starling.router.port.TopicPattern;
+import io.starling.store.log.Redaction;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
 
@@ -20,6 +21,11 @@ public interface HistoryContext {
   /** Returns how often a realm of this name was removed. */
   default int incarnation(Uri realm) {
     return 0;
+  }
+
+  /** Returns what removes the erased events from the logs of a history. */
+  default Redaction erased(Name history) {
+    return Redaction.NONE;
   }
 
   /** Returns the places behind which consumers have yet to do the events of a history. */

@@ -6,6 +6,7 @@ import io.starling.router.port.HistorySettings;
 import io.starling.router.port.HistorySettings.MissingCopies;
 import io.starling.security.durable.HistoryGeneration;
 import io.starling.store.log.JournalKeys;
+import io.starling.store.log.Redaction;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
@@ -135,7 +136,7 @@ final class RemovedHistories {
 
   /** Opens the files of a history that is not in use. */
   private EventFiles unused(Uri realm, Path folder) {
-    return new EventFiles(folder, work, realm, keys, 0, List::of, (_, _) -> {});
+    return new EventFiles(folder, work, realm, keys, 0, List::of, (_, _) -> {}, Redaction.NONE);
   }
 
   /** Returns the logs that this node has written for a history; none if it is not open. */

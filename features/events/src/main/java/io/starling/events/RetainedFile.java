@@ -198,6 +198,24 @@ final class RetainedFile {
     }
   }
 
+  /** Rewrites the files, so that they contain no event that was cleared or replaced. */
+  synchronized void purge(RetainedEvents present) throws IOException {
+    if (!hasEnded && exists()) {
+      Journal open = open();
+      open.roll();
+      rewrite(open, present);
+    }
+  }
+
+  /** Appends records from a backup, and closes the files. */
+  synchronized void restore(List<RetainedRecord> records) throws IOException {
+    try {
+      append(open(), records);
+    } finally {
+      close();
+    }
+  }
+
   /** Writes all that there is. What was before counts until that is complete. */
   private void rewrite(Journal open, RetainedEvents present) throws IOException {
     if (Files.getFileStore(folder).getUsableSpace() < 2 * present.bytes() + ROOM) {

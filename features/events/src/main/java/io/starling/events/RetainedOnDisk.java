@@ -148,6 +148,14 @@ final class RetainedOnDisk implements RetainedStorage, AutoCloseable {
     }
   }
 
+  /** See {@link RetainedFile#purge}. */
+  void purge(Uri realm, RetainedEvents events) throws IOException {
+    RetainedFile file = files.get(realm);
+    if (file != null && file.incarnation() == events.incarnation()) {
+      file.purge(events);
+    }
+  }
+
   /** Returns the realms whose retained events cannot be written, with the reason. */
   Map<String, String> troubles() {
     Map<String, String> troubles = new TreeMap<>();

@@ -62,6 +62,7 @@ public final class AdminProcedure {
   private final List<HttpPath> paths = new ArrayList<>();
   private final List<String> oldNames = new ArrayList<>();
   private @Nullable String topic;
+  private boolean showsPayloads;
 
   private AdminProcedure(String name, Scope scope, Work work, Argument... arguments) {
     this.name = name;
@@ -138,6 +139,16 @@ public final class AdminProcedure {
   public AdminProcedure at(String path, String key, String collection) {
     paths.add(HttpPath.of(path, key, collection));
     return this;
+  }
+
+  /** Says that it returns payloads, so callers also need the grant to see those. */
+  public AdminProcedure showsPayloads() {
+    showsPayloads = true;
+    return this;
+  }
+
+  boolean needsPayloadGrant() {
+    return showsPayloads;
   }
 
   /** Adds names that Bondy had before, under its prefixes only. */

@@ -5,6 +5,7 @@ import static io.starling.administration.AdminProcedure.ofRealm;
 
 import io.starling.administration.AdminProcedure.Scope;
 import io.starling.administration.backup.Backups;
+import io.starling.administration.backup.EventArchive;
 import io.starling.router.port.MemoryBudget;
 import io.starling.router.port.Quotas;
 import io.starling.router.port.ServiceCall;
@@ -80,6 +81,7 @@ public final class AdminProcedures implements Services {
   private volatile ProtectedProcedures protection = ProtectedProcedures.NONE;
   private volatile Function<Uri, List<HistoryReader>> historyReaders = _ -> List.of();
   private volatile Supplier<List<DurableLoss>> durableLosses = List::of;
+  private volatile EventArchive eventArchive = EventArchive.NONE;
   private volatile BooleanSupplier awaitHolders = () -> true;
   private volatile Supplier<List<String>> absentNodes = List::of;
   private @Nullable TraceProcedures traces;
@@ -124,6 +126,11 @@ public final class AdminProcedures implements Services {
       Function<Uri, List<HistoryReader>> readers, Supplier<List<DurableLoss>> losses) {
     historyReaders = readers;
     durableLosses = losses;
+  }
+
+  /** Makes {@code backup.create} take events from an archive. */
+  public void backUp(EventArchive events) {
+    eventArchive = events;
   }
 
   private List<HistoryReader> readersIn(Uri realm) {
@@ -173,7 +180,7 @@ public final class AdminProcedures implements Services {
 
   /** Adds the procedures of backups. */
   public AdminProcedures with(Backups backups) {
-    return with(new BackupProcedures(context, backups, sections).all());
+    return with(new BackupProcedures(context, backups, sections, () -> eventArchive).all());
   }
 
   /** Adds the procedures of tickets, and of the keys that they are signed with. */
@@ -378,6 +385,10 @@ public final class AdminProcedures implements Services {
       throw new AdminException(
           AdminException.NOT_AUTHORIZED,
           "needs a grant of wamp.call on this procedure or its namespace by name, not on all URIs");
+    }
+    if (procedure.needsPayloadGrant()
+        && !context.isAdministrator(own, call.principal(), TraceProcedures.PAYLOADS)) {
+      throw TraceProcedures.withoutPayloadGrant();
     }
     if (procedure.scope() == Scope.MASTER) {
       if (!isMaster) {

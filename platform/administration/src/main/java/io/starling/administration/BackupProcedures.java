@@ -7,6 +7,7 @@ import static io.starling.administration.Argument.text;
 
 import io.starling.administration.backup.Backup;
 import io.starling.administration.backup.Backups;
+import io.starling.administration.backup.EventArchive;
 import io.starling.security.directory.Realm;
 import io.starling.security.document.RealmDocuments;
 import io.starling.security.durable.StoredDocuments;
@@ -22,19 +23,28 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The procedures {@code starling.backup.*}. */
 final class BackupProcedures {
 
   private static final Set<String> KEYS = Set.of("filename", "realms");
+  private static final String EVENTS = "events";
 
   private final AdminContext context;
   private final Backups backups;
   private final RealmSections sections;
+  private final Supplier<EventArchive> archive;
 
-  BackupProcedures(AdminContext context, Backups backups, RealmSections sections) {
+  BackupProcedures(
+      AdminContext context,
+      Backups backups,
+      RealmSections sections,
+      Supplier<EventArchive> archive) {
+    this.archive = archive;
     this.sections = sections;
     this.context = context;
     this.backups = backups;
@@ -62,7 +72,7 @@ final class BackupProcedures {
       throw AdminException.invalid(
           "the backup folder is a node setting (store.backups); specify only a filename");
     }
-    Map<String, @Nullable Object> asked = call.has(0) ? asked(call) : Map.of();
+    Map<String, @Nullable Object> asked = call.has(0) ? asked(call, EVENTS) : Map.of();
     List<String> realms = realms(asked);
     for (String realm : realms) {
       if (context.directory().realm(Uri.of(realm)) == null) {
@@ -70,12 +80,44 @@ final class BackupProcedures {
       }
     }
     try {
-      return view(backups.create(filename(asked), realms));
+      return switch (asked.get(EVENTS)) {
+        case null -> withoutEvents(call, filename(asked), realms);
+        case Boolean wanted ->
+            wanted
+                ? withEvents(call, filename(asked), realms)
+                : withoutEvents(call, filename(asked), realms);
+        default -> throw AdminException.invalid("events: expected true or false");
+      };
     } catch (FileAlreadyExistsException e) {
       throw new AdminException("already_exists", "a backup with this name already exists");
     } catch (IOException e) {
       throw failed(e);
     }
+  }
+
+  private Object withoutEvents(AdminCall call, @Nullable String filename, List<String> realms)
+      throws IOException {
+    Object view = view(backups.create(filename, realms));
+    EventArchive.Contents left = archive.get().survey(backups.realms(realms));
+    if (left.histories() > 0 || left.retained() > 0) {
+      call.warn(
+          "the backup leaves out events (durable histories: "
+              + left.histories()
+              + ", retained events: "
+              + left.retained()
+              + "); add --events to include them");
+    }
+    return view;
+  }
+
+  private Object withEvents(AdminCall call, @Nullable String filename, List<String> realms)
+      throws IOException {
+    Backups.WithEvents made = backups.createWithEvents(filename, realms, archive.get());
+    made.events().warnings().forEach(call::warn);
+    Map<String, Object> view = view(made.file());
+    view.put("durable_events", made.events().durable());
+    view.put("retained_events", made.events().retained());
+    return view;
   }
 
   private Object list(AdminCall call) {
@@ -94,6 +136,7 @@ final class BackupProcedures {
     view.put("status", "whole");
     view.put("created", backup.created().toString());
     view.put("entries", backup.values().size());
+    view.put(EVENTS, backup.hasEvents());
     view.put("realms", List.copyOf(backup.realmsWithEntries()));
     return view;
   }
@@ -110,6 +153,9 @@ final class BackupProcedures {
     missing.removeAll(backup.realmsWithEntries());
     if (!missing.isEmpty()) {
       throw new AdminException("no_such_realm", "the backup does not contain " + missing);
+    }
+    if (backup.hasEvents()) {
+      call.warn("events were not restored; use 'starling backup load' on a stopped node for them");
     }
     Map<Key, Map<String, byte[]>> entries = backup.entries();
     entries.keySet().removeIf(key -> !wanted.isEmpty() && !wanted.contains(key.realm()));
@@ -165,11 +211,14 @@ final class BackupProcedures {
    * Returns a document whose keys are all known: one that is not could have meant less than
    * everything.
    */
-  private static Map<String, @Nullable Object> asked(AdminCall call) {
+  private static Map<String, @Nullable Object> asked(AdminCall call, String... more) {
+    Set<String> known = new TreeSet<>(KEYS);
+    known.addAll(List.of(more));
     Map<String, @Nullable Object> asked = call.dict(0);
     for (String key : asked.keySet()) {
-      if (!KEYS.contains(key)) {
-        throw AdminException.invalid(key + ": unknown key; known here: filename, realms");
+      if (!known.contains(key)) {
+        throw AdminException.invalid(
+            key + ": unknown key; known here: " + String.join(", ", known));
       }
     }
     return asked;

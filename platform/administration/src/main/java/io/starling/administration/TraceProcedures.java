@@ -44,7 +44,7 @@ final class TraceProcedures {
   private static final Uri LOGINS = Uri.of("starling.nodes.refused_logins");
 
   /** Is granted to those who may see payloads. */
-  private static final Uri PAYLOADS = Uri.of("starling.trace.payload");
+  static final Uri PAYLOADS = Uri.of("starling.trace.payload");
 
   /** What callers may choose; aliases take any keywords, which must not get to other nodes. */
   private static final List<String> FILTERS =
@@ -229,10 +229,14 @@ final class TraceProcedures {
           AdminException.NOT_AUTHORIZED, "the trace ended because its grant was revoked");
     }
     if (call.flagKeyword("payload") && !isGranted(call, PAYLOADS)) {
-      throw new AdminException(
-          AdminException.NOT_AUTHORIZED,
-          "payloads need a grant of wamp.call on " + PAYLOADS + " or its namespace by name");
+      throw withoutPayloadGrant();
     }
+  }
+
+  static AdminException withoutPayloadGrant() {
+    return new AdminException(
+        AdminException.NOT_AUTHORIZED,
+        "payloads need a grant of wamp.call on " + PAYLOADS + " or its namespace by name");
   }
 
   private boolean isGranted(AdminCall call, Uri procedure) {

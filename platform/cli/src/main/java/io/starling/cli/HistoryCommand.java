@@ -9,7 +9,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code starling history}. */
-@Command(name = "history", description = "Lists, sets, deletes and clears event histories.")
+@Command(
+    name = "history",
+    description = "Manages event histories, and reads or erases their events.",
+    subcommands = HistoryReadCommand.class)
 final class HistoryCommand {
   private static final String[] COLUMNS = {
     "uri",
@@ -133,5 +136,27 @@ final class HistoryCommand {
       description = "Deletes a history's events on all nodes, and prints their number.")
   int clear(@Mixin AdminOptions admin, @Mixin Said history) {
     return admin.run("history.clear", history.name());
+  }
+
+  @Command(
+      name = "erase",
+      description = "Permanently erases one publication or one topic's events from all nodes.")
+  int erase(
+      @Mixin AdminOptions admin,
+      @Parameters(paramLabel = "REALM") String realm,
+      @Option(names = "--publication", paramLabel = "ID", description = "Erases this publication.")
+          @Nullable Long publication,
+      @Option(
+              names = "--topic",
+              paramLabel = "TOPIC",
+              description = "Erases all events that were published to this topic until now.")
+          @Nullable String topic) {
+    return admin.run(
+        "history.erase",
+        List.of(realm),
+        AdminOptions.given("publication", publication, "topic", topic),
+        "node",
+        "status",
+        "events");
   }
 }

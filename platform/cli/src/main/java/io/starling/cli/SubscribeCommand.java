@@ -10,6 +10,7 @@ import io.starling.wamp.uri.MatchPolicy;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -37,6 +38,14 @@ final class SubscribeCommand implements Callable<Integer> {
   @Option(names = "--count", paramLabel = "N", description = "Exits after this many events.")
   private long count;
 
+  @Option(
+      names = "--after",
+      paramLabel = "START",
+      description =
+          "Starts with stored events of a durable history: after a position, publication id or"
+              + " time, or 'earliest'. Each line then includes the event's position.")
+  private @Nullable String after;
+
   @Mixin private ClientOptions client = new ClientOptions();
 
   SubscribeCommand(Terminal terminal) {
@@ -47,10 +56,12 @@ final class SubscribeCommand implements Callable<Integer> {
   public Integer call() {
     Serving serving = new Serving(terminal, count);
     try (WampClient connected = client.connect(serving)) {
+      SubscribeRequest request = SubscribeRequest.to(topic).withMatch(match);
       Subscription subscription =
           Replies.await(
               connected.subscribe(
-                  SubscribeRequest.to(topic).withMatch(match), event -> print(event, serving)));
+                  after == null ? request : request.withAfter(after),
+                  event -> print(event, serving)));
       terminal.complain(
           Json.write(Serving.remark("subscribed", topic, "subscription", subscription.id())));
       serving.endWhenUnread();
@@ -69,6 +80,13 @@ final class SubscribeCommand implements Callable<Integer> {
     Discloser publisher = event.details().publisher();
     if (publisher != null) {
       first.put("publisher", publisher.session());
+    }
+    Map<String, Object> attributes = event.details().attributes();
+    if (attributes.get("x_place") instanceof String position) {
+      first.put("position", position);
+    }
+    if (attributes.get("x_missed") instanceof Number missed) {
+      first.put("missed", missed);
     }
     terminal.print(Replies.payload(first, event.args(), event.kwargs()));
     serving.done();

@@ -4,6 +4,7 @@ import io.starling.administration.AdminProcedure;
 import io.starling.administration.DurableLoss;
 import io.starling.administration.HistoryReader;
 import io.starling.administration.ProtectedProcedures;
+import io.starling.administration.backup.EventArchive;
 import io.starling.kit.document.DocumentStore;
 import io.starling.kit.report.Status;
 import io.starling.router.Router;
@@ -66,6 +67,11 @@ public interface Feature extends AutoCloseable {
   /** Returns what keeps the histories of realms that outlive the node. */
   default HistoryStorage histories() {
     return HistoryStorage.NONE;
+  }
+
+  /** Returns what provides the stored events for backups. */
+  default EventArchive eventArchive() {
+    return EventArchive.NONE;
   }
 
   /** Returns the procedures that clients call. */

@@ -2,6 +2,7 @@ package io.starling.router.broker;
 
 import io.starling.router.history.Histories;
 import io.starling.router.history.HistoryMeta;
+import io.starling.router.history.HistoryParts;
 import io.starling.router.history.HistoryTails;
 import io.starling.router.history.HistoryUpkeep;
 import io.starling.router.history.api.EventReader;
@@ -90,6 +91,7 @@ public final class Broker implements MetaEvents {
     new HistoryMeta(rules, topics::subscribed, histories, tails, retained.incarnation())
         .addTo(procedures);
     new HistoryUpkeep(histories).addTo(procedures);
+    HistoryParts.addTo(procedures);
     new RetentionMeta(rules, retained).addTo(procedures);
     new TopicMeta(rules, retained, written).addTo(procedures);
   }

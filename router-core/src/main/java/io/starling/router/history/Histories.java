@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -142,6 +143,15 @@ public final class Histories {
   public @Nullable History covering(MatchPolicy match, Uri uri) {
     History own = find(match, uri);
     return own == null ? TopicMatch.closest(byId.values(), match, uri) : own;
+  }
+
+  /** Removes some events from the histories that are not durable, and returns their number. */
+  public int eraseInMemory(Predicate<EventHistory.Entry> which) {
+    int erased = 0;
+    for (History history : all()) {
+      erased += history.events() instanceof HistoryInMemory events ? events.erase(which) : 0;
+    }
+    return erased;
   }
 
   /** Returns the number of events in all histories; one in several counts as often. */

@@ -57,6 +57,8 @@ public final class KnownErrors {
                   already_exists
                   audit_failed
                   backup_failed
+                  clocks_differ
+                  history_unreadable
                   bad_password
                   command_failed
                   conflict

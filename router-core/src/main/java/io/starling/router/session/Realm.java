@@ -5,6 +5,7 @@ import io.starling.router.broker.Topics;
 import io.starling.router.dealer.Dealer;
 import io.starling.router.dealer.Procedures;
 import io.starling.router.history.Histories;
+import io.starling.router.history.api.EventHistory;
 import io.starling.router.history.api.HistoryStorage;
 import io.starling.router.loop.Stamps;
 import io.starling.router.memory.NamedPublications;
@@ -27,6 +28,7 @@ import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -115,6 +117,11 @@ public final class Realm {
   /** Returns the name that other nodes know this incarnation of the realm by. */
   public Uri clusterName() {
     return clusterName;
+  }
+
+  /** See {@link Histories#eraseInMemory}. */
+  public int eraseInMemory(Predicate<EventHistory.Entry> which) {
+    return histories.eraseInMemory(which);
   }
 
   /** Returns the settings. */

@@ -105,7 +105,8 @@ public final class Journal implements Closeable {
    * Like the other method, with a task that overlaps with the sync. Once the task has run, the
    * entries are either appended or the journal has a {@link #failure()}.
    */
-  public synchronized long append(List<JournalEntry> entries, Runnable beforeSync) throws IOException {
+  public synchronized long append(List<JournalEntry> entries, Runnable beforeSync)
+      throws IOException {
     List<ByteBuffer> payloads = new ArrayList<>(entries.size());
     long number = log.last();
     for (JournalEntry entry : entries) {

@@ -120,14 +120,15 @@ final class Purge {
 
   /** A crash leaves no marker, or the old one, and then the files are scanned again. */
   private void writeMarker(long purged) throws IOException {
-    journal.whileOpen(() -> {
-      for (String old : markers()) {
-        disk.delete(old);
-      }
-      if (purged != 0) {
-        disk.create(MARKER + HexFormat.of().toHexDigits(purged)).close();
-      }
-});
+    journal.whileOpen(
+        () -> {
+          for (String old : markers()) {
+            disk.delete(old);
+          }
+          if (purged != 0) {
+            disk.create(MARKER + HexFormat.of().toHexDigits(purged)).close();
+          }
+        });
   }
 
   private List<String> markers() throws IOException {

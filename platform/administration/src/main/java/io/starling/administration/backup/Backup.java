@@ -1,5 +1,7 @@
 package io.starling.administration.backup;
 
+import static io.starling.administration.backup.BackupLines.require;
+
 import io.starling.security.durable.StoredDocuments;
 import io.starling.store.Cell;
 import io.starling.store.Entry;
@@ -9,16 +11,10 @@ import io.starling.store.Transaction;
 import io.starling.store.ValueCodec;
 import io.starling.store.View;
 import io.starling.wamp.message.ProtocolViolation;
-import io.starling.wamp.message.SerializerFormat;
-import io.starling.wamp.serializer.Dicts;
 import java.io.BufferedInputStream;
-import java.io.BufferedOutputStream;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -27,18 +23,14 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.security.DigestInputStream;
-import java.security.DigestOutputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
@@ -49,25 +41,30 @@ import org.jspecify.annotations.Nullable;
 /**
  * A backup: all that a store had at one moment, or some realms of it, as a file.
  *
- * <p>The file consists of dicts in CBOR, each behind its length (4 bytes, big-endian): a head with
- * the format, its version, the time and the realms; one for each value with the names of its entry
- * and field, when it expires, and the value; an end with the number of {@code entries} and the
- * {@code sha256} of all bytes before it. Values are as the store's codec makes them: encrypted
- * where the store is.
+ * <p>The file consists of {@linkplain BackupLines dicts}: a head with the format, its version, the
+ * time and the realms; one for each value with the names of its entry and field, when it expires,
+ * and the value; and from version 3, one for each chunk of {@code events}. Values and chunks pass
+ * through the store's codec, so they are encrypted if the store is.
  *
  * @param created when it was made
  * @param realms whose entries are in it; empty for all
  * @param values in the order of the store
+ * @param hasEvents whether {@link #readEvents} has anything to read
  */
-public record Backup(Instant created, List<String> realms, List<Value> values) {
+public record Backup(Instant created, List<String> realms, List<Value> values, boolean hasEvents) {
 
   private static final String FORMAT = "starling-backup";
+
+  /** A backup without events keeps this version, so that an older release can load it. */
   private static final long VERSION = 2;
+
+  private static final long VERSION_WITH_EVENTS = 3;
+  private static final String EVENTS = "events";
+  private static final Key EVENTS_KEY = new Key("", "backup", EVENTS);
 
   /** The oldest version that can be read. */
   private static final long FIRST_VERSION = 1;
 
-  private static final int LENGTH_MAX = 64 << 20;
   private static final long TRANSACTION_BYTES = 4 << 20;
 
   /**
@@ -97,6 +94,24 @@ public record Backup(Instant created, List<String> realms, List<Value> values) {
    */
   public static long write(Path file, View view, List<String> realms, ValueCodec codec, Instant now)
       throws IOException {
+    return write(file, view, realms, codec, now, null);
+  }
+
+  /** Writes the chunks of a backup's events. */
+  @FunctionalInterface
+  interface Events {
+    void writeTo(EventArchive.Sink sink) throws IOException;
+  }
+
+  /** Writes a backup with events, or without them for null. */
+  static long write(
+      Path file,
+      View view,
+      List<String> realms,
+      ValueCodec codec,
+      Instant now,
+      @Nullable Events events)
+      throws IOException {
     Path unfinished = file.resolveSibling(file.getFileName() + ".tmp");
     Files.createFile(file, ownerOnly()); // Whoever has made it may write what is unfinished.
     try {
@@ -104,7 +119,13 @@ public record Backup(Instant created, List<String> realms, List<Value> values) {
       Files.createFile(unfinished, ownerOnly());
       long entries;
       try (FileChannel channel = FileChannel.open(unfinished, StandardOpenOption.WRITE)) {
-        entries = write(Channels.newOutputStream(channel), view, realms, codec, now);
+        BackupLines.Writer out = new BackupLines.Writer(Channels.newOutputStream(channel));
+        out.write(head(events == null ? VERSION : VERSION_WITH_EVENTS, now, realms));
+        writeValues(out, entries(view, realms), codec);
+        if (events != null) {
+          events.writeTo(chunk -> out.write(Map.of(EVENTS, codec.encode(EVENTS_KEY, "", chunk))));
+        }
+        entries = out.finish();
         channel.force(true);
       }
       Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
@@ -130,20 +151,18 @@ public record Backup(Instant created, List<String> realms, List<Value> values) {
     };
   }
 
-  private static long write(
-      OutputStream to, View view, List<String> realms, ValueCodec codec, Instant now)
-      throws IOException {
-    MessageDigest digest = sha256();
-    DataOutputStream out =
-        new DataOutputStream(new DigestOutputStream(new BufferedOutputStream(to), digest));
+  private static Map<String, Object> head(long version, Instant now, List<String> realms) {
     Map<String, Object> head = new LinkedHashMap<>();
     head.put("format", FORMAT);
-    head.put("version", VERSION);
+    head.put("version", version);
     head.put("created", now.toString());
     head.put("realms", realms);
-    put(out, head);
-    long count = 0;
-    for (Entry entry : (Iterable<Entry>) entries(view, realms)::iterator) {
+    return head;
+  }
+
+  private static void writeValues(BackupLines.Writer out, Stream<Entry> entries, ValueCodec codec)
+      throws IOException {
+    for (Entry entry : (Iterable<Entry>) entries::iterator) {
       for (String field : entry.fields()) {
         byte[] value = entry.value(field);
         if (value != null) {
@@ -154,15 +173,10 @@ public record Backup(Instant created, List<String> realms, List<Value> values) {
           line.put("field", field);
           line.put("expires", expires(entry, field));
           line.put("value", codec.encode(entry.key(), field, value));
-          put(out, line);
-          count++;
+          out.write(line);
         }
       }
     }
-    String hash = HexFormat.of().formatHex(digest.digest());
-    put(out, Map.of("entries", count, "sha256", hash));
-    out.flush();
-    return count;
   }
 
   private static Stream<Entry> entries(View view, List<String> realms) {
@@ -175,12 +189,6 @@ public record Backup(Instant created, List<String> realms, List<Value> values) {
         .mapToLong(Cell::expires)
         .findFirst()
         .orElse(0);
-  }
-
-  private static void put(DataOutputStream out, Map<String, Object> dict) throws IOException {
-    byte[] bytes = Dicts.write(SerializerFormat.CBOR, dict);
-    out.writeInt(bytes.length);
-    out.write(bytes);
   }
 
   // ---------------------------------------------------------------------------- reading
@@ -196,12 +204,25 @@ public record Backup(Instant created, List<String> realms, List<Value> values) {
         file,
         in -> {
           List<Value> values = new ArrayList<>();
-          Map<String, Object> head = read(in, codec, values::add);
+          Map<String, Object> head = read(in, codec, values::add, _ -> {});
           List<String> realms =
               ((List<?>) head.getOrDefault("realms", List.of()))
                   .stream().map(String::valueOf).toList();
-          return new Backup(Instant.parse(text(head, "created")), realms, values);
+          return new Backup(
+              Instant.parse(text(head, "created")),
+              realms,
+              values,
+              Long.valueOf(VERSION_WITH_EVENTS).equals(head.get("version")));
         });
+  }
+
+  /**
+   * Passes the events of a backup to a sink, one chunk at a time. The checksum is at the end of the
+   * file, so call {@link #read} first.
+   */
+  public static void readEvents(Path file, ValueCodec codec, EventArchive.Sink events)
+      throws IOException {
+    open(file, in -> read(in, codec, _ -> {}, events));
   }
 
   /**
@@ -228,7 +249,8 @@ public record Backup(Instant created, List<String> realms, List<Value> values) {
                       present.add(value.key());
                     }
                     fields.put(value.field(), value.bytes());
-                  });
+                  },
+                  _ -> {});
           pass(present, fields, reader);
           return head;
         });
@@ -260,70 +282,33 @@ public record Backup(Instant created, List<String> realms, List<Value> values) {
   }
 
   private static Map<String, Object> read(
-      InputStream from, ValueCodec codec, Consumer<Value> values) throws IOException {
-    MessageDigest digest = sha256();
-    DataInputStream in = new DataInputStream(new DigestInputStream(from, digest));
-    Map<String, Object> head = take(in);
+      InputStream from, ValueCodec codec, Consumer<Value> values, EventArchive.Sink events)
+      throws IOException {
+    BackupLines.Reader in = new BackupLines.Reader(from);
+    Map<String, Object> head = Objects.requireNonNullElse(in.next(), Map.of());
     require(FORMAT.equals(head.get("format")), "it is not a backup");
     require(
         head.get("version") instanceof Long version
             && version >= FIRST_VERSION
-            && version <= VERSION,
+            && version <= VERSION_WITH_EVENTS,
         "version " + head.get("version") + " cannot be read");
-    long count = 0;
-    while (true) {
-      byte[] before = clone(digest).digest();
-      Map<String, Object> line = take(in);
-      if (line.containsKey("sha256")) {
-        require(Long.valueOf(count).equals(line.get("entries")), "entries are missing");
-        require(HexFormat.of().formatHex(before).equals(line.get("sha256")), "the hash differs");
-        require(from.read() < 0, "there is data after the end of the backup");
-        return head;
+    for (Map<String, Object> line = in.next(); line != null; line = in.next()) {
+      if (line.get(EVENTS) instanceof byte[] chunk) {
+        events.write(codec.decode(EVENTS_KEY, "", chunk));
+        continue;
       }
       Key key = new Key(text(line, "realm"), text(line, "type"), text(line, "id"));
       String field = text(line, "field");
       byte[] stored = (byte[]) line.getOrDefault("value", new byte[0]);
       long expires = (Long) line.getOrDefault("expires", 0L);
       values.accept(new Value(key, field, expires, codec.decode(key, field, stored)));
-      count++;
     }
-  }
-
-  private static Map<String, Object> take(DataInputStream in) throws IOException {
-    int length = in.readInt();
-    require(length > 0 && length <= LENGTH_MAX, "a length is wrong");
-    byte[] bytes = in.readNBytes(length);
-    if (bytes.length < length) {
-      throw new EOFException();
-    }
-    return Dicts.read(SerializerFormat.CBOR, bytes);
+    return head;
   }
 
   private static String text(Map<String, Object> dict, String key) {
     require(dict.get(key) instanceof String, key + " is missing");
     return String.valueOf(dict.get(key));
-  }
-
-  private static void require(boolean holds, String otherwise) {
-    if (!holds) {
-      throw new IllegalArgumentException(otherwise);
-    }
-  }
-
-  private static MessageDigest clone(MessageDigest digest) {
-    try {
-      return (MessageDigest) digest.clone();
-    } catch (CloneNotSupportedException e) {
-      throw new IllegalStateException("SHA-256 can be cloned", e);
-    }
-  }
-
-  private static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
-    }
   }
 
   // ---------------------------------------------------------------------------- restoring

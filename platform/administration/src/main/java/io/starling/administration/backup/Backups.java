@@ -3,6 +3,8 @@ package io.starling.administration.backup;
 import io.starling.security.durable.StoredDocuments;
 import io.starling.store.Store;
 import io.starling.store.ValueCodec;
+import io.starling.store.View;
+import io.starling.wamp.uri.Uri;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,6 +69,47 @@ public final class Backups {
    * @throws IOException when it cannot be written or read again, or the file is there already
    */
   public BackupFile create(@Nullable String filename, List<String> realms) throws IOException {
+    return create(filename, realms, store.view(), null);
+  }
+
+  /** A backup with events, and what it contains of them. */
+  public record WithEvents(BackupFile file, EventArchive.Outcome events) {}
+
+  /**
+   * Like {@link #create(String, List)}, with events. The store is read first, so the events reach
+   * at least as far as the positions of consumers and bridges.
+   */
+  public WithEvents createWithEvents(
+      @Nullable String filename, List<String> realms, EventArchive archive) throws IOException {
+    View view = store.view();
+    List<Uri> uris = realmsIn(view, realms);
+    List<EventArchive.Outcome> outcome = new ArrayList<>();
+    Backup.Events events =
+        sink -> {
+          outcome.add(archive.write(uris, sink));
+          for (Uri realm : uris) {
+            if (store.view().incarnation(realm.text()) != view.incarnation(realm.text())) {
+              throw new IOException("realm " + realm + " was deleted during the backup");
+            }
+          }
+        };
+    return new WithEvents(create(filename, realms, view, events), outcome.getFirst());
+  }
+
+  /** Returns the realms that a backup of these names contains; all realms for none. */
+  public List<Uri> realms(List<String> names) {
+    return realmsIn(store.view(), names);
+  }
+
+  private static List<Uri> realmsIn(View view, List<String> names) {
+    Stream<String> realms =
+        names.isEmpty() ? view.entries().map(entry -> entry.key().realm()) : names.stream();
+    return realms.distinct().filter(realm -> !realm.isEmpty()).map(Uri::of).toList();
+  }
+
+  private BackupFile create(
+      @Nullable String filename, List<String> realms, View view, Backup.@Nullable Events events)
+      throws IOException {
     Instant now = clock.instant();
     String name = filename == null ? "starling-" + STAMP.format(now) + SUFFIX : filename;
     Path file = file(name);
@@ -75,7 +118,7 @@ public final class Backups {
           folder,
           PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
     }
-    Backup.write(file, store.view(), realms, codec, now);
+    Backup.write(file, view, realms, codec, now, events);
     try {
       Backup.check(file, codec, StoredDocuments::check);
     } catch (IOException | RuntimeException e) {

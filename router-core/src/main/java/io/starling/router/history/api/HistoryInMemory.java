@@ -13,6 +13,7 @@ import java.util.NavigableMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -154,6 +155,23 @@ public final class HistoryInMemory implements EventHistory {
       memory.resize(0);
       return cleared;
     }
+  }
+
+  /** Removes some events, and returns their number. Publishers wait only for each removal. */
+  public int erase(Predicate<Entry> which) {
+    int erased = 0;
+    for (Kept kept : byPosition.values()) {
+      if (which.test(kept.entry)) {
+        synchronized (writing) {
+          if (byPosition.remove(kept.entry.position()) != null) {
+            byPublication.remove(kept.entry.event().id());
+            account(-1, -kept.bytes);
+            erased++;
+          }
+        }
+      }
+    }
+    return erased;
   }
 
   @Override

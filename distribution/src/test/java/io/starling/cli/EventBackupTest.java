@@ -1,0 +1,116 @@
+package io.starling.cli;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.starling.client.PublishRequest;
+import io.starling.wamp.message.Payload;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Timeout(180)
+class EventBackupTest {
+
+  private static final String ORDERS = "com.shop.orders";
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+  @TempDir private Path folder;
+
+  private static List<Object> work(EventNode node) {
+    List<Object> orders = new CopyOnWriteArrayList<>();
+    node.client()
+        .register(
+            "com.bill",
+            call -> {
+              orders.add(call.args().getFirst());
+              return Payload.EMPTY;
+            })
+        .join();
+    return orders;
+  }
+
+  private static CommandRun load(Path file, EventNode into, String... more) {
+    String command = "backup load " + file + " --config " + into.configuration;
+    return CommandRun.of(String.join(" ", command, String.join(" ", more)).strip().split(" ", -1));
+  }
+
+  @Test
+  void aClustersEventsAndPositionsAreRestoredIntoAnEmptyCluster() throws IOException {
+    Path file = folder.resolve("a/backups/all");
+    try (EventNode a = new EventNode(folder, "a", "").start();
+        EventNode b = new EventNode(folder, "b", "").start(a)) {
+      a.done("consumer create shop billing " + ORDERS + " com.bill");
+      List<Object> billed = work(a);
+      a.publish(ORDERS, "billed");
+      await().atMost(PATIENCE).until(() -> billed.contains("billed"));
+      a.done("consumer pause shop billing");
+      b.publish(ORDERS, "open");
+      b.publish("com.single", "only on b");
+      a.publish(PublishRequest.to("com.price").withArgs("retained").withRetain());
+      await().atMost(PATIENCE).until(() -> a.done("consumer get shop billing").contains("paused"));
+
+      assertThat(a.run("backup create plain").err())
+          .contains("durable histories: 2, retained events: 1", "--events");
+      assertThat(a.done("backup create all --events"))
+          .containsPattern("durable events +3")
+          .containsPattern("retained events +1");
+    }
+
+    try (EventNode c = new EventNode(folder, "c", "");
+        EventNode d = new EventNode(folder, "d", "")) {
+      assertThat(load(file, c).out()).contains("3 durable events");
+      d.start(c.start());
+
+      assertThat(d.read(ORDERS)).containsExactly("billed", "open");
+      assertThat(d.read("com.single")).containsExactly("only on b");
+      assertThat(c.client().call("starling.topic.get", "com.price").join().value())
+          .asString()
+          .contains("retained");
+      List<Object> billed = work(c);
+      c.done("consumer resume shop billing");
+      c.publish(ORDERS, "new");
+      await().atMost(PATIENCE).until(() -> billed.contains("new"));
+      assertThat(billed).containsExactly("open", "new");
+      await().atMost(PATIENCE).ignoreExceptions().until(() -> d.files("events").contains("billed"));
+    }
+  }
+
+  @Test
+  void anEncryptedBackupHidesEventsAndADamagedOneWritesNothing() throws IOException {
+    Path keys =
+        Files.writeString(folder.resolve("keys"), Base64.getEncoder().encodeToString(new byte[32]));
+    String encrypted = "store: {keys: {file: \"" + keys + "\"}}\n";
+    Path file = folder.resolve("a/backups/all");
+    try (EventNode a = new EventNode(folder, "a", encrypted).start();
+        EventNode b = new EventNode(folder, "b", encrypted)) {
+      long erased = a.publish(ORDERS, "erased");
+      a.publish(ORDERS, "confidential");
+      a.done("history erase shop --publication " + erased);
+      a.done("backup create all --events");
+      assertThat(a.run("backup restore all").err()).contains("events were not restored");
+      a.stop();
+      byte[] bytes = Files.readAllBytes(file);
+      Path cut = Files.write(folder.resolve("cut"), Arrays.copyOf(bytes, bytes.length - 9));
+
+      assertThat(new String(bytes, ISO_8859_1)).doesNotContain("confidential");
+      assertThat(load(file, a, "--force").err()).contains("already contains events");
+      assertThat(load(cut, b).err()).contains("is not whole");
+      assertThat(b.data).doesNotExist();
+      assertThat(load(file, b).code()).isEqualTo(ExitCode.DONE);
+      assertThat(b.start().read(ORDERS)).containsExactly("confidential");
+      assertThat(b.files("events")).doesNotContain("confidential");
+      assertThat(load(file, a, "--force", "--without-events").code()).isEqualTo(ExitCode.DONE);
+      assertThat(a.start().read(ORDERS)).containsExactly("confidential");
+    }
+  }
+}

@@ -1,0 +1,140 @@
+package io.starling.events;
+
+import io.starling.events.EventLog.Numbers;
+import io.starling.events.EventStorage.Name;
+import io.starling.events.backup.Chunk;
+import io.starling.router.port.HistorySettings;
+import io.starling.router.port.HistorySettings.MissingCopies;
+import io.starling.store.disk.OpenFiles;
+import io.starling.store.log.JournalKeys;
+import io.starling.wamp.uri.Uri;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes the events of a backup into the data directory of a stopped node. Each sequence becomes a
+ * replica whose original is gone, so positions stay valid, and {@link Repair} copies the events to
+ * the nodes that join later.
+ *
+ * <p>Threads: belongs to one thread.
+ */
+public final class EventRestore implements Closeable {
+
+  private final HistoryFolders folders;
+  private final OpenFiles files;
+  private final JournalKeys keys;
+  private final Set<Uri> realms;
+
+  /** The logs of the current history, by sequence. */
+  private final Map<Long, EventLog> logs = new HashMap<>();
+
+  private Chunk.@Nullable History history;
+  private long events;
+  private boolean isFinished;
+
+  /**
+   * Prepares to restore the events of some realms.
+   *
+   * @param data the node's data directory
+   * @throws IOException if one of the realms already has events there
+   */
+  public EventRestore(Path data, Set<Uri> realms, JournalKeys keys) throws IOException {
+    Path folder = data.resolve(EventFeature.FOLDER);
+    this.folders = new HistoryFolders(folder);
+    this.files = new OpenFiles(folder, EventWork.OPEN_FILES);
+    this.keys = keys;
+    this.realms = Set.copyOf(realms);
+    for (Uri realm : realms) {
+      if (Files.exists(folders.of(realm))) {
+        throw new IOException(
+            folders.of(realm)
+                + " already contains events; use an empty data directory, or keep those events"
+                + " with --without-events");
+      }
+    }
+  }
+
+  /** Writes the next chunk of the backup, unless it belongs to a realm that is not restored. */
+  public void write(byte[] encoded) throws IOException {
+    Chunk chunk = Chunk.decode(encoded);
+    if (realms.contains(chunk.realm())) {
+      switch (chunk) {
+        case Chunk.Durable durable -> write(durable);
+        case Chunk.Retained retained -> write(retained);
+      }
+    }
+  }
+
+  private void write(Chunk.Retained chunk) throws IOException {
+    Uri realm = chunk.realm();
+    new RetainedFile(folders.retained(realm), realm, 0, keys, InstantSource.system())
+        .restore(chunk.records().stream().map(RetainedRecord::new).toList());
+  }
+
+  private void write(Chunk.Durable chunk) throws IOException {
+    Chunk.History of = chunk.history();
+    Path folder = folders.of(new Name(of.realm(), of.match(), of.uri()));
+    if (!of.equals(history)) {
+      closeLogs();
+      new Generations(folders, Runnable::run).enter(folder, of.generation(), (_, _) -> {});
+      history = of;
+    }
+    EventLog log = logs.get(chunk.sequence());
+    if (log == null) {
+      log = open(folder, CopyName.of(chunk.sequence()), chunk);
+    } else if (log.latest() + 1 != chunk.first()) { // A log has no gaps.
+      log.close();
+      log = open(folder, new CopyName(chunk.sequence(), chunk.first()), chunk);
+    }
+    log.follow(chunk.first(), chunk.events());
+    events += chunk.events().stream().filter(event -> !EventLog.isLost(event)).count();
+  }
+
+  private EventLog open(Path folder, CopyName name, Chunk.Durable chunk) throws IOException {
+    Chunk.History of = chunk.history();
+    HistorySettings bounds =
+        new HistorySettings(
+            of.match(), of.uri(), 0, of.size(), Duration.ZERO, true, 1, MissingCopies.ACCEPT);
+    Numbers numbers = new Numbers(chunk.sequence(), chunk.first());
+    EventLog log =
+        EventLog.open(files.open(folder.resolve(name.folder())), of.realm(), bounds, keys, numbers);
+    logs.put(chunk.sequence(), log);
+    return log;
+  }
+
+  private void closeLogs() throws IOException {
+    List<EventLog> open = List.copyOf(logs.values());
+    logs.clear();
+    for (EventLog log : open) {
+      log.close();
+    }
+  }
+
+  /** Keeps what was written, and returns the number of durable events. */
+  public long finish() throws IOException {
+    closeLogs();
+    isFinished = true;
+    return events;
+  }
+
+  /** Deletes what was written, unless {@link #finish} was called. */
+  @Override
+  public void close() throws IOException {
+    try (files) {
+      closeLogs();
+    } finally {
+      if (!isFinished) {
+        realms.forEach(realm -> HistoryFolders.delete(folders.of(realm)));
+      }
+    }
+  }
+}

@@ -1,0 +1,172 @@
+package io.starling.events.reading;
+
+import static io.starling.administration.Argument.flag;
+import static io.starling.administration.Argument.number;
+import static io.starling.administration.Argument.text;
+
+import io.starling.administration.AdminCall;
+import io.starling.administration.AdminException;
+import io.starling.administration.AdminProcedure;
+import io.starling.events.reading.Scan.Topic;
+import io.starling.router.Router;
+import io.starling.router.history.api.Place;
+import io.starling.router.history.api.PlacedEvent;
+import io.starling.router.history.api.Start;
+import io.starling.router.port.UriPatterns;
+import io.starling.router.port.ValueMemory;
+import io.starling.wamp.uri.MatchPolicy;
+import io.starling.wamp.uri.Uri;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+
+/**
+ * The procedure {@code starling.history.read}. Each call returns one page of a durable topic, and
+ * the position from which the next call continues.
+ */
+public final class ReadProcedure {
+
+  private static final int EVENTS_MAX = 1_000;
+  private static final int LAST_MAX = 10_000;
+  private static final long PAGE_BYTES = 512 << 10;
+  private static final int READS_PER_REALM = 8;
+  private static final Duration WAIT = Duration.ofSeconds(10);
+
+  /** The search for the last events looks this much further back in each round. */
+  private static final int WIDENING = 16;
+
+  private final Supplier<Router> router;
+  private final ValueMemory values;
+  private final Map<Uri, Integer> running = new ConcurrentHashMap<>();
+
+  /**
+   * Creates the procedure.
+   *
+   * @param values is charged with the parsed payloads
+   */
+  public ReadProcedure(Supplier<Router> router, ValueMemory values) {
+    this.router = router;
+    this.values = values;
+  }
+
+  /** Returns its declaration. */
+  public AdminProcedure declaration() {
+    return AdminProcedure.ofRealm("history.read", this::limited, text("topic"))
+        .keywords(text("match"), text("after"), number("last"), number("limit"), flag("wait"))
+        .showsPayloads()
+        .tells("history.read")
+        .at("GET /realms/{realm}/events/{topic}?match&after&last&limit&wait");
+  }
+
+  /** Reads are counted by the caller's realm, so a tenant cannot lock out the master realm. */
+  private Object limited(AdminCall call) {
+    Uri realm = call.call().realm();
+    try {
+      if (running.merge(realm, 1, Integer::sum) > READS_PER_REALM) {
+        throw new AdminException(
+            "limit_exceeded", "a realm can run " + READS_PER_REALM + " reads at a time");
+      }
+      return read(call);
+    } finally {
+      running.computeIfPresent(realm, (_, count) -> count == 1 ? null : count - 1);
+    }
+  }
+
+  private Object read(AdminCall call) {
+    long now = System.currentTimeMillis();
+    Topic topic = topic(call);
+    long limit = Math.min(call.numberKeyword("limit", EVENTS_MAX), EVENTS_MAX);
+    long bytesMax = Math.min(PAGE_BYTES, call.call().answerSizeMax() / 4);
+    try (Scan scan = new Scan(router.get(), topic, start(call, topic, now));
+        ValueMemory.Share memory = values.open()) {
+      EventView view = new EventView(memory, call.call().answerSizeMax() / 2);
+      List<Object> events = new ArrayList<>();
+      long bytes = 0;
+      PlacedEvent next = scan.peek(call.flagKeyword("wait") ? WAIT : Duration.ZERO);
+      while (next != null && events.size() < limit) {
+        bytes += view.cost(next);
+        if (bytes > bytesMax && !events.isEmpty()) {
+          break;
+        }
+        events.add(view.of(next));
+        scan.advance();
+        next = scan.peek(Duration.ZERO);
+      }
+      Map<String, Object> page = new LinkedHashMap<>();
+      page.put("events", events);
+      page.put("position", scan.place().text());
+      page.put("more", next != null);
+      page.put("missed", scan.missed());
+      return page;
+    }
+  }
+
+  private static Topic topic(AdminCall call) {
+    MatchPolicy match =
+        MatchPolicy.of(Objects.requireNonNullElse(call.textKeyword("match"), "exact"));
+    if (match == null) {
+      throw AdminException.invalid("match: expected exact, prefix or wildcard");
+    }
+    Uri uri = Uri.of(call.text(0));
+    String mistake = UriPatterns.mistake(match, uri);
+    if (mistake != null) {
+      throw AdminException.invalid("topic: " + mistake);
+    }
+    if (!Scan.isDurable(call.realm(), match, uri)) {
+      throw new AdminException("no_such_history", uri + " has no durable history");
+    }
+    return new Topic(call.realm().uri(), match, uri);
+  }
+
+  private Start start(AdminCall call, Topic topic, long now) {
+    Object after = call.call().kwargs().get("after");
+    long last = call.numberKeyword("last", 0);
+    if (last > 0 && after != null) {
+      throw AdminException.invalid("specify either after or last");
+    }
+    if (last > LAST_MAX) {
+      throw AdminException.invalid("last: at most " + LAST_MAX + "; use after for more");
+    }
+    Start start =
+        last > 0
+            ? beforeLast(topic, last, now)
+            : Start.of(Objects.requireNonNullElse(after, "earliest"));
+    if (start == null) {
+      throw AdminException.invalid("after: " + Start.FORMS);
+    }
+    return start;
+  }
+
+  /** Histories are read forwards only, so this searches ever longer periods before now. */
+  private Start beforeLast(Topic topic, long count, long now) {
+    for (long period = 1_000; ; period *= WIDENING) {
+      Instant since = Instant.ofEpochMilli(Math.max(0, now - period));
+      Deque<Place> places = new ArrayDeque<>();
+      try (Scan scan = new Scan(router.get(), topic, new Start.Since(since))) {
+        PlacedEvent next = scan.peek(Duration.ZERO);
+        while (next != null && next.unixMillis() <= now) {
+          places.add(scan.place());
+          if (places.size() > count) {
+            places.remove();
+          }
+          scan.advance();
+          next = scan.peek(Duration.ZERO);
+        }
+      }
+      if (places.size() == count) {
+        return new Start.After(places.getFirst());
+      }
+      if (period > now) {
+        return new Start.Earliest();
+      }
+    }
+  }
+}
