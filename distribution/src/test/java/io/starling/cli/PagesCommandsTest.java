@@ -28,6 +28,7 @@ class PagesCommandsTest {
   @Test
   void everyCommandOnThePagesIsOneThatThereIs() throws IOException {
     List<String> wrong = new ArrayList<>();
+    CommandLine parser = CommandLines.of(AllCommands.SET, Terminal.ofProcess());
     int read = 0;
     for (Path page : pages()) {
       for (MatchResult command : COMMAND.matcher(Files.readString(page)).results().toList()) {
@@ -37,7 +38,6 @@ class PagesCommandsTest {
         }
         read++;
         try {
-          CommandLine parser = CommandLines.of(AllCommands.SET, Terminal.ofProcess());
           parser.parseArgs(words(line));
         } catch (ParameterException e) {
           wrong.add(page.getFileName() + ": starling " + line + ": " + e.getMessage());

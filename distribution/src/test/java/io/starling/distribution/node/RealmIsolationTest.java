@@ -71,6 +71,12 @@ class RealmIsolationTest {
 
   private static final Pattern NAME =
       Pattern.compile("\"((?:wamp|starling|bondy|com\\.bondy|com\\.leapsight)\\.[a-z_.]*)\"");
+
+  /** Procedures after which our realm need not be restored. Restoring takes most of the time. */
+  private static final Pattern READS =
+      Pattern.compile(
+          "\\.(list|get|find|count|status|export|diff|check|lookup|match|grants|is_\\w+)$|\\.why\\.");
+
   private static final Pattern NUMBER = Pattern.compile("\\d{6,}");
 
   private static final String CONFIGURATION =
@@ -406,19 +412,20 @@ class RealmIsolationTest {
       if (client.session().isEmpty()) {
         client = join(realm, who); // It has ended itself.
       }
+      boolean writes = changes && !READS.matcher(procedure).find();
       List<CompletableFuture<String>> nowhere = new ArrayList<>();
       List<CompletableFuture<String>> there = new ArrayList<>();
       for (Function<Names, List<?>> form : FORMS) {
         nowhere.add(ask(client, procedure, form, OF_NOBODY));
-        restore(changes, nowhere.getLast());
+        restore(writes, nowhere.getLast());
         there.add(ask(client, procedure, form, ofTheirs));
-        restore(changes, there.getLast());
+        restore(writes, there.getLast());
       }
       for (int i = 0; i < FORMS.size(); i++) {
         Function<Names, List<?>> form = FORMS.get(i);
         String found = there.get(i).join();
         String notFound = nowhere.get(i).join();
-        if (!changes && !found.equals(notFound)) { // Side by side, either may have come first.
+        if (!writes && !found.equals(notFound)) { // Side by side, either may have come first.
           notFound = ask(client, procedure, form, OF_NOBODY).join();
           found = ask(client, procedure, form, ofTheirs).join();
         }
