@@ -827,6 +827,8 @@
                     <ignored>${starling.declared-ahead}</ignored>
                   </ignoredUnusedDeclaredDependencies>
                   <ignoredNonTestScopedDependencies>
+                    <!-- The kit needs it on the module path, even where only a feature's tests use it. -->
+                    <ignored>io.starling:starling-client</ignored>
                     <ignored>${starling.declared-ahead}</ignored>
                   </ignoredNonTestScopedDependencies>
                 </configuration>

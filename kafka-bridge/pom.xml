@@ -76,7 +76,6 @@
     <dependency>
       <groupId>io.starling</groupId>
       <artifactId>starling-client</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>

@@ -75,7 +75,6 @@
     <dependency>
       <groupId>io.starling</groupId>
       <artifactId>starling-client</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.starling</groupId>

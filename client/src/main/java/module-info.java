@@ -18,7 +18,7 @@ module io.starling.client {
   exports io.starling.client.auth;
   exports io.starling.client.session to
       io.starling.bridge,
-      io.starling.gateway;
+      io.starling.kit;
   exports io.starling.client.transport to
       io.starling.bridge;
 }
