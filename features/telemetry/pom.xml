@@ -29,10 +29,6 @@
     </dependency>
     <dependency>
       <groupId>io.starling</groupId>
-      <artifactId>starling-administration</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.starling</groupId>
       <artifactId>starling-kit</artifactId>
     </dependency>
     <dependency>
@@ -69,10 +65,6 @@
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-codec-http</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-common</artifactId>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>

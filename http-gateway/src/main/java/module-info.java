@@ -22,6 +22,5 @@ module io.starling.gateway {
   exports io.starling.gateway.admin;
   exports io.starling.gateway.api;
   exports io.starling.gateway.files;
-  exports io.starling.gateway.forward;
   exports io.starling.gateway.oauth;
 }

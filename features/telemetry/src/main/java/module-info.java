@@ -6,7 +6,6 @@
  */
 module io.starling.telemetry {
   requires static transitive org.jspecify;
-  requires transitive io.starling.administration;
   requires transitive io.starling.kit;
   requires transitive io.starling.router;
   requires transitive io.starling.settings;

@@ -2,7 +2,7 @@ package io.starling.kafka;
 
 import io.starling.documents.json.Json;
 import io.starling.kafka.feature.BrokerBridge;
-import io.starling.kafka.rule.RuleDocument;
+import io.starling.kafka.feature.RuleKind;
 import io.starling.kafka.rule.RuleReader;
 import io.starling.kit.document.Reading;
 import java.util.HashMap;
@@ -26,7 +26,7 @@ public final class KafkaBridgeProvider implements BrokerBridge.Provider {
   }
 
   @Override
-  public @Nullable RuleDocument parse(Map<String, @Nullable Object> document, Reading reading) {
+  public RuleKind.@Nullable Rules parse(Map<String, @Nullable Object> document, Reading reading) {
     Map<String, String> topics = new HashMap<>();
     TOPIC_NAME
         .matcher(Json.write(document))

@@ -10,8 +10,8 @@ import io.starling.cli.Documents;
 import io.starling.cli.ExitCode;
 import io.starling.cli.Terminal;
 import io.starling.documents.json.Json;
-import io.starling.gateway.api.ApiKind;
 import io.starling.gateway.api.DryRun;
+import io.starling.gateway.api.GatewayProvider;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
 final class ApiCommand extends DocumentCommand {
 
   ApiCommand(Terminal terminal) {
-    super(terminal, new ApiKind());
+    super(terminal, new GatewayProvider().kinds().getFirst());
   }
 
   @Command(

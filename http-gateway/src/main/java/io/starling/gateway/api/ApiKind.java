@@ -14,14 +14,14 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** API specifications as a kind of document. */
-public final class ApiKind implements DocumentKind<Specification> {
+final class ApiKind implements DocumentKind<Specification> {
 
   private static final Set<String> USUAL_PATHS = Set.of("/ws", "/wamp/longpoll", "/wamp/sse");
 
   private final Surroundings surroundings;
 
   /** Creates the kind for use without a node, whose listeners have their default paths. */
-  public ApiKind() {
+  ApiKind() {
     this(Surroundings.unknown(USUAL_PATHS::contains));
   }
 
