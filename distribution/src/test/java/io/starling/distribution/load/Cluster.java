@@ -12,6 +12,7 @@ import io.starling.client.auth.Authentication;
 import io.starling.distribution.simulation.Simulation;
 import io.starling.wamp.message.Authenticate;
 import io.starling.wamp.message.Challenge;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -96,6 +97,22 @@ final class Cluster {
       call(host, request.withKwargs(Map.of("force", true)));
     }
     Thread.sleep(REPLICATION);
+  }
+
+  /** Calls {@code history.erase}. */
+  void erase(String realm, Map<String, Object> what) throws InterruptedException {
+    Host host = runningHost();
+    Simulation.current().log("history.erase at " + host);
+    call(host, CallRequest.to("starling.history.erase").withArgs(realm).withKwargs(what));
+    Thread.sleep(REPLICATION);
+  }
+
+  /** Creates a backup with events, and returns its file. */
+  Path backUp() {
+    Host host = runningHost();
+    Simulation.current().log("backup.create at " + host);
+    CallRequest request = CallRequest.to("starling.backup.create").withArgs(Map.of("events", true));
+    return host.backup(String.valueOf(((Map<?, ?>) call(host, request).value()).get("filename")));
   }
 
   /** Calls an administrative procedure that returns one object. */

@@ -1,16 +1,25 @@
 package io.starling.distribution.load;
 
+import io.starling.administration.backup.Backup;
 import io.starling.distribution.config.ConfigurationSources;
 import io.starling.distribution.config.Configurations;
 import io.starling.distribution.config.EffectiveConfiguration;
 import io.starling.distribution.node.Node;
 import io.starling.distribution.simulation.SimulatedProcess;
 import io.starling.distribution.simulation.Simulation;
+import io.starling.events.EventRestore;
+import io.starling.store.Store;
+import io.starling.store.StoreSettings;
+import io.starling.store.ValueCodec;
 import io.starling.store.disk.FileDisk;
+import io.starling.store.disk.OwnerOnly;
+import io.starling.store.log.JournalKeys;
+import io.starling.wamp.uri.Uri;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -18,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A simulated machine with a data directory and a clock, on which a whole {@link Node} runs. */
@@ -136,6 +146,32 @@ final class Host {
   void restoreSnapshot() throws IOException {
     delete(data);
     Files.move(snapshot, data);
+  }
+
+  Path backup(String filename) {
+    return data.resolve("backups").resolve(filename);
+  }
+
+  /** Empties the data directory of a killed node. */
+  void wipe() throws IOException {
+    delete(data);
+  }
+
+  /** Replaces the data directory of a killed node as {@code starling backup load} does. */
+  void load(Path backupFile) throws IOException {
+    Path file =
+        Files.move(backupFile, data.resolveSibling("backup"), StandardCopyOption.REPLACE_EXISTING);
+    wipe();
+    forgetOpenDirectories();
+    Backup backup = Backup.read(file, ValueCodec.PLAIN);
+    Set<Uri> realms = backup.realmsWithEntries().stream().map(Uri::of).collect(Collectors.toSet());
+    Files.createDirectories(data, OwnerOnly.folder());
+    try (Store store = Store.open(data.resolve("store"), StoreSettings.defaults());
+        EventRestore events = new EventRestore(data, realms, JournalKeys.NONE)) {
+      Backup.readEvents(file, ValueCodec.PLAIN, events::write);
+      events.finish();
+      backup.restoreTo(store, null);
+    }
   }
 
   private static void delete(Path folder) throws IOException {

@@ -2,7 +2,9 @@ package io.starling.distribution.load;
 
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Records what publishers were promised and what readers got. It knows nothing of how the product
@@ -65,6 +67,7 @@ final class Ledger {
 
   private final BitSet deletedFromHistory = new BitSet();
   private final BitSet deletedWithRealm = new BitSet();
+  private final Map<Integer, Long> publications = new HashMap<>();
 
   /** Returns a closed account for the topics that start with a prefix. */
   Account newAccount(String name, String topicPrefix) {
@@ -82,8 +85,9 @@ final class Ledger {
     return topics.size();
   }
 
-  void acknowledge(int event) {
+  void acknowledge(int event, long publication) {
     acknowledged.set(event);
+    publications.put(event, publication);
   }
 
   int acknowledged() {
@@ -116,6 +120,26 @@ final class Ledger {
   void deleteRealm() {
     deleteHistory();
     deletedWithRealm.or(acknowledged);
+  }
+
+  /** The latest acknowledged event is about to be erased. Returns its publication id, or 0. */
+  long eraseLatest() {
+    int event = acknowledged.length() - 1;
+    if (event >= 0) {
+      erase(event);
+    }
+    return publications.getOrDefault(event, 0L);
+  }
+
+  /** Those of some events that were published to a topic have been erased. */
+  void erase(String topic, BitSet events) {
+    events.stream().filter(event -> topics.get(event).equals(topic)).forEach(this::erase);
+  }
+
+  private void erase(int event) {
+    released.set(event);
+    deletedFromHistory.set(event);
+    deletedWithRealm.set(event);
   }
 
   BitSet deletedFromHistory() {

@@ -7,10 +7,12 @@ import static io.starling.distribution.load.Deployment.ORDERS;
 import static io.starling.distribution.load.Deployment.PREFIX;
 import static io.starling.distribution.load.Deployment.REALM;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletionException;
 
 /**
  * What happens to a deployment while it works. To add an operation, add a constant.
@@ -180,6 +182,55 @@ enum Operation {
         on.ledger.releaseAllBut(inSnapshot);
       }
       host.start();
+      return End.NOTHING;
+    }
+  },
+
+  ERASE_PUBLICATION {
+    @Override
+    End begin(Deployment on) throws Exception {
+      long publication = on.ledger.eraseLatest();
+      if (publication != 0) {
+        on.site.erase(REALM, Map.of("publication", publication));
+      }
+      return End.NOTHING;
+    }
+  },
+
+  /** Returns are retained and have no readers, so it does not matter where the erasure ends. */
+  ERASE_TOPIC {
+    @Override
+    End begin(Deployment on) throws Exception {
+      on.site.startAll();
+      BitSet before = on.ledger.acknowledgedSoFar();
+      try {
+        on.site.erase(REALM, Map.of("topic", Deployment.RETURNS));
+        on.ledger.erase(Deployment.RETURNS, before);
+      } catch (CompletionException refused) {
+        if (!String.valueOf(refused.getMessage()).contains("clocks_differ")) {
+          throw refused;
+        }
+      }
+      return End.NOTHING;
+    }
+  },
+
+  /** The whole site is lost, and rebuilt from a backup. */
+  RESTORE_BACKUP {
+    @Override
+    End begin(Deployment on) throws Exception {
+      on.site.startAll();
+      BitSet inBackup = on.ledger.acknowledgedSoFar();
+      Path backup = on.site.backUp();
+      Thread.sleep(on.random.nextInt(2000));
+      List<Host> hosts = on.site.hosts();
+      hosts.forEach(Host::kill);
+      hosts.getFirst().load(backup);
+      for (Host other : hosts.subList(1, hosts.size())) {
+        other.wipe();
+      }
+      on.ledger.releaseAllBut(inBackup);
+      on.site.startAll();
       return End.NOTHING;
     }
   },

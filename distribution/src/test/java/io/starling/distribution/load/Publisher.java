@@ -32,7 +32,7 @@ final class Publisher extends Application {
               .withAttributes(Map.of("x_id", "event-" + event));
       client
           .publish(isReturn ? request.withRetain() : request)
-          .thenRun(() -> ledger.acknowledge(event));
+          .thenAccept(publication -> ledger.acknowledge(event, publication.orElseThrow()));
       Thread.sleep(random.nextInt(PAUSE_MILLIS_MAX));
     }
   }
