@@ -135,7 +135,7 @@ public final class MetaProcedures {
     if (others.isEmpty()) {
       then.accept(List.of());
     } else {
-      questions.ask(others, clusterName, Uri.of(part), arguments, reader, then);
+      ask(others, part, arguments, reader, then);
     }
   }
 
@@ -146,7 +146,7 @@ public final class MetaProcedures {
       Payload arguments,
       NodeQuestions.Reader<T> reader,
       Consumer<List<Reply<T>>> then) {
-    questions.ask(nodes, realm, Uri.of(part), arguments, reader, then);
+    questions.ask(nodes, clusterName, Uri.of(part), arguments, reader, then);
   }
 
   /** Tells all other nodes something that needs no answer. */
