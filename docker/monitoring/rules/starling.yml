@@ -155,6 +155,11 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations: {summary: "The history {{ $labels.subject }} matches only a literal *"}
+      - alert: StarlingDocumentUnusable
+        expr: starling_alarm{name="document_unusable"} == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.instance }} cannot use the document {{ $labels.subject }}"}
       - alert: StarlingConfigMistake
         expr: starling_alarm{name="config_mistake"} == 1
         for: 5m

@@ -54,6 +54,10 @@ final class Yaml {
   private final Map<String, Anchored> anchors = new HashMap<>();
   private final Map<String, Integer> lines = new HashMap<>();
   private long size;
+
+  /** What aliases may still add, so that a short text cannot become a large document. */
+  private long aliasRoom;
+
   private int deepest;
 
   /**
@@ -68,6 +72,7 @@ final class Yaml {
     this.parser = new ParserImpl(SETTINGS, new StreamReader(SETTINGS, commented));
     this.pointers = pointers;
     this.memory = memory;
+    this.aliasRoom = (1 << 20) + 4L * text.length();
   }
 
   /** Returns the only document, or a list of several. */
@@ -109,6 +114,10 @@ final class Yaml {
       Anchored anchored = anchors.get(alias.getAlias().getValue());
       if (anchored == null) {
         throw malformed("*" + alias.getAlias().getValue() + " has no anchor; quote it", event);
+      }
+      aliasRoom -= anchored.size();
+      if (aliasRoom < 0) {
+        throw malformed("its aliases make it too large", event);
       }
       charge(anchored.size(), depth + anchored.height(), event);
       return anchored.value();

@@ -71,7 +71,8 @@ class DocumentTextTest {
       deep.append("a" + i + ": &a" + i + " [" + previous + "]\n");
     }
 
-    assertThatThrownBy(() -> DocumentText.read(wide.toString())).hasMessageContaining("too large");
+    assertThatThrownBy(() -> DocumentText.read(wide.toString()))
+        .hasMessageContaining("too large (line 12");
     assertThatThrownBy(() -> DocumentText.read(deep.toString())).hasMessageContaining("deeper");
   }
 

@@ -271,7 +271,8 @@ public final class Node {
     all.add(BudgetReport.condition(values.budget()));
     all.addAll(administration.limitConditions());
     all.add(ListenerProcedures.condition(listeners));
-    all.add(reload.condition(documents::refused));
+    all.add(reload.condition());
+    all.add(documents.condition());
     all.addAll(new CertificateConditions(this::certificates, InstantSource.system()).all());
     all.add(new Condition("issuer_away", Condition.Severity.WARNING, issuers::away));
     if (cluster != null) {

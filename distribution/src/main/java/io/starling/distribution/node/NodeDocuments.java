@@ -3,15 +3,17 @@ package io.starling.distribution.node;
 import io.starling.administration.AdminException;
 import io.starling.administration.AdminProcedure;
 import io.starling.distribution.config.RealmEntry;
+import io.starling.kit.Condition;
+import io.starling.kit.document.DocumentId;
 import io.starling.kit.document.DocumentKind;
 import io.starling.kit.document.DocumentStore;
-import io.starling.settings.ConfigProblem;
 import io.starling.store.StoreException;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,7 +27,9 @@ final class NodeDocuments {
   private static final Logger LOG = LoggerFactory.getLogger(NodeDocuments.class);
 
   private final List<DocumentStore<?>> stores;
-  private volatile List<ConfigProblem> refused = List.of();
+
+  /** Why declared documents were refused, by their key in the configuration. */
+  private volatile Map<String, String> refused = Map.of();
 
   NodeDocuments(List<DocumentStore<?>> stores) {
     this.stores = stores;
@@ -67,7 +71,7 @@ final class NodeDocuments {
    * not stop the node, because it can depend on what administrators have changed at run time.
    */
   synchronized void declare(List<RealmEntry> realms) {
-    List<ConfigProblem> problems = new ArrayList<>();
+    Map<String, String> problems = new TreeMap<>();
     for (int i = 0; i < realms.size(); i++) {
       RealmEntry realm = realms.get(i);
       for (DocumentStore<?> store : stores) {
@@ -77,7 +81,7 @@ final class NodeDocuments {
           try {
             store.editor().loadDeclared(documents.get(j), Uri.of(realm.uri()), key);
           } catch (IllegalArgumentException | AdminException | StoreException e) {
-            problems.add(new ConfigProblem(null, key, "not loaded: " + e.getMessage()));
+            problems.put(key, key + " was not loaded: " + e.getMessage());
             LOG.atError()
                 .addKeyValue("key", key)
                 .addKeyValue("error", e.getMessage())
@@ -89,8 +93,20 @@ final class NodeDocuments {
     refused = problems;
   }
 
-  /** Returns the declared documents that were refused the last time. */
-  List<ConfigProblem> refused() {
-    return refused;
+  /** Returns the alarm for documents that this node does not run as they were written. */
+  Condition condition() {
+    return new Condition("document_unusable", Condition.Severity.WARNING, this::unusable);
+  }
+
+  private Map<String, String> unusable() {
+    Map<String, String> all = new TreeMap<>(refused);
+    for (DocumentStore<?> store : stores) {
+      for (Map.Entry<DocumentId, String> problem : store.problems().entrySet()) {
+        DocumentId id = problem.getKey();
+        String subject = store.kind().name() + " " + id.realm() + " " + id.id();
+        all.put(subject, subject + ": " + problem.getValue());
+      }
+    }
+    return all;
   }
 }

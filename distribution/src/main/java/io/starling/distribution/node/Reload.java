@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,12 +51,12 @@ final class Reload {
   }
 
   /** Returns the alarm for mistakes in the configuration that was read last. */
-  Condition condition(Supplier<List<ConfigProblem>> refusedDocuments) {
+  Condition condition() {
     return new Condition(
         "config_mistake",
         Condition.Severity.WARNING,
         () ->
-            Stream.concat(mistakes.stream(), refusedDocuments.get().stream())
+            mistakes.stream()
                 .collect(Collectors.toMap(ConfigProblem::key, ConfigProblem::toString)));
   }
 

@@ -103,7 +103,6 @@ public final class WrittenDescriptions implements Descriptions {
   }
 
   private Object load(AdminCall call) {
-    call.about("");
     List<String> uris =
         documents.editor().load(call.value(0), Request.of(call)).documents().stream()
             .map(document -> document.content().uri().text())

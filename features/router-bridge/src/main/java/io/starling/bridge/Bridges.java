@@ -179,10 +179,8 @@ final class Bridges implements DocumentHandler<StoredBridge> {
     return all;
   }
 
-  /** Returns what is wrong with stored documents and files, by the name of their bridge. */
+  /** Returns what is wrong with stored documents, by the name of their bridge. */
   Map<String, String> problems() {
-    Map<String, String> all = new TreeMap<>(problems);
-    documents.problems().forEach((key, why) -> all.merge(key.id(), why, (a, b) -> a + "; " + b));
-    return all;
+    return new TreeMap<>(problems);
   }
 }

@@ -34,8 +34,13 @@ final class Acting {
   void begins(AdminCall admitted) {
     if (procedure.changes()) {
       realm = admitted.realm().uri();
-      // A ticket is a secret.
-      object = procedure.name().startsWith("ticket.") ? "" : admitted.objectName();
+      // A ticket is a secret, and the text of a document can contain some.
+      boolean isSecret =
+          procedure.name().startsWith("ticket.")
+              || (procedure.arguments().stream().anyMatch(it -> it.kind() == Argument.Kind.DOCUMENT)
+                  && admitted.has(0)
+                  && admitted.value(0) instanceof String);
+      object = isSecret ? "" : admitted.objectName();
       this.admitted = admitted;
       document = admitted.document();
       before = view(false);

@@ -80,7 +80,6 @@ final class DocumentProcedures<T> {
   }
 
   private Object load(AdminCall call) {
-    call.about(""); // The default would put the text, with any secrets, into the audit log.
     Plan<T> plan = editor.load(call.value(0), Request.of(call));
     List<String> ids = plan.documents().stream().map(Document::id).toList();
     call.about(String.join(", ", ids));

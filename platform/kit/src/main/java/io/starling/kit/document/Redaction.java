@@ -50,7 +50,7 @@ record Redaction(Set<String> keys) {
 
   /** Replaces hidden values with the stored ones, and reports those that have none. */
   @Nullable Object restore(Map<?, ?> document, @Nullable Object stored, Reading reading) {
-    return reading.source() == Reading.Source.OFFLINE
+    return reading.source() == Reading.Source.OFFLINE || !hasHidden("", document)
         ? document
         : restore("", document, stored, "", reading);
   }
