@@ -147,7 +147,7 @@ class LaneTest {
     assertViolation("05 00 01 00 00", "expected a payload of 1 bytes, found one of 0");
     assertViolation("07 00 01 04 01 00 80", "expected the format of a payload, found 4");
     assertViolation("07 00 01 01 7f 00 80", "expected a length of at most 2, found 127");
-    assertViolation("06 00 01 06 00", "expected one of 6 kinds of Rejection, found number 6");
+    assertViolation("06 00 01 07 00", "expected one of 7 kinds of Rejection, found number 7");
     assertViolation("09 00 01 00 07", "expected a name, found slot 7, which has none");
     assertViolation("09 00 01 30 00", "expected the slot of a name, found 12288");
     assertViolation("09 00 01 10 07 01 ff", "expected a name in UTF-8, found other bytes");
