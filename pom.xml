@@ -827,8 +827,11 @@
                     <ignored>${starling.declared-ahead}</ignored>
                   </ignoredUnusedDeclaredDependencies>
                   <ignoredNonTestScopedDependencies>
-                    <!-- The kit needs it on the module path, even where only a feature's tests use it. -->
+                    <!-- The kit needs these on the module path, even where only a feature's tests use them. -->
+                    <ignored>io.starling:starling-administration</ignored>
                     <ignored>io.starling:starling-client</ignored>
+                    <ignored>io.starling:starling-security</ignored>
+                    <ignored>io.netty:netty-transport</ignored>
                     <ignored>${starling.declared-ahead}</ignored>
                   </ignoredNonTestScopedDependencies>
                 </configuration>

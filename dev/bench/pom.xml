@@ -47,10 +47,6 @@
     </dependency>
     <dependency>
       <groupId>io.starling</groupId>
-      <artifactId>starling-administration</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.starling</groupId>
       <artifactId>starling-kit</artifactId>
     </dependency>
     <dependency>
