@@ -150,6 +150,19 @@ class FeatureContractTest {
                         provider.kinds().stream().map(DocumentKind::name).toList()));
   }
 
+  /** The console shows a page for each kind that this procedure lists. */
+  @Test
+  void theConsoleKnowsEveryKind() {
+    List<?> listed = (List<?>) site.a.call("document.kinds").orFail();
+
+    assertThat(listed.stream().map(kind -> String.valueOf(((Map<?, ?>) kind).get("name"))))
+        .containsAll(
+            features()
+                .flatMap(provider -> provider.kinds().stream())
+                .map(DocumentKind::name)
+                .toList());
+  }
+
   @Test
   void everyExemptionNamesARuleAndAReason() {
     features()
