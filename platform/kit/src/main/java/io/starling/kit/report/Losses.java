@@ -6,6 +6,7 @@ import io.starling.security.token.SecretStore.Entry;
 import io.starling.wamp.uri.Uri;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -187,17 +189,16 @@ public final class Losses implements AutoCloseable {
     }
   }
 
+  /** Each realm has its own transaction, so a realm at its store limit does not block others. */
   private void save() {
     synchronized (saving) {
-      Batch batch = takeBatch();
-      if (batch.removed.isEmpty() && batch.changed.isEmpty()) {
-        return;
-      }
-      try {
-        store.change(batch::writeTo);
-      } catch (RuntimeException failure) {
-        LOG.atDebug().setCause(failure).log("counts of lost messages cannot be saved yet");
-        retry(batch); // The store's own alarms report the failure.
+      for (Batch batch : takeBatches()) {
+        try {
+          store.change(batch::writeTo);
+        } catch (RuntimeException failure) {
+          LOG.atDebug().setCause(failure).log("counts of lost messages cannot be saved yet");
+          retry(batch); // The store's own alarms report the failure.
+        }
       }
     }
   }
@@ -220,21 +221,26 @@ public final class Losses implements AutoCloseable {
     }
   }
 
-  private synchronized Batch takeBatch() {
+  private synchronized Collection<Batch> takeBatches() {
     isScheduled = false;
-    counts
-        .keySet()
-        .removeIf(subject -> unsaved.contains(subject) && !hasRealm.test(subject.realm()));
-    Batch batch =
-        new Batch(
-            forgotten.stream().filter(count -> hasRealm.test(count.subject.realm())).toList(),
-            unsaved.stream()
-                .flatMap(subject -> counts.getOrDefault(subject, Map.of()).values().stream())
-                .filter(count -> count.node.equals(node))
-                .toList());
+    Map<Uri, Batch> byRealm = new HashMap<>();
+    Function<Subject, Batch> batchOf =
+        subject ->
+            byRealm.computeIfAbsent(
+                subject.realm(), _ -> new Batch(new ArrayList<>(), new ArrayList<>()));
+    forgotten.forEach(count -> batchOf.apply(count.subject).removed.add(count));
+    for (Subject subject : unsaved) {
+      if (!hasRealm.test(subject.realm())) {
+        counts.remove(subject);
+      }
+      counts.getOrDefault(subject, Map.of()).values().stream()
+          .filter(count -> count.node.equals(node))
+          .forEach(count -> batchOf.apply(subject).changed.add(count));
+    }
     forgotten.clear();
     unsaved.clear();
-    return batch;
+    byRealm.keySet().removeIf(hasRealm.negate());
+    return byRealm.values();
   }
 
   private synchronized void retry(Batch batch) {

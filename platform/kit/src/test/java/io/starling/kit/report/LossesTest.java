@@ -12,12 +12,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 class LossesTest {
   private static final Uri SHOP = Uri.of("com.shop");
+  private static final Uri CROWDED = Uri.of("com.crowded");
   private static final Subject MAILS = new Subject(SHOP, "connector", "a \"quoted\" name");
   private static final LossCause FULL = LossCause.live("queue_full", "full", "wait");
   private static final LossCause EXPIRED = LossCause.durable("expired", "old", "hurry");
@@ -28,7 +30,8 @@ class LossesTest {
   private final Losses b = start("b");
 
   private Losses start(String node) {
-    return new Losses(node, store, SHOP::equals, InstantSource.system(), saves::add);
+    return new Losses(
+        node, store, Set.of(SHOP, CROWDED)::contains, InstantSource.system(), saves::add);
   }
 
   private void save() {
@@ -87,6 +90,15 @@ class LossesTest {
   }
 
   @Test
+  void aRealmAtItsStoreLimitDoesNotBlockOthers() {
+    a.count(new Subject(CROWDED, "connector", "big"), FULL, 1);
+    a.count(MAILS, FULL, 1);
+    save();
+
+    assertThat(b.all()).extracting(Losses.Count::subject).containsExactly(MAILS);
+  }
+
+  @Test
   void aSubjectUnderAnOldNameInheritsNothing() {
     a.count(MAILS, FULL, 5);
     b.count(MAILS, FULL, 7);
@@ -133,6 +145,7 @@ class LossesTest {
   private static final class SharedStore implements SecretStore, SecretStore.Writing {
     private final Map<String, Entry> entries = new HashMap<>();
     private final List<Follower> followers = new ArrayList<>();
+    private final List<Entry> staged = new ArrayList<>();
     private Runnable beforeChange = () -> {};
 
     @Override
@@ -147,11 +160,21 @@ class LossesTest {
     @Override
     public <T> T change(Function<Writing, T> change) {
       beforeChange.run();
-      return change.apply(this);
+      staged.clear();
+      T result = change.apply(this);
+      List.copyOf(staged).forEach(this::commit);
+      return result;
     }
 
     @Override
     public void put(Entry entry) {
+      if (entry.realm().equals(CROWDED)) {
+        throw new IllegalArgumentException("the realm is at its limit");
+      }
+      staged.add(entry);
+    }
+
+    private void commit(Entry entry) {
       Kept kept = new Kept(entries.put(entry.id(), entry), entry);
       followers.forEach(follower -> follower.changed(List.of(kept)));
     }
