@@ -189,6 +189,7 @@ def main() -> None:
     print(f'the disk writes and syncs {IN_FLIGHT} events in {sync_seconds() * 1e3:.2f} ms', flush=True)
     for name in options.only or parts:
         parts[name](options)
+        sys.stdout.flush()
 
 
 if __name__ == '__main__':
