@@ -195,10 +195,15 @@ final class Attempts {
     if (window.slots().open() == 0) {
       holdUntil = Math.max(holdUntil, widenAt);
     }
-    Uri procedure = definition.document().procedure();
-    if (!surroundings.router().isRegistered(definition.realm(), procedure)) {
-      host.stop("no worker has registered " + procedure);
+    if (!surroundings
+        .router()
+        .isRegistered(definition.realm(), definition.document().procedure())) {
+      host.stop(noWorker(definition));
     }
+  }
+
+  static String noWorker(Definition definition) {
+    return "no worker has registered " + definition.document().procedure();
   }
 
   private void pause(Delivery delivery, Failure failure) {

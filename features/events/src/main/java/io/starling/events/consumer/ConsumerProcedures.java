@@ -106,7 +106,6 @@ final class ConsumerProcedures {
               return next;
             });
     warnAboutProtection(call, saved);
-    consumers.awaitBegin(saved);
     return view(call, saved);
   }
 
@@ -280,7 +279,6 @@ final class ConsumerProcedures {
                 old.withMissed(consumers.missed(old))
                     .withDocument(old.document().with(start))
                     .restartedAt(position, drawMade()));
-    consumers.awaitBegin(moved);
     return view(call, moved);
   }
 
@@ -343,7 +341,8 @@ final class ConsumerProcedures {
         call.realm().isSecurityEnabled()
             && consumers.definitions().protector(definition.realm(), procedure) != null);
     view.put(PAUSED, definition.isPaused());
-    view.put("node", report == null || report.hasLeft() ? null : report.node());
+    view.put(
+        "node", definition.isPaused() || consumer == null ? null : consumers.owner(consumer.id()));
     view.put(
         "behind_since",
         state.behindSince() == 0 ? null : Instant.ofEpochMilli(state.behindSince()).toString());

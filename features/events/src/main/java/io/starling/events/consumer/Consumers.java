@@ -5,6 +5,7 @@ import io.starling.events.consumer.Definition.Creator;
 import io.starling.events.consumer.DurableConsumer.FullName;
 import io.starling.events.consumer.ProgressWriter.Update;
 import io.starling.kit.FeatureContext;
+import io.starling.kit.assignment.Assignments;
 import io.starling.router.Router;
 import io.starling.router.memory.TopicMatch;
 import io.starling.router.port.Authorizer;
@@ -53,14 +54,11 @@ final class Consumers implements Surroundings, AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Consumers.class);
 
-  /** How often it is looked whether a procedure was registered, and other nodes are there. */
+  /** How often waiting consumers check whether their procedure has been registered. */
   private static final long LOOK_MILLIS = 200;
 
   /** At most so often it is written how far consumers are. */
   private static final long WRITE_MILLIS = 1_000;
-
-  /** How long a new consumer may take to begin. */
-  private static final Duration BEGINNING = Duration.ofSeconds(5);
 
   /** How long the last calls may take when the node ends. */
   private static final Duration PARTING = Duration.ofSeconds(2);
@@ -68,7 +66,6 @@ final class Consumers implements Surroundings, AutoCloseable {
   private final String node;
   private final SecretStore store;
   private final Supplier<Path> data;
-  private final Supplier<Set<String>> members;
   private final ProgressWriter progress;
   private final MemoryBudget budget;
   private final Authorizer rights;
@@ -78,8 +75,8 @@ final class Consumers implements Surroundings, AutoCloseable {
   private final Unread unread;
   private final Map<Uri, Traffic> traffic = new ConcurrentHashMap<>();
 
-  /** What waits for a new consumer to begin, by {@link Definition#made}. */
-  private final Map<Long, CompletableFuture<@Nullable Void>> beginning = new ConcurrentHashMap<>();
+  /** Guarded by itself. A report is a claim; its checkpoint is unused, because all are merged. */
+  private final Assignments<FullName, Report> owners;
 
   /** The consumers of which this node has written that they wait, lag or have lost events. */
   private final Set<DurableConsumer> busy = ConcurrentHashMap.newKeySet();
@@ -100,7 +97,6 @@ final class Consumers implements Surroundings, AutoCloseable {
   /** What {@link Router#callables} has said of these realms. */
   private final Map<Uri, Long> callables = new HashMap<>();
 
-  private Set<String> up = Set.of();
   private boolean isWriting;
   private boolean isStopping;
 
@@ -120,7 +116,7 @@ final class Consumers implements Surroundings, AutoCloseable {
     this.data = context::data;
     this.directory = context.directory();
     this.node = context.name();
-    this.members = context::nodes;
+    this.owners = new Assignments<>(node, this::legacyOwner);
     this.budget = context.budget();
     this.progress = new ProgressWriter(store);
     this.rights = new DirectoryAuthorizer(directory);
@@ -128,7 +124,15 @@ final class Consumers implements Surroundings, AutoCloseable {
     store.follow(Definition.KIND, this::takeDefinitions);
     store.follow(Report.KIND, this::takeReports);
     store.alongWith(this::follow);
-    context.followNodes(live -> hasLegacyNodes = live.hasLegacyNodes());
+    context.followNodes(
+        live -> {
+          hasLegacyNodes = live.hasLegacyNodes();
+          assign(assignments -> assignments.setNodes(live));
+        });
+  }
+
+  private String legacyOwner(FullName id, Set<String> nodes) {
+    return all.getOrDefault(id, new DurableConsumer(id, node)).legacyOwner(nodes);
   }
 
   /** Who has the name of a removed user has nothing of them. */
@@ -149,6 +153,7 @@ final class Consumers implements Surroundings, AutoCloseable {
       FullName name = new FullName(entry.realm(), entry.id());
       definitions.put(name, said);
       know(name, consumer -> consumer.define(said));
+      assign(said == null ? owned -> owned.remove(name) : owned -> owned.add(name));
     }
   }
 
@@ -158,12 +163,10 @@ final class Consumers implements Surroundings, AutoCloseable {
       FullName name = new FullName(entry(kept).realm(), report.consumer());
       if (kept.after() == null) {
         know(name, consumer -> consumer.reports().remove(report.node()));
+        assign(owned -> owned.removeClaim(name, report.node()));
       } else {
         know(name, consumer -> consumer.reports().put(report.node(), report));
-        CompletableFuture<@Nullable Void> begins = beginning.get(report.made());
-        if (begins != null) {
-          begins.complete(null);
-        }
+        assign(owned -> owned.putClaim(name, report.claim()));
       }
     }
   }
@@ -239,16 +242,11 @@ final class Consumers implements Surroundings, AutoCloseable {
     return rights;
   }
 
-  /** Waits until a node has started a consumer, so that its status names that node. */
-  void awaitBegin(Definition made) {
-    CompletableFuture<@Nullable Void> begins =
-        beginning.computeIfAbsent(made.made(), _ -> new CompletableFuture<>());
-    DurableConsumer consumer = find(made.realm(), made.name());
-    if (made.isPaused() || consumer == null || consumer.hasBegun(made)) {
-      begins.complete(null);
+  /** Returns the node that runs a consumer, or will run it after a handover. */
+  String owner(FullName id) {
+    synchronized (owners) {
+      return owners.owner(id);
     }
-    begins.completeOnTimeout(null, BEGINNING.toMillis(), TimeUnit.MILLISECONDS).join();
-    beginning.remove(made.made());
   }
 
   /** Returns a consumer; null when there is none of this name. */
@@ -284,13 +282,31 @@ final class Consumers implements Surroundings, AutoCloseable {
     }
   }
 
-  /** Looks whether the consumers of other nodes have to go on here, and for whom others wait. */
-  private void look() {
-    Set<String> now = members.get();
-    if (!now.equals(up)) {
-      up = now;
-      all.values().forEach(this::adjust);
+  /** Reports a change to the assignments, and starts or stops the consumers that it affects. */
+  private void assign(Consumer<Assignments<FullName, Report>> change) {
+    synchronized (owners) {
+      change.accept(owners);
     }
+    later(this::reconcile, 0);
+  }
+
+  private void reconcile() {
+    Set<FullName> affected;
+    synchronized (owners) {
+      affected = router == null ? Set.of() : owners.reconcile(System.nanoTime());
+    }
+    for (FullName id : affected) {
+      DurableConsumer consumer = all.get(id);
+      if (consumer != null) {
+        adjust(consumer);
+        changed.add(consumer);
+      }
+    }
+  }
+
+  /** Ends overdue handovers, and starts the consumers whose workers have appeared. */
+  private void look() {
+    reconcile();
     waiting.forEach(
         (realm, consumers) -> {
           long version = router().callables(realm);
@@ -308,7 +324,11 @@ final class Consumers implements Surroundings, AutoCloseable {
     if (router == null) {
       return;
     }
-    Definition ours = ours(consumer);
+    synchronized (owners) {
+      consumer.setLease(owners.lease(consumer.id()));
+    }
+    Definition said = consumer.definition();
+    Definition ours = said == null || said.isPaused() || !consumer.isOwned() ? null : said;
     Dispatch present = consumer.dispatch();
     if (present != null) {
       if (!present.definition().equals(ours) || consumer.hasNews()) {
@@ -320,29 +340,26 @@ final class Consumers implements Surroundings, AutoCloseable {
       present.close();
       consumer.end(present);
       changed.add(consumer);
+      later(this::write, 0);
       driven--;
     }
     if (isStopping && driven == 0) {
       hasStopped.complete(null);
     }
-    boolean waits = ours != null && consumer.isWaiting(ours) && !canGoOn(ours);
+    if (said != null && consumer.isOwned() && consumer.restore(said)) {
+      changed.add(consumer);
+    }
+    String obstacle = ours != null && consumer.isWaiting() ? obstacle(ours) : null;
+    boolean waits = obstacle != null;
+    if (obstacle != null && consumer.waitFor(obstacle)) {
+      changed.add(consumer);
+    }
     waitFor(consumer, waits);
     if (ours != null && !waits) {
       begin(consumer, ours);
     } else {
       all.computeIfPresent(consumer.id(), (_, known) -> known.isGone() ? null : known);
     }
-  }
-
-  /** Returns what this node has to do for a consumer; null for nothing. */
-  private @Nullable Definition ours(DurableConsumer consumer) {
-    Definition definition = consumer.definition();
-    return definition == null
-            || definition.isPaused()
-            || isStopping
-            || !consumer.driver(up).equals(node)
-        ? null
-        : definition;
   }
 
   private void begin(DurableConsumer consumer, Definition definition) {
@@ -360,16 +377,11 @@ final class Consumers implements Surroundings, AutoCloseable {
               public void turned() {
                 changed.add(consumer);
                 care(consumer);
-                later(Consumers.this::write, 0);
               }
             });
     changed.add(consumer);
     driven++;
     begun.begin();
-  }
-
-  private boolean isWaiting(DurableConsumer consumer) {
-    return waiting.getOrDefault(consumer.id().realm(), Set.of()).contains(consumer);
   }
 
   private void waitFor(DurableConsumer consumer, boolean waits) {
@@ -381,8 +393,10 @@ final class Consumers implements Surroundings, AutoCloseable {
     }
   }
 
-  private boolean canGoOn(Definition definition) {
-    return isRegistered(definition) && rightsOf(definition).refusal() == null;
+  /** Returns why a consumer cannot call its procedure; null if it can. */
+  private @Nullable String obstacle(Definition definition) {
+    String refusal = rightsOf(definition).refusal();
+    return refusal != null || isRegistered(definition) ? refusal : Attempts.noWorker(definition);
   }
 
   private boolean isRegistered(@Nullable Definition definition) {
@@ -400,7 +414,7 @@ final class Consumers implements Surroundings, AutoCloseable {
     List<Update> updates = new ArrayList<>();
     for (DurableConsumer consumer : List.copyOf(changed)) {
       changed.remove(consumer);
-      boolean drives = consumer.dispatch() != null || isWaiting(consumer);
+      boolean drives = consumer.dispatch() != null || consumer.isOwned();
       Report report = consumer.report(!drives);
       FullName id = consumer.id();
       if (consumer.definition() == null) {
@@ -501,7 +515,8 @@ final class Consumers implements Surroundings, AutoCloseable {
     later(
         () -> {
           isStopping = true;
-          all.values().forEach(this::adjust);
+          assign(Assignments::stop);
+          reconcile();
           if (driven == 0) {
             hasStopped.complete(null);
           }

@@ -2,6 +2,7 @@ package io.starling.events.consumer;
 
 import io.starling.administration.DurableLoss;
 import io.starling.events.consumer.Report.State;
+import io.starling.kit.assignment.Lease;
 import io.starling.wamp.uri.Uri;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -53,6 +54,8 @@ final class DurableConsumer {
   private @Nullable Acknowledged done;
 
   private long made;
+  private long epoch;
+  private volatile boolean isOwned;
   private State state = State.NEW;
 
   DurableConsumer(FullName id, String node) {
@@ -85,13 +88,18 @@ final class DurableConsumer {
     return definition == null && dispatch == null && reports.isEmpty();
   }
 
-  /**
-   * Returns the node that drives it: the one that does already, as long as it is up. All nodes that
-   * reach each other find the same one.
-   *
-   * @param up the names of the nodes that are up
-   */
-  String driver(Set<String> up) {
+  void setLease(@Nullable Lease<Report> lease) {
+    isOwned = lease != null;
+    epoch = lease == null ? epoch : lease.epoch();
+  }
+
+  /** Returns whether this node may run the consumer. */
+  boolean isOwned() {
+    return isOwned;
+  }
+
+  /** Chooses the owner as nodes with cluster protocol 4 do: the present one, while it is up. */
+  String legacyOwner(Set<String> up) {
     Set<String> driving = new HashSet<>();
     Set<String> free = new HashSet<>();
     for (String each : up) {
@@ -128,21 +136,34 @@ final class DurableConsumer {
     return reports.values().stream().filter(report -> !report.node().equals(node));
   }
 
-  /** Makes what begins where this node and all others have ended. */
-  Dispatch begin(Definition said, Surroundings surroundings, Dispatch.Listener listener) {
-    if (made != said.made()) {
+  /**
+   * Continues from the progress that all nodes have saved, and returns whether that changes what
+   * this node would report. No dispatch may be running.
+   */
+  boolean restore(Definition said) {
+    boolean hasChanged = made != said.made();
+    if (hasChanged) {
       made = said.made();
-      done = null;
+      done = said.position() == null ? null : Acknowledged.upTo(said.position());
       state = State.NEW;
+      merged.clear();
     }
+    boolean isRestarted = hasChanged;
     for (Report report : reports.values()) {
-      if (report.made() == made && merged.add(report)) {
+      boolean isOwnEcho = !isRestarted && report.node().equals(node);
+      if (report.made() == made && !isOwnEcho && merged.add(report)) {
         done = done == null ? report.acknowledged() : done.merged(report.acknowledged());
         state = report.state().withMissed(state.missed().merged(report.state().missed()));
+        hasChanged = true;
       }
     }
     merged.retainAll(reports.values());
     state = state.withMissed(state.missed().merged(said.missed()));
+    return hasChanged;
+  }
+
+  /** Creates the next dispatch, after {@link #restore}. */
+  Dispatch begin(Definition said, Surroundings surroundings, Dispatch.Listener listener) {
     Dispatch begun = new Dispatch(said, done, state, overdueCalls, surroundings, listener);
     dispatch = begun;
     return begun;
@@ -166,7 +187,13 @@ final class DurableConsumer {
     return known == null
         ? null
         : new Report(
-            id.name(), node, made, hasLeft, known, present == null ? state : present.state());
+            id.name(),
+            node,
+            made,
+            epoch,
+            hasLeft,
+            known,
+            present == null ? state : present.state());
   }
 
   /** Returns the nodes whose reports say nothing that is not in that of this node. */
@@ -182,7 +209,10 @@ final class DurableConsumer {
     Definition said = definition;
     return reports.values().stream()
         .filter(report -> said != null && report.made() == said.made())
-        .max(Comparator.comparing((Report report) -> !report.hasLeft()).thenComparing(Report::node))
+        .max(
+            Comparator.comparingLong(Report::epoch)
+                .thenComparing(report -> !report.hasLeft())
+                .thenComparing(Report::node))
         .orElse(null);
   }
 
@@ -241,13 +271,15 @@ final class DurableConsumer {
         .toList();
   }
 
-  /** Returns whether it is known where a consumer begins. */
-  boolean hasBegun(Definition said) {
-    return reports.values().stream().anyMatch(report -> report.made() == said.made());
+  /** Returns whether its last dispatch was blocked. */
+  boolean isWaiting() {
+    return state.waits() != null;
   }
 
-  /** Returns whether it waits for somebody to call, or for a right. */
-  boolean isWaiting(Definition said) {
-    return dispatch == null && made == said.made() && state.waits() != null;
+  /** Records why it cannot run, and returns whether that is new. */
+  boolean waitFor(String reason) {
+    State before = state;
+    state = state.waiting(reason);
+    return !state.equals(before);
   }
 }

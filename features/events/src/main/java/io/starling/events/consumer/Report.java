@@ -1,6 +1,7 @@
 package io.starling.events.consumer;
 
 import io.starling.documents.json.Json;
+import io.starling.kit.assignment.Claim;
 import io.starling.router.history.api.Place;
 import io.starling.security.token.SecretStore.Entry;
 import io.starling.wamp.uri.Uri;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param consumer its name
  * @param node the name of the node
  * @param made of the {@link Definition}
+ * @param epoch of the node's lease; 0 from a node with cluster protocol 4
  * @param hasLeft whether the node drives it no more
  * @param acknowledged what is done
  * @param state how it goes
@@ -27,6 +29,7 @@ record Report(
     String consumer,
     String node,
     long made,
+    long epoch,
     boolean hasLeft,
     Acknowledged acknowledged,
     State state) {
@@ -73,11 +76,16 @@ record Report(
     return consumer + " " + node;
   }
 
+  Claim<Report> claim() {
+    return new Claim<>(node, epoch, hasLeft, null);
+  }
+
   Entry entry(Uri realm) {
     Map<String, @Nullable Object> form = new LinkedHashMap<>();
     form.put("consumer", consumer);
     form.put("node", node);
     form.put("made", made);
+    form.put("epoch", epoch);
     form.put("left", hasLeft);
     writeProgress(form);
     form.put("behind_since", state.behindSince);
@@ -98,6 +106,7 @@ record Report(
         String.valueOf(form.get("consumer")),
         String.valueOf(form.get("node")),
         number(form, "made"),
+        form.get("epoch") instanceof Long epoch ? epoch : 0,
         Boolean.TRUE.equals(form.get("left")),
         readProgress(form),
         new State(
