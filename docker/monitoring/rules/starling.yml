@@ -175,10 +175,6 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations: {summary: "{{ $labels.instance }} cannot remove erased events of {{ $labels.subject }} from its disk"}
-      - alert: StarlingConsumerMissedEvents
-        expr: starling_alarm{name="consumer_missed_events"} == 1
-        labels: {severity: critical}
-        annotations: {summary: "The consumer {{ $labels.subject }} has lost events"}
       - alert: StarlingConsumerMisconfigured
         expr: starling_alarm{name="consumer_misconfigured"} == 1
         for: 5m

@@ -121,7 +121,7 @@ class HistoryDependentsTest {
         .join();
 
     assertThat(missed()).isEqualTo(Map.of("history_deleted", 3L));
-    awaitAlarms("consumer_missed_events", "durable_data_lost");
+    awaitAlarms("durable_data_lost");
     assertThat(admin("why.dropped", "shop").value().toString())
         .contains("consumer billing", "cause=history_deleted", "number=3");
 
@@ -188,7 +188,7 @@ class HistoryDependentsTest {
     client.register("com.bill", _ -> null).join();
     admin("consumer.resume", "shop", "billing");
 
-    awaitAlarms("consumer_missed_events");
+    awaitAlarms("durable_data_lost");
     assertThat(missed()).isEqualTo(Map.of("expired", 3L));
     assertThat(admin("why.dropped").value().toString()).contains("cause=expired", "number=3");
 

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The alarms of consumers. Those about progress come from the node that runs the consumer. */
@@ -29,7 +28,6 @@ final class ConsumerAlarms {
   List<Condition> conditions() {
     return List.of(
         new Condition("consumer_behind", Severity.WARNING, () -> find(this::behind)),
-        new Condition("consumer_missed_events", Severity.CRITICAL, this::missed),
         new Condition("consumer_misconfigured", Severity.WARNING, this::misconfigured));
   }
 
@@ -77,37 +75,5 @@ final class ConsumerAlarms {
             + (definition.document().deadLetter() == null
                 ? "; fix the worker, or set dead_letter"
                 : "; see last_error in starling consumer get");
-  }
-
-  /** A deletion is counted in the definition, even if no node runs the consumer. */
-  private Map<String, String> missed() {
-    long now = System.currentTimeMillis();
-    Map<String, String> found = new TreeMap<>();
-    for (DurableConsumer consumer : consumers.busy()) {
-      Definition definition = consumer.definition();
-      if (definition == null) {
-        continue;
-      }
-      Report latest = consumer.latest();
-      boolean isOurs = latest != null && latest.node().equals(node);
-      Missed missed = isOurs ? consumer.missed(definition) : definition.missed();
-      if (missed.isRecent(now)) {
-        found.put(consumer.id().toString(), describe(missed));
-      }
-    }
-    return found;
-  }
-
-  private static String describe(Missed missed) {
-    String counts =
-        missed.byCause().entrySet().stream()
-            .map(count -> count.getValue() + " " + count.getKey())
-            .collect(Collectors.joining(", "));
-    String remedies =
-        missed.byCause().keySet().stream()
-            .map(Missed::remedy)
-            .distinct()
-            .collect(Collectors.joining("; "));
-    return "the consumer has missed events (" + counts + "); " + remedies;
   }
 }

@@ -1,13 +1,13 @@
 package io.starling.events.consumer;
 
 import io.starling.administration.AdminProcedure;
-import io.starling.administration.DurableLoss;
 import io.starling.administration.HistoryReader;
 import io.starling.administration.ProtectedProcedures;
 import io.starling.events.EventStorage.Name;
 import io.starling.kit.Condition;
 import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
+import io.starling.kit.report.Status;
 import io.starling.router.Router;
 import io.starling.router.history.api.Place;
 import io.starling.router.port.Authorizer;
@@ -57,12 +57,12 @@ public final class ConsumerFeature implements Feature {
 
   @Override
   public List<HistoryReader> historyReaders(Uri realm) {
-    return ConsumerPosition.allIn(realm, consumers, node.secrets());
+    return ConsumerPosition.allIn(realm, consumers);
   }
 
   @Override
-  public List<DurableLoss> durableLosses() {
-    return consumers.losses();
+  public List<Status> statuses() {
+    return consumers.owned().flatMap(consumer -> consumer.status().stream()).toList();
   }
 
   @Override

@@ -5,7 +5,6 @@ import io.starling.router.history.api.EventReader;
 import io.starling.router.history.api.Following;
 import io.starling.router.history.api.PlacedEvent;
 import io.starling.router.history.api.Start;
-import io.starling.security.token.SecretStore;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
@@ -17,17 +16,16 @@ import org.jspecify.annotations.Nullable;
  *
  * @param done its progress; null if it has not begun
  */
-record ConsumerPosition(
-    Consumers consumers, SecretStore store, Definition definition, @Nullable Acknowledged done)
+record ConsumerPosition(Consumers consumers, Definition definition, @Nullable Acknowledged done)
     implements HistoryReader {
 
   /** Returns the consumers of a realm. */
-  static List<HistoryReader> allIn(Uri realm, Consumers consumers, SecretStore store) {
+  static List<HistoryReader> allIn(Uri realm, Consumers consumers) {
     List<HistoryReader> all = new ArrayList<>();
     for (Definition definition : consumers.definitions().in(realm)) {
       DurableConsumer consumer = consumers.find(realm, definition.name());
       if (consumer != null) {
-        all.add(new ConsumerPosition(consumers, store, definition, consumer.processed(definition)));
+        all.add(new ConsumerPosition(consumers, definition, consumer.processed(definition)));
       }
     }
     return all;
@@ -70,17 +68,6 @@ record ConsumerPosition(
 
   @Override
   public void countDeleted(long events) {
-    consumers.trafficIn(definition.realm()).missed(Missed.HISTORY_DELETED, events);
-    store.change(
-        writing -> {
-          DurableConsumer consumer = consumers.find(definition.realm(), definition.name());
-          Definition current = consumer == null ? null : consumer.definition();
-          if (current != null) {
-            long now = System.currentTimeMillis();
-            Missed missed = consumers.missed(current).plus(Missed.HISTORY_DELETED, events, now);
-            writing.put(current.withMissed(missed).entry());
-          }
-          return true;
-        });
+    consumers.lost(definition.subject(), Missed.HISTORY_DELETED, events);
   }
 }

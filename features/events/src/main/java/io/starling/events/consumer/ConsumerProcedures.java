@@ -11,6 +11,7 @@ import io.starling.administration.AdminProcedure;
 import io.starling.administration.Pages;
 import io.starling.events.consumer.Definition.Creator;
 import io.starling.events.consumer.Report.State;
+import io.starling.kit.report.Subject;
 import io.starling.router.history.api.Place;
 import io.starling.router.history.api.Start;
 import io.starling.router.memory.TopicMatch;
@@ -23,6 +24,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -127,8 +129,7 @@ final class ConsumerProcedures {
                 false,
                 drawMade(),
                 null,
-                Definition.Pause.NONE,
-                Missed.NONE)
+                Definition.Pause.NONE)
             : edited(call, before, fields);
     next =
         switch (paused) {
@@ -275,10 +276,7 @@ final class ConsumerProcedures {
     Definition moved =
         change(
             call,
-            old ->
-                old.withMissed(consumers.missed(old))
-                    .withDocument(old.document().with(start))
-                    .restartedAt(position, drawMade()));
+            old -> old.withDocument(old.document().with(start)).restartedAt(position, drawMade()));
     return view(call, moved);
   }
 
@@ -292,6 +290,7 @@ final class ConsumerProcedures {
   }
 
   private @Nullable Object delete(AdminCall call) {
+    Subject subject = operable(call).subject();
     store.change(
         writing -> {
           Uri realm = call.realm().uri();
@@ -302,6 +301,7 @@ final class ConsumerProcedures {
           nodes.forEach(node -> writing.remove(realm, Report.KIND, Report.id(name, node)));
           return true;
         });
+    consumers.losses().forget(subject);
     return null;
   }
 
@@ -346,9 +346,12 @@ final class ConsumerProcedures {
     view.put(
         "behind_since",
         state.behindSince() == 0 ? null : Instant.ofEpochMilli(state.behindSince()).toString());
-    Missed missed = consumers.missed(definition);
-    view.put("missed", missed.total());
-    view.put("missed_by_cause", missed.byCause());
+    Map<String, Long> missed = new TreeMap<>(consumers.losses().byCause(definition.subject()));
+    if (state.legacyMissed() > 0) {
+      missed.merge(Missed.EXPIRED.label(), state.legacyMissed(), Long::sum);
+    }
+    view.put("missed", missed.values().stream().mapToLong(Long::longValue).sum());
+    view.put("missed_by_cause", missed);
     view.put(
         "waits",
         switch (definition.pause()) {

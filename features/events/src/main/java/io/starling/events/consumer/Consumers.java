@@ -1,11 +1,13 @@
 package io.starling.events.consumer;
 
-import io.starling.administration.DurableLoss;
 import io.starling.events.consumer.Definition.Creator;
 import io.starling.events.consumer.DurableConsumer.FullName;
 import io.starling.events.consumer.ProgressWriter.Update;
 import io.starling.kit.FeatureContext;
 import io.starling.kit.assignment.Assignments;
+import io.starling.kit.report.LossCause;
+import io.starling.kit.report.Losses;
+import io.starling.kit.report.Subject;
 import io.starling.router.Router;
 import io.starling.router.memory.TopicMatch;
 import io.starling.router.port.Authorizer;
@@ -39,6 +41,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -67,6 +70,7 @@ final class Consumers implements Surroundings, AutoCloseable {
   private final SecretStore store;
   private final Supplier<Path> data;
   private final ProgressWriter progress;
+  private final Losses losses;
   private final MemoryBudget budget;
   private final Authorizer rights;
   private final SecurityDirectory directory;
@@ -78,7 +82,7 @@ final class Consumers implements Surroundings, AutoCloseable {
   /** Guarded by itself. A report is a claim; its checkpoint is unused, because all are merged. */
   private final Assignments<FullName, Report> owners;
 
-  /** The consumers of which this node has written that they wait, lag or have lost events. */
+  /** The consumers of which this node has written that they wait or lag. */
   private final Set<DurableConsumer> busy = ConcurrentHashMap.newKeySet();
 
   /** The consumers of which there is more to write. */
@@ -117,6 +121,7 @@ final class Consumers implements Surroundings, AutoCloseable {
     this.directory = context.directory();
     this.node = context.name();
     this.owners = new Assignments<>(node, this::legacyOwner);
+    this.losses = context.losses();
     this.budget = context.budget();
     this.progress = new ProgressWriter(store);
     this.rights = new DirectoryAuthorizer(directory);
@@ -194,9 +199,8 @@ final class Consumers implements Surroundings, AutoCloseable {
   private void noteIfBusy(DurableConsumer consumer) {
     Report ours = consumer.reports().get(node);
     Definition said = consumer.definition();
-    boolean hasLost = said != null && said.missed().isRecent(System.currentTimeMillis());
     boolean needsResume = said != null && said.pause() == Definition.Pause.BY_WORKER;
-    if (!hasLost && !needsResume && (ours == null || ours.state().isResting())) {
+    if (!needsResume && (ours == null || ours.state().isResting())) {
       busy.remove(consumer);
     } else {
       busy.add(consumer);
@@ -233,6 +237,11 @@ final class Consumers implements Surroundings, AutoCloseable {
     return hasLegacyNodes;
   }
 
+  /** Returns the consumers that this node owns. */
+  Stream<DurableConsumer> owned() {
+    return all.values().stream().filter(DurableConsumer::isOwned);
+  }
+
   Definitions definitions() {
     return definitions;
   }
@@ -255,15 +264,8 @@ final class Consumers implements Surroundings, AutoCloseable {
     return found == null || found.definition() == null ? null : found;
   }
 
-  /** Returns the losses that are saved for a consumer. */
-  Missed missed(Definition definition) {
-    DurableConsumer consumer = find(definition.realm(), definition.name());
-    return consumer == null ? definition.missed() : consumer.missed(definition);
-  }
-
-  /** Returns the losses of all consumers, one for each cause. */
-  List<DurableLoss> losses() {
-    return all.values().stream().flatMap(consumer -> consumer.losses().stream()).toList();
+  Losses losses() {
+    return losses;
   }
 
   Unread unread() {
@@ -428,6 +430,7 @@ final class Consumers implements Surroundings, AutoCloseable {
     writer.execute(
         () -> {
           try {
+            losses.flush(); // A saved position must not hide a loss that is not saved.
             progress.save(updates).stream()
                 .map(all::get)
                 .filter(Objects::nonNull)
@@ -467,6 +470,12 @@ final class Consumers implements Surroundings, AutoCloseable {
         && found.effectiveRouting().histories().stream()
             .anyMatch(
                 each -> each.durable() && TopicMatch.matches(each.match(), each.uri(), topic));
+  }
+
+  @Override
+  public void lost(Subject consumer, LossCause cause, long events) {
+    losses.count(consumer, cause, events);
+    trafficIn(consumer.realm()).missed(cause.label(), events);
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.starling.events.consumer;
 
 import io.starling.documents.json.Json;
+import io.starling.kit.report.Subject;
 import io.starling.router.history.api.Place;
 import io.starling.router.history.api.Start;
 import io.starling.security.token.SecretStore.Entry;
@@ -21,8 +22,6 @@ import org.jspecify.annotations.Nullable;
  * @param made changes with each seek; progress that was saved under another number is ignored
  * @param position what the document's {@code start} meant when it was set; null if not resolved
  * @param pause whether it waits to be resumed
- * @param missed its losses up to the last seek or history deletion; reports continue from these
- *     counts
  */
 record Definition(
     Uri realm,
@@ -32,8 +31,7 @@ record Definition(
     boolean protects,
     long made,
     @Nullable Place position,
-    Pause pause,
-    Missed missed) {
+    Pause pause) {
 
   static final String KIND = "consumer";
   static final String ALL_ROLES = "all";
@@ -68,6 +66,11 @@ record Definition(
     return document.name();
   }
 
+  /** Returns the consumer as a subject of losses and statuses. */
+  Subject subject() {
+    return new Subject(realm, KIND, name());
+  }
+
   /** Returns where the consumer starts if it has saved no progress yet. */
   Start start() {
     return position == null ? document.firstEvent() : new Start.After(position);
@@ -82,30 +85,24 @@ record Definition(
   }
 
   Definition withPause(Pause paused) {
-    return new Definition(realm, document, creator, role, protects, made, position, paused, missed);
-  }
-
-  Definition withMissed(Missed counts) {
-    return new Definition(realm, document, creator, role, protects, made, position, pause, counts);
+    return new Definition(realm, document, creator, role, protects, made, position, paused);
   }
 
   Definition withDocument(ConsumerDocument other) {
-    return new Definition(realm, other, creator, role, protects, made, position, pause, missed);
+    return new Definition(realm, other, creator, role, protects, made, position, pause);
   }
 
   Definition withCreator(Creator other, String otherRole) {
-    return new Definition(
-        realm, document, other, otherRole, protects, made, position, pause, missed);
+    return new Definition(realm, document, other, otherRole, protects, made, position, pause);
   }
 
   Definition withProtection(boolean isOn) {
-    return new Definition(realm, document, creator, role, isOn, made, position, pause, missed);
+    return new Definition(realm, document, creator, role, isOn, made, position, pause);
   }
 
   /** Returns the consumer at a new position, without its earlier progress. */
   Definition restartedAt(Place other, long otherMade) {
-    return new Definition(
-        realm, document, creator, role, protects, otherMade, other, pause, missed);
+    return new Definition(realm, document, creator, role, protects, otherMade, other, pause);
   }
 
   /** Returns the same, when its creator is removed. */
@@ -129,7 +126,6 @@ record Definition(
     form.put("made", made);
     form.put("paused", isPaused());
     form.put("paused_by_worker", pause == Pause.BY_WORKER);
-    missed.writeTo(form);
     return new Entry(realm, KIND, name(), Json.write(form), null);
   }
 
@@ -158,8 +154,7 @@ record Definition(
         !Boolean.FALSE.equals(kept.get("protects")),
         (Long) Objects.requireNonNull(kept.get("made")),
         position,
-        readPause(kept),
-        Missed.read(kept));
+        readPause(kept));
   }
 
   private static Pause readPause(Map<?, ?> kept) {

@@ -2,6 +2,7 @@ package io.starling.events.consumer;
 
 import io.starling.events.consumer.EventRef.Origin;
 import io.starling.events.consumer.Report.State;
+import io.starling.kit.report.LossCause;
 import io.starling.router.history.api.EventReader;
 import io.starling.router.history.api.Following;
 import io.starling.router.history.api.Start;
@@ -252,9 +253,8 @@ final class Dispatch implements Feed.Host, Attempts.Host {
   }
 
   @Override
-  public void lost(Origin origin, String cause, long events) {
-    state = state.withMissed(state.missed().plus(cause, events, System.currentTimeMillis()));
-    traffic.missed(cause, events);
+  public void lost(Origin origin, LossCause cause, long events) {
+    surroundings.lost(definition.subject(), cause, events);
   }
 
   @Override
@@ -319,7 +319,7 @@ final class Dispatch implements Feed.Host, Attempts.Host {
       String error = attempts.lastError();
       return new State(
           window.oldestDueMillis(System.currentTimeMillis()),
-          state.missed(),
+          state.legacyMissed(),
           state.waits() == null ? obstacle() : state.waits(),
           error == null ? state.lastError() : error);
     }

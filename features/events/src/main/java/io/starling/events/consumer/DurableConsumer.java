@@ -1,13 +1,14 @@
 package io.starling.events.consumer;
 
-import io.starling.administration.DurableLoss;
 import io.starling.events.consumer.Report.State;
 import io.starling.kit.assignment.Lease;
+import io.starling.kit.report.Status;
 import io.starling.wamp.uri.Uri;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
@@ -153,12 +154,11 @@ final class DurableConsumer {
       boolean isOwnEcho = !isRestarted && report.node().equals(node);
       if (report.made() == made && !isOwnEcho && merged.add(report)) {
         done = done == null ? report.acknowledged() : done.merged(report.acknowledged());
-        state = report.state().withMissed(state.missed().merged(report.state().missed()));
+        state = report.state();
         hasChanged = true;
       }
     }
     merged.retainAll(reports.values());
-    state = state.withMissed(state.missed().merged(said.missed()));
     return hasChanged;
   }
 
@@ -239,36 +239,13 @@ final class DurableConsumer {
     return saved.merged(latest);
   }
 
-  /** Returns the losses that are saved. From any thread. */
-  Missed missed(Definition said) {
-    return reports.values().stream()
-        .filter(report -> report.made() == said.made())
-        .map(report -> report.state().missed())
-        .reduce(said.missed(), Missed::merged);
-  }
-
-  /** Returns the saved losses, one for each cause. From any thread. */
-  List<DurableLoss> losses() {
-    Definition said = definition;
-    if (said == null) {
-      return List.of();
-    }
+  /**
+   * Returns its saved state for {@code starling status}; empty if it is deleted. From any thread.
+   */
+  Optional<Status> status() {
     Report latest = latest();
-    Missed missed = missed(said);
-    return missed.byCause().entrySet().stream()
-        .map(
-            count ->
-                new DurableLoss(
-                    id.realm(),
-                    said.document().topic(),
-                    latest == null ? null : latest.node(),
-                    "consumer " + id.name(),
-                    count.getKey(),
-                    Missed.text(count.getKey()),
-                    Missed.remedy(count.getKey()),
-                    missed.latestMillis(),
-                    count.getValue()))
-        .toList();
+    State saved = latest == null ? State.NEW : latest.state();
+    return Optional.ofNullable(definition).map(said -> saved.status(said));
   }
 
   /** Returns whether its last dispatch was blocked. */

@@ -2,6 +2,7 @@ package io.starling.events.consumer;
 
 import io.starling.events.consumer.Acknowledgements.Gaps;
 import io.starling.events.consumer.EventRef.Origin;
+import io.starling.kit.report.LossCause;
 import io.starling.router.history.api.EventReader;
 import io.starling.router.history.api.Following;
 import io.starling.router.history.api.Place;
@@ -61,7 +62,7 @@ final class Feed {
     /** Returns whether an event's receiver lists exclude the consumer, and counts it if so. */
     boolean skips(KeptEvent event);
 
-    void lost(Origin origin, String cause, long events);
+    void lost(Origin origin, LossCause cause, long events);
   }
 
   /**
@@ -245,7 +246,7 @@ final class Feed {
    */
   private boolean countMissed() {
     Gaps gaps = progress().takeGaps();
-    String cause = expired > 0 ? Missed.EXPIRED : Missed.UNREADABLE;
+    LossCause cause = expired > 0 ? Missed.EXPIRED : Missed.UNREADABLE;
     long unread = origin == Origin.TOPIC ? expired - gaps.processed() : 0;
     long events = Math.max(gaps.unprocessed(), unread);
     expired = 0;

@@ -2,6 +2,7 @@ package io.starling.events.consumer;
 
 import io.starling.documents.json.Json;
 import io.starling.kit.assignment.Claim;
+import io.starling.kit.report.Status;
 import io.starling.router.history.api.Place;
 import io.starling.security.token.SecretStore.Entry;
 import io.starling.wamp.uri.Uri;
@@ -43,14 +44,14 @@ record Report(
    *
    * @param behindSince when the oldest event was published that is not done, in milliseconds since
    *     1970; 0 when all are done
-   * @param missed the events that the consumer has lost
+   * @param legacyMissed the expired events that nodes with cluster protocol 4 have counted
    * @param waits for what it waits; null when it goes on
    * @param lastError why an event failed last; null when none did
    */
   record State(
-      long behindSince, Missed missed, @Nullable String waits, @Nullable String lastError) {
+      long behindSince, long legacyMissed, @Nullable String waits, @Nullable String lastError) {
 
-    static final State NEW = new State(0, Missed.NONE, null, null);
+    static final State NEW = new State(0, 0, null, null);
 
     /** Limits the strings, so that a report always fits in the store. */
     State {
@@ -60,15 +61,24 @@ record Report(
 
     /** Returns whether nothing in this state can raise an alarm. */
     boolean isResting() {
-      return behindSince == 0 && waits == null && !missed.isRecent(System.currentTimeMillis());
+      return behindSince == 0 && waits == null;
     }
 
-    State withMissed(Missed counts) {
-      return new State(behindSince, counts, waits, lastError);
+    Status status(Definition consumer) {
+      String obstacle =
+          consumer.pause() == Definition.Pause.BY_WORKER ? ConsumerAlarms.PAUSED_BY_WORKER : waits;
+      if (consumer.pause() == Definition.Pause.BY_OPERATOR) {
+        return new Status(consumer.subject(), Status.State.PAUSED, "");
+      }
+      if (obstacle != null) {
+        return new Status(consumer.subject(), Status.State.BLOCKED, obstacle);
+      }
+      return new Status(
+          consumer.subject(), behindSince == 0 ? Status.State.IDLE : Status.State.FLOWING, "");
     }
 
     State waiting(@Nullable String reason) {
-      return new State(behindSince, missed, reason, lastError);
+      return new State(behindSince, legacyMissed, reason, lastError);
     }
   }
 
@@ -89,7 +99,7 @@ record Report(
     form.put("left", hasLeft);
     writeProgress(form);
     form.put("behind_since", state.behindSince);
-    state.missed.writeTo(form);
+    form.put("missed", state.legacyMissed);
     form.put("waits", state.waits);
     form.put("last_error", state.lastError);
     return new Entry(realm, KIND, id(consumer, node), Json.write(form), null);
@@ -111,7 +121,7 @@ record Report(
         readProgress(form),
         new State(
             number(form, "behind_since"),
-            Missed.read(form),
+            number(form, "missed"),
             (String) form.get("waits"),
             (String) form.get("last_error")));
   }

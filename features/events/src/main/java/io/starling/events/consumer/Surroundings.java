@@ -1,5 +1,7 @@
 package io.starling.events.consumer;
 
+import io.starling.kit.report.LossCause;
+import io.starling.kit.report.Subject;
 import io.starling.router.Router;
 import io.starling.router.history.api.EventReader;
 import io.starling.router.history.api.Following;
@@ -35,6 +37,9 @@ interface Surroundings {
 
   /** Returns whether a durable history stores the events of a topic. */
   boolean isDurable(Uri realm, Uri topic);
+
+  /** Counts lost events. */
+  void lost(Subject consumer, LossCause cause, long events);
 
   Traffic trafficIn(Uri realm);
 

@@ -40,7 +40,7 @@ final class Traffic {
   private final LongAdder givenUp = new LongAdder();
   private final LongAdder skipped = new LongAdder();
   private final Map<String, LongAdder> missed =
-      new ConcurrentHashMap<>(Map.of(Missed.EXPIRED, new LongAdder()));
+      new ConcurrentHashMap<>(Map.of(Missed.EXPIRED.label(), new LongAdder()));
 
   void done() {
     done.increment();

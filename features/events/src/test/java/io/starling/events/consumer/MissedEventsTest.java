@@ -32,13 +32,12 @@ class MissedEventsTest {
   }
 
   @Test
-  void expiredEventsAreCountedWithTheirCauseAndRaiseAnAlarmThatSurvivesARestart() {
+  void expiredEventsAreCountedWithTheirCauseAndTheCountSurvivesARestart() {
     shop.create();
     pause();
     publish(1, 5);
     shop.history.expire(3);
     List<Object> processed = shop.work();
-    assertThat(shop.alarm("consumer_missed_events")).isEmpty();
 
     ConsumerNode.call(shop.root(), "resume", "billing");
 
@@ -49,7 +48,6 @@ class MissedEventsTest {
     assertThat(shop.get("billing"))
         .containsEntry("missed", 3L)
         .containsEntry("missed_by_cause", Map.of("expired", 3L));
-    assertThat(shop.alarm("consumer_missed_events").get("billing in shop")).contains("3 expired");
   }
 
   @Test

@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * Totals therefore survive restarts and failover, and need no coordination. A crash loses only the
  * counts that were not saved yet.
  *
- * <p>Threads: safe for all. Only {@link #close} blocks.
+ * <p>Threads: safe for all. Only {@link #flush} and {@link #close} block.
  */
 public final class Losses implements AutoCloseable {
 
@@ -185,12 +185,15 @@ public final class Losses implements AutoCloseable {
   private void schedule() {
     if (!isScheduled && !isClosed) {
       isScheduled = true;
-      later.execute(this::save);
+      later.execute(this::flush);
     }
   }
 
-  /** Each realm has its own transaction, so a realm at its store limit does not block others. */
-  private void save() {
+  /**
+   * Saves the counts now, for a feature that is about to save a position past a loss. Each realm
+   * has its own transaction, so a realm at its store limit does not block others.
+   */
+  public void flush() {
     synchronized (saving) {
       for (Batch batch : takeBatches()) {
         try {
@@ -255,6 +258,6 @@ public final class Losses implements AutoCloseable {
     synchronized (this) {
       isClosed = true;
     }
-    save();
+    flush();
   }
 }
