@@ -1,6 +1,6 @@
 package io.starling.events.consumer;
 
-import io.starling.administration.AdminException;
+import io.starling.kit.document.Edit;
 import io.starling.router.history.api.EventReader;
 import io.starling.router.history.api.Following;
 import io.starling.router.history.api.Place;
@@ -28,35 +28,25 @@ final class Backlog implements EventReader {
     this.done = done;
   }
 
-  /**
-   * Refuses new settings whose topic excludes events that the consumer has not processed yet.
-   *
-   * @param done the saved progress; null if there is none
-   * @throws AdminException if there are such events, or if they cannot be counted in time
-   */
+  /** Refuses new settings whose topic excludes events that the consumer has not processed yet. */
   static void requireKept(
-      Surroundings.Source source,
-      Definition consumer,
-      @Nullable Acknowledged done,
-      ConsumerDocument next) {
+      Consumers consumers, Definition consumer, ConsumerDocument next, Edit<Definition> edit) {
+    DurableConsumer known = consumers.find(consumer.realm(), consumer.name());
+    Acknowledged done = known == null ? null : known.reported(consumer);
     ConsumerDocument old = consumer.document();
     if (TopicMatch.covers(next.match(), next.topic(), old.match(), old.topic())) {
       return;
     }
     Backlog backlog = new Backlog(next, done);
     Start start = done == null ? consumer.start() : new Start.After(done.place());
-    try (Following _ = source.follow(consumer.realm(), old.match(), old.topic(), start, backlog)) {
+    try (Following _ =
+        consumers.source().follow(consumer.realm(), old.match(), old.topic(), start, backlog)) {
       Long events =
           backlog.counted.completeOnTimeout(null, TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
       if (events == null || events > 0) {
         String amount =
             events == null ? "any" : events < COUNT_MAX ? events.toString() : "at least " + events;
-        throw AdminException.invalid(
-            "topic: the change would discard "
-                + amount
-                + " unprocessed events of "
-                + old.topic()
-                + "; let the consumer catch up, or set force");
+        edit.discards(amount + " unprocessed events of " + old.topic(), () -> {});
       }
     }
   }

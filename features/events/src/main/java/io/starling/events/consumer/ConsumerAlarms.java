@@ -3,6 +3,7 @@ package io.starling.events.consumer;
 import io.starling.events.consumer.Report.State;
 import io.starling.kit.Condition;
 import io.starling.kit.Condition.Severity;
+import io.starling.kit.document.DocumentStore;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -16,11 +17,17 @@ final class ConsumerAlarms {
       "a worker has paused the consumer; see last_error, and then use consumer resume";
 
   private final Consumers consumers;
+  private final DocumentStore<Definition> documents;
   private final String node;
   private final ConsumerSettings settings;
 
-  ConsumerAlarms(Consumers consumers, String node, ConsumerSettings settings) {
+  ConsumerAlarms(
+      Consumers consumers,
+      DocumentStore<Definition> documents,
+      String node,
+      ConsumerSettings settings) {
     this.consumers = consumers;
+    this.documents = documents;
     this.node = node;
     this.settings = settings;
   }
@@ -34,6 +41,9 @@ final class ConsumerAlarms {
   private Map<String, String> misconfigured() {
     Map<String, String> found = new TreeMap<>();
     consumers.definitions().mistakes().forEach((id, mistake) -> found.put(id.toString(), mistake));
+    documents
+        .problems()
+        .forEach((id, problem) -> found.put(id.id() + " in " + id.realm(), problem));
     return found;
   }
 

@@ -7,6 +7,7 @@ import io.starling.events.EventStorage.Name;
 import io.starling.kit.Condition;
 import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
+import io.starling.kit.document.DocumentStore;
 import io.starling.kit.report.Status;
 import io.starling.router.Router;
 import io.starling.router.history.api.Place;
@@ -25,6 +26,8 @@ public final class ConsumerFeature implements Feature {
   private final FeatureContext node;
   private final HandlerGuard guard;
   private final Consumers consumers;
+  private final DocumentStore<Definition> documents;
+  private final ConsumerProcedures procedures;
 
   /** Makes the feature of a node; it begins with {@link #start}. */
   public ConsumerFeature(ConsumerSettings settings, FeatureContext node) {
@@ -32,6 +35,11 @@ public final class ConsumerFeature implements Feature {
     this.node = node;
     this.consumers = new Consumers(node);
     this.guard = new HandlerGuard(node.directory(), consumers.definitions());
+    ConsumerAccess access = new ConsumerAccess(consumers.grants(), node.masterRealm());
+    ConsumerEdits edits = new ConsumerEdits(consumers, node.directory(), settings, access);
+    this.documents = new DocumentStore<>(new ConsumerKind(), node.documents(), edits);
+    this.procedures = new ConsumerProcedures(consumers, documents, edits, access);
+    documents.open();
   }
 
   /** Returns the places behind which consumers have yet to do the events of a history. */
@@ -45,9 +53,13 @@ public final class ConsumerFeature implements Feature {
   }
 
   @Override
+  public List<DocumentStore<?>> documents() {
+    return List.of(documents);
+  }
+
+  @Override
   public List<AdminProcedure> procedures() {
-    ConsumerAccess access = new ConsumerAccess(consumers.grants(), node.masterRealm());
-    return new ConsumerProcedures(consumers, node.secrets(), settings, access).all();
+    return procedures.all();
   }
 
   @Override
@@ -83,7 +95,7 @@ public final class ConsumerFeature implements Feature {
 
   @Override
   public List<Condition> conditions() {
-    return new ConsumerAlarms(consumers, node.name(), settings).conditions();
+    return new ConsumerAlarms(consumers, documents, node.name(), settings).conditions();
   }
 
   @Override

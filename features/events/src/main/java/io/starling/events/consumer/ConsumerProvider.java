@@ -4,7 +4,9 @@ import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
 import io.starling.kit.FeatureProvider;
 import io.starling.kit.Metrics;
+import io.starling.kit.document.DocumentKind;
 import io.starling.settings.Key;
+import java.util.List;
 
 /** Declares durable consumers. */
 @Key(name = "consumers", doc = "Durable consumers.")
@@ -21,6 +23,11 @@ public final class ConsumerProvider implements FeatureProvider<ConsumerSettings>
   @Override
   public Feature open(ConsumerSettings settings, FeatureContext node) {
     return new ConsumerFeature(settings, node);
+  }
+
+  @Override
+  public List<DocumentKind<?>> kinds() {
+    return List.of(new ConsumerKind());
   }
 
   @Override

@@ -126,7 +126,6 @@ final class Consumers implements Surroundings, AutoCloseable {
     this.progress = new ProgressWriter(store);
     this.rights = new DirectoryAuthorizer(directory);
     this.unread = new Unread(directory);
-    store.follow(Definition.KIND, this::takeDefinitions);
     store.follow(Report.KIND, this::takeReports);
     store.alongWith(this::follow);
     context.followNodes(
@@ -151,15 +150,33 @@ final class Consumers implements Surroundings, AutoCloseable {
     }
   }
 
-  private void takeDefinitions(List<Kept> together) {
-    for (Kept kept : together) {
-      SecretStore.Entry entry = entry(kept);
-      Definition said = kept.after() == null ? null : Definition.of(kept.after());
-      FullName name = new FullName(entry.realm(), entry.id());
-      definitions.put(name, said);
-      know(name, consumer -> consumer.define(said));
-      assign(said == null ? owned -> owned.remove(name) : owned -> owned.add(name));
+  /** Takes up a consumer's new definition, or its deletion if that is null. */
+  void define(FullName name, @Nullable Definition said) {
+    definitions.put(name, said);
+    know(name, consumer -> consumer.define(said));
+    assign(said == null ? owned -> owned.remove(name) : owned -> owned.add(name));
+    if (said == null) {
+      losses.forget(new Subject(name.realm(), Definition.KIND, name.name()));
     }
+  }
+
+  /** Removes what is stored with a consumer that is being deleted. */
+  void removeProgress(Definition deleted, SecretStore.Writing writing) {
+    DurableConsumer consumer = find(deleted.realm(), deleted.name());
+    for (String each : consumer == null ? Set.<String>of() : consumer.reports().keySet()) {
+      writing.remove(deleted.realm(), Report.KIND, Report.id(deleted.name(), each));
+    }
+  }
+
+  /** Returns a consumer's last saved state. */
+  Report.State stateOf(Definition definition) {
+    DurableConsumer consumer = find(definition.realm(), definition.name());
+    Report report = consumer == null ? null : consumer.latest();
+    return report == null ? Report.State.NEW : report.state();
+  }
+
+  SecretStore store() {
+    return store;
   }
 
   private void takeReports(List<Kept> together) {

@@ -1,6 +1,7 @@
 package io.starling.events.consumer;
 
 import io.starling.documents.json.Json;
+import io.starling.events.consumer.DurableConsumer.FullName;
 import io.starling.kit.report.Subject;
 import io.starling.router.history.api.Place;
 import io.starling.router.history.api.Start;
@@ -10,6 +11,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,6 +64,16 @@ record Definition(
     BY_WORKER
   }
 
+  /** Returns a consumer as a file declares it. It needs no grants, like an administrator's. */
+  static Definition declared(Uri realm, ConsumerDocument document) {
+    Creator file = new Creator(Creator.Kind.ADMINISTRATOR, "configuration");
+    return new Definition(realm, document, file, ALL_ROLES, false, 0, null, Pause.NONE);
+  }
+
+  FullName id() {
+    return new FullName(realm, name());
+  }
+
   String name() {
     return document.name();
   }
@@ -101,7 +113,8 @@ record Definition(
   }
 
   /** Returns the consumer at a new position, without its earlier progress. */
-  Definition restartedAt(Place other, long otherMade) {
+  Definition restartedAt(@Nullable Place other) {
+    long otherMade = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
     return new Definition(realm, document, creator, role, protects, otherMade, other, pause);
   }
 
@@ -134,18 +147,18 @@ record Definition(
    *
    * @throws IllegalArgumentException when this version does not understand it
    */
-  static Definition of(Entry entry) {
-    Map<?, ?> kept = (Map<?, ?>) Objects.requireNonNull(Json.read(entry.value()));
+  static Definition read(Uri realm, String value) {
+    Map<?, ?> kept = (Map<?, ?>) Objects.requireNonNull(Json.read(value));
     Map<String, Object> document = new HashMap<>();
     ((Map<?, ?>) Objects.requireNonNull(kept.get("document")))
-        .forEach((key, value) -> document.put(String.valueOf(key), value));
+        .forEach((key, setting) -> document.put(String.valueOf(key), setting));
     document.values().removeIf(Objects::isNull);
     Place position =
         kept.get("requested_start") instanceof String requested
             ? Place.of(String.valueOf(document.put("start", requested)))
             : null;
     return new Definition(
-        entry.realm(),
+        realm,
         ConsumerDocument.read(document),
         new Creator(
             Creator.Kind.valueOf(String.valueOf(kept.get("creator_kind"))),

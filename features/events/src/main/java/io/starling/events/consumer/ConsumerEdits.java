@@ -1,0 +1,260 @@
+package io.starling.events.consumer;
+
+import io.starling.administration.AdminCall;
+import io.starling.administration.AdminException;
+import io.starling.events.consumer.Definition.Creator;
+import io.starling.events.consumer.Report.State;
+import io.starling.kit.document.Document;
+import io.starling.kit.document.DocumentHandler;
+import io.starling.kit.document.Edit;
+import io.starling.router.history.api.Place;
+import io.starling.router.history.api.Start;
+import io.starling.router.memory.TopicMatch;
+import io.starling.router.port.HistorySettings;
+import io.starling.security.directory.Realm;
+import io.starling.security.directory.SecurityDirectory;
+import io.starling.security.token.SecretStore;
+import io.starling.wamp.uri.MatchPolicy;
+import io.starling.wamp.uri.Uri;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Checks and completes each change of a consumer, from a call or from a realm's file. */
+final class ConsumerEdits implements DocumentHandler<Definition> {
+
+  static final String TAKE_OVER = "take_over";
+
+  private final Consumers consumers;
+  private final SecurityDirectory directory;
+  private final ConsumerSettings settings;
+  private final ConsumerAccess access;
+
+  ConsumerEdits(
+      Consumers consumers,
+      SecurityDirectory directory,
+      ConsumerSettings settings,
+      ConsumerAccess access) {
+    this.consumers = consumers;
+    this.directory = directory;
+    this.settings = settings;
+    this.access = access;
+  }
+
+  @Override
+  public void changed(List<Change<Definition>> changes) {
+    for (Change<Definition> change : changes) {
+      Document<Definition> after = change.after();
+      Definition known = Objects.requireNonNull(after == null ? change.before() : after).content();
+      consumers.define(known.id(), after == null ? null : known);
+    }
+  }
+
+  @Override
+  public void prepare(Edit<Definition> edit) {
+    AdminCall call = edit.call();
+    Definition next = edit.document().content();
+    if (edit.action() == Edit.Action.LOAD) {
+      next = loaded(edit);
+    } else if (call != null) {
+      access.checkOperation(call, next);
+    }
+    edit.store(edit.document().with(next.withPaused(edit.document().isPaused())));
+  }
+
+  private Definition loaded(Edit<Definition> edit) {
+    Document<Definition> stored = edit.before();
+    Definition next = stored == null ? created(edit) : edited(edit, stored.content());
+    check(edit, next.document());
+    CreatorRights rights = consumers.rightsOf(next);
+    String refusal = edit.call() == null ? null : rights.refusal();
+    if (refusal != null) {
+      throw new AdminException(AdminException.NOT_AUTHORIZED, refusal);
+    }
+    next = next.withProtection(next.protects() || rights.mayProtect());
+    warnAboutProtection(edit, next);
+    if (stored != null) {
+      Backlog.requireKept(consumers, stored.content(), next.document(), edit);
+      return next;
+    }
+    return next.restartedAt(startOf(edit));
+  }
+
+  private Definition created(Edit<Definition> edit) {
+    AdminCall call = edit.call();
+    Definition declared = edit.document().content();
+    return call == null
+        ? declared
+        : declared.withCreator(access.creator(call), ConsumerAccess.role(call));
+  }
+
+  /**
+   * An edit from the master realm or from a file keeps the creator, so it does not give a user's
+   * consumer more permissions. Any other editor becomes the creator, and gains none either.
+   */
+  private Definition edited(Edit<Definition> edit, Definition before) {
+    AdminCall call = edit.call();
+    if (call != null) {
+      access.checkEdit(call, before);
+    }
+    ConsumerDocument document = edit.document().content().document();
+    Definition next =
+        before
+            .withDocument(document.with(Map.of("start", before.document().start())))
+            .withProtection(
+                before.protects() && document.procedure().equals(before.document().procedure()));
+    boolean keepsCreator =
+        (call == null || (access.isFromMaster(call) && !call.flagKeyword(TAKE_OVER)))
+            && before.creator().kind() != Creator.Kind.REMOVED;
+    Definition editor = created(edit);
+    return keepsCreator ? next : next.withCreator(editor.creator(), editor.role());
+  }
+
+  /** A file must not keep the node from starting, so its consumer waits for a missing history. */
+  private void check(Edit<Definition> edit, ConsumerDocument document) {
+    Uri realm = edit.document().realm();
+    Uri deadLetter = document.deadLetter();
+    if (deadLetter != null && TopicMatch.matches(document.match(), document.topic(), deadLetter)) {
+      throw AdminException.invalid(
+          "dead_letter: matches the consumer's topic, so it would get its own dead letters");
+    }
+    if (consumers.hasLegacyNodes() && !document.suitsLegacyNodes()) {
+      throw AdminException.invalid(
+          "backoff, delay and not_before need the current version on all nodes; finish the upgrade"
+              + " first");
+    }
+    try {
+      requireHistory(realm, document.match(), document.topic());
+      if (deadLetter != null) {
+        requireHistory(realm, MatchPolicy.EXACT, deadLetter);
+      }
+    } catch (AdminException missing) {
+      if (edit.call() != null) {
+        throw missing;
+      }
+      edit.warn(String.valueOf(missing.getMessage()));
+    }
+  }
+
+  private void warnAboutProtection(Edit<Definition> edit, Definition saved) {
+    Uri procedure = saved.document().procedure();
+    String rival = consumers.definitions().rivalOf(saved);
+    if (saved.protects() && rival != null) {
+      edit.warn(
+          "consumer "
+              + rival
+              + " also calls "
+              + procedure
+              + "; a user's consumer now needs a grant on exactly that URI");
+    } else if (!saved.protects() && rival == null) {
+      edit.warn(
+          procedure
+              + " is not protected against forged events, because "
+              + saved.creator().name()
+              + " has no grant of wamp.register on exactly that URI");
+    }
+  }
+
+  /** No history can be read while a node starts, so {@code now} in a file becomes a time. */
+  private @Nullable Place startOf(Edit<Definition> edit) {
+    ConsumerDocument document = edit.document().content().document();
+    if (edit.call() != null) {
+      return resolveStart(edit.document().realm(), document);
+    }
+    return document.firstEvent() instanceof Start.Now ? Place.at(System.currentTimeMillis()) : null;
+  }
+
+  /** The position names its history, so a history that is added later cannot hide its events. */
+  Place resolveStart(Uri realm, ConsumerDocument document) {
+    HistorySettings history = requireHistory(realm, document.match(), document.topic());
+    Place place = StartLookup.resolve(consumers.source(), realm, document);
+    return place.equals(Place.START) ? place.in(history) : place;
+  }
+
+  private HistorySettings requireHistory(Uri uri, MatchPolicy match, Uri topic) {
+    Realm realm = directory.realm(uri);
+    List<HistorySettings> durable =
+        realm == null
+            ? List.of()
+            : realm.effectiveRouting().histories().stream()
+                .filter(HistorySettings::durable)
+                .toList();
+    HistorySettings history = Place.START.historyAmong(durable, match, topic);
+    if (history == null) {
+      throw new AdminException(
+          "no_such_history",
+          topic
+              + " has no durable history; add one with: starling history set "
+              + uri
+              + " "
+              + topic
+              + " --durable");
+    }
+    return history;
+  }
+
+  @Override
+  public void commit(List<Edit<Definition>> edits, SecretStore.Writing writing) {
+    int added = 0;
+    for (Edit<Definition> edit : edits) {
+      Definition next = edit.document().content();
+      Document<Definition> before = edit.before();
+      if (edit.action() == Edit.Action.DELETE) {
+        consumers.removeProgress(next, writing);
+      } else if (before == null || !before.content().creator().equals(next.creator())) {
+        checkLimits(next, before == null, added++);
+      }
+      boolean wasProtecting = before != null && before.content().protects();
+      if (next.protects() && !wasProtecting && !consumers.rightsOf(next).mayProtect()) {
+        throw AdminException.invalid("procedure: another consumer has just protected it");
+      }
+    }
+  }
+
+  /** {@code added} is the number of consumers that the same transaction adds before this one. */
+  private void checkLimits(Definition consumer, boolean isNew, int added) {
+    Definitions all = consumers.definitions();
+    Uri realm = consumer.realm();
+    Creator creator = consumer.creator();
+    if (isNew && all.count(realm) + added >= settings.perRealm()) {
+      throw tooMany("realm " + realm, settings.perRealm(), "per-realm");
+    }
+    if (creator.kind() == Creator.Kind.USER
+        && all.count(realm, creator) + added >= settings.perUser()) {
+      throw tooMany("user " + creator.name(), settings.perUser(), "per-user");
+    }
+  }
+
+  private static AdminException tooMany(String who, int limit, String key) {
+    return new AdminException(
+        "limit_exceeded",
+        who + " has reached the limit of " + limit + " consumers (consumers." + key + ")");
+  }
+
+  @Override
+  public Map<String, @Nullable Object> status(Document<Definition> document) {
+    return ConsumerView.of(consumers, document.content(), consumers.stateOf(document.content()));
+  }
+
+  @Override
+  public Map<String, @Nullable Object> view(Document<Definition> document, AdminCall call) {
+    return view(document.content(), consumers.stateOf(document.content()), call);
+  }
+
+  Map<String, @Nullable Object> view(Definition consumer, State state, AdminCall call) {
+    Uri procedure = consumer.document().procedure();
+    Map<String, @Nullable Object> view = new LinkedHashMap<>();
+    view.put("created_by", consumer.creator().name());
+    view.put(
+        "protected",
+        call.realm().isSecurityEnabled()
+            && consumers.definitions().protector(consumer.realm(), procedure) != null);
+    view.putAll(ConsumerView.of(consumers, consumer, state));
+    if (state.lastError() != null && access.maySeeErrorMessages(call, consumer)) {
+      view.put("last_error", state.lastError());
+    }
+    return view;
+  }
+}

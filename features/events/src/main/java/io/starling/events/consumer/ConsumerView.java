@@ -1,0 +1,52 @@
+package io.starling.events.consumer;
+
+import io.starling.events.consumer.Report.State;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** The status that {@code get} and {@code list} add to a consumer's settings. */
+final class ConsumerView {
+
+  static final Set<String> KEYS =
+      Set.of(
+          "created_by",
+          "protected",
+          "node",
+          "behind_since",
+          "missed",
+          "missed_by_cause",
+          "waits",
+          "last_error");
+
+  private ConsumerView() {}
+
+  /** Returns the status without the worker's error message, which often quotes a payload. */
+  static Map<String, @Nullable Object> of(Consumers consumers, Definition definition, State state) {
+    Map<String, Long> missed = new TreeMap<>(consumers.losses().byCause(definition.subject()));
+    if (state.legacyMissed() > 0) {
+      missed.merge(Missed.EXPIRED.label(), state.legacyMissed(), Long::sum);
+    }
+    String error = state.lastError();
+    Map<String, @Nullable Object> view = new LinkedHashMap<>();
+    view.put("paused", definition.isPaused());
+    view.put("node", definition.isPaused() ? null : consumers.owner(definition.id()));
+    view.put(
+        "behind_since",
+        state.behindSince() == 0 ? null : Instant.ofEpochMilli(state.behindSince()).toString());
+    view.put("missed", missed.values().stream().mapToLong(Long::longValue).sum());
+    view.put("missed_by_cause", missed);
+    view.put(
+        "waits",
+        switch (definition.pause()) {
+          case NONE -> state.waits();
+          case BY_OPERATOR -> "until it is resumed";
+          case BY_WORKER -> ConsumerAlarms.PAUSED_BY_WORKER;
+        });
+    view.put("last_error", error == null ? null : ErrorText.withoutMessage(error));
+    return view;
+  }
+}
