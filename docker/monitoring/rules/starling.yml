@@ -175,6 +175,10 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations: {summary: "{{ $labels.instance }} cannot remove erased events of {{ $labels.subject }} from its disk"}
+      - alert: StarlingConsumerDeadLetters
+        expr: starling_alarm{name="consumer_dead_letters"} == 1
+        labels: {severity: warning}
+        annotations: {summary: "The consumer {{ $labels.subject }} has dead letters: starling consumer dead-letters list shows them"}
       - alert: StarlingConsumerMisconfigured
         expr: starling_alarm{name="consumer_misconfigured"} == 1
         for: 5m

@@ -115,6 +115,22 @@ final class Cluster {
     return host.backup(String.valueOf(((Map<?, ?>) call(host, request).value()).get("filename")));
   }
 
+  /** Calls an administrative procedure that is refused if it finds nothing to work on. */
+  void attempt(String procedure, Map<String, Object> kwargs, Object... args)
+      throws InterruptedException {
+    Host host = runningHost();
+    Simulation.current().log(procedure + " at " + host);
+    try {
+      call(host, CallRequest.to("starling." + procedure).withArgs(args).withKwargs(kwargs));
+    } catch (CompletionException failed) {
+      if (!(failed.getCause() instanceof WampException refusal)
+          || !refusal.getMessage().contains("invalid_argument")) {
+        throw failed;
+      }
+    }
+    Thread.sleep(REPLICATION);
+  }
+
   /** Calls an administrative procedure that returns one object. */
   Map<?, ?> get(String procedure, Object... args) {
     return (Map<?, ?>)

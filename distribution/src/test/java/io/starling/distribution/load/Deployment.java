@@ -117,6 +117,15 @@ final class Deployment {
             "dead_letter", DEAD_LETTERS));
   }
 
+  void editConsumer(String key, String value) throws InterruptedException {
+    site.change("consumer.create", REALM, Map.of("name", CONSUMER, key, value));
+  }
+
+  /** Replays or discards all dead letters. */
+  void resolveDeadLetters(String verb) throws InterruptedException {
+    site.attempt("consumer.dead_letter." + verb, Map.of("all", true), REALM, CONSUMER);
+  }
+
   void createBridge() throws InterruptedException {
     loadBridge(false);
     bridged.open();

@@ -95,6 +95,40 @@ enum Operation {
     }
   },
 
+  SCHEDULE_CONSUMER {
+    @Override
+    End begin(Deployment on) throws Exception {
+      on.editConsumer("delay", pick(on, List.of("", "200ms", "5s")));
+      on.editConsumer("key", pick(on, List.of("", "{{event.topic}}", "{{event.args}}")));
+      on.editConsumer("backoff", pick(on, List.of("50ms", "1s,10s", "initial=1s,max=1h")));
+      return () -> on.editConsumer("backoff", "");
+    }
+  },
+
+  REPLAY_DEAD_LETTERS {
+    @Override
+    End begin(Deployment on) throws Exception {
+      on.resolveDeadLetters("replay");
+      return End.NOTHING;
+    }
+  },
+
+  DISCARD_DEAD_LETTERS {
+    @Override
+    End begin(Deployment on) throws Exception {
+      on.resolveDeadLetters("discard");
+      return End.NOTHING;
+    }
+  },
+
+  SKIP_EVENT {
+    @Override
+    End begin(Deployment on) throws Exception {
+      on.site.attempt("consumer.skip", Map.of(), REALM, CONSUMER);
+      return End.NOTHING;
+    }
+  },
+
   STOP_WORKER {
     @Override
     End begin(Deployment on) {

@@ -1,5 +1,6 @@
 package io.starling.cli;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -12,11 +13,23 @@ import picocli.CommandLine.Parameters;
 /** {@code starling consumer}. */
 @Command(
     name = "consumer",
+    subcommands = DeadLettersCommand.class,
     description = "Manages consumers, which call a procedure for each event of a durable topic.")
 final class ConsumerCommand {
 
   private static final String[] COLUMNS = {
-    "name", "topic", "procedure", "node", "behind_since", "missed", "waits", "last_error"
+    "name",
+    "topic",
+    "procedure",
+    "node",
+    "pending",
+    "in_flight",
+    "dead_letters",
+    "rate",
+    "behind_since",
+    "missed",
+    "waits",
+    "last_error"
   };
 
   @Command(
@@ -105,7 +118,8 @@ final class ConsumerCommand {
           boolean takeOver,
       @Option(
               names = "--force",
-              description = "Changes the topic even if that discards unprocessed events.")
+              description =
+                  "Makes the change even if it discards unprocessed events or dead letters.")
           boolean force) {
     Duration shared = admin.timeout();
     String timeout = callTimeout == null && shared != null ? shared.toMillis() + "ms" : callTimeout;
@@ -129,6 +143,36 @@ final class ConsumerCommand {
                 "not_before", notBefore,
                 "details_arg", detailsArg)),
         AdminOptions.given("take_over", takeOver ? true : null, "force", force ? true : null));
+  }
+
+  @Command(
+      name = "load",
+      description =
+          "Creates or replaces the consumers in a JSON or YAML file. They keep their positions.")
+  int load(
+      @Mixin AdminOptions admin,
+      @Parameters(paramLabel = "REALM") String realm,
+      @Parameters(paramLabel = "FILE") Path file,
+      @Option(
+              names = "--force",
+              description = "Loads them even if that discards unprocessed events.")
+          boolean force) {
+    return admin.run("consumer.load", List.of(realm, Documents.read(file)), forced(force));
+  }
+
+  @Command(name = "check", description = "Validates a file as load does, and stores nothing.")
+  int check(
+      @Mixin AdminOptions admin,
+      @Parameters(paramLabel = "REALM") String realm,
+      @Parameters(paramLabel = "FILE") Path file) {
+    return admin.run("consumer.check", List.of(realm, Documents.read(file)));
+  }
+
+  @Command(
+      name = "status",
+      description = "Shows the backlog of a realm's consumers, without their settings.")
+  int status(@Mixin AdminOptions admin, @Parameters(paramLabel = "REALM") String realm) {
+    return admin.run("consumer.status", List.of(realm));
   }
 
   @Command(name = "list", description = "Lists a realm's consumers and their status.")
@@ -159,12 +203,42 @@ final class ConsumerCommand {
               index = "2",
               paramLabel = "START",
               description = "now, earliest, a publication id, or a time like 2026-11-20T10:30:00Z.")
-          String start) {
-    return admin.run("consumer.seek", consumer.and(start));
+          String start,
+      @Option(names = "--force", description = "Seeks even if that discards unprocessed events.")
+          boolean force) {
+    return admin.run("consumer.seek", consumer.and(start), forced(force));
+  }
+
+  @Command(
+      name = "skip",
+      description = "Gives up one stuck event, so that later events can continue.")
+  int skip(
+      @Mixin AdminOptions admin,
+      @Mixin Named consumer,
+      @Parameters(
+              index = "2",
+              arity = "0..1",
+              paramLabel = "PUBLICATION",
+              description =
+                  "The event's publication id; by default, the first event that has failed.")
+          @Nullable Long publication) {
+    return admin.run(
+        "consumer.skip", consumer.args(), AdminOptions.given("publication", publication));
   }
 
   @Command(name = "delete", description = "Deletes a consumer. Its events stay in the history.")
-  int delete(@Mixin AdminOptions admin, @Mixin Named consumer) {
-    return admin.run("consumer.delete", consumer.args());
+  int delete(
+      @Mixin AdminOptions admin,
+      @Mixin Named consumer,
+      @Option(
+              names = "--force",
+              description = "Deletes it even if it has unprocessed events or dead letters.")
+          boolean force) {
+    return admin.run("consumer.delete", consumer.args(), forced(force));
+  }
+
+  /** Older nodes refuse keywords that they do not know. */
+  private static Map<String, Object> forced(boolean force) {
+    return force ? Map.of("force", true) : Map.of();
   }
 }

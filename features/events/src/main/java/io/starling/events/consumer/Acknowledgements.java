@@ -42,6 +42,14 @@ final class Acknowledgements {
   record Gaps(long unprocessed, long processed) {
 
     static final Gaps NONE = new Gaps(0, 0);
+
+    /**
+     * Returns the lost events, given how many the history reports as expired. Reading restarts at
+     * the oldest open event, so that count can include events that were processed long ago.
+     */
+    long lost(long expired) {
+      return Math.max(unprocessed, expired - processed);
+    }
   }
 
   private final Map<Long, Sequence> sequences = new HashMap<>();
@@ -52,6 +60,7 @@ final class Acknowledgements {
   private Place passed;
 
   private long readMillis;
+  private long taken;
   private Gaps gaps = Gaps.NONE;
 
   /** Continues from a saved state. Events must arrive from its {@link Acknowledged#place}. */
@@ -96,6 +105,7 @@ final class Acknowledgements {
     if (number > sequence.read) {
       sequence.read = number;
       open.add(EventNumber.of(event));
+      taken++;
       readMillis = Math.max(readMillis, event.unixMillis());
     }
     sequence.marks.add(event);
@@ -148,9 +158,9 @@ final class Acknowledgements {
 
   /** Returns the gaps since the last call. */
   Gaps takeGaps() {
-    Gaps taken = gaps;
+    Gaps found = gaps;
     gaps = Gaps.NONE;
-    return taken;
+    return found;
   }
 
   boolean isOpen(EventNumber event) {
@@ -160,6 +170,11 @@ final class Acknowledgements {
   /** Returns whether some open events have not arrived since reading restarted. */
   boolean awaitsOpenEvents() {
     return open.sequences().stream().anyMatch(id -> open.hasAfter(id, sequence(id).received));
+  }
+
+  /** Returns how many events were read for the first time. */
+  long taken() {
+    return taken;
   }
 
   /** See {@link EventSet#bytes}. */

@@ -8,6 +8,7 @@ import io.starling.wamp.uri.Uri;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +52,8 @@ final class Attempts {
   private final Definition definition;
   private final Window window;
   private final Set<OverdueCall> overdueCalls;
+  private final AtomicLong deadLetters;
+  private final Activity.Meter meter = new Activity.Meter();
   private final Surroundings surroundings;
   private final Host host;
   private final Handler handler;
@@ -73,12 +76,13 @@ final class Attempts {
   Attempts(
       Definition definition,
       Window window,
-      Set<OverdueCall> overdueCalls,
+      LocalConsumer.Shared shared,
       Surroundings surroundings,
       Host host) {
     this.definition = definition;
     this.window = window;
-    this.overdueCalls = overdueCalls;
+    this.overdueCalls = shared.overdueCalls();
+    this.deadLetters = shared.deadLetters();
     this.surroundings = surroundings;
     this.host = host;
     this.handler = new Handler(definition, surroundings.router());
@@ -175,6 +179,7 @@ final class Attempts {
       case CallOutcome.Result _ -> {
         finish(delivery);
         traffic.done();
+        meter.count(System.currentTimeMillis());
       }
       case Failure failure when failure.isUndelivered() -> busy(delivery);
       case Failure failure when Verdict.of(failure) instanceof Verdict.Pause ->
@@ -256,6 +261,7 @@ final class Attempts {
   private void published(Delivery delivery, Failure failure, @Nullable Uri error) {
     if (error == null) {
       traffic.givenUp();
+      deadLetters.incrementAndGet();
       setStuck(null, null);
       finish(delivery);
     } else {
@@ -278,6 +284,10 @@ final class Attempts {
   private void setStuck(@Nullable Delivery delivery, @Nullable String reason) {
     stuck = delivery;
     obstacle = reason;
+  }
+
+  Activity activity() {
+    return meter.with(window.slots().open(), window.delayed());
   }
 
   /** Returns the error of this dispatch's last failed attempt; null if none has failed. */

@@ -53,6 +53,11 @@ final class ConsumerAccess {
     return call.call().realm().equals(masterRealm);
   }
 
+  /** Returns whether the caller administers the realm that the call is about. */
+  boolean isAdministrator(AdminCall call) {
+    return isFromMaster(call) || grants.in(call.call().realm()).isAdministrator(rightsOf(call));
+  }
+
   /** Refuses to replace the settings of another user's consumer, except for administrators. */
   void checkEdit(AdminCall call, Definition consumer) {
     if (!mayEdit(call, consumer)) {
@@ -86,6 +91,18 @@ final class ConsumerAccess {
     return isFromMaster(call)
         || consumer.creator().kind() == Creator.Kind.REMOVED
         || isCreatorOrAdministrator(call, consumer);
+  }
+
+  /** Dead letters show payloads and error messages. */
+  void checkReading(AdminCall call, Definition consumer) {
+    if (!maySeeErrorMessages(call, consumer)) {
+      throw new AdminException(
+          AdminException.NOT_AUTHORIZED,
+          "only "
+              + consumer.creator().name()
+              + " and administrators may read the dead letters of consumer "
+              + consumer.name());
+    }
   }
 
   /** Workers' error messages often quote payloads, so observers do not see them. */

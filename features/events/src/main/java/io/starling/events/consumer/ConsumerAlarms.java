@@ -4,8 +4,11 @@ import io.starling.events.consumer.Report.State;
 import io.starling.kit.Condition;
 import io.starling.kit.Condition.Severity;
 import io.starling.kit.document.DocumentStore;
+import io.starling.kit.report.Status;
+import io.starling.kit.report.Subject;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +38,8 @@ final class ConsumerAlarms {
   List<Condition> conditions() {
     return List.of(
         new Condition("consumer_behind", Severity.WARNING, () -> find(this::behind)),
+        new Condition(
+            "consumer_dead_letters", Severity.WARNING, () -> find(ConsumerAlarms::deadLetters)),
         new Condition("consumer_misconfigured", Severity.WARNING, this::misconfigured));
   }
 
@@ -48,13 +53,13 @@ final class ConsumerAlarms {
   }
 
   /** Returns the alarm text of each consumer for which the check returns one. */
-  private Map<String, String> find(BiFunction<Definition, State, @Nullable String> check) {
+  private Map<String, String> find(BiFunction<Definition, Snapshot, @Nullable String> check) {
     Map<String, String> found = new TreeMap<>();
     for (DurableConsumer consumer : consumers.busy()) {
       Report latest = consumer.latest();
       Definition definition = consumer.definition();
       if (definition != null && latest != null && latest.node().equals(node)) {
-        String text = check.apply(definition, latest.state());
+        String text = check.apply(definition, Snapshot.saved(consumer, definition));
         if (text != null) {
           found.put(consumer.id().toString(), text);
         }
@@ -63,14 +68,48 @@ final class ConsumerAlarms {
     return found;
   }
 
+  private static @Nullable String deadLetters(Definition definition, Snapshot numbers) {
+    return numbers.deadLetters() == 0
+        ? null
+        : numbers.deadLetters()
+            + (numbers.deadLetters() == 1 ? " dead letter" : " dead letters")
+            + "; see starling consumer dead-letters list "
+            + definition.realm()
+            + " "
+            + definition.name();
+  }
+
+  /** Returns a consumer's state for {@code starling status}. */
+  static Status status(Definition definition, Snapshot numbers) {
+    Subject subject = definition.subject();
+    String letters = Objects.requireNonNullElse(deadLetters(definition, numbers), "");
+    String waits = numbers.state().waits();
+    if (definition.pause() == Definition.Pause.BY_OPERATOR) {
+      return new Status(subject, Status.State.PAUSED, letters);
+    }
+    if (definition.isPaused() || waits != null) {
+      return new Status(
+          subject,
+          Status.State.BLOCKED,
+          waits == null || definition.isPaused() ? PAUSED_BY_WORKER : waits);
+    }
+    if (numbers.retrying() > 0 && numbers.rate() == 0) {
+      return new Status(
+          subject, Status.State.BLOCKED, "events are waiting for a retry; see last_error");
+    }
+    return new Status(
+        subject, numbers.oldestMillis() == 0 ? Status.State.IDLE : Status.State.FLOWING, letters);
+  }
+
   /** A consumer that is blocked before it has read any event raises the alarm at once. */
-  private @Nullable String behind(Definition definition, State state) {
+  private @Nullable String behind(Definition definition, Snapshot numbers) {
+    State state = numbers.state();
     if (definition.pause() == Definition.Pause.BY_WORKER) {
       return PAUSED_BY_WORKER;
     }
     long limit = System.currentTimeMillis() - settings.lateAfter().toMillis();
     boolean isBehind =
-        state.behindSince() == 0 ? state.waits() != null : state.behindSince() < limit;
+        numbers.oldestMillis() == 0 ? state.waits() != null : numbers.oldestMillis() < limit;
     if (!isBehind || definition.isPaused()) {
       return null;
     }

@@ -3,10 +3,10 @@ package io.starling.events.consumer;
 import io.starling.administration.AdminCall;
 import io.starling.administration.AdminException;
 import io.starling.events.consumer.Definition.Creator;
-import io.starling.events.consumer.Report.State;
 import io.starling.kit.document.Document;
 import io.starling.kit.document.DocumentHandler;
 import io.starling.kit.document.Edit;
+import io.starling.kit.report.Subject;
 import io.starling.router.history.api.Place;
 import io.starling.router.history.api.Start;
 import io.starling.router.memory.TopicMatch;
@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
 final class ConsumerEdits implements DocumentHandler<Definition> {
 
   static final String TAKE_OVER = "take_over";
+
+  /** Counts the losses of deleted consumers, so that a new one with the same name has none. */
+  private static final String DELETED = "(deleted)";
 
   private final Consumers consumers;
   private final SecurityDirectory directory;
@@ -61,6 +64,11 @@ final class ConsumerEdits implements DocumentHandler<Definition> {
     } else if (call != null) {
       access.checkOperation(call, next);
     }
+    if (edit.action() == Edit.Action.DELETE) {
+      Subject deleted = new Subject(next.realm(), Definition.KIND, DELETED);
+      discard(edit, deleted, Discards.ofDeletion(consumers, next));
+      abandonLetters(edit, deleted, next);
+    }
     edit.store(edit.document().with(next.withPaused(edit.document().isPaused())));
   }
 
@@ -76,16 +84,44 @@ final class ConsumerEdits implements DocumentHandler<Definition> {
     next = next.withProtection(next.protects() || rights.mayProtect());
     warnAboutProtection(edit, next);
     if (stored != null) {
-      Backlog.requireKept(consumers, stored.content(), next.document(), edit);
+      reportDiscards(edit, stored.content(), next.document());
       return next;
     }
     return next.restartedAt(startOf(edit));
   }
 
+  private void reportDiscards(Edit<Definition> edit, Definition before, ConsumerDocument next) {
+    discard(edit, before.subject(), Discards.ofTopicChange(consumers, before, next));
+    if (!Objects.equals(before.document().deadLetter(), next.deadLetter())) {
+      abandonLetters(edit, before.subject(), before);
+    }
+  }
+
+  private void discard(Edit<Definition> edit, Subject subject, Discards discards) {
+    if (!discards.isNone()) {
+      edit.discards(
+          discards.toString(), () -> consumers.lost(subject, Missed.DISCARDED, discards.events()));
+    }
+  }
+
+  private void abandonLetters(Edit<Definition> edit, Subject subject, Definition consumer) {
+    Letters letters = consumers.letters(consumer);
+    long count = letters == null ? 0 : letters.dead().open().size() + letters.replaying().size();
+    if (count > 0) {
+      edit.discards(
+          count + " dead letters", () -> consumers.lost(subject, Missed.DISCARDED, count));
+    }
+  }
+
   private Definition created(Edit<Definition> edit) {
     AdminCall call = edit.call();
     Definition declared = edit.document().content();
-    return call == null
+    boolean keepsRunAs =
+        call != null
+            && access.isAdministrator(call)
+            && declared.runsAsUser()
+            && !call.flagKeyword(TAKE_OVER);
+    return call == null || keepsRunAs
         ? declared
         : declared.withCreator(access.creator(call), ConsumerAccess.role(call));
   }
@@ -105,10 +141,14 @@ final class ConsumerEdits implements DocumentHandler<Definition> {
             .withDocument(document.with(Map.of("start", before.document().start())))
             .withProtection(
                 before.protects() && document.procedure().equals(before.document().procedure()));
+    Definition editor = created(edit);
     boolean keepsCreator =
         (call == null || (access.isFromMaster(call) && !call.flagKeyword(TAKE_OVER)))
-            && before.creator().kind() != Creator.Kind.REMOVED;
-    Definition editor = created(edit);
+            && (editor.runsAsUser()
+                ? before.runsAsUser()
+                    && editor.creator().name().equals(before.creator().name())
+                    && editor.role().equals(before.role())
+                : before.creator().kind() != Creator.Kind.REMOVED);
     return keepsCreator ? next : next.withCreator(editor.creator(), editor.role());
   }
 
@@ -235,15 +275,15 @@ final class ConsumerEdits implements DocumentHandler<Definition> {
 
   @Override
   public Map<String, @Nullable Object> status(Document<Definition> document) {
-    return ConsumerView.of(consumers, document.content(), consumers.stateOf(document.content()));
+    return ConsumerView.of(consumers, document.content(), consumers.snapshot(document.content()));
   }
 
   @Override
   public Map<String, @Nullable Object> view(Document<Definition> document, AdminCall call) {
-    return view(document.content(), consumers.stateOf(document.content()), call);
+    return view(document.content(), consumers.snapshot(document.content()), call);
   }
 
-  Map<String, @Nullable Object> view(Definition consumer, State state, AdminCall call) {
+  Map<String, @Nullable Object> view(Definition consumer, Snapshot numbers, AdminCall call) {
     Uri procedure = consumer.document().procedure();
     Map<String, @Nullable Object> view = new LinkedHashMap<>();
     view.put("created_by", consumer.creator().name());
@@ -251,9 +291,9 @@ final class ConsumerEdits implements DocumentHandler<Definition> {
         "protected",
         call.realm().isSecurityEnabled()
             && consumers.definitions().protector(consumer.realm(), procedure) != null);
-    view.putAll(ConsumerView.of(consumers, consumer, state));
-    if (state.lastError() != null && access.maySeeErrorMessages(call, consumer)) {
-      view.put("last_error", state.lastError());
+    view.putAll(ConsumerView.of(consumers, consumer, numbers));
+    if (numbers.state().lastError() != null && access.maySeeErrorMessages(call, consumer)) {
+      view.put("last_error", numbers.state().lastError());
     }
     return view;
   }

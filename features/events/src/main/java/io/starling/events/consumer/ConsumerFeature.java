@@ -15,6 +15,8 @@ import io.starling.router.port.Authorizer;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The part of a node that hands events of durable histories to procedures of clients until they are
@@ -74,7 +76,11 @@ public final class ConsumerFeature implements Feature {
 
   @Override
   public List<Status> statuses() {
-    return consumers.owned().flatMap(consumer -> consumer.status().stream()).toList();
+    return owned().map(each -> ConsumerAlarms.status(each, consumers.snapshot(each))).toList();
+  }
+
+  private Stream<Definition> owned() {
+    return consumers.owned().flatMap(consumer -> Stream.ofNullable(consumer.definition()));
   }
 
   @Override
@@ -88,7 +94,12 @@ public final class ConsumerFeature implements Feature {
 
   @Override
   public List<Measure> measures() {
-    List<Measure> measures = new ArrayList<>();
+    List<Measure> measures =
+        new ArrayList<>(
+            ConsumerGauges.of(
+                owned()
+                    .collect(
+                        Collectors.toMap(Definition::id, consumers::snapshot, (one, _) -> one))));
     consumers.traffic().forEach((realm, traffic) -> measures.addAll(traffic.measures(realm)));
     return measures;
   }

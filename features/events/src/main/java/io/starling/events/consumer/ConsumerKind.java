@@ -1,8 +1,10 @@
 package io.starling.events.consumer;
 
+import io.starling.events.consumer.Definition.Creator;
 import io.starling.kit.document.Document;
 import io.starling.kit.document.DocumentKind;
 import io.starling.kit.document.Reading;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -10,6 +12,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Declares consumers as documents. {@link ConsumerEdits} completes each parsed definition. */
 final class ConsumerKind implements DocumentKind<Definition> {
+
+  /** An exported consumer names its user, so that it gains no permissions when it is applied. */
+  static final String RUN_AS = "run_as";
+
+  static final String RUN_AS_ROLE = "run_as_role";
 
   @Override
   public String name() {
@@ -23,12 +30,23 @@ final class ConsumerKind implements DocumentKind<Definition> {
 
   @Override
   public Definition parse(Map<String, @Nullable Object> fields, Reading reading) {
-    ConsumerDocument document = ConsumerDocument.of(fields);
+    Map<String, @Nullable Object> settings = new LinkedHashMap<>(fields);
+    Object user = settings.remove(RUN_AS);
+    Object role = settings.remove(RUN_AS_ROLE);
+    if (user == null && role != null) {
+      throw new IllegalArgumentException(RUN_AS_ROLE + ": needs " + RUN_AS);
+    }
+    ConsumerDocument document = ConsumerDocument.of(settings);
     String mistake = document.mistake();
     if (mistake != null) {
       throw new IllegalArgumentException(mistake);
     }
-    return Definition.declared(reading.realm(), document);
+    Definition declared = Definition.declared(reading.realm(), document);
+    return user == null
+        ? declared
+        : declared.withCreator(
+            new Creator(Creator.Kind.USER, user.toString()),
+            role == null ? Definition.ALL_ROLES : role.toString());
   }
 
   @Override
@@ -38,7 +56,14 @@ final class ConsumerKind implements DocumentKind<Definition> {
 
   @Override
   public Map<String, @Nullable Object> write(Definition content) {
-    return content.document().write();
+    Map<String, @Nullable Object> fields = content.document().write();
+    if (content.runsAsUser()) {
+      fields.put(RUN_AS, content.creator().name());
+    }
+    if (content.runsAsUser() && !content.role().equals(Definition.ALL_ROLES)) {
+      fields.put(RUN_AS_ROLE, content.role());
+    }
+    return fields;
   }
 
   @Override

@@ -5,6 +5,7 @@ import io.starling.router.history.api.EventReader;
 import io.starling.router.history.api.Following;
 import io.starling.router.history.api.PlacedEvent;
 import io.starling.router.history.api.Start;
+import io.starling.security.token.SecretStore;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
@@ -23,9 +24,10 @@ record ConsumerPosition(Consumers consumers, Definition definition, @Nullable Ac
   static List<HistoryReader> allIn(Uri realm, Consumers consumers) {
     List<HistoryReader> all = new ArrayList<>();
     for (Definition definition : consumers.definitions().in(realm)) {
-      DurableConsumer consumer = consumers.find(realm, definition.name());
-      if (consumer != null) {
-        all.add(new ConsumerPosition(consumers, definition, consumer.processed(definition)));
+      all.add(new ConsumerPosition(consumers, definition, consumers.processed(definition)));
+      Letters letters = consumers.letters(definition);
+      if (letters != null && !letters.dead().open().isEmpty()) {
+        all.add(new LetterPosition(consumers, definition, letters));
       }
     }
     return all;
@@ -69,5 +71,18 @@ record ConsumerPosition(Consumers consumers, Definition definition, @Nullable Ac
   @Override
   public void countDeleted(long events) {
     consumers.lost(definition.subject(), Missed.HISTORY_DELETED, events);
+    if (done != null && !done.open().isEmpty() && !consumers.hasHistory(definition)) {
+      consumers.store().change(this::dropOpenEvents);
+    }
+  }
+
+  /** The open events can never be read again, and would stay pending and block their keys. */
+  private boolean dropOpenEvents(SecretStore.Writing writing) {
+    DurableConsumer consumer = consumers.find(definition.realm(), definition.name());
+    Definition current = consumer == null ? null : consumer.definition();
+    if (done != null && current != null && current.made() == definition.made()) {
+      writing.put(current.restartedAt(done.read()).entry());
+    }
+    return true;
   }
 }

@@ -15,6 +15,9 @@ import io.starling.kit.document.DocumentEditor.Request;
 import io.starling.kit.document.DocumentStore;
 import io.starling.router.history.api.Place;
 import io.starling.router.history.api.Start;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -44,7 +47,11 @@ final class ConsumerProcedures {
 
   List<AdminProcedure> all() {
     String all = documents.kind().path();
-    return documents.procedures(
+    List<AdminProcedure> own =
+        new ArrayList<>(new RepairProcedures(consumers, access, this::named).all());
+    Collections.addAll(
+        own,
+        ofRealm("consumer.get", this::get, text("name")).at("GET " + all + "/{name}"),
         ofRealm("consumer.create", this::create, object("consumer"))
             .keywords(flag(ConsumerEdits.TAKE_OVER), flag(FORCE))
             .tells("consumer.created")
@@ -54,8 +61,10 @@ final class ConsumerProcedures {
             .tells("consumer.loaded")
             .at("PUT " + all + "?strict&force"),
         ofRealm("consumer.seek", this::seek, text("name"), text("start"))
+            .keywords(flag(FORCE))
             .tells("consumer.sought")
-            .at("PUT " + all + "/{name}/start"));
+            .at("PUT " + all + "/{name}/start?force"));
+    return documents.procedures(own.toArray(AdminProcedure[]::new));
   }
 
   /** Replaces the standard procedure only because {@code create} has its HTTP path. */
@@ -74,17 +83,24 @@ final class ConsumerProcedures {
   private Object create(AdminCall call) {
     Map<String, @Nullable Object> fields = call.dict(0);
     fields.keySet().removeAll(ConsumerView.KEYS);
-    Object paused = fields.remove(PAUSED);
+    Map<String, @Nullable Object> others = new HashMap<>();
+    for (String key : List.of(PAUSED, ConsumerKind.RUN_AS, ConsumerKind.RUN_AS_ROLE)) {
+      others.put(key, fields.remove(key));
+    }
     Document<Definition> before =
         documents.find(call.realm().uri(), String.valueOf(fields.get("name")));
     if (before != null) {
       access.checkEdit(call, before.content());
+      if (fields.get("start") != null) {
+        call.warn("start: ignored, because the consumer exists; use consumer seek to move it");
+      }
       fields = before.content().document().with(fields).write();
     }
-    fields.put(PAUSED, paused);
+    fields.putAll(others);
     Plan<Definition> plan = documents.editor().load(fields, Request.of(call));
     plan.warnings().forEach(call::warn);
-    return view(call, plan.documents().getFirst().content());
+    Definition saved = plan.documents().getFirst().content();
+    return view(saved, consumers.snapshot(saved), call);
   }
 
   private Object seek(AdminCall call) {
@@ -100,6 +116,11 @@ final class ConsumerProcedures {
       throw AdminException.invalid(excess);
     }
     Place position = edits.resolveStart(before.realm(), document);
+    Discards discards = Discards.ofSeek(consumers, before, position);
+    if (!discards.isNone() && !call.flagKeyword(FORCE)) {
+      throw AdminException.invalid(
+          "this seek would discard " + discards + ". Use --force to do it anyway");
+    }
     Definition moved =
         consumers
             .store()
@@ -111,11 +132,20 @@ final class ConsumerProcedures {
                   writing.put(next.entry());
                   return next;
                 });
-    return view(call, moved);
+    if (!discards.isNone()) {
+      consumers.lost(before.subject(), Missed.DISCARDED, discards.events());
+      call.warn("discarded " + discards);
+    }
+    if (document.deadLetter() != null && document.firstEvent() instanceof Start.AfterPublication) {
+      call.warn(
+          "the consumer continues after that publication, and repeats all later events; to retry a"
+              + " dead letter, use consumer dead-letters replay");
+    }
+    return view(moved, consumers.count(moved), call);
   }
 
   /** Returns the consumer that a call names, if the caller may run this procedure on it. */
-  Definition operable(AdminCall call) {
+  private Definition operable(AdminCall call) {
     Definition consumer = named(call);
     access.checkOperation(call, consumer);
     return consumer;
@@ -124,14 +154,21 @@ final class ConsumerProcedures {
   private Definition named(AdminCall call) {
     Document<Definition> found = documents.find(call.realm().uri(), call.text(0));
     if (found == null) {
-      throw documents.editor().missing(call.text(0));
+      throw new AdminException("no_such_consumer", "there is no consumer " + call.text(0));
     }
     return found.content();
   }
 
-  private Map<String, @Nullable Object> view(AdminCall call, Definition consumer) {
-    Map<String, @Nullable Object> view = consumer.document().write();
-    view.putAll(edits.view(consumer, consumers.stateOf(consumer), call));
+  /** Unlike {@code list}, it counts the backlog now. */
+  private Object get(AdminCall call) {
+    Definition consumer = named(call);
+    return view(consumer, consumers.count(consumer), call);
+  }
+
+  private Map<String, @Nullable Object> view(
+      Definition consumer, Snapshot numbers, AdminCall call) {
+    Map<String, @Nullable Object> view = documents.kind().write(consumer);
+    view.putAll(edits.view(consumer, numbers, call));
     return view;
   }
 }

@@ -16,6 +16,13 @@ final class ConsumerView {
           "created_by",
           "protected",
           "node",
+          "pending",
+          "in_flight",
+          "retrying",
+          "delayed",
+          "dead_letters",
+          "rate",
+          "oldest_pending_seconds",
           "behind_since",
           "missed",
           "missed_by_cause",
@@ -25,7 +32,9 @@ final class ConsumerView {
   private ConsumerView() {}
 
   /** Returns the status without the worker's error message, which often quotes a payload. */
-  static Map<String, @Nullable Object> of(Consumers consumers, Definition definition, State state) {
+  static Map<String, @Nullable Object> of(
+      Consumers consumers, Definition definition, Snapshot numbers) {
+    State state = numbers.state();
     Map<String, Long> missed = new TreeMap<>(consumers.losses().byCause(definition.subject()));
     if (state.legacyMissed() > 0) {
       missed.merge(Missed.EXPIRED.label(), state.legacyMissed(), Long::sum);
@@ -34,9 +43,15 @@ final class ConsumerView {
     Map<String, @Nullable Object> view = new LinkedHashMap<>();
     view.put("paused", definition.isPaused());
     view.put("node", definition.isPaused() ? null : consumers.owner(definition.id()));
-    view.put(
-        "behind_since",
-        state.behindSince() == 0 ? null : Instant.ofEpochMilli(state.behindSince()).toString());
+    view.put("pending", numbers.pending());
+    view.put("in_flight", numbers.inFlight());
+    view.put("retrying", numbers.retrying());
+    view.put("delayed", Math.min(numbers.pending(), state.activity().delayed()));
+    view.put("dead_letters", numbers.deadLetters());
+    view.put("rate", numbers.rate());
+    long oldest = numbers.oldestMillis();
+    view.put("oldest_pending_seconds", oldest == 0 ? null : numbers.oldestSeconds());
+    view.put("behind_since", oldest == 0 ? null : Instant.ofEpochMilli(oldest).toString());
     view.put("missed", missed.values().stream().mapToLong(Long::longValue).sum());
     view.put("missed_by_cause", missed);
     view.put(

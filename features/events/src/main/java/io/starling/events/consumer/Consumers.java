@@ -41,6 +41,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -95,6 +96,8 @@ final class Consumers implements Surroundings, AutoCloseable {
       Executors.newSingleThreadExecutor(
           Thread.ofPlatform().daemon().name("consumers-write").factory());
 
+  private final CensusRounds census = new CensusRounds(this, worker);
+
   /** The consumers that wait for somebody to call or for a right, by their realms. */
   private final Map<Uri, Set<DurableConsumer>> waiting = new HashMap<>();
 
@@ -127,6 +130,7 @@ final class Consumers implements Surroundings, AutoCloseable {
     this.rights = new DirectoryAuthorizer(directory);
     this.unread = new Unread(directory);
     store.follow(Report.KIND, this::takeReports);
+    store.follow(Decisions.KIND, this::takeDecisions);
     store.alongWith(this::follow);
     context.followNodes(
         live -> {
@@ -162,17 +166,90 @@ final class Consumers implements Surroundings, AutoCloseable {
 
   /** Removes what is stored with a consumer that is being deleted. */
   void removeProgress(Definition deleted, SecretStore.Writing writing) {
-    DurableConsumer consumer = find(deleted.realm(), deleted.name());
-    for (String each : consumer == null ? Set.<String>of() : consumer.reports().keySet()) {
+    DurableConsumer consumer = known(deleted);
+    for (String each : consumer.reports().keySet()) {
       writing.remove(deleted.realm(), Report.KIND, Report.id(deleted.name(), each));
+    }
+    for (String each : consumer.decisions().keySet()) {
+      writing.remove(deleted.realm(), Decisions.KIND, Report.id(deleted.name(), each));
     }
   }
 
-  /** Returns a consumer's last saved state. */
-  Report.State stateOf(Definition definition) {
-    DurableConsumer consumer = find(definition.realm(), definition.name());
-    Report report = consumer == null ? null : consumer.latest();
-    return report == null ? Report.State.NEW : report.state();
+  private DurableConsumer known(Definition definition) {
+    return all.getOrDefault(definition.id(), new DurableConsumer(definition.id(), node));
+  }
+
+  /** Returns the numbers that a consumer's owner has saved. */
+  Snapshot snapshot(Definition definition) {
+    return Snapshot.saved(known(definition), definition);
+  }
+
+  /** Counts a consumer's backlog now. Blocks. */
+  Snapshot count(Definition definition) {
+    return Snapshot.counted(known(definition), definition, source());
+  }
+
+  /** See {@link DurableConsumer#processed}. */
+  @Nullable Acknowledged processed(Definition definition) {
+    return known(definition).processed(definition);
+  }
+
+  /** Returns a consumer's saved progress without decisions, or a fallback if there is none. */
+  Acknowledged saved(Definition definition, Acknowledged fallback) {
+    return Objects.requireNonNullElse(known(definition).reported(definition), fallback);
+  }
+
+  /** See {@link DurableConsumer#letters}. */
+  @Nullable Letters letters(Definition definition) {
+    return known(definition).letters(definition);
+  }
+
+  /** Changes this node's decisions about a consumer, unless that has been deleted. Blocks. */
+  void decide(Definition definition, UnaryOperator<Decisions> change) {
+    store.change(
+        writing -> {
+          DurableConsumer consumer = find(definition.realm(), definition.name());
+          if (consumer != null) {
+            Decisions own =
+                consumer.decisions().getOrDefault(node, Decisions.none(definition.name(), node));
+            writing.put(change.apply(own).entry(definition.realm()));
+          }
+          return true;
+        });
+  }
+
+  private void takeDecisions(List<Kept> together) {
+    for (Kept kept : together) {
+      Decisions decisions = Decisions.of(entry(kept));
+      know(
+          new FullName(entry(kept).realm(), decisions.consumer()),
+          consumer ->
+              consumer
+                  .decisions()
+                  .compute(decisions.node(), (_, _) -> kept.after() == null ? null : decisions));
+    }
+  }
+
+  /** Schedules a consumer's report for the next write. */
+  void save(DurableConsumer consumer) {
+    changed.add(consumer);
+  }
+
+  boolean isStarted() {
+    return router != null;
+  }
+
+  /** Returns whether a durable history covers a consumer's topic. */
+  boolean hasHistory(Definition definition) {
+    Realm realm = directory.realm(definition.realm());
+    ConsumerDocument document = definition.document();
+    return realm != null
+        && realm.effectiveRouting().histories().stream()
+            .anyMatch(
+                each ->
+                    each.durable()
+                        && TopicMatch.covers(
+                            each.match(), each.uri(), document.match(), document.topic()));
   }
 
   SecretStore store() {
@@ -217,7 +294,7 @@ final class Consumers implements Surroundings, AutoCloseable {
     Report ours = consumer.reports().get(node);
     Definition said = consumer.definition();
     boolean needsResume = said != null && said.pause() == Definition.Pause.BY_WORKER;
-    if (!needsResume && (ours == null || ours.state().isResting())) {
+    if (!needsResume && (ours == null || ours.isResting())) {
       busy.remove(consumer);
     } else {
       busy.add(consumer);
@@ -228,6 +305,7 @@ final class Consumers implements Surroundings, AutoCloseable {
   void start(Router made, Source events) {
     source = events;
     router = made;
+    census.start();
     Future<?> _ =
         worker.scheduleWithFixedDelay(guarded(this::look), 0, LOOK_MILLIS, TimeUnit.MILLISECONDS);
     Future<?> _ =
@@ -256,7 +334,7 @@ final class Consumers implements Surroundings, AutoCloseable {
 
   /** Returns the consumers that this node owns. */
   Stream<DurableConsumer> owned() {
-    return all.values().stream().filter(DurableConsumer::isOwned);
+    return all.values().stream().filter(each -> each.local().isOwned());
   }
 
   Definitions definitions() {
@@ -344,20 +422,19 @@ final class Consumers implements Surroundings, AutoCloseable {
       return;
     }
     synchronized (owners) {
-      consumer.setLease(owners.lease(consumer.id()));
+      consumer.local().setLease(owners.lease(consumer.id()));
     }
     Definition said = consumer.definition();
-    Definition ours = said == null || said.isPaused() || !consumer.isOwned() ? null : said;
-    Dispatch present = consumer.dispatch();
+    Definition ours = said == null || said.isPaused() || !consumer.local().isOwned() ? null : said;
+    Dispatch present = consumer.local().dispatch();
     if (present != null) {
-      if (!present.definition().equals(ours) || consumer.hasNews()) {
+      if (!present.definition().equals(ours) || consumer.local().hasNews()) {
         present.end();
       }
       if (!present.isOver()) {
         return;
       }
-      present.close();
-      consumer.end(present);
+      consumer.local().end(present);
       changed.add(consumer);
       later(this::write, 0);
       driven--;
@@ -365,12 +442,12 @@ final class Consumers implements Surroundings, AutoCloseable {
     if (isStopping && driven == 0) {
       hasStopped.complete(null);
     }
-    if (said != null && consumer.isOwned() && consumer.restore(said)) {
+    if (said != null && consumer.local().isOwned() && consumer.local().restore(said)) {
       changed.add(consumer);
     }
-    String obstacle = ours != null && consumer.isWaiting() ? obstacle(ours) : null;
+    String obstacle = ours != null && consumer.local().isWaiting() ? obstacle(ours) : null;
     boolean waits = obstacle != null;
-    if (obstacle != null && consumer.waitFor(obstacle)) {
+    if (obstacle != null && consumer.local().waitFor(obstacle)) {
       changed.add(consumer);
     }
     waitFor(consumer, waits);
@@ -383,21 +460,23 @@ final class Consumers implements Surroundings, AutoCloseable {
 
   private void begin(DurableConsumer consumer, Definition definition) {
     Dispatch begun =
-        consumer.begin(
-            definition,
-            this,
-            new Dispatch.Listener() {
-              @Override
-              public void progressed() {
-                changed.add(consumer);
-              }
+        consumer
+            .local()
+            .begin(
+                definition,
+                this,
+                new Dispatch.Listener() {
+                  @Override
+                  public void progressed() {
+                    changed.add(consumer);
+                  }
 
-              @Override
-              public void turned() {
-                changed.add(consumer);
-                care(consumer);
-              }
-            });
+                  @Override
+                  public void turned() {
+                    changed.add(consumer);
+                    care(consumer);
+                  }
+                });
     changed.add(consumer);
     driven++;
     begun.begin();
@@ -433,13 +512,13 @@ final class Consumers implements Surroundings, AutoCloseable {
     List<Update> updates = new ArrayList<>();
     for (DurableConsumer consumer : List.copyOf(changed)) {
       changed.remove(consumer);
-      boolean drives = consumer.dispatch() != null || consumer.isOwned();
-      Report report = consumer.report(!drives);
+      boolean drives = consumer.local().dispatch() != null || consumer.local().isOwned();
+      Report report = consumer.local().report();
       FullName id = consumer.id();
       if (consumer.definition() == null) {
         updates.add(new Update(id, null, List.copyOf(consumer.reports().keySet())));
       } else if (report != null && !report.equals(consumer.reports().get(node))) {
-        List<String> outdated = drives ? consumer.outdated() : List.of();
+        List<String> outdated = drives ? consumer.local().outdated() : List.of();
         updates.add(new Update(id, report.entry(id.realm()), outdated));
       }
     }
@@ -491,8 +570,10 @@ final class Consumers implements Surroundings, AutoCloseable {
 
   @Override
   public void lost(Subject consumer, LossCause cause, long events) {
-    losses.count(consumer, cause, events);
-    trafficIn(consumer.realm()).missed(cause.label(), events);
+    if (events > 0) {
+      losses.count(consumer, cause, events);
+      trafficIn(consumer.realm()).missed(cause.label(), events);
+    }
   }
 
   @Override
@@ -556,6 +637,7 @@ final class Consumers implements Surroundings, AutoCloseable {
     if (worker.isShutdown()) {
       return;
     }
+    census.close();
     stop();
     try {
       hasStopped.completeOnTimeout(null, PARTING.toMillis(), TimeUnit.MILLISECONDS).join();

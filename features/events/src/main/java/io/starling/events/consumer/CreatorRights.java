@@ -59,6 +59,19 @@ final class CreatorRights {
     return decision().refusal;
   }
 
+  /** Returns why the creator may not read the dead-letter topic; null if they may. */
+  @Nullable String deadLetterRefusal() {
+    Uri topic = definition.document().deadLetter();
+    String refusal = refusal();
+    if (refusal != null
+        || topic == null
+        || definition.creator().kind() != Definition.Creator.Kind.USER) {
+      return refusal;
+    }
+    String lack = missing(Action.SUBSCRIBE, topic, MatchPolicy.EXACT);
+    return lack == null ? null : "its creator " + creator + " " + lack;
+  }
+
   /**
    * Returns whether an event's receiver lists exclude the creator. While the consumer must wait,
    * nothing is excluded: skipping an event is final, and the creator's role may come back.

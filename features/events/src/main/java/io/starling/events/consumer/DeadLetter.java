@@ -4,10 +4,16 @@ import io.starling.router.history.api.PlacedEvent;
 import io.starling.router.memory.KeptEvent;
 import io.starling.router.memory.NamedPublications.Name;
 import io.starling.wamp.message.Payload;
+import io.starling.wamp.message.ProtocolViolation;
 import io.starling.wamp.message.Receivers;
+import io.starling.wamp.serializer.PayloadReader;
+import io.starling.wamp.serializer.Serializers;
+import io.starling.wamp.serializer.ValueBound;
 import io.starling.wamp.uri.Uri;
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +30,9 @@ record DeadLetter(
     PlacedEvent stored, Map<?, ?> reason, long publication, Uri topic, long publishedMillis) {
 
   static final String KEYWORD = "dead_letter";
+
+  private static final long SHOWN_BYTES_MAX = 4 << 10;
+  private static final String TOO_LARGE = "(larger than 4 KiB; use starling history read)";
 
   /** Returns null if the event is not a dead letter, which anybody can publish to the topic. */
   static @Nullable DeadLetter read(PlacedEvent stored) {
@@ -45,6 +54,40 @@ record DeadLetter(
     return consumer.equals(reason.get("consumer"));
   }
 
+  /** Returns the dead letter without a payload that is too large to show. */
+  DeadLetter withoutLargePayload() {
+    KeptEvent event = stored.event();
+    if (event.bytes() - reason.toString().length() <= SHOWN_BYTES_MAX) {
+      return this;
+    }
+    KeptEvent empty = eventWith(event.id(), event.topic(), Payload.of(TOO_LARGE), null);
+    return new DeadLetter(
+        new PlacedEvent(stored.sequence(), stored.number(), stored.unixMillis(), empty),
+        reason,
+        publication,
+        topic,
+        publishedMillis);
+  }
+
+  /** Returns a row for {@code dead-letters list}. The payload must be small. */
+  Map<String, @Nullable Object> view() {
+    Map<String, @Nullable Object> view = new LinkedHashMap<>();
+    view.put("publication", publication);
+    view.put("failed_at", Instant.ofEpochMilli(stored.unixMillis()).toString());
+    for (String field : List.of("topic", "time", "x_id", "attempt", "error", "message")) {
+      view.put(field, reason.get(field));
+    }
+    Payload payload = original().event().payload();
+    PayloadReader reader = new PayloadReader(Serializers.NESTING_LIMIT);
+    try {
+      view.put("args", reader.args(payload, new ValueBound()));
+      view.put("kwargs", reader.kwargs(payload, new ValueBound()));
+    } catch (ProtocolViolation unreadable) {
+      view.put("args", List.of("(unreadable: " + unreadable.text() + ")"));
+    }
+    return view;
+  }
+
   /** Returns the failed event, under the dead letter's number. */
   PlacedEvent original() {
     KeptEvent letter = stored.event();
@@ -54,17 +97,13 @@ record DeadLetter(
         stored.sequence(),
         stored.number(),
         publishedMillis,
-        new KeptEvent(
-            publication,
-            topic,
-            0,
-            false,
-            Receivers.ALL,
-            null,
-            -1,
-            null,
-            letter.attributes(),
-            payload,
-            id));
+        eventWith(publication, topic, payload, id));
+  }
+
+  /** The attributes carry the trace context. */
+  private KeptEvent eventWith(long id, Uri eventTopic, Payload payload, @Nullable Name name) {
+    Map<String, Object> attributes = stored.event().attributes();
+    return new KeptEvent(
+        id, eventTopic, 0, false, Receivers.ALL, null, -1, null, attributes, payload, name);
   }
 }

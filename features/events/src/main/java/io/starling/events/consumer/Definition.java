@@ -70,6 +70,11 @@ record Definition(
     return new Definition(realm, document, file, ALL_ROLES, false, 0, null, Pause.NONE);
   }
 
+  /** Returns whether the consumer has, or had, the permissions of one of the realm's users. */
+  boolean runsAsUser() {
+    return creator.kind() != Creator.Kind.ADMINISTRATOR;
+  }
+
   FullName id() {
     return new FullName(realm, name());
   }
@@ -86,6 +91,12 @@ record Definition(
   /** Returns where the consumer starts if it has saved no progress yet. */
   Start start() {
     return position == null ? document.firstEvent() : new Start.After(position);
+  }
+
+  /** Returns the progress before any event is processed; null if the start is not resolved. */
+  @Nullable Acknowledged initialProgress() {
+    Place place = start() instanceof Start.Earliest ? Place.START : position;
+    return place == null ? null : Acknowledged.upTo(place);
   }
 
   boolean isPaused() {

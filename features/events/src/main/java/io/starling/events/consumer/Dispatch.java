@@ -12,8 +12,8 @@ import io.starling.wamp.uri.Uri;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -55,7 +55,16 @@ final class Dispatch implements Feed.Host, Attempts.Host {
     void turned();
   }
 
+  /**
+   * Where a dispatch starts or has got to.
+   *
+   * @param done the progress in the topic; null if it is not known where the consumer starts
+   * @param replay the progress in the dead letters that are replayed; null if there are none
+   */
+  record Checkpoint(@Nullable Acknowledged done, @Nullable Acknowledged replay, State state) {}
+
   private final Definition definition;
+  private final AtomicLong countedAhead;
   private final Surroundings surroundings;
   private final Listener listener;
   private final CreatorRights rights;
@@ -77,24 +86,19 @@ final class Dispatch implements Feed.Host, Attempts.Host {
   private boolean lacksMemory;
   private long wakeTime = Long.MAX_VALUE;
 
-  /**
-   * Creates a dispatch that does nothing yet.
-   *
-   * @param before the saved progress; null for a consumer that has not begun
-   * @param overdueCalls the consumer's calls that are still running after their timeout
-   */
+  /** Creates a dispatch that does nothing yet. */
   Dispatch(
       Definition definition,
-      @Nullable Acknowledged before,
-      State state,
-      Set<Attempts.OverdueCall> overdueCalls,
+      Checkpoint before,
+      LocalConsumer.Shared shared,
       Surroundings surroundings,
       Listener listener) {
     ConsumerDocument document = definition.document();
     this.definition = definition;
     this.surroundings = surroundings;
     this.listener = listener;
-    this.state = state.waiting(null);
+    this.state = before.state.waiting(null);
+    this.countedAhead = shared.countedAhead();
     this.rights = surroundings.rightsOf(definition);
     this.traffic = surroundings.trafficIn(definition.realm());
     this.index = new WaitingIndex(surroundings.scratchFolder());
@@ -102,8 +106,11 @@ final class Dispatch implements Feed.Host, Attempts.Host {
     this.window =
         new Window(document.window(), index, ref -> progressOf(ref).retryOf(ref.number()));
     this.intake = new Intake(document, window, memory);
-    this.attempts = new Attempts(definition, window, overdueCalls, surroundings, this);
-    addFeed(Origin.TOPIC, before);
+    this.attempts = new Attempts(definition, window, shared, surroundings, this);
+    addFeed(Origin.TOPIC, before.done);
+    if (before.replay != null) {
+      addFeed(Origin.DEAD_LETTER, before.replay);
+    }
   }
 
   private void addFeed(Origin origin, @Nullable Acknowledged before) {
@@ -254,7 +261,12 @@ final class Dispatch implements Feed.Host, Attempts.Host {
 
   @Override
   public void lost(Origin origin, LossCause cause, long events) {
-    surroundings.lost(definition.subject(), cause, events);
+    if (origin == Origin.DEAD_LETTER) {
+      surroundings.lost(definition.subject(), Missed.DEAD_LETTER_EXPIRED, events);
+    } else {
+      long counted = countedAhead.getAndUpdate(ahead -> Math.max(0, ahead - events));
+      surroundings.lost(definition.subject(), cause, Math.max(0, events - counted));
+    }
   }
 
   @Override
@@ -311,18 +323,43 @@ final class Dispatch implements Feed.Host, Attempts.Host {
     }
   }
 
-  State state() {
+  Checkpoint checkpoint() {
     synchronized (lock) {
-      if (isClosed) {
-        return state;
-      }
-      String error = attempts.lastError();
-      return new State(
-          window.oldestDueMillis(System.currentTimeMillis()),
-          state.legacyMissed(),
-          state.waits() == null ? obstacle() : state.waits(),
-          error == null ? state.lastError() : error);
+      Feed replay = feeds.get(Origin.DEAD_LETTER);
+      return new Checkpoint(acknowledged(), replay == null ? null : replay.acknowledged(), state());
     }
+  }
+
+  boolean isCaughtUp() {
+    synchronized (lock) {
+      return feed(Origin.TOPIC).isCaughtUp();
+    }
+  }
+
+  Reader reader() {
+    synchronized (lock) {
+      Acknowledged done = acknowledged();
+      return done == null
+          ? Reader.idle(null)
+          : new Reader(
+              this,
+              done.without(window.loaded(Origin.TOPIC)),
+              feed(Origin.TOPIC).progress().taken(),
+              isCaughtUp());
+    }
+  }
+
+  private State state() {
+    if (isClosed) {
+      return state;
+    }
+    String error = attempts.lastError();
+    return new State(
+        window.oldestDueMillis(System.currentTimeMillis()),
+        state.legacyMissed(),
+        state.waits() == null ? obstacle() : state.waits(),
+        error == null ? state.lastError() : error,
+        attempts.activity());
   }
 
   /** Returns why some or all events cannot start; null if nothing holds them up. */

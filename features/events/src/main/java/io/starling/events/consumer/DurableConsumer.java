@@ -1,29 +1,25 @@
 package io.starling.events.consumer;
 
-import io.starling.events.consumer.Report.State;
-import io.starling.kit.assignment.Lease;
-import io.starling.kit.report.Status;
 import io.starling.wamp.uri.Uri;
 import java.util.Comparator;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A consumer as this node knows it: what was said of it, what nodes have written of it, and what
- * this one does if it drives the consumer.
+ * What the store has about one consumer: its definition, the reports of its owners, and the
+ * decisions of operators. Every node knows this.
  *
- * <p>Threads: belongs to the one thread of {@link Consumers}; what is volatile may be read by all.
+ * <p>Threads: safe for all.
  */
 final class DurableConsumer {
 
   /**
-   * What tells it from others.
+   * Identifies a consumer.
    *
    * @param name unique in the realm
    */
@@ -36,38 +32,22 @@ final class DurableConsumer {
   }
 
   private final FullName id;
-
-  /** The name of this node. */
-  private final String node;
-
-  /** What nodes have written, by their names. */
   private final Map<String, Report> reports = new ConcurrentHashMap<>();
-
-  /** What of other nodes is in what this one knows to be done. */
-  private final Set<Report> merged = new HashSet<>();
-
-  private final Set<Attempts.OverdueCall> overdueCalls = ConcurrentHashMap.newKeySet();
-
+  private final Map<String, Decisions> decisions = new ConcurrentHashMap<>();
+  private final LocalConsumer local;
   private volatile @Nullable Definition definition;
-  private volatile @Nullable Dispatch dispatch;
 
-  /** What is done as far as this node knows, and of which {@link Definition#made}. */
-  private @Nullable Acknowledged done;
-
-  private long made;
-  private long epoch;
-  private volatile boolean isOwned;
-  private State state = State.NEW;
-
+  /** Creates what the node with the given name knows about a consumer. */
   DurableConsumer(FullName id, String node) {
     this.id = id;
-    this.node = node;
+    this.local = new LocalConsumer(this, node);
   }
 
   FullName id() {
     return id;
   }
 
+  /** Returns null if the consumer is deleted. */
   @Nullable Definition definition() {
     return definition;
   }
@@ -76,27 +56,27 @@ final class DurableConsumer {
     definition = said;
   }
 
-  @Nullable Dispatch dispatch() {
-    return dispatch;
-  }
-
+  /** Returns the reports by node. */
   Map<String, Report> reports() {
     return reports;
   }
 
-  /** Returns whether nobody needs to remember it. */
+  /** Returns the decisions by node. */
+  Map<String, Decisions> decisions() {
+    return decisions;
+  }
+
+  /** Returns this node's own work on the consumer. */
+  LocalConsumer local() {
+    return local;
+  }
+
+  /** Returns whether nothing is left of the consumer. */
   boolean isGone() {
-    return definition == null && dispatch == null && reports.isEmpty();
-  }
-
-  void setLease(@Nullable Lease<Report> lease) {
-    isOwned = lease != null;
-    epoch = lease == null ? epoch : lease.epoch();
-  }
-
-  /** Returns whether this node may run the consumer. */
-  boolean isOwned() {
-    return isOwned;
+    return definition == null
+        && local.dispatch() == null
+        && reports.isEmpty()
+        && decisions.isEmpty();
   }
 
   /** Chooses the owner as nodes with cluster protocol 4 do: the present one, while it is up. */
@@ -124,87 +104,7 @@ final class DurableConsumer {
     return hash ^ hash >>> 16;
   }
 
-  // ---------------------------------------------------------------------------- what is done
-
-  /** Returns whether another node has done something that this one does not know. */
-  boolean hasNews() {
-    Definition present = definition;
-    return present != null
-        && others().anyMatch(one -> one.made() == present.made() && !merged.contains(one));
-  }
-
-  private Stream<Report> others() {
-    return reports.values().stream().filter(report -> !report.node().equals(node));
-  }
-
-  /**
-   * Continues from the progress that all nodes have saved, and returns whether that changes what
-   * this node would report. No dispatch may be running.
-   */
-  boolean restore(Definition said) {
-    boolean hasChanged = made != said.made();
-    if (hasChanged) {
-      made = said.made();
-      done = said.position() == null ? null : Acknowledged.upTo(said.position());
-      state = State.NEW;
-      merged.clear();
-    }
-    boolean isRestarted = hasChanged;
-    for (Report report : reports.values()) {
-      boolean isOwnEcho = !isRestarted && report.node().equals(node);
-      if (report.made() == made && !isOwnEcho && merged.add(report)) {
-        done = done == null ? report.acknowledged() : done.merged(report.acknowledged());
-        state = report.state();
-        hasChanged = true;
-      }
-    }
-    merged.retainAll(reports.values());
-    return hasChanged;
-  }
-
-  /** Creates the next dispatch, after {@link #restore}. */
-  Dispatch begin(Definition said, Surroundings surroundings, Dispatch.Listener listener) {
-    Dispatch begun = new Dispatch(said, done, state, overdueCalls, surroundings, listener);
-    dispatch = begun;
-    return begun;
-  }
-
-  /** Takes down what was done, when it is over. */
-  void end(Dispatch over) {
-    done = over.acknowledged();
-    state = over.state();
-    dispatch = null;
-  }
-
-  /**
-   * Returns what this node has to write down; null when it knows nothing.
-   *
-   * @param hasLeft whether it drives the consumer no more
-   */
-  @Nullable Report report(boolean hasLeft) {
-    Dispatch present = dispatch;
-    Acknowledged known = present == null ? done : present.acknowledged();
-    return known == null
-        ? null
-        : new Report(
-            id.name(),
-            node,
-            made,
-            epoch,
-            hasLeft,
-            known,
-            present == null ? state : present.state());
-  }
-
-  /** Returns the nodes whose reports say nothing that is not in that of this node. */
-  List<String> outdated() {
-    return others()
-        .filter(report -> report.made() != made || merged.contains(report))
-        .map(Report::node)
-        .toList();
-  }
-
-  /** Returns what the node has written that drives it; null when none has. */
+  /** Returns the report of the latest owner; null if no node has reported. */
   @Nullable Report latest() {
     Definition said = definition;
     return reports.values().stream()
@@ -216,7 +116,7 @@ final class DurableConsumer {
         .orElse(null);
   }
 
-  /** Returns what nodes have written to be done; null when it has not begun. From any thread. */
+  /** Returns the saved progress, without decisions; null if there is none. */
   @Nullable Acknowledged reported(Definition said) {
     return reports.values().stream()
         .filter(report -> report.made() == said.made())
@@ -225,38 +125,38 @@ final class DurableConsumer {
         .orElse(null);
   }
 
-  /** Like {@link #reported}, with the progress that this node has not saved yet. */
+  /** Returns the latest progress that this node knows; null if the start is not resolved yet. */
   @Nullable Acknowledged processed(Definition said) {
-    Dispatch present = dispatch;
-    Acknowledged saved = reported(said);
-    Acknowledged latest =
+    Dispatch present = local.dispatch();
+    Acknowledged unsaved =
         present == null || present.definition().made() != said.made()
             ? null
             : present.acknowledged();
-    if (saved == null || latest == null) {
-      return saved == null ? latest : saved;
-    }
-    return saved.merged(latest);
+    return Stream.of(said.initialProgress(), reported(said), unsaved)
+        .filter(Objects::nonNull)
+        .reduce(Acknowledged::merged)
+        .map(done -> done.without(skipped(said.made(), done)))
+        .orElse(null);
+  }
+
+  /** Returns the events of a progress that operators have skipped. */
+  EventSet skipped(long made, Acknowledged done) {
+    EventSet all = new EventSet();
+    decisions.values().forEach(each -> all.addAll(each.skippedIn(made, done)));
+    return all;
   }
 
   /**
-   * Returns its saved state for {@code starling status}; empty if it is deleted. From any thread.
+   * Returns the saved progress in the dead-letter topic; null if the consumer has no such topic.
    */
-  Optional<Status> status() {
-    Report latest = latest();
-    State saved = latest == null ? State.NEW : latest.state();
-    return Optional.ofNullable(definition).map(said -> saved.status(said));
-  }
-
-  /** Returns whether its last dispatch was blocked. */
-  boolean isWaiting() {
-    return state.waits() != null;
-  }
-
-  /** Records why it cannot run, and returns whether that is new. */
-  boolean waitFor(String reason) {
-    State before = state;
-    state = state.waiting(reason);
-    return !state.equals(before);
+  @Nullable Letters letters(Definition said) {
+    Uri topic = said.document().deadLetter();
+    if (topic == null) {
+      return null;
+    }
+    return Stream.concat(
+            reports.values().stream().map(Report::letters),
+            decisions.values().stream().map(Decisions::letters))
+        .reduce(Letters.none(topic), Letters::merged);
   }
 }

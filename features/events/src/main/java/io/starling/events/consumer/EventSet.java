@@ -3,7 +3,6 @@ package io.starling.events.consumer;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
@@ -23,12 +22,6 @@ final class EventSet {
 
   /** No bitmap in this map is empty. */
   private final SortedMap<Long, Roaring64NavigableMap> bySequence = new TreeMap<>();
-
-  static EventSet of(EventNumber... events) {
-    EventSet set = new EventSet();
-    List.of(events).forEach(set::add);
-    return set;
-  }
 
   /** Cached cardinalities would make reads write. */
   private static Roaring64NavigableMap newBitmap() {
@@ -89,6 +82,13 @@ final class EventSet {
     EventSet copy = new EventSet();
     copy.addAll(this);
     return copy;
+  }
+
+  /** Returns a new set with the events of both sets. */
+  EventSet plus(EventSet other) {
+    EventSet both = copy();
+    both.addAll(other);
+    return both;
   }
 
   /** Returns a new set with the events that are not in the other set. */

@@ -240,15 +240,11 @@ final class Feed {
     }
   }
 
-  /**
-   * Counts the events that the position has just passed without receiving them. Reading restarts at
-   * the oldest open event, so the history's count can include events that were processed long ago.
-   */
+  /** Counts the events that the position has just passed without receiving them. */
   private boolean countMissed() {
     Gaps gaps = progress().takeGaps();
     LossCause cause = expired > 0 ? Missed.EXPIRED : Missed.UNREADABLE;
-    long unread = origin == Origin.TOPIC ? expired - gaps.processed() : 0;
-    long events = Math.max(gaps.unprocessed(), unread);
+    long events = gaps.lost(origin == Origin.TOPIC ? expired : 0);
     expired = 0;
     if (events > 0) {
       host.lost(origin, cause, events);
@@ -322,7 +318,9 @@ final class Feed {
             } else if (origin == Origin.TOPIC) {
               progress = startingAt(place);
             } else {
-              stopReading(); // The letters count as dead letters again.
+              host.lost(origin, Missed.UNREADABLE, progress().now().open().size());
+              progress = startingAt(place);
+              stopReading();
             }
             return true;
           });

@@ -21,5 +21,24 @@ final class Missed {
           "the history was deleted before the consumer read the events",
           "let consumers catch up before you delete their history");
 
+  static final LossCause DEAD_LETTER_EXPIRED =
+      LossCause.durable(
+          "dead_letter_expired",
+          "dead letters expired or were deleted before they were replayed or discarded",
+          "raise the limits of the dead-letter topic's history, or replay dead letters sooner");
+
+  static final LossCause DISCARDED =
+      LossCause.durable(
+          "discarded",
+          "an operator forced a seek, a change of topic or a deletion of the consumer",
+          "let the consumer catch up first; consumer seek can go back while the history has the"
+              + " events");
+
+  static final LossCause SKIPPED =
+      LossCause.durable(
+          "skipped",
+          "an operator skipped the events",
+          "set dead_letter, so that events that keep failing can be replayed");
+
   private Missed() {}
 }

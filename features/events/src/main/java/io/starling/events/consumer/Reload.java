@@ -23,8 +23,7 @@ final class Reload {
   private static final long RETRY_MILLIS = 1_000;
 
   private static final String UNAVAILABLE =
-      "a waiting event is stored only on a node that is unreachable; restore the node, or use"
-          + " consumer skip";
+      "a waiting event is stored only on a node that is unreachable";
 
   private final Feed feed;
   private final Feed.Host host;

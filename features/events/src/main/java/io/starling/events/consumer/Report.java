@@ -2,7 +2,6 @@ package io.starling.events.consumer;
 
 import io.starling.documents.json.Json;
 import io.starling.kit.assignment.Claim;
-import io.starling.kit.report.Status;
 import io.starling.router.history.api.Place;
 import io.starling.security.token.SecretStore.Entry;
 import io.starling.wamp.uri.Uri;
@@ -24,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param epoch of the node's lease; 0 from a node with cluster protocol 4
  * @param hasLeft whether the node drives it no more
  * @param acknowledged what is done
- * @param state how it goes
+ * @param letters the progress in the dead-letter topic; null without such a topic
  */
 record Report(
     String consumer,
@@ -33,7 +32,9 @@ record Report(
     long epoch,
     boolean hasLeft,
     Acknowledged acknowledged,
-    State state) {
+    @Nullable Letters letters,
+    State state,
+    Backlog backlog) {
 
   static final String KIND = "consumer-report";
 
@@ -49,9 +50,13 @@ record Report(
    * @param lastError why an event failed last; null when none did
    */
   record State(
-      long behindSince, long legacyMissed, @Nullable String waits, @Nullable String lastError) {
+      long behindSince,
+      long legacyMissed,
+      @Nullable String waits,
+      @Nullable String lastError,
+      Activity activity) {
 
-    static final State NEW = new State(0, 0, null, null);
+    static final State NEW = new State(0, 0, null, null, Activity.NONE);
 
     /** Limits the strings, so that a report always fits in the store. */
     State {
@@ -59,31 +64,25 @@ record Report(
       lastError = ErrorText.shortenOrNull(lastError);
     }
 
-    /** Returns whether nothing in this state can raise an alarm. */
-    boolean isResting() {
-      return behindSince == 0 && waits == null;
-    }
-
-    Status status(Definition consumer) {
-      String obstacle =
-          consumer.pause() == Definition.Pause.BY_WORKER ? ConsumerAlarms.PAUSED_BY_WORKER : waits;
-      if (consumer.pause() == Definition.Pause.BY_OPERATOR) {
-        return new Status(consumer.subject(), Status.State.PAUSED, "");
-      }
-      if (obstacle != null) {
-        return new Status(consumer.subject(), Status.State.BLOCKED, obstacle);
-      }
-      return new Status(
-          consumer.subject(), behindSince == 0 ? Status.State.IDLE : Status.State.FLOWING, "");
-    }
-
     State waiting(@Nullable String reason) {
-      return new State(behindSince, legacyMissed, reason, lastError);
+      return new State(behindSince, legacyMissed, reason, lastError, activity);
+    }
+
+    State withoutOpenEvents() {
+      return new State(0, legacyMissed, waits, lastError, activity);
     }
   }
 
   static String id(String consumer, String node) {
     return consumer + " " + node;
+  }
+
+  /** Returns whether nothing in this report can raise an alarm. */
+  boolean isResting() {
+    return state.behindSince == 0
+        && state.waits == null
+        && backlog.unread() == 0
+        && (letters == null || letters.dead().open().isEmpty());
   }
 
   Claim<Report> claim() {
@@ -102,6 +101,9 @@ record Report(
     form.put("missed", state.legacyMissed);
     form.put("waits", state.waits);
     form.put("last_error", state.lastError);
+    form.put("activity", state.activity.write());
+    form.put("backlog", backlog.write());
+    form.put("letters", letters == null ? null : letters.write());
     return new Entry(realm, KIND, id(consumer, node), Json.write(form), null);
   }
 
@@ -119,11 +121,14 @@ record Report(
         form.get("epoch") instanceof Long epoch ? epoch : 0,
         Boolean.TRUE.equals(form.get("left")),
         readProgress(form),
+        Letters.read(form.get("letters")),
         new State(
             number(form, "behind_since"),
             number(form, "missed"),
             (String) form.get("waits"),
-            (String) form.get("last_error")));
+            (String) form.get("last_error"),
+            Activity.read(form.get("activity"))),
+        Backlog.read(form.get("backlog")));
   }
 
   /**

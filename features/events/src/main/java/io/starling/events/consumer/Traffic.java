@@ -35,12 +35,26 @@ final class Traffic {
               + " consumer's creator.",
           "realm");
 
+  static final Metric PENDING =
+      gauge("pending", "Events that a consumer has not processed, including delayed ones.");
+  static final Metric IN_FLIGHT = gauge("in.flight", "Calls of a consumer that are running.");
+  static final Metric DEAD_LETTERS_PENDING =
+      gauge("dead.letters.pending", "Dead letters that were neither replayed nor discarded.");
+  static final Metric OLDEST_PENDING =
+      gauge("oldest.pending.seconds", "Time since a consumer's oldest pending event became due.");
+  static final Metric RATE =
+      gauge("rate", "Events that a consumer processes per second, over ten seconds.");
+
   private final LongAdder done = new LongAdder();
   private final LongAdder failed = new LongAdder();
   private final LongAdder givenUp = new LongAdder();
   private final LongAdder skipped = new LongAdder();
   private final Map<String, LongAdder> missed =
       new ConcurrentHashMap<>(Map.of(Missed.EXPIRED.label(), new LongAdder()));
+
+  private static Metric gauge(String name, String help) {
+    return METRICS.gauge(name, help, "realm", "consumer");
+  }
 
   void done() {
     done.increment();

@@ -416,8 +416,13 @@ final class Window {
     return delayed.size();
   }
 
-  int retrying() {
-    return retrying.size();
+  /** Returns the events from an origin that are in memory. */
+  EventSet loaded(EventRef.Origin origin) {
+    EventSet events = new EventSet();
+    held.stream()
+        .filter(delivery -> delivery.isLoaded() && delivery.ref().origin() == origin)
+        .forEach(delivery -> events.add(delivery.ref().number()));
+    return events;
   }
 
   /** Returns the earliest time at which an unprocessed event became due; 0 if none is due. */

@@ -49,7 +49,8 @@ class AcknowledgedTest {
     Acknowledged own =
         new Acknowledged(
             open.read(), upTo(1, 9, 4L).open(), Map.of(fourth, new Retry(1, 9_000, 0, false)), 0);
-    Report saved = new Report("billing", "a", 1, 1, false, lost, Report.State.NEW);
+    Report saved =
+        new Report("billing", "a", 1, 1, false, lost, null, Report.State.NEW, Backlog.NONE);
 
     Acknowledged merged = own.merged(Report.of(saved.entry(Uri.of("shop"))).acknowledged());
 

@@ -8,11 +8,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.starling.client.CallRequest;
 import io.starling.documents.json.Json;
 import io.starling.security.token.SecretStore.Entry;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -44,7 +46,10 @@ class ConsumerEditsTest {
     await().until(() -> shop.history.readers() == 0);
     shop.history.publish(0L, Map.of());
 
-    call(shop.root(), "seek", "billing", "now");
+    assertThatThrownBy(() -> call(shop.root(), "seek", "billing", "now"))
+        .hasMessageContaining("would discard 1 unprocessed events");
+    force("seek", "billing", "now");
+    assertThat(shop.get("billing")).containsEntry("missed_by_cause", Map.of("discarded", 1L));
     List.of(1L, 2L, 3L).forEach(number -> shop.history.publish(number, Map.of()));
     shop.restart();
     List<Object> processed = shop.work();
@@ -54,6 +59,57 @@ class ConsumerEditsTest {
     await().until(() -> processed.contains(4L));
     assertThat(processed).containsExactly(1L, 2L, 3L, 4L);
     assertThat(shop.get("billing")).containsEntry("start", "now");
+  }
+
+  private void force(String verb, Object... args) {
+    Object[] all = Stream.concat(Stream.of("shop"), Stream.of(args)).toArray();
+    shop.root()
+        .call(
+            CallRequest.to("starling.consumer." + verb)
+                .withArgs(all)
+                .withKwargs(Map.of("force", true)))
+        .join();
+  }
+
+  @Test
+  void aForcedChangeOfTopicCountsTheBacklogAsLost() {
+    shop.create("paused", true);
+    List.of(1L, 2L).forEach(number -> shop.history.publish(number, Map.of()));
+    assertThatThrownBy(() -> edit("topic", "com.shop.returned"))
+        .hasMessageContaining("2 unprocessed");
+
+    force("create", fields("name", "billing", "topic", "com.shop.returned"));
+
+    assertThat(shop.get("billing")).containsEntry("missed_by_cause", Map.of("discarded", 2L));
+  }
+
+  @Test
+  void aForcedDeletionCountsTheBacklogAsLostAndASuccessorInheritsNothing() {
+    shop.create("paused", true);
+    shop.history.publish(1L, Map.of());
+    assertThatThrownBy(() -> call(shop.root(), "delete", "billing"))
+        .hasMessageContaining("1 unprocessed");
+
+    force("delete", "billing");
+
+    assertThat(shop.node().losses().all())
+        .singleElement()
+        .satisfies(count -> assertThat(count.cause()).isEqualTo(Missed.DISCARDED));
+    shop.create();
+    assertThat(shop.get("billing")).containsEntry("missed", 0L);
+  }
+
+  @Test
+  void anExportedConsumerKeepsItsUsersPermissions() {
+    shop.create();
+    Map<String, Object> exported = shop.get("billing");
+    call(shop.root(), "delete", "billing");
+
+    call(shop.root(), "load", exported);
+
+    assertThat(shop.get("billing"))
+        .containsEntry("run_as", "ann")
+        .containsEntry("created_by", "ann");
   }
 
   @Test

@@ -21,6 +21,7 @@ import java.util.concurrent.Executors;
 final class FakeHistory implements Surroundings.Source, AutoCloseable {
 
   private static final long SEQUENCE = 7;
+  private static final Uri TOPIC = Uri.of("com.shop.sold");
   private static final int PAGE = 50;
 
   private final ExecutorService loop = Executors.newSingleThreadExecutor();
@@ -47,7 +48,7 @@ final class FakeHistory implements Surroundings.Source, AutoCloseable {
                   System.currentTimeMillis(),
                   new KeptEvent(
                       1_000 + number,
-                      Uri.of("com.shop.sold"),
+                      TOPIC,
                       0,
                       false,
                       receivers,
@@ -67,7 +68,7 @@ final class FakeHistory implements Surroundings.Source, AutoCloseable {
   }
 
   int readers() {
-    return readings.size();
+    return (int) readings.stream().filter(each -> !(each.reader instanceof Scan)).count();
   }
 
   @Override
@@ -75,7 +76,7 @@ final class FakeHistory implements Surroundings.Source, AutoCloseable {
       Uri realm, MatchPolicy match, Uri topic, Start start, EventReader reader) {
     Reading reading = new Reading(reader);
     readings.add(reading);
-    loop.execute(() -> reading.begin(start));
+    loop.execute(() -> reading.begin(topic, start));
     return () -> readings.remove(reading);
   }
 
@@ -94,18 +95,27 @@ final class FakeHistory implements Surroundings.Source, AutoCloseable {
       this.reader = reader;
     }
 
-    void begin(Start start) {
+    void begin(Uri topic, Start start) {
       next =
           switch (start) {
             case Start.Now _ -> events.size();
             case Start.After(Place place) -> (int) place.of(SEQUENCE);
             default -> 0;
           };
+      if (!topic.equals(TOPIC)) {
+        reader.begins(Place.START);
+        reader.caughtUp();
+        isWanted = false;
+        return;
+      }
       reader.begins(Place.START.with(SEQUENCE, next));
       goOn();
     }
 
     void goOn() {
+      if (isWanted) {
+        reader.passed(Place.START.with(SEQUENCE, next));
+      }
       if (isWanted && next == events.size() && readings.contains(this)) {
         reader.caughtUp();
       }

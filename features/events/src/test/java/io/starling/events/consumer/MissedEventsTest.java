@@ -51,6 +51,24 @@ class MissedEventsTest {
   }
 
   @Test
+  void aPausedConsumerReportsItsBacklogAndCountsEachExpiredEventOnce() {
+    shop.create("paused", true);
+    publish(1, 120);
+    assertThat(shop.get("billing")).containsEntry("pending", 120L).containsEntry("in_flight", 0L);
+
+    shop.history.expire(20);
+
+    await().until(() -> shop.get("billing").get("missed").equals(20L));
+    Map<String, String> labels = Map.of("realm", "shop", "consumer", "billing");
+    await().until(() -> shop.metric("starling.consumer.pending").get(labels).equals(100.0));
+    shop.restart();
+    List<Object> processed = shop.work();
+    ConsumerNode.call(shop.root(), "resume", "billing");
+    await().until(() -> processed.size() == 100 && shop.get("billing").get("pending").equals(0L));
+    assertThat(shop.get("billing")).containsEntry("missed", 20L);
+  }
+
+  @Test
   void eventsThatExpireAfterTheyWereProcessedAreNotCounted() {
     shop.create("window", 10);
     List<Object> processed = new CopyOnWriteArrayList<>();

@@ -1,0 +1,114 @@
+package io.starling.events.consumer;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Takes a {@link Census} of each consumer that this node owns, one after the other. It pauses
+ * between rounds, so that counting takes at most a fifth of one thread.
+ *
+ * <p>Threads: has its own thread, and reads and updates consumers on theirs.
+ */
+final class CensusRounds implements AutoCloseable {
+
+  private static final Logger LOG = LoggerFactory.getLogger(CensusRounds.class);
+
+  private static final Duration PAUSE_MIN = Duration.ofSeconds(1);
+  private static final Duration PAUSE_MAX = Duration.ofMinutes(1);
+  private static final int PAUSE_PER_WORK = 4;
+
+  private final Consumers consumers;
+  private final Executor consumerThread;
+  private final ScheduledExecutorService thread =
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().daemon().name("consumers-census").factory());
+  private Map<DurableConsumer, Census> censuses = Map.of();
+
+  CensusRounds(Consumers consumers, Executor consumerThread) {
+    this.consumers = consumers;
+    this.consumerThread = consumerThread;
+  }
+
+  void start() {
+    scheduleAfter(PAUSE_MIN.toNanos());
+  }
+
+  private void scheduleAfter(long nanos) {
+    if (!thread.isShutdown()) {
+      Future<?> _ = thread.schedule(this::round, nanos, TimeUnit.NANOSECONDS);
+    }
+  }
+
+  private void round() {
+    long start = System.nanoTime();
+    try {
+      Map<DurableConsumer, Census> next = new HashMap<>();
+      for (DurableConsumer consumer : consumers.owned().toList()) {
+        Census census = censuses.get(consumer);
+        next.put(consumer, census == null ? new Census(consumers.source()) : census);
+        if (needsCount(consumer) && !thread.isShutdown()) {
+          take(consumer, Objects.requireNonNull(next.get(consumer)));
+        }
+      }
+      censuses = next;
+    } catch (RuntimeException failure) {
+      if (!thread.isShutdown()) {
+        LOG.atError().setCause(failure).log("counting the backlog of durable consumers failed");
+      }
+    }
+    long pause = PAUSE_PER_WORK * (System.nanoTime() - start);
+    scheduleAfter(Math.clamp(pause, PAUSE_MIN.toNanos(), PAUSE_MAX.toNanos()));
+  }
+
+  /** Most consumers are idle, and this spares them the trip to their thread. */
+  private static boolean needsCount(DurableConsumer consumer) {
+    Dispatch dispatch = consumer.local().dispatch();
+    Report saved = consumer.latest();
+    return dispatch == null
+        || !dispatch.isCaughtUp()
+        || saved == null
+        || saved.letters() != null
+        || !saved.acknowledged().open().isEmpty()
+        || !saved.backlog().equals(Backlog.NONE);
+  }
+
+  private void take(DurableConsumer consumer, Census census) {
+    LocalConsumer local = consumer.local();
+    Census.Input input = CompletableFuture.supplyAsync(local::censusInput, consumerThread).join();
+    if (input == null) {
+      return;
+    }
+    Census.Count count = census.count(input);
+    Census.LetterCount letters = census.countLetters(input);
+    Runnable apply =
+        () -> {
+          Definition definition = input.definition();
+          long lost = local.counted(input, count.backlog(), count.lost());
+          consumers.lost(definition.subject(), Missed.EXPIRED, lost);
+          Letters current = letters == null ? null : consumer.letters(definition);
+          if (letters != null && current != null) {
+            local.foundLetters(letters.letters());
+            consumers.lost(definition.subject(), Missed.DEAD_LETTER_EXPIRED, letters.lost());
+          }
+          if (local.differsFromSaved()) {
+            consumers.save(consumer);
+          }
+        };
+    CompletableFuture.runAsync(apply, consumerThread).join();
+  }
+
+  @Override
+  public void close() {
+    thread.shutdownNow();
+  }
+}

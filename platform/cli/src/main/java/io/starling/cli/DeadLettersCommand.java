@@ -1,0 +1,98 @@
+package io.starling.cli;
+
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code starling consumer dead-letters}. */
+@Command(
+    name = "dead-letters",
+    description = "Lists, replays and discards a consumer's dead letters.")
+final class DeadLettersCommand {
+
+  /** The dead letters that a command is about. */
+  static final class Selection {
+    @Parameters(index = "0", paramLabel = "REALM")
+    private String realm = "";
+
+    @Parameters(index = "1", paramLabel = "NAME")
+    private String name = "";
+
+    @Parameters(
+        index = "2",
+        arity = "0..1",
+        paramLabel = "PUBLICATION",
+        description = "The publication id of one failed event.")
+    private @Nullable Long publication;
+
+    @Option(
+        names = "--since",
+        paramLabel = "TIME",
+        description = "Events that failed at or after a time such as 2026-11-20T10:30:00Z.")
+    private @Nullable String since;
+
+    @Option(
+        names = "--until",
+        paramLabel = "TIME",
+        description = "Events that failed before a time.")
+    private @Nullable String until;
+
+    List<Object> consumer() {
+      return List.of(realm, name);
+    }
+
+    Map<String, Object> and(String keyword, @Nullable Object value) {
+      return AdminOptions.given(
+          "publication", publication, "since", since, "until", until, keyword, value);
+    }
+  }
+
+  @Command(
+      name = "list",
+      description =
+          "Lists the dead letters that were neither replayed nor discarded, oldest first.")
+  int list(
+      @Mixin AdminOptions admin,
+      @Mixin Selection selection,
+      @Option(
+              names = "--limit",
+              paramLabel = "NUMBER",
+              description = "Maximum number of rows; default 100.")
+          @Nullable Long limit) {
+    return admin.run(
+        "consumer.dead_letter.list",
+        selection.consumer(),
+        selection.and("limit", limit),
+        "publication",
+        "failed_at",
+        "attempt",
+        "message",
+        "args",
+        "kwargs");
+  }
+
+  @Command(
+      name = "replay",
+      description =
+          "Delivers dead letters again, to this consumer only, with their original arguments.")
+  int replay(
+      @Mixin AdminOptions admin,
+      @Mixin Selection selection,
+      @Option(names = "--all", description = "Replays all dead letters.") boolean all) {
+    return admin.run("consumer.dead_letter.replay", selection.consumer(), selection.and("all", all));
+  }
+
+  @Command(
+      name = "discard",
+      description = "Gives up dead letters. They stay in their topic's history.")
+  int discard(
+      @Mixin AdminOptions admin,
+      @Mixin Selection selection,
+      @Option(names = "--all", description = "Discards all dead letters.") boolean all) {
+    return admin.run("consumer.dead_letter.discard", selection.consumer(), selection.and("all", all));
+  }
+}
