@@ -187,6 +187,12 @@ export interface Consumer {
   created_by: string
   paused: boolean
   node: string | null
+  pending: number
+  in_flight: number
+  retrying: number
+  delayed: number
+  dead_letters: number
+  rate: number
   behind_since: string | null
   missed: number
   waits: string | null

@@ -3,7 +3,7 @@ import { ask, call, Refusal } from '../api'
 import { find, present } from '../few'
 import { LIVE, useLoad } from '../load'
 import type { Consumer } from '../model'
-import { Act, Change, Opener, Pause } from '../parts/change'
+import { Change, Opener, Pause } from '../parts/change'
 import { Choice, Text } from '../parts/fields'
 import { ListPage } from '../parts/list'
 import { Facts, Heading, Of, Remarks, Section, Tag } from '../parts/page'
@@ -19,6 +19,15 @@ const TOLD = [
   'protected',
   'paused',
   'node',
+  'run_as',
+  'run_as_role',
+  'pending',
+  'in_flight',
+  'retrying',
+  'delayed',
+  'dead_letters',
+  'rate',
+  'oldest_pending_seconds',
   'behind_since',
   'missed',
   'missed_by_cause',
@@ -26,14 +35,33 @@ const TOLD = [
   'last_error',
 ]
 
-const settingsOf = (consumer: Consumer): Record<string, unknown> =>
-  Object.fromEntries(Object.entries(consumer).filter(([key, value]) => !TOLD.includes(key) && value !== 0))
+/** A retry schedule is a list or an object, and is edited as the string that the node also accepts. */
+function textOf(value: unknown) {
+  if (typeof value !== 'object' || value === null) {
+    return value
+  }
+  const parts = Array.isArray(value) ? value : Object.entries(value).map((entry) => entry.join('='))
+  return parts.join(', ')
+}
 
-function State({ of: { paused, waits, behind_since } }: { of: Consumer }) {
+const settingsOf = (consumer: Consumer): Record<string, unknown> =>
+  Object.fromEntries(
+    Object.entries(consumer)
+      .filter(([key, value]) => !TOLD.includes(key) && value !== 0)
+      .map(([key, value]) => [key, textOf(value)]),
+  )
+
+function State({ of: { paused, waits, dead_letters, retrying, pending, delayed } }: { of: Consumer }) {
   if (paused || waits) {
     return <Tag mood="warning">{paused ? 'paused' : 'waits'}</Tag>
   }
-  return <Tag mood="good">{behind_since ? 'processing' : 'caught up'}</Tag>
+  if (dead_letters || retrying) {
+    return <Tag mood="warning">{dead_letters ? 'dead letters' : 'retrying'}</Tag>
+  }
+  if (pending) {
+    return <Tag mood="good">{pending > delayed ? 'processing' : 'delayed'}</Tag>
+  }
+  return <Tag mood="good">caught up</Tag>
 }
 
 const behind = ({ behind_since }: Consumer) => (behind_since ? instant(behind_since) : '–')
@@ -63,6 +91,13 @@ export function Consumers({ realm }: { realm: string }) {
           cell: ({ procedure }) => <span class="uri">{procedure}</span>,
         },
         { title: 'State', sort: 'waits', cell: (consumer) => <State of={consumer} /> },
+        { title: 'Pending', sort: 'pending', isNumber: true, cell: ({ pending }) => count(pending) },
+        {
+          title: 'Dead letters',
+          sort: 'dead_letters',
+          isNumber: true,
+          cell: ({ dead_letters }) => count(dead_letters),
+        },
         { title: 'Behind since', sort: 'behind_since', isMinor: true, cell: behind },
       ]}
       load={(part) => call<Consumer[]>('consumer.list', [realm], { ...part })}
@@ -89,12 +124,19 @@ export function ConsumerPage({ realm, name }: { realm: string; name: string }) {
             <Remarks
               of={[
                 value.waits && `it waits ${value.waits}`,
+                value.dead_letters
+                  ? `list its dead letters with: starling consumer dead-letters list ${realm} ${name}`
+                  : null,
                 value.last_error && `the last error: ${value.last_error}`,
               ].filter((text) => text !== null)}
             />
             <Facts
               of={[
                 ['State', <State of={value} />],
+                ['Pending', count(value.pending)],
+                ['In flight', count(value.in_flight)],
+                ['Dead letters', count(value.dead_letters)],
+                ['Events per second', plain(value.rate)],
                 ['Behind since', behind(value)],
                 ['Missed events', count(value.missed)],
                 ['Node', plain(value.node)],
@@ -130,7 +172,7 @@ export function ConsumerPage({ realm, name }: { realm: string; name: string }) {
 }
 
 function Acts({ realm, consumer, reload }: { realm: string; consumer: Consumer; reload: () => void }) {
-  const { name, topic, procedure } = consumer
+  const { name } = consumer
   return (
     <>
       <Opener label="Edit" does="consumer.create">
@@ -142,17 +184,16 @@ function Acts({ realm, consumer, reload }: { realm: string; consumer: Consumer; 
       <Pause kind="consumer" args={[realm, name]} isPaused={consumer.paused} onDone={reload}>
         <p>Pending events remain available as long as their history retains them.</p>
       </Pause>
-      <Act
-        label="Delete"
-        does="consumer.delete"
-        args={[realm, name]}
-        title={`Delete the consumer ${name}?`}
-        isDanger
-        before={{ name, topic, procedure }}
-        onDone={() => go(to('realms', realm, 'consumers'))}
-      >
-        <p>Its position is deleted. The events stay in their history.</p>
-      </Act>
+      <Opener label="Delete" does="consumer.delete" isDanger>
+        {(close) => (
+          <Delete
+            realm={realm}
+            consumer={consumer}
+            close={close}
+            onDone={() => go(to('realms', realm, 'consumers'))}
+          />
+        )}
+      </Opener>
     </>
   )
 }
@@ -165,13 +206,14 @@ interface Dialog {
 
 function Seek({ realm, consumer, close, onDone }: Dialog & { consumer: Consumer }) {
   const [start, setStart] = useState('')
+  const [force, setForce] = useState(false)
   return (
     <Change
       title={`Seek ${consumer.name}`}
       verb="Seek"
       before={start ? { 'next event': consumer.behind_since ?? 'the next published event' } : {}}
       after={{ 'next event': start }}
-      apply={() => ask('consumer.seek', [realm, consumer.name, start])}
+      apply={() => ask('consumer.seek', [realm, consumer.name, start], { force })}
       onDone={onDone}
       close={close}
     >
@@ -180,7 +222,38 @@ function Seek({ realm, consumer, close, onDone }: Dialog & { consumer: Consumer 
         skipped.
       </p>
       <Text label="Continue from" hint={STARTS} value={start} onInput={setStart} />
+      <Force value={force} onChoose={setForce} />
     </Change>
+  )
+}
+
+function Delete({ realm, consumer, close, onDone }: Dialog & { consumer: Consumer }) {
+  const { name, topic, procedure } = consumer
+  const [force, setForce] = useState(false)
+  return (
+    <Change
+      title={`Delete the consumer ${name}?`}
+      verb="Delete"
+      isDanger
+      before={{ name, topic, procedure }}
+      apply={() => ask('consumer.delete', [realm, name], { force })}
+      onDone={onDone}
+      close={close}
+    >
+      <p>Its position is deleted. The events stay in their history.</p>
+      <Force value={force} onChoose={setForce} />
+    </Change>
+  )
+}
+
+function Force({ value, onChoose }: { value: boolean; onChoose: (force: boolean) => void }) {
+  return (
+    <Choice
+      label="If unprocessed events would be lost"
+      of={['refuse', 'discard']}
+      value={value ? 'discard' : 'refuse'}
+      onChoose={(choice) => onChoose(choice === 'discard')}
+    />
   )
 }
 
@@ -194,13 +267,16 @@ const OPTIONS = [
   { key: 'window', label: 'Events in flight', isNumber: true },
   { key: 'timeout', label: 'Call timeout', hint: 'Such as 30s.' },
   { key: 'attempts', label: 'Attempts', isNumber: true },
+  { key: 'backoff', label: 'Delays between attempts', hint: 'Such as 1s, 1m, 1h.' },
+  { key: 'delay', label: 'Delay of each event', hint: 'Such as 10m.' },
+  { key: 'not_before', label: 'Not before', hint: 'A time in the event, such as {{event.kwargs.due}}.' },
   { key: 'dead_letter', label: 'Dead-letter topic' },
   { key: 'details_arg', label: 'Keyword for details' },
 ]
 
 /** Adds a consumer, or edits one, which goes on where it is. */
 function Edit({ realm, consumer, close, onDone }: Dialog & { consumer?: Consumer }) {
-  const [before] = useState(consumer ? settingsOf(consumer) : {})
+  const [before] = useState<Record<string, unknown>>(consumer ? settingsOf(consumer) : {})
   const [after, setAfter] = useState<Record<string, unknown>>({ match: 'exact', ...before })
   const field = (key: string, isNumber = false) => ({
     value: String(after[key] ?? ''),
@@ -210,7 +286,8 @@ function Edit({ realm, consumer, close, onDone }: Dialog & { consumer?: Consumer
     if (!consumer && (await find<Consumer>('consumer.list', [realm], 'name', String(after.name)))) {
       throw new Refusal(409, 'already_exists', `the consumer ${after.name} already exists`)
     }
-    return ask('consumer.create', [realm, after])
+    const changed = Object.entries(after).filter(([key, value]) => key === 'name' || value !== before[key])
+    return ask('consumer.create', [realm, Object.fromEntries(changed)])
   }
   return (
     <Change
