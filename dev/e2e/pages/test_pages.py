@@ -298,13 +298,25 @@ def test_an_order_waits_for_a_worker(terminal, language, program_of):
     terminal.start(program_of(terminal, find('docs/consumers.md', language).text), until='bill order 7')
 
 
+def test_a_failed_order_is_noticed_found_and_replayed(terminal):
+    start(terminal)
+    terminal.run(find('docs/dead-letters.md', 'sh').text)
+    terminal.run('starling publish com.shop.orders 7 --acknowledge')
+    worker = terminal.start("starling register com.billing.on_order --exec 'test -e printer-ready && touch billed'")
+    terminal.run('until starling alarm list | grep consumer_dead_letters; do sleep 1; done')
+    assert 'starling.error.command_failed' in terminal.run('starling consumer dead-letters list realm1 billing --json')
+    assert terminal.run('touch printer-ready; starling consumer dead-letters replay realm1 billing --all').split() == ['replayed', '1']
+    terminal.run('until test -e billed; do sleep 0.1; done')
+    terminal.stop(worker)
+
+
 def test_every_snippet_is_tried():
     """TlsPageTest has those of docs/tls.md, EdgePageTest and test_edge_page.py those of docs/edge.md, JavaClientPageTest those in Java and XML."""
     tried = collections.Counter({
         ('README.md', 'sh'): 4, ('README.md', 'js'): 1, ('README.md', 'python'): 1, ('docs/cli.md', 'sh'): 3, ('docs/administration.md', 'sh'): 2, ('docs/operations.md', 'sh'): 1,
         ('docs/clients.md', 'html'): 1, ('docs/clients.md', 'js'): 1, ('docs/logins.md', 'js'): 1, ('docs/logins.md', 'python'): 3, ('docs/cluster.md', 'sh'): 2, ('docs/store.md', 'sh'): 1,
         ('docs/features.md', 'sh'): 1, ('docs/tls.md', 'sh'): 2, ('docs/tls.md', 'nginx'): 1, ('docs/agents.md', 'js'): 1, ('docs/agents.md', 'python'): 1,
-        ('docs/consumers.md', 'sh'): 1, ('docs/consumers.md', 'js'): 1, ('docs/consumers.md', 'python'): 1,
+        ('docs/consumers.md', 'sh'): 1, ('docs/dead-letters.md', 'sh'): 1, ('docs/consumers.md', 'js'): 1, ('docs/consumers.md', 'python'): 1,
         ('docs/kafka.md', 'sh'): 2, ('docs/kafka.md', 'json'): 1, ('docs/durable-events.md', 'js'): 1, ('docs/durable-events.md', 'python'): 1, ('docs/tracing.md', 'js'): 1, ('docs/tracing.md', 'python'): 1,
         ('docs/edge.md', 'json'): 2, ('docs/edge.md', 'sh'): 3, ('docs/mqtt.md', 'sh'): 4, ('docs/mqtt.md', 'js'): 1, ('docs/mqtt.md', 'python'): 1})
     found = collections.Counter((each.page, each.language) for each in all_snippets() if each.language not in ('yaml', 'java', 'xml'))

@@ -83,7 +83,8 @@ final class DeadLettersCommand {
       @Mixin AdminOptions admin,
       @Mixin Selection selection,
       @Option(names = "--all", description = "Replays all dead letters.") boolean all) {
-    return admin.run("consumer.dead_letter.replay", selection.consumer(), selection.and("all", all));
+    return admin.run(
+        "consumer.dead_letter.replay", selection.consumer(), selection.and("all", all));
   }
 
   @Command(
@@ -93,6 +94,7 @@ final class DeadLettersCommand {
       @Mixin AdminOptions admin,
       @Mixin Selection selection,
       @Option(names = "--all", description = "Discards all dead letters.") boolean all) {
-    return admin.run("consumer.dead_letter.discard", selection.consumer(), selection.and("all", all));
+    return admin.run(
+        "consumer.dead_letter.discard", selection.consumer(), selection.and("all", all));
   }
 }

@@ -1,0 +1,10 @@
+"""A short run of dev/run dead-letters."""
+
+import contextlib
+
+from dead_letters import Shop, repair_failed_orders
+
+
+def test_failed_orders_are_found_and_replayed_through_a_failover():
+    with contextlib.ExitStack() as stack:
+        repair_failed_orders(Shop(stack), 210)
