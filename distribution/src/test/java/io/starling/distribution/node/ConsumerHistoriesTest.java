@@ -3,6 +3,7 @@ package io.starling.distribution.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.starling.client.CallRequest;
 import io.starling.client.PublishRequest;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
@@ -118,7 +119,11 @@ class ConsumerHistoriesTest {
     createConsumer();
     admin("consumer.pause", "billing");
     publish(0, 0);
-    admin("consumer.seek", "billing", "now");
+    ann.call(
+            CallRequest.to("starling.consumer.seek")
+                .withArgs("billing", "now")
+                .withKwargs(Map.of("force", true)))
+        .join();
     publish(1, 3);
 
     assertThat(TestNode.outcome(ann, "starling.consumer.seek", "billing", "12345"))

@@ -90,6 +90,14 @@ class HistoryDependentsTest {
     }
   }
 
+  private void forceSeekToNow() {
+    root.call(
+            CallRequest.to("starling.consumer.seek")
+                .withArgs("shop", "billing", "now")
+                .withKwargs(Map.of("force", true)))
+        .join();
+  }
+
   private Object missed() {
     return ((Map<?, ?>) admin("consumer.get", "shop", "billing").value()).get("missed_by_cause");
   }
@@ -125,8 +133,8 @@ class HistoryDependentsTest {
     assertThat(admin("why.dropped", "shop").value().toString())
         .contains("consumer billing", "cause=history_deleted", "number=3");
 
-    admin("consumer.seek", "shop", "billing", "now");
-    assertThat(missed()).isEqualTo(Map.of("history_deleted", 3L));
+    forceSeekToNow();
+    assertThat(missed()).isEqualTo(Map.of("history_deleted", 3L, "discarded", 2L));
   }
 
   @Test
@@ -214,7 +222,7 @@ class HistoryDependentsTest {
     assertThatThrownBy(() -> admin("realm.update", "shop", realm)).hasMessageContaining(loss);
     assertThatThrownBy(() -> root.call(apply).join()).hasMessageContaining(loss);
 
-    admin("consumer.seek", "shop", "billing", "now");
+    forceSeekToNow();
     root.call(apply).join();
     assertThat((List<?>) admin("history.list", "shop").value()).hasSize(1);
   }
