@@ -102,11 +102,8 @@ final class EntryForms {
    */
   static RealmDefinition definition(Entry entry, Stream<Entry> histories) {
     RealmDefinition definition = definition(entry.key(), fields(entry));
-    Map<String, byte[]> changed = new LinkedHashMap<>();
-    histories
-        .filter(EntryForms::isWhole)
-        .forEach(history -> changed.put(history.key().id(), history.value()));
-    return definition.withHistories(StoredHistories.over(definition.histories(), changed));
+    return definition.withHistories(
+        StoredHistories.over(definition.histories(), histories.filter(EntryForms::isWhole)));
   }
 
   private static RealmDefinition definition(Key key, Map<String, byte[]> fields) {

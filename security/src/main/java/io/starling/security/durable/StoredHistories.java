@@ -1,5 +1,7 @@
 package io.starling.security.durable;
 
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.LoadingCache;
 import io.starling.router.port.HistorySettings;
 import io.starling.security.document.RoutingDocument;
 import io.starling.security.model.Histories;
@@ -15,6 +17,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
@@ -30,6 +33,13 @@ final class StoredHistories {
 
   /** What an entry says of a history that the realm was made with, and that was deleted. */
   private static final byte[] GONE = Dicts.write(SerializerFormat.CBOR, Map.of());
+
+  /** A change of one history reads all of its realm. Keys are compared by identity. */
+  private static final LoadingCache<Entry, Optional<HistorySettings>> PARSED =
+      Caffeine.newBuilder()
+          .weakKeys()
+          .executor(Runnable::run)
+          .build(entry -> Optional.ofNullable(read(entry.value())));
 
   private StoredHistories() {}
 
@@ -50,15 +60,15 @@ final class StoredHistories {
    */
   static List<HistorySettings> over(List<HistorySettings> made, Map<String, byte[]> entries) {
     Map<String, HistorySettings> all = Histories.byName(made);
+    entries.forEach((name, value) -> all.compute(name, (_, _) -> read(value)));
+    return List.copyOf(all.values());
+  }
+
+  /** Like the other method, for entries of the store. */
+  static List<HistorySettings> over(List<HistorySettings> made, Stream<Entry> entries) {
+    Map<String, HistorySettings> all = Histories.byName(made);
     entries.forEach(
-        (name, value) -> {
-          HistorySettings history = read(value);
-          if (history == null) {
-            all.remove(name);
-          } else {
-            all.put(name, history);
-          }
-        });
+        entry -> all.compute(entry.key().id(), (_, _) -> PARSED.get(entry).orElse(null)));
     return List.copyOf(all.values());
   }
 
