@@ -120,7 +120,7 @@ public final class AccessTokens {
       return new Bearer(name(token, "sub"), Set.of(), own.credential(), token.expires(), own);
     }
     for (Map.Entry<String, Object> required : issuer.requiredClaims().entrySet()) {
-      if (!has(token.claims().get(required.getKey()), required.getValue())) {
+      if (!has(token.claim(required.getKey()), required.getValue())) {
         throw new TokenException(
             "its claim " + required.getKey() + " does not have the required value");
       }

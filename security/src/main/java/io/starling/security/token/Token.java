@@ -23,14 +23,34 @@ public record Token(
     Instant expires,
     Map<String, Object> claims) {
 
+  /**
+   * Returns a claim, or null. Dots lead into nested objects, as in {@code realm_access.roles}. A
+   * key that itself contains dots, such as a URL, takes precedence.
+   */
+  public @Nullable Object claim(String path) {
+    return find(claims, path);
+  }
+
+  private static @Nullable Object find(Map<?, ?> object, String path) {
+    Object value = object.get(path);
+    for (int dot = path.lastIndexOf('.');
+        value == null && dot > 0;
+        dot = path.lastIndexOf('.', dot - 1)) {
+      if (object.get(path.substring(0, dot)) instanceof Map<?, ?> nested) {
+        value = find(nested, path.substring(dot + 1));
+      }
+    }
+    return value;
+  }
+
   /** Returns a claim that is a text, or null. */
   public @Nullable String text(String claim) {
-    return claims.get(claim) instanceof String text ? text : null;
+    return claim(claim) instanceof String text ? text : null;
   }
 
   /** Returns a claim that is a text or a list of texts, as a list; empty when it is neither. */
   public List<String> texts(String claim) {
-    return switch (claims.get(claim)) {
+    return switch (claim(claim)) {
       case String text -> List.of(text);
       case List<?> list ->
           list.stream().filter(String.class::isInstance).map(String.class::cast).toList();
