@@ -614,7 +614,8 @@ class AdminCommandsTest extends NodeCommands {
 
   @Test
   void aCommandWithoutItsVerbIsExplained() {
-    assertThat(CommandRun.of("user").err()).contains("Missing required subcommand");
+    assertThat(CommandRun.of("user").err())
+        .contains("Missing required subcommand", "  add ", "  list ");
     assertThat(CommandRun.of("user", "--help").out()).contains("add-alias", "password");
   }
 }

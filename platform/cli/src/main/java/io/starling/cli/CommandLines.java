@@ -20,6 +20,9 @@ import picocli.CommandLine.UnmatchedArgumentException;
 
 /** Runs command lines. */
 public final class CommandLines {
+  /** Picocli has no exception type for this error. */
+  private static final String MISSING_SUBCOMMAND = "Missing required subcommand";
+
   private CommandLines() {}
 
   /**
@@ -101,6 +104,9 @@ public final class CommandLines {
 
   private static int refused(Terminal terminal, ParameterException failure) {
     terminal.complain("starling: " + failure.getMessage());
+    if (MISSING_SUBCOMMAND.equals(failure.getMessage())) {
+      terminal.complain(failure.getCommandLine().getHelp().commandList().stripTrailing());
+    }
     suggest(terminal, failure);
     terminal.complain(
         "Try '" + failure.getCommandLine().getCommandSpec().qualifiedName() + " --help'.");
