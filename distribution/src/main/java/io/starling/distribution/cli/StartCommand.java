@@ -144,6 +144,7 @@ final class StartCommand implements Callable<Integer> {
             effective,
             started.listeners(),
             started.dataDirectory(),
+            realm -> started.isOpen(realm.uri()),
             started.bootstrapToken(),
             Version.number())
         .forEach(terminal::print);

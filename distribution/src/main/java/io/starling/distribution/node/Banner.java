@@ -6,10 +6,13 @@ import io.starling.distribution.config.EffectiveConfiguration;
 import io.starling.distribution.config.FirstUser;
 import io.starling.distribution.config.ListenerSettings;
 import io.starling.distribution.config.RealmEntry;
+import io.starling.gateway.files.ConsoleFiles;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -30,12 +33,14 @@ public final class Banner {
    * Returns the lines.
    *
    * @param listeners the open listeners with their addresses
+   * @param isOpen whether a realm is open now; an administrator may have secured a configured realm
    * @param bootstrapToken with what the first administrator logs in; null when there is one
    */
   public static List<String> lines(
       EffectiveConfiguration effective,
       Map<String, List<String>> listeners,
       Path dataDirectory,
+      Predicate<RealmEntry> isOpen,
       @Nullable String bootstrapToken,
       String version) {
     Configuration configuration = effective.configuration();
@@ -66,13 +71,29 @@ public final class Banner {
     FirstUser firstUser = effective.firstUser();
     lines.addAll(
         firstUser == null
-            ? realms(configuration.realms())
+            ? realms(configuration.realms(), isOpen)
             : firstUser(firstUser, dataDirectory.resolve(FirstPassword.FILE)));
     if (bootstrapToken != null) {
       lines.addAll(bootstrap(effective, dataDirectory, bootstrapToken));
     }
+    if (ConsoleFiles.areThere()) {
+      consoleUrl(effective, listeners).ifPresent(url -> lines.add("The console is at " + url));
+    }
     lines.add("Ready. Stop with Ctrl-C.");
     return lines;
+  }
+
+  private static Optional<String> consoleUrl(
+      EffectiveConfiguration effective, Map<String, List<String>> listeners) {
+    for (Map.Entry<String, List<String>> listener : listeners.entrySet()) {
+      ListenerSettings settings = effective.configuration().listeners().get(listener.getKey());
+      if (settings != null && settings.type() == ListenerSettings.Type.ADMIN_HTTP) {
+        return listener.getValue().stream()
+            .findFirst()
+            .map(address -> url(effective, settings, address) + "/console/");
+      }
+    }
+    return Optional.empty();
   }
 
   private static List<String> firstUser(FirstUser user, Path file) {
@@ -115,16 +136,16 @@ public final class Banner {
         "which is in " + file + " as well.");
   }
 
-  private static List<String> realms(List<RealmEntry> realms) {
+  private static List<String> realms(List<RealmEntry> realms, Predicate<RealmEntry> isOpen) {
     List<String> lines = new ArrayList<>();
     if (realms.isEmpty()) {
       lines.add("No realm is configured, so no client can join.");
     }
-    String open = names(realms.stream().filter(RealmEntry::isOpen).toList());
+    String open = names(realms.stream().filter(isOpen).toList());
     if (!open.isEmpty()) {
       lines.add("Any client that can connect may join the " + open + " without restrictions.");
     }
-    String closed = names(realms.stream().filter(realm -> !realm.isOpen()).toList());
+    String closed = names(realms.stream().filter(isOpen.negate()).toList());
     if (!closed.isEmpty()) {
       lines.add("Clients must authenticate in the " + closed + ".");
     }

@@ -26,12 +26,14 @@ import io.starling.security.authentication.NodeLogins;
 import io.starling.security.authentication.RealmAuthenticator;
 import io.starling.security.authorization.DirectoryAuthorizer;
 import io.starling.security.authorization.Enforcement;
+import io.starling.security.directory.Realm;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.oauth.Issuers;
 import io.starling.store.StoreException;
 import io.starling.transport.LocalClient;
 import io.starling.transport.NettyTransport;
 import io.starling.transport.http.HttpRoutes;
+import io.starling.wamp.uri.Uri;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
@@ -495,6 +497,12 @@ public final class Node {
   /** Runs something when this node has left the cluster, or cannot stay in it. */
   public void whenExcluded(Runnable stop) {
     CompletableFuture<?> _ = news.excluded().thenRun(stop);
+  }
+
+  /** Returns whether any client may join a realm without restrictions. */
+  public boolean isOpen(String realm) {
+    Realm found = administration.directory().realm(Uri.of(realm));
+    return found != null && !found.isSecurityEnabled();
   }
 
   /** Returns the folder for what the node keeps on disk. */

@@ -7,6 +7,8 @@ import io.starling.distribution.config.ConfigurationSources;
 import io.starling.distribution.config.Configurations;
 import io.starling.distribution.config.EffectiveConfiguration;
 import io.starling.distribution.config.FirstUser;
+import io.starling.distribution.config.RealmEntry;
+import io.starling.gateway.files.ConsoleFiles;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,8 +29,10 @@ class BannerTest {
                 Configurations.load(ConfigurationSources.none()),
                 listeners,
                 Path.of("/srv/data"),
+                RealmEntry::isOpen,
                 null,
                 "1.0"))
+        .filteredOn(line -> !line.startsWith("The console"))
         .containsExactly(
             "Starling 1.0 in development mode",
             "",
@@ -50,7 +54,9 @@ class BannerTest {
             "{node: {name: n1},"
                 + " realms: [{uri: one}, {uri: two, security_enabled: false}, {uri: three}]}");
 
-    assertThat(Banner.lines(configuration, Map.of(), Path.of("/srv/data"), null, "1.0"))
+    assertThat(
+            Banner.lines(
+                configuration, Map.of(), Path.of("/srv/data"), RealmEntry::isOpen, null, "1.0"))
         .contains(
             "Starling 1.0, node n1",
             "Any client that can connect may join the realm two without restrictions.",
@@ -70,6 +76,7 @@ class BannerTest {
                 container,
                 Map.of("http", List.of("[0:0:0:0:0:0:0:0]:18080")),
                 Path.of("/data"),
+                RealmEntry::isOpen,
                 null,
                 "1.0"))
         .contains(
@@ -80,6 +87,30 @@ class BannerTest {
   }
 
   @Test
+  void aRealmThatWasSecuredLaterIsNotCalledOpen() {
+    EffectiveConfiguration development = Configurations.load(ConfigurationSources.none());
+
+    assertThat(Banner.lines(development, Map.of(), Path.of("/d"), _ -> false, null, "1.0"))
+        .contains("Clients must authenticate in the realm realm1.")
+        .noneMatch(line -> line.contains("without restrictions"));
+  }
+
+  @Test
+  void theConsoleIsNamedIfTheBuildIncludesIt() {
+    List<String> lines =
+        Banner.lines(
+            Configurations.load(ConfigurationSources.none()),
+            Map.of("admin-http", List.of("127.0.0.1:18081")),
+            Path.of("/d"),
+            RealmEntry::isOpen,
+            null,
+            "1.0");
+
+    assertThat(lines.contains("The console is at http://127.0.0.1:18081/console/"))
+        .isEqualTo(ConsoleFiles.areThere());
+  }
+
+  @Test
   void manyRealmsAreCounted() {
     String realms =
         IntStream.range(0, 1_000).mapToObj(i -> "{uri: r" + i + "}").collect(joining(", "));
@@ -87,7 +118,9 @@ class BannerTest {
     EffectiveConfiguration configuration =
         Configurations.parse("a.yaml", "realms: [" + realms + "]");
 
-    assertThat(Banner.lines(configuration, Map.of(), Path.of("/srv/data"), null, "1.0"))
+    assertThat(
+            Banner.lines(
+                configuration, Map.of(), Path.of("/srv/data"), RealmEntry::isOpen, null, "1.0"))
         .contains(
             "Clients must authenticate in the realms r0, r1, r2, r3, r4, r5, r6, r7,"
                 + " r8, r9 and 990 more.");
@@ -97,7 +130,12 @@ class BannerTest {
   void nodeWithoutRealmsSaysSo() {
     assertThat(
             Banner.lines(
-                Configurations.parse("a.yaml", "{}"), Map.of(), Path.of("/d"), null, "1.0"))
+                Configurations.parse("a.yaml", "{}"),
+                Map.of(),
+                Path.of("/d"),
+                RealmEntry::isOpen,
+                null,
+                "1.0"))
         .contains("No realm is configured, so no client can join.");
   }
 
@@ -105,13 +143,19 @@ class BannerTest {
   void theTokenOfTheFirstAdministratorIsShownWhereItMatters() {
     assertThat(
             Banner.lines(
-                Configurations.parse("a.yaml", "{}"), Map.of(), Path.of("/d"), "t0ken", "1.0"))
+                Configurations.parse("a.yaml", "{}"),
+                Map.of(),
+                Path.of("/d"),
+                RealmEntry::isOpen,
+                "t0ken",
+                "1.0"))
         .contains("  t0ken", "which is in /d/bootstrap-token as well.");
     assertThat(
             Banner.lines(
                 Configurations.load(ConfigurationSources.none()),
                 Map.of(),
                 Path.of("/d"),
+                RealmEntry::isOpen,
                 "t0ken",
                 "1.0"))
         .contains("  /d/bootstrap-token")
