@@ -233,4 +233,6 @@ def test_the_archive_runs_where_it_is_unpacked(packages, tmp_path):
     subprocess.run(['tar', '--extract', '--file', archive, '--directory', tmp_path], check=True, timeout=DEADLINE)
     command, = pathlib.Path(tmp_path).glob('starling-*/bin/starling')
     assert subprocess.run([command, 'version'], capture_output=True, text=True, timeout=DEADLINE, check=True).stdout.startswith('starling ')
+    for included in ('docs/install.md', 'monitoring/rules/starling.yml', 'monitoring/dashboards/starling.json'):
+        assert (command.parents[1] / included).is_file()
     subprocess.run(['sha256sum', '--check', '--quiet', 'SHA256SUMS'], cwd=packages, check=True, timeout=DEADLINE)
