@@ -597,7 +597,7 @@ class AdminProceduresTest {
 
     assertThat(call(MASTER, "admin", "starling.realm.apply", Map.of("purge", true), shop))
         .isEqualTo(
-            "wamp.error.invalid_argument: unknown keyword purge; known here: limit, prune,"
+            "wamp.error.invalid_argument: unknown keyword purge; known here: force, limit, prune,"
                 + " uploaded");
     assertThat(call(MASTER, "admin", "bondy.realm.list", Map.of("purge", true)))
         .isInstanceOf(List.class);
