@@ -253,8 +253,16 @@ final class Publications implements MetaEvents {
     if (!hasRoom(publication)) {
       return WampUris.UNAVAILABLE;
     }
+    Name name = Name.of(event, rules.settings().routing());
+    if (name != null && repetitions.first(name, publication.id()).id() != publication.id()) {
+      loop.count(Counter.PUBLICATIONS_REPEATED);
+      if (recorder.wants(publication)) {
+        awaitStored(publication, null);
+      }
+      return null;
+    }
     count(publication);
-    deliveries.route(publication, remember(publication, null, options.attributes(), null));
+    deliveries.route(publication, remember(publication, name, options.attributes(), null));
     return null;
   }
 

@@ -1,6 +1,7 @@
 package io.starling.router.memory;
 
 import io.starling.router.port.EventLimits;
+import io.starling.router.port.IngressEvent;
 import io.starling.router.port.MemoryAccount;
 import io.starling.router.port.Outlet.Failure;
 import io.starling.router.port.Principal;
@@ -77,6 +78,14 @@ public final class NamedPublications {
       Name name = ofAuthid(scope + publisher.authid(), topic, attributes, realm);
       // A bridge relays the ids of many publishers under one user, so only its own ids are unique.
       return name == null || name.isOfBridge() || !attributes.containsKey(VIA) ? name : null;
+    }
+
+    /** Returns the name by which an event of another system is deduplicated, or null. */
+    public static @Nullable Name of(IngressEvent event, RoutingSettings realm) {
+      return event.source() == null
+          ? null
+          : ofAuthid(
+              NODE_SCOPE + event.source(), event.topic(), event.options().attributes(), realm);
     }
 
     /**
