@@ -43,20 +43,22 @@ final class WorkerTracker {
     }
     Set<String> all = new HashSet<>();
     Set<String> leaving = new HashSet<>();
-    boolean hasLegacyNodes = false;
+    Set<String> legacy = new HashSet<>();
     for (ClusterMember member : members) {
       Peer peer =
           peers.getOrDefault(
               member.id(), new Peer(Versions.OURS, member.self() && localNode.isLeaving()));
       if (member.self() || (member.up() && peer.versions().shareWork())) {
         all.add(member.name());
-        hasLegacyNodes |= !peer.versions().balanceWork();
+        if (!peer.versions().balanceWork()) {
+          legacy.add(member.name());
+        }
         if (peer.isLeaving()) {
           leaving.add(member.name());
         }
       }
     }
-    Workers workers = new Workers(all, leaving, hasLegacyNodes);
+    Workers workers = new Workers(all, leaving, legacy);
     if (!all.isEmpty() && !workers.equals(reported)) {
       reported = workers;
       listener.workersChanged(workers);

@@ -7,13 +7,14 @@ import java.util.Set;
  *
  * @param all their names, including this node's
  * @param leaving the names of the nodes that are shutting down
- * @param hasLegacyNodes whether one of them speaks protocol 4, which chooses owners differently
+ * @param legacy the names of the nodes that speak protocol 4, which chooses owners differently
  */
-public record Workers(Set<String> all, Set<String> leaving, boolean hasLegacyNodes) {
+public record Workers(Set<String> all, Set<String> leaving, Set<String> legacy) {
 
   /** Copies the sets. */
   public Workers {
     all = Set.copyOf(all);
     leaving = Set.copyOf(leaving);
+    legacy = Set.copyOf(legacy);
   }
 }

@@ -122,14 +122,14 @@ class MemberLinksTest {
   void workersChangeWhenANodeJoinsBeginsToStopAndIsGone() throws Exception {
     try (TestNode a = TestNode.named("a").start()) {
       try (TestNode b = TestNode.named("b").join(a).start()) {
-        awaitWorkers(a, new Workers(Set.of("a", "b"), Set.of(), false));
+        awaitWorkers(a, new Workers(Set.of("a", "b"), Set.of(), Set.of()));
 
         b.mesh.leave();
 
-        awaitWorkers(a, new Workers(Set.of("a", "b"), Set.of("b"), false));
-        awaitWorkers(b, new Workers(Set.of("a", "b"), Set.of("b"), false));
+        awaitWorkers(a, new Workers(Set.of("a", "b"), Set.of("b"), Set.of()));
+        awaitWorkers(b, new Workers(Set.of("a", "b"), Set.of("b"), Set.of()));
       }
-      awaitWorkers(a, new Workers(Set.of("a"), Set.of(), false));
+      awaitWorkers(a, new Workers(Set.of("a"), Set.of(), Set.of()));
     }
   }
 

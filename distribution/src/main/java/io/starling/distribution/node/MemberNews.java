@@ -51,7 +51,7 @@ final class MemberNews implements MemberListener {
 
   @Override
   public synchronized void workersChanged(Workers workers) {
-    live = new LiveNodes(workers.all(), workers.leaving(), workers.hasLegacyNodes());
+    live = new LiveNodes(workers.all(), workers.leaving(), workers.legacy());
     followers.forEach(follower -> follower.accept(live));
   }
 

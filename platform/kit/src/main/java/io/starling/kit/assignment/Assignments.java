@@ -49,7 +49,7 @@ public final class Assignments<K, C> {
   static final Duration LEGACY_DELAY = Duration.ofSeconds(1);
 
   private final String self;
-  private final LegacyPlacement<K> legacy;
+  private final @Nullable LegacyPlacement<K> legacy;
   private final Placement<K> placement;
   private final Map<K, Map<String, Claim<C>>> claims = new HashMap<>();
   private final Map<K, Lease<C>> leases = new HashMap<>();
@@ -65,13 +65,18 @@ public final class Assignments<K, C> {
   private boolean needsBalance;
   private boolean isStopped;
 
+  /** Creates the view for a feature that legacy nodes do not have. They own no keys. */
+  public Assignments(String self) {
+    this(self, null);
+  }
+
   /**
    * Creates the view of a node that is alone until {@link #setNodes} is called.
    *
    * @param self the name of this node
-   * @param legacy chooses the owners while a legacy node is up
+   * @param legacy chooses the owners while a legacy node is up; null if such nodes own no keys
    */
-  public Assignments(String self, LegacyPlacement<K> legacy) {
+  public Assignments(String self, @Nullable LegacyPlacement<K> legacy) {
     this.self = self;
     this.legacy = legacy;
     this.nodes = LiveNodes.of(Set.of(self));
@@ -79,7 +84,8 @@ public final class Assignments<K, C> {
   }
 
   /** Reports the live nodes. */
-  public void setNodes(LiveNodes live) {
+  public void setNodes(LiveNodes all) {
+    LiveNodes live = legacy == null ? all.withoutLegacyNodes() : all;
     if (!live.equals(nodes)) {
       nodes = live;
       placement.setNodes(live.eligible());
@@ -165,7 +171,9 @@ public final class Assignments<K, C> {
   /** Returns the node that owns a key, or that will own it when a handover is complete. */
   public String owner(K key) {
     balance();
-    return nodes.hasLegacyNodes() ? legacy.owner(key, nodes.all()) : placement.nodeOf(key);
+    return legacy != null && nodes.hasLegacyNodes()
+        ? legacy.owner(key, nodes.all())
+        : placement.nodeOf(key);
   }
 
   /** Returns the checkpoint of the claim with the highest epoch, or null if there is none. */

@@ -8,10 +8,10 @@ import java.util.stream.Collectors;
  *
  * @param all their names, including this node's
  * @param leaving the names of the nodes that are shutting down
- * @param hasLegacyNodes whether one of them speaks cluster protocol 4, and so chooses owners with a
+ * @param legacy the names of the nodes that speak cluster protocol 4, and so choose owners with a
  *     {@link LegacyPlacement}
  */
-public record LiveNodes(Set<String> all, Set<String> leaving, boolean hasLegacyNodes) {
+public record LiveNodes(Set<String> all, Set<String> leaving, Set<String> legacy) {
 
   /** Copies the sets. */
   public LiveNodes {
@@ -20,11 +20,24 @@ public record LiveNodes(Set<String> all, Set<String> leaving, boolean hasLegacyN
     }
     all = Set.copyOf(all);
     leaving = Set.copyOf(leaving);
+    legacy = Set.copyOf(legacy);
   }
 
   /** Returns nodes of the current version, none of which is shutting down. */
   public static LiveNodes of(Set<String> names) {
-    return new LiveNodes(names, Set.of(), false);
+    return new LiveNodes(names, Set.of(), Set.of());
+  }
+
+  /** Returns whether a node of cluster protocol 4 is up. */
+  public boolean hasLegacyNodes() {
+    return !legacy.isEmpty();
+  }
+
+  /** Returns the nodes that can own the keys of a feature that legacy nodes do not have. */
+  public LiveNodes withoutLegacyNodes() {
+    Set<String> current =
+        all.stream().filter(name -> !legacy.contains(name)).collect(Collectors.toSet());
+    return new LiveNodes(current, leaving, Set.of());
   }
 
   /** Returns the nodes that are not shutting down, or all nodes if every node is. */

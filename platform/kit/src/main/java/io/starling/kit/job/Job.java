@@ -13,6 +13,9 @@ public interface Job {
   /** Waits until the job has stopped, for a few seconds at most. */
   void awaitEnd();
 
+  /** Does periodic work, about once per second. It must not block. */
+  default void tick() {}
+
   /** Returns the progress from which the next job continues, on any node. */
   default Map<String, String> checkpoint() {
     return Map.of();

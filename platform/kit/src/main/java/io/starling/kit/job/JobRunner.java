@@ -80,9 +80,13 @@ public final class JobRunner<T, J extends Job> {
    * Creates a runner that knows the saved claims and runs nothing yet.
    *
    * @param kind the documents' kind, which names the thread and the store's entries
+   * @param legacy null if nodes of cluster protocol 4 do not have the feature
    */
   public JobRunner(
-      FeatureContext node, String kind, LegacyPlacement<DocumentId> legacy, Starter<T, J> starter) {
+      FeatureContext node,
+      String kind,
+      @Nullable LegacyPlacement<DocumentId> legacy,
+      Starter<T, J> starter) {
     this.node = node;
     this.claimType = kind + "-claim";
     this.starter = starter;
@@ -202,6 +206,7 @@ public final class JobRunner<T, J extends Job> {
         awaitWork(savedAt + SAVE_PERIOD_NANOS);
         if (adjust() || System.nanoTime() - savedAt >= SAVE_PERIOD_NANOS) {
           savedAt = System.nanoTime();
+          running.values().forEach(run -> run.job().tick());
           save();
         }
       } catch (InterruptedException _) {

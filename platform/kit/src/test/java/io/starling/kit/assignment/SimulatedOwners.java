@@ -93,8 +93,9 @@ final class SimulatedOwners {
       Set<String> leaving = new TreeSet<>();
       reachable().forEach(node -> all.add(node.name));
       reachable().stream().filter(node -> node.isLeaving).forEach(node -> leaving.add(node.name));
-      LiveNodes live =
-          new LiveNodes(all, leaving, reachable().stream().anyMatch(node -> node.isLegacy));
+      Set<String> legacy = new TreeSet<>();
+      reachable().stream().filter(node -> node.isLegacy).forEach(node -> legacy.add(node.name));
+      LiveNodes live = new LiveNodes(all, leaving, legacy);
       inbox.add(
           () -> {
             seen = all;
