@@ -35,16 +35,6 @@ public final class BridgeFeature implements Feature {
     this.bridges = new Bridges(settings, node);
   }
 
-  /**
-   * Checks a document without a node, whose realms may be any.
-   *
-   * @return warnings about what has no effect
-   * @throws IllegalArgumentException with all errors
-   */
-  public static List<String> check(String text) {
-    return new BridgeKind().check(text);
-  }
-
   @Override
   public List<DocumentStore<?>> documents() {
     return List.of(bridges.documents());

@@ -1,6 +1,6 @@
 package io.starling.bridge;
 
-import io.starling.router.port.Pauses;
+import io.starling.wamp.retry.Backoff;
 import java.time.Duration;
 import java.util.List;
 import java.util.NavigableMap;
@@ -100,14 +100,13 @@ final class Outbox {
   private final LongSupplier nanoTime;
   private final Semaphore room = new Semaphore(CAPACITY);
   private final NavigableMap<Long, Slot> waiting = new TreeMap<>();
-  private final Pauses pauses =
-      new Pauses(Duration.ofMillis(200), Duration.ofSeconds(5), new Random());
+  private final Backoff.Retries retries =
+      Backoff.doubling(Duration.ofMillis(200), Duration.ofSeconds(5)).start(new Random());
   private long count;
   private long chain = CHAINS.incrementAndGet();
   private int window = FIRST_WINDOW;
   private int inFlight;
   private boolean isAloneInFlight;
-  private boolean hasProgressed;
   private boolean isClosed;
 
   /** When the last answer arrived, or an event was sent while none was in flight. */
@@ -160,7 +159,7 @@ final class Outbox {
     silentSince = nanoTime.getAsLong();
     isAloneInFlight = false;
     if (failure == null) {
-      hasProgressed = true;
+      retries.reset();
       if (!waiting.isEmpty() && window < CAPACITY) {
         window++;
       }
@@ -201,9 +200,7 @@ final class Outbox {
     if (refusal.kind() == Refusal.Kind.OUT_OF_ORDER || refusal.retryAfter().isPositive()) {
       return SHORTEST_PAUSE.plus(refusal.retryAfter());
     }
-    Duration calm = hasProgressed ? Duration.ofDays(1) : Duration.ZERO;
-    hasProgressed = false;
-    return pauses.next(calm);
+    return retries.next();
   }
 
   private synchronized void resume() {

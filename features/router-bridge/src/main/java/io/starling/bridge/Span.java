@@ -6,9 +6,9 @@ import io.starling.kit.FeatureContext;
 import io.starling.kit.history.DurableHistories;
 import io.starling.kit.report.Status;
 import io.starling.router.port.MemoryHolder;
-import io.starling.router.port.Pauses;
 import io.starling.security.token.SecretStore;
 import io.starling.settings.UrlSecrets;
+import io.starling.wamp.retry.Backoff;
 import io.starling.wamp.uri.MatchPolicy;
 import java.time.Duration;
 import java.time.Instant;
@@ -64,8 +64,8 @@ final class Span {
   /** The topics that each {@link RetainedMirror} watches, by the key of its entry. */
   private final Map<String, Set<String>> mirrored = new ConcurrentHashMap<>();
 
-  private final Pauses soon = pauses(Duration.ofMillis(200), Duration.ofSeconds(10));
-  private final Pauses later = pauses(Duration.ofMinutes(1), Duration.ofMinutes(1));
+  private final Backoff.Retries soon = retries(Duration.ofMillis(200), Duration.ofSeconds(10));
+  private final Backoff.Retries later = retries(Duration.ofMinutes(1), Duration.ofMinutes(1));
   private final Thread thread;
 
   /** The entries of the current or the latest connection. */
@@ -125,8 +125,8 @@ final class Span {
     }
   }
 
-  private static Pauses pauses(Duration first, Duration longest) {
-    return new Pauses(first, longest, new Random());
+  private static Backoff.Retries retries(Duration first, Duration longest) {
+    return Backoff.doubling(first, longest).start(new Random());
   }
 
   // ------------------------------------------------------------------------------ connecting
@@ -153,7 +153,7 @@ final class Span {
 
   private Duration pause(Duration calm) {
     boolean isLong = Duration.between(since, Instant.now()).compareTo(LONG_OUTAGE) > 0;
-    return isLong ? later.next(Duration.ZERO) : soon.next(calm.isNegative() ? Duration.ZERO : calm);
+    return isLong ? later.next() : soon.next(calm.isNegative() ? Duration.ZERO : calm);
   }
 
   /** Joins both realms, and returns when either session has ended. */

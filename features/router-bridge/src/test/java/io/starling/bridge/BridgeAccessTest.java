@@ -87,7 +87,7 @@ class BridgeAccessTest {
       assertThat(List.of(loaded, alarm, shown, listed, sites.status()).toString())
           .contains("/wsx")
           .doesNotContain("s3cret");
-      assertThatThrownBy(() -> BridgeFeature.check(document.replace("ws://", "http://")))
+      assertThatThrownBy(() -> new BridgeKind().check(document.replace("ws://", "http://")))
           .hasMessageContaining("is not ws://")
           .hasMessageNotContaining("s3cret");
     }

@@ -23,12 +23,12 @@ class BridgeReaderTest {
 
   @Test
   void aSoundDocumentHasNoWarnings() {
-    assertThat(BridgeFeature.check(SOUND)).isEmpty();
+    assertThat(new BridgeKind().check(SOUND)).isEmpty();
   }
 
   @Test
   void aRenamedPrefixWithoutADotShowsTheResultingUri() {
-    assertThat(BridgeFeature.check(SOUND.replace("org.", "org.plant7")))
+    assertThat(new BridgeKind().check(SOUND.replace("org.", "org.plant7")))
         .singleElement()
         .asString()
         .contains("com.x becomes org.plant7x");
@@ -52,7 +52,7 @@ class BridgeReaderTest {
           - {uri: shop, authid: plant, cryptosign: {privkey: {secret: key}}, topics: [{uri: com.t}]}
         """;
 
-    assertThat(BridgeFeature.check(yaml)).isEmpty();
+    assertThat(new BridgeKind().check(yaml)).isEmpty();
   }
 
   private static BridgeDocument read(String text) {
@@ -90,7 +90,7 @@ class BridgeReaderTest {
     assertThat(SOUND).contains(written);
     String faulty = SOUND.replace(written, wrong == null ? "" : wrong);
 
-    assertThatThrownBy(() -> BridgeFeature.check(faulty))
+    assertThatThrownBy(() -> new BridgeKind().check(faulty))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining(told);
   }
