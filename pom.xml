@@ -38,6 +38,7 @@
     <module>features/kafka</module>
     <module>kafka-bridge</module>
     <module>features/mqtt</module>
+    <module>features/rabbitmq</module>
     <module>features/router-bridge</module>
     <module>features/telemetry</module>
     <module>testkit</module>
@@ -72,6 +73,7 @@
     <jmh.version>1.37</jmh.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
+    <amqp-client.version>5.38.0</amqp-client.version>
     <kafka.version>4.4.0</kafka.version>
     <logback.version>1.6.8</logback.version>
     <micrometer.version>1.18.0</micrometer.version>
@@ -207,6 +209,11 @@
       </dependency>
       <dependency>
         <groupId>io.starling</groupId>
+        <artifactId>starling-rabbitmq</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.starling</groupId>
         <artifactId>starling-mqtt</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -297,6 +304,18 @@
         <groupId>org.msgpack</groupId>
         <artifactId>msgpack-core</artifactId>
         <version>${msgpack.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.rabbitmq</groupId>
+        <artifactId>amqp-client</artifactId>
+        <version>${amqp-client.version}</version>
+        <exclusions>
+          <exclusion>
+            <!-- Only for its optional Netty transport. -->
+            <groupId>io.netty</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>org.apache.kafka</groupId>

@@ -24,6 +24,7 @@
     -->
     <signed.artifacts>bcpkix-jdk18on,bcprov-jdk18on,bcutil-jdk18on</signed.artifacts>
     <kafka.artifacts>starling-kafka-bridge,kafka-clients,lz4-java,snappy-java,zstd-jni</kafka.artifacts>
+    <rabbitmq.artifacts>amqp-client</rabbitmq.artifacts>
     <telemetry.artifacts>opentelemetry-api,opentelemetry-common,opentelemetry-context,opentelemetry-exporter-common,opentelemetry-exporter-otlp,opentelemetry-exporter-otlp-common,opentelemetry-sdk-common,opentelemetry-sdk-logs,opentelemetry-sdk-metrics,opentelemetry-sdk-trace</telemetry.artifacts>
     <runtime.modules>java.base,java.logging,java.management,java.naming,java.net.http,java.security.jgss,java.security.sasl,java.xml,jdk.jfr,jdk.management,jdk.net,jdk.unsupported,jdk.zipfs</runtime.modules>
   </properties>
@@ -114,6 +115,12 @@
     <dependency>
       <groupId>io.starling</groupId>
       <artifactId>starling-mqtt</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <!-- RabbitMQ's client is in lib/rabbitmq, which is not on the class path. -->
+      <groupId>io.starling</groupId>
+      <artifactId>starling-rabbitmq</artifactId>
       <scope>runtime</scope>
     </dependency>
     <dependency>
@@ -266,7 +273,7 @@
             <configuration>
               <includeScope>runtime</includeScope>
               <excludeClassifiers>osx-aarch_64,osx-x86_64,windows-x86_64</excludeClassifiers>
-              <excludeArtifactIds>${kafka.artifacts},${telemetry.artifacts},${signed.artifacts}</excludeArtifactIds>
+              <excludeArtifactIds>${kafka.artifacts},${rabbitmq.artifacts},${telemetry.artifacts},${signed.artifacts}</excludeArtifactIds>
               <outputDirectory>${starling.tree}/lib</outputDirectory>
               <overWriteSnapshots>true</overWriteSnapshots>
             </configuration>
@@ -288,6 +295,19 @@
               <includeScope>runtime</includeScope>
               <includeArtifactIds>${kafka.artifacts}</includeArtifactIds>
               <outputDirectory>${starling.tree}/lib/kafka</outputDirectory>
+              <overWriteSnapshots>true</overWriteSnapshots>
+            </configuration>
+          </execution>
+          <execution>
+            <id>lib-rabbitmq</id>
+            <phase>package</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <includeArtifactIds>${rabbitmq.artifacts}</includeArtifactIds>
+              <outputDirectory>${starling.tree}/lib/rabbitmq</outputDirectory>
               <overWriteSnapshots>true</overWriteSnapshots>
             </configuration>
           </execution>

@@ -29,6 +29,7 @@ debian_packages=(
   python3-msgpack
   python3-nacl
   python3-passlib
+  python3-pika
   python3-pyflakes
   python3-pytest
   python3-requests-oauthlib
@@ -72,6 +73,7 @@ from_conda_forge() {
 command -v helm >/dev/null || from_conda_forge helm "the chart cannot be tested" kubernetes-helm
 node -e 'process.exit(parseInt(process.versions.node) < 24 ? 1 : 0)' 2>/dev/null ||
   from_conda_forge node24 "the programs of the manual and what agents are served cannot be tried" nodejs=24
+from_conda_forge rabbitmq "the RabbitMQ bridge cannot be tested" rabbitmq-server=4.2
 from_conda_forge linters "dev/scripts/lint and lint-packaged skip these linters" ruff=0.16 mypy=2.3 vale=3.13 python=3.11
 
 if [[ ${1:-} == engines ]]; then

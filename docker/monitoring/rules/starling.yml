@@ -226,6 +226,11 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations: {summary: "The collector of {{ $labels.instance }} takes no traces, which are lost: starling alarm list tells why"}
+      - alert: StarlingRabbitmqBlocked
+        expr: starling_alarm{name="rabbitmq_blocked"} == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "The RabbitMQ rule {{ $labels.subject }} is blocked: starling rabbitmq status shows why"}
       - alert: StarlingKafkaAway
         expr: starling_alarm{name="kafka_away"} == 1
         for: 5m

@@ -468,6 +468,15 @@ telemetry:
   # The share of those that begin at this node.
   sample: 0.01
 
+rabbitmq:
+  connections: {}                      # see docs/rabbitmq.md; like
+                                       #   default:
+                                       #     urls: ["amqps://rabbit1/shop"]
+                                       #     login: { username: starling, password: {file: secret}}
+                                       #     tls: { ca: ca.pem, certificate: node.pem, key: node.key}
+  rules: []
+  buffer: 16MiB
+
 # Limits for MQTT clients.
 mqtt:
   receive-maximum: 1024

@@ -54,6 +54,7 @@ class CliPageTest {
               "api",
               "tool",
               "kafka",
+              "rabbitmq",
               "bridge",
               "session",
               "registration",

@@ -1,0 +1,53 @@
+package io.starling.rabbitmq;
+
+import io.starling.wamp.retry.CircuitBreaker;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * One of the configuration's connections. All entries that use it share a circuit breaker, so only
+ * one of them probes an unreachable broker.
+ *
+ * <p>Threads: safe for all.
+ */
+final class Broker {
+
+  private static final int FAILURES_TO_OPEN = 3;
+  private static final Duration OPEN_TIME = Duration.ofSeconds(1);
+
+  private final AmqpClient client;
+  private final ConnectionSettings settings;
+  private final CircuitBreaker breaker = new CircuitBreaker(FAILURES_TO_OPEN, OPEN_TIME);
+  private volatile String lastError = "";
+
+  Broker(AmqpClient client, ConnectionSettings settings) {
+    this.client = client;
+    this.settings = settings;
+  }
+
+  /** Connects to any of the URLs; see {@link AmqpClient#open}. */
+  AmqpChannel open(String name, long bodyMax, Consumer<AmqpEvent> events) throws AmqpException {
+    if (breaker.admit(System.nanoTime())) {
+      List<String> urls = new ArrayList<>(settings.urls());
+      Collections.shuffle(urls);
+      List<String> errors = new ArrayList<>();
+      for (String url : urls) {
+        try {
+          AmqpChannel channel =
+              client.open(new AmqpClient.Target(settings, url, name, bodyMax), events);
+          breaker.succeeded();
+          return channel;
+        } catch (AmqpException e) {
+          errors.add("cannot connect to " + url + ": " + e.reason());
+        }
+      }
+      Collections.sort(errors);
+      lastError = String.join("; ", errors);
+      breaker.failed(System.nanoTime());
+    }
+    throw new AmqpException(lastError, false);
+  }
+}

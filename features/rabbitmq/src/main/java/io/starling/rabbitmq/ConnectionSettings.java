@@ -1,0 +1,78 @@
+package io.starling.rabbitmq;
+
+import io.starling.settings.ConfigException;
+import io.starling.settings.Key;
+import io.starling.settings.Secret;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The section {@code rabbitmq.connections.NAME}. */
+public record ConnectionSettings(
+    @Key(
+            doc =
+                "The nodes of one RabbitMQ cluster, as `amqp://host:5672/vhost`, or with `amqps://`"
+                    + " for TLS. Without a path, the virtual host is `/`.")
+        List<String> urls,
+    @Key(
+            unset = "the client certificate, or else `guest`",
+            doc = "The node's RabbitMQ credentials.")
+        @Nullable Login login,
+    @Key(unset = "Java's default authorities", doc = "Certificates for `amqps://` URLs.")
+        @Nullable Tls tls) {
+
+  /** The section {@code login}. */
+  public record Login(
+      @Key(doc = "The RabbitMQ user name.") String username,
+      @Key(doc = "The user's password.") Secret password) {}
+
+  /** The section {@code tls}. */
+  public record Tls(
+      @Key(
+              unset = "Java's default authorities",
+              doc = "PEM file with the certificate authorities to trust for brokers.")
+          @Nullable Path ca,
+      @Key(unset = "none", doc = "PEM file with the node's client certificate.")
+          @Nullable Path certificate,
+      @Key(unset = "none", doc = "PEM file with the client certificate's private key.")
+          @Nullable Path key) {
+
+    /** Refuses half a pair. */
+    public Tls {
+      if ((certificate == null) != (key == null)) {
+        throw ConfigException.of("certificate", "set both certificate and key, or neither");
+      }
+    }
+  }
+
+  /** Validates the URLs. The errors do not quote them, because they can contain a password. */
+  public ConnectionSettings {
+    urls = List.copyOf(urls);
+    if (urls.isEmpty()) {
+      throw ConfigException.of("urls", "is empty; list at least one broker");
+    }
+    for (String url : urls) {
+      if (parse(url).getScheme().equals("amqp") && tls != null) {
+        throw ConfigException.of("tls", "has no effect with amqp://; use amqps://");
+      }
+    }
+  }
+
+  private static URI parse(String url) {
+    if (url.contains("@")) {
+      throw ConfigException.of(
+          "urls", "must not contain a login; set login.username and login.password");
+    }
+    try {
+      URI uri = new URI(url);
+      if (url.matches("amqps?://[^/?#]+(/[^/?#]*)?") && uri.getRawAuthority() != null) {
+        return uri;
+      }
+    } catch (URISyntaxException _) {
+      // Reported below.
+    }
+    throw ConfigException.of("urls", "expected amqp://host:port/vhost or amqps://host:port/vhost");
+  }
+}

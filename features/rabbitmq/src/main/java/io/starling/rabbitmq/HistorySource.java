@@ -1,0 +1,106 @@
+package io.starling.rabbitmq;
+
+import io.starling.kit.history.Backlog;
+import io.starling.router.history.api.EventReader;
+import io.starling.router.history.api.Following;
+import io.starling.router.history.api.Place;
+import io.starling.router.history.api.PlacedEvent;
+import io.starling.router.memory.KeptEvent;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads durable events from a saved position.
+ *
+ * <p>Threads: safe for all. The router calls the reader's methods from one thread at a time.
+ */
+final class HistorySource implements EventSource, EventReader {
+
+  private final RuleContext rule;
+  private final Backlog backlog;
+  private final SendQueue queue;
+  private final Runnable wake;
+  private @Nullable Following following;
+  private Place read = Place.START;
+  private volatile @Nullable String problem;
+
+  HistorySource(RuleContext rule, Backlog backlog, SendQueue queue, Runnable wake) {
+    this.rule = rule;
+    this.backlog = backlog;
+    this.queue = queue;
+    this.wake = wake;
+  }
+
+  @Override
+  public synchronized void open() {
+    if (following == null) {
+      following = backlog.history().follow(backlog.start(), this);
+    }
+  }
+
+  @Override
+  public synchronized void close() {
+    if (following != null) {
+      following.close();
+    }
+  }
+
+  @Override
+  public @Nullable String problem() {
+    return problem;
+  }
+
+  @Override
+  public boolean isReading() {
+    return problem == null;
+  }
+
+  @Override
+  public void take(List<PlacedEvent> events, Runnable proceed) {
+    problem = null;
+    for (PlacedEvent placed : events) {
+      KeptEvent event = placed.event();
+      read = read.after(placed);
+      if (event.receivers().include(0, rule.authid(), RuleKind.NAME)
+          && !rule.mark().isIn(event.attributes().get(RealmMark.OPTION))) {
+        queue.add(event, placed.unixMillis(), read);
+      }
+    }
+    queue.pass(read);
+    queue.whenRoom(proceed);
+    wake.run();
+  }
+
+  @Override
+  public void begins(Place place) {
+    passed(place);
+  }
+
+  @Override
+  public void moved(Place place) {
+    passed(place);
+  }
+
+  @Override
+  public void passed(Place place) {
+    problem = null;
+    read = place;
+    queue.pass(place);
+  }
+
+  @Override
+  public void caughtUp() {
+    problem = null;
+  }
+
+  @Override
+  public void missed(long events) {
+    rule.lost(
+        RabbitLosses.EXPIRED, events, backlog.topic() + ": events expired before they were sent");
+  }
+
+  @Override
+  public void waits(String reason) {
+    problem = reason;
+  }
+}

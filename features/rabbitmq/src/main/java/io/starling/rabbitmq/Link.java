@@ -1,0 +1,176 @@
+package io.starling.rabbitmq;
+
+import io.starling.wamp.retry.Backoff;
+import java.time.Duration;
+import java.util.Random;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The thread of one entry. It connects to RabbitMQ, and reconnects after every failure.
+ *
+ * <p>Threads: the abstract methods run on the link's thread; the rest is safe for all.
+ */
+abstract sealed class Link permits Sender, Receiver {
+
+  static final Backoff BACKOFF = Backoff.doubling(Duration.ofMillis(200), Duration.ofSeconds(10));
+
+  private static final Logger LOG = LoggerFactory.getLogger(Link.class);
+
+  /** How long a link that is stopping may finish its messages. */
+  private static final Duration GRACE = Duration.ofSeconds(1);
+
+  private static final Duration CLOSING = Duration.ofMillis(600);
+
+  final RuleContext rule;
+  private final String label;
+  private final Thread thread;
+  private volatile @Nullable String outage;
+  private volatile boolean isConnected;
+  private volatile boolean isStopping;
+  private volatile long stopDeadline;
+
+  /**
+   * Creates a link.
+   *
+   * @param label names the entry for operators, such as {@code queue prices}
+   */
+  Link(RuleContext rule, String label) {
+    this.rule = rule;
+    this.label = label;
+    this.thread = Thread.ofVirtual().name("starling-rabbitmq").unstarted(this::run);
+  }
+
+  /** Opens a connection and works with it. It is called again unless the link is stopping. */
+  abstract void serve() throws AmqpException, InterruptedException;
+
+  /** Returns why messages do not flow although the link is connected; null if they do. */
+  abstract @Nullable String blockage();
+
+  /** Returns how many messages have been sent or received, and are not acknowledged yet. */
+  abstract int inFlight();
+
+  /** Runs after each connection attempt. */
+  void maintain() {}
+
+  /** Runs last. */
+  void finish() {}
+
+  void start() {
+    thread.start();
+  }
+
+  void stop() {
+    stopDeadline = System.nanoTime() + GRACE.toNanos();
+    isStopping = true;
+    wake();
+  }
+
+  /** Waits for the end. An interrupt closes a socket that the broker does not read. */
+  final void awaitEnd() {
+    try {
+      thread.join(Duration.ofNanos(stopDeadline - System.nanoTime()).plus(CLOSING));
+      for (int attempt = 0; attempt < 2 && thread.isAlive(); attempt++) {
+        thread.interrupt();
+        thread.join(CLOSING);
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Returns why the entry does not work, with its label; null if it works or is starting. */
+  final @Nullable String problem() {
+    String reason = outage == null ? blockage() : outage;
+    return reason == null ? null : label + ": " + RuleCounts.shorten(reason);
+  }
+
+  boolean isConnected() {
+    return isConnected;
+  }
+
+  /** Returns the name of the connection in RabbitMQ's management interface. */
+  final String connectionName() {
+    return "starling " + rule.node().name() + ": rule " + rule.subject().name() + ", " + label;
+  }
+
+  final void connected() {
+    if (outage != null) {
+      LOG.atInfo()
+          .addKeyValue("rule", rule.subject().name())
+          .addKeyValue("entry", label)
+          .log("a RabbitMQ rule is connected again");
+    }
+    outage = null;
+    isConnected = true;
+  }
+
+  final boolean isStopping() {
+    return isStopping;
+  }
+
+  final boolean isOutOfTime() {
+    return isStopping && System.nanoTime() - stopDeadline >= 0;
+  }
+
+  final void wake() {
+    LockSupport.unpark(thread);
+  }
+
+  /** Waits until {@link #wake} is called, or for a time at most. */
+  final void park(long nanos) throws InterruptedException {
+    LockSupport.parkNanos(isStopping ? Math.min(nanos, stopDeadline - System.nanoTime()) : nanos);
+    if (Thread.interrupted()) {
+      throw new InterruptedException();
+    }
+  }
+
+  /** Waits for a time, unless the link is stopping. */
+  final void pause(Duration time) throws InterruptedException {
+    long end = System.nanoTime() + time.toNanos();
+    while (!isStopping && end - System.nanoTime() > 0) {
+      park(end - System.nanoTime());
+    }
+  }
+
+  private void run() {
+    Backoff.Retries retries = BACKOFF.start(new Random());
+    try {
+      while (!isStopping) {
+        long began = System.nanoTime();
+        serveOnce();
+        Duration healthy = Duration.ofNanos(isConnected ? System.nanoTime() - began : 0);
+        isConnected = false;
+        maintain();
+        pause(retries.next(healthy));
+      }
+    } catch (InterruptedException _) {
+      LOG.atDebug().addKeyValue("entry", label).log("a RabbitMQ rule did not stop in time");
+    } finally {
+      finish();
+    }
+  }
+
+  private void serveOnce() throws InterruptedException {
+    try {
+      serve();
+    } catch (AmqpException e) {
+      if (!isStopping && !e.reason().equals(outage)) {
+        LOG.atWarn()
+            .addKeyValue("rule", rule.subject().name())
+            .addKeyValue("entry", label)
+            .addKeyValue("error", e.reason())
+            .log("a RabbitMQ rule is disconnected");
+      }
+      outage = e.reason();
+    } catch (RuntimeException bug) {
+      LOG.atError()
+          .addKeyValue("rule", rule.subject().name())
+          .setCause(bug)
+          .log("a RabbitMQ rule has failed");
+      outage = "internal error: " + bug;
+    }
+  }
+}

@@ -1,0 +1,30 @@
+package io.starling.rabbitmq;
+
+import io.starling.cli.DocumentCommand;
+import io.starling.cli.Terminal;
+import java.util.List;
+import picocli.CommandLine.Command;
+
+/** {@code starling rabbitmq}. */
+@Command(name = "rabbitmq", description = "Manages the rules of the RabbitMQ bridge.")
+final class RabbitCommand extends DocumentCommand {
+
+  RabbitCommand(Terminal terminal) {
+    super(terminal, new RuleKind());
+  }
+
+  @Override
+  protected List<String> statusColumns() {
+    return List.of(
+        "name",
+        "realm",
+        "node",
+        "state",
+        "sent",
+        "received",
+        "pending",
+        "lost",
+        "problem",
+        "last_error");
+  }
+}

@@ -1,0 +1,173 @@
+package io.starling.rabbitmq;
+
+import io.starling.administration.AdminProcedure;
+import io.starling.administration.HistoryReader;
+import io.starling.kit.Condition;
+import io.starling.kit.Feature;
+import io.starling.kit.FeatureContext;
+import io.starling.kit.Metric;
+import io.starling.kit.Metrics;
+import io.starling.kit.document.Document;
+import io.starling.kit.document.DocumentStore;
+import io.starling.kit.history.Pending;
+import io.starling.kit.report.Status;
+import io.starling.router.Router;
+import io.starling.wamp.uri.Uri;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+
+/** Connects the rules to the node: their procedures, metrics, status and alarm. */
+final class RabbitFeature implements Feature {
+
+  static final Metrics METRICS = new Metrics("starling.rabbitmq");
+
+  private static final String[] RULE = {"rule", "realm"};
+  private static final Metric UP =
+      METRICS.gauge("up", "1 if all entries of a running rule work, otherwise 0.", RULE);
+  private static final Metric SENT =
+      METRICS.counter("sent", "Messages that RabbitMQ has confirmed and routed.", RULE);
+  private static final Metric RECEIVED =
+      METRICS.counter("received", "Messages that were published as events.", RULE);
+  private static final Metric DEAD_LETTERS =
+      METRICS.counter("dead.letters", "Events that were published to a dead-letter topic.", RULE);
+  private static final Metric IN_FLIGHT =
+      METRICS.gauge(
+          "in.flight", "Messages in either direction that are not acknowledged yet.", RULE);
+  private static final Metric PENDING =
+      METRICS.gauge("pending", "Durable events that are not sent yet.", RULE);
+  private static final Metric OLDEST =
+      METRICS.gauge("oldest.pending.seconds", "Age of the oldest pending event, or 0.", RULE);
+
+  private final FeatureContext node;
+  private final Rules rules;
+  private final RuleStatus status;
+
+  /**
+   * Reads the stored rules.
+   *
+   * @param library is called only if there is a connection
+   */
+  RabbitFeature(RabbitSettings settings, FeatureContext node, Supplier<AmqpClient> library) {
+    Map<String, Broker> brokers = new HashMap<>();
+    if (!settings.connections().isEmpty()) {
+      AmqpClient client = library.get();
+      settings.connections().forEach((name, it) -> brokers.put(name, new Broker(client, it)));
+    }
+    this.node = node;
+    this.rules = new Rules(settings, node, Map.copyOf(brokers));
+    this.status = new RuleStatus(rules, node);
+  }
+
+  @Override
+  public List<DocumentStore<?>> documents() {
+    return List.of(rules.documents());
+  }
+
+  @Override
+  public List<AdminProcedure> procedures() {
+    return rules
+        .documents()
+        .procedures(
+            AdminProcedure.ofRealm("rabbitmq.status", status::rows)
+                .at("GET /services/rabbitmq_status"));
+  }
+
+  @Override
+  public Map<String, Supplier<Object>> reports() {
+    return Map.of(RuleStatus.REPORT, status::report);
+  }
+
+  @Override
+  public void start(Router router) {
+    rules.start(router);
+  }
+
+  private List<Document<Rule>> owned() {
+    return rules.documents().all().stream()
+        .filter(rule -> rules.runner().owner(rule).equals(node.name()))
+        .toList();
+  }
+
+  @Override
+  public List<Status> statuses() {
+    List<Status> all = new ArrayList<>();
+    rules.runner().jobs().forEach(job -> all.add(job.status()));
+    owned().stream()
+        .filter(Document::isPaused)
+        .forEach(rule -> all.add(new Status(Rules.subject(rule), Status.State.PAUSED, "")));
+    return all;
+  }
+
+  @Override
+  public List<Measure> measures() {
+    List<Measure> all = new ArrayList<>();
+    for (Document<Rule> rule : owned()) {
+      String[] labels = {rule.id(), rule.realm().text()};
+      RuleCounts counts = rules.counts(rule);
+      Pending pending =
+          counts.backlog.read(
+              () -> rules.backlogs(rule.content(), rules.runner().checkpoint(rule)));
+      all.add(SENT.of(counts.sent.sum(), labels));
+      all.add(RECEIVED.of(counts.received.sum(), labels));
+      all.add(DEAD_LETTERS.of(counts.deadLetters.sum(), labels));
+      all.add(PENDING.of(pending.events(), labels));
+      all.add(OLDEST.of(Objects.requireNonNullElse(pending.oldestSeconds(), 0L), labels));
+      RuleJob job = rules.runner().job(rule);
+      if (job != null) {
+        all.add(UP.of(job.status().state() == Status.State.BLOCKED ? 0 : 1, labels));
+        all.add(IN_FLIGHT.of(job.inFlight(), labels));
+      }
+    }
+    return all;
+  }
+
+  @Override
+  public List<Condition> conditions() {
+    return List.of(new Condition("rabbitmq_blocked", Condition.Severity.WARNING, this::problems));
+  }
+
+  private Map<String, String> problems() {
+    Map<String, String> all = new TreeMap<>();
+    for (Document<Rule> rule : rules.documents().all()) {
+      RuleJob job = rules.runner().job(rule);
+      String problem = job == null ? null : job.problem();
+      if (problem != null) {
+        all.put(rule.id(), "RabbitMQ rule " + rule.id() + " is blocked: " + problem);
+      }
+    }
+    return all;
+  }
+
+  @Override
+  public List<HistoryReader> historyReaders(Uri realm) {
+    List<HistoryReader> all = new ArrayList<>();
+    for (Document<Rule> rule : rules.documents().in(realm)) {
+      for (Rule.Out entry : rule.content().durableEntries()) {
+        all.add(
+            rules
+                .backlog(rule.content(), entry, rules.runner().checkpoint(rule))
+                .asReader(
+                    RuleKind.NAME + " " + rule.id(),
+                    false,
+                    events ->
+                        node.losses().count(Rules.subject(rule), RabbitLosses.DISCARDED, events)));
+      }
+    }
+    return all;
+  }
+
+  @Override
+  public void stop() {
+    rules.runner().stop();
+  }
+
+  @Override
+  public void close() {
+    stop();
+  }
+}

@@ -1,0 +1,38 @@
+package io.starling.rabbitmq;
+
+import io.starling.kit.report.LossCause;
+
+/** Why a message did not cross between a realm and RabbitMQ. */
+final class RabbitLosses {
+
+  private static final String USE_DURABLE =
+      "set durable: true for topics that must not lose events";
+  private static final String FAILED = "an event could not be converted, or no queue took it";
+  private static final String SEE_STATUS = "see last_error in starling rabbitmq status";
+
+  static final LossCause BUFFER_FULL =
+      LossCause.live("buffer_full", "more events waited than rabbitmq.buffer allows", USE_DURABLE);
+  static final LossCause STOPPED =
+      LossCause.live("stopped", "the rule stopped before RabbitMQ had confirmed them", USE_DURABLE);
+  static final LossCause UNDELIVERABLE = LossCause.live("undeliverable", FAILED, SEE_STATUS);
+  static final LossCause DROPPED =
+      LossCause.durable("dropped", FAILED, SEE_STATUS + ", and set dead_letter");
+  static final LossCause EXPIRED =
+      LossCause.durable(
+          "expired",
+          "the history deleted events before they were sent",
+          "make the history large enough for the longest outage");
+  static final LossCause DISCARDED =
+      LossCause.durable(
+          "discarded",
+          "an operator forced a change that discarded the backlog",
+          "wait until the backlog is sent before you force a change");
+  static final LossCause REJECTED =
+      LossCause.durable(
+          "rejected",
+          "a message could not be published; RabbitMQ keeps it only if its queue has a dead-letter"
+              + " exchange",
+          SEE_STATUS + ", and look into the dead-letter queue");
+
+  private RabbitLosses() {}
+}

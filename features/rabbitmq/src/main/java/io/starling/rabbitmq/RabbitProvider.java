@@ -1,0 +1,59 @@
+package io.starling.rabbitmq;
+
+import io.starling.kit.Feature;
+import io.starling.kit.FeatureContext;
+import io.starling.kit.FeatureLibrary;
+import io.starling.kit.FeatureProvider;
+import io.starling.kit.Metrics;
+import io.starling.kit.document.DocumentKind;
+import io.starling.settings.Key;
+import java.util.List;
+import java.util.Map;
+
+/** Declares the RabbitMQ bridge. */
+@Key(name = "rabbitmq", doc = "The RabbitMQ bridge.")
+public final class RabbitProvider implements FeatureProvider<RabbitSettings> {
+
+  /** Called by {@link java.util.ServiceLoader}. */
+  public RabbitProvider() {}
+
+  @Override
+  public Class<RabbitSettings> settings() {
+    return RabbitSettings.class;
+  }
+
+  @Override
+  public Feature open(RabbitSettings settings, FeatureContext node) {
+    return new RabbitFeature(
+        settings,
+        node,
+        () -> FeatureLibrary.load("rabbitmq", AmqpClient.class, "rabbitmq.connections"));
+  }
+
+  @Override
+  public List<DocumentKind<?>> kinds() {
+    return List.of(new RuleKind());
+  }
+
+  @Override
+  public List<String> check(RabbitSettings settings) {
+    return settings.files().check(new RuleKind());
+  }
+
+  @Override
+  public List<Class<?>> commands() {
+    return List.of(RabbitCommand.class);
+  }
+
+  @Override
+  public Map<String, String> exemptions() {
+    return Map.of(
+        "uses_outbound_policy",
+        "only the configuration names brokers, and they have their own TLS settings");
+  }
+
+  @Override
+  public Metrics metrics() {
+    return RabbitFeature.METRICS;
+  }
+}

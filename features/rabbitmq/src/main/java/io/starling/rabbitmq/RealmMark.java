@@ -1,0 +1,47 @@
+package io.starling.rabbitmq;
+
+import io.starling.kit.FeatureContext;
+import io.starling.wamp.uri.Uri;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Prevents loops. A message or event that crosses between a realm and RabbitMQ gets the realm's
+ * mark, and does not cross there again. Marks travel in a header, and in the option {@code x_via}.
+ */
+record RealmMark(String text) {
+
+  static final String OPTION = "x_via";
+
+  private static final String PREFIX = "amqp:";
+  private static final int HASH_BYTES = 6;
+  private static final int MARKS_MAX = 8;
+  private static final int LENGTH = PREFIX.length() + 2 * HASH_BYTES;
+
+  /** Returns a mark that is the same on all nodes of a cluster, and differs between clusters. */
+  static RealmMark of(FeatureContext node, Uri realm) {
+    byte[] hash = node.loginSecret().hmac("rabbitmq " + realm);
+    return new RealmMark(PREFIX + HexFormat.of().formatHex(hash, 0, HASH_BYTES));
+  }
+
+  boolean isIn(@Nullable Object route) {
+    return route instanceof List<?> marks && marks.contains(text);
+  }
+
+  /** Returns the first marks of a route, followed by this one. */
+  List<Object> after(@Nullable Object route) {
+    if (!(route instanceof List<?> elements)) {
+      return List.of(text);
+    }
+    List<Object> marks = new ArrayList<>();
+    elements.stream()
+        .filter(
+            it -> it instanceof String mark && mark.startsWith(PREFIX) && mark.length() == LENGTH)
+        .limit(MARKS_MAX)
+        .forEach(marks::add);
+    marks.add(text);
+    return marks;
+  }
+}

@@ -1,0 +1,108 @@
+package io.starling.rabbitmq;
+
+import io.starling.documents.expression.Expression;
+import io.starling.wamp.uri.MatchPolicy;
+import io.starling.wamp.uri.Uri;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A document that connects one realm with one RabbitMQ connection.
+ *
+ * @param document as it was loaded
+ * @param starts where each durable entry has started, by {@link Out#key}
+ */
+record Rule(
+    String name,
+    Uri realm,
+    String connection,
+    List<Out> out,
+    List<In> in,
+    Map<String, @Nullable Object> document,
+    Map<String, String> starts) {
+
+  /** How a body is encoded. */
+  enum Encoding {
+    JSON,
+    TEXT,
+    BINARY
+  }
+
+  /**
+   * What happens to an event that cannot be converted, or that RabbitMQ refuses or cannot route.
+   */
+  enum OnFailure {
+    RETRY,
+    DROP
+  }
+
+  /**
+   * How a message is made of an event.
+   *
+   * @param body null for the event's arguments
+   */
+  record Template(
+      Expression routingKey,
+      @Nullable Expression body,
+      Encoding encoding,
+      Map<String, Expression> headers,
+      Map<String, Expression> properties) {}
+
+  /**
+   * Events that are sent to an exchange.
+   *
+   * @param exchangeType null unless the rule declares the exchange
+   * @param deadLetter takes precedence over {@code onFailure}; null if there is none
+   */
+  record Out(
+      Uri topic,
+      MatchPolicy match,
+      boolean isDurable,
+      String exchange,
+      @Nullable String exchangeType,
+      Template template,
+      OnFailure onFailure,
+      @Nullable Uri deadLetter) {
+
+    /** Identifies a durable entry across edits. */
+    String key() {
+      return match.wireName() + " " + topic;
+    }
+  }
+
+  /** A binding of a queue that the rule declares. */
+  record Binding(String exchange, String routingKey) {}
+
+  /** A queue that the rule declares. */
+  record Declaration(String queueType, List<Binding> bindings) {}
+
+  /** How an event is made of a message. Without args and kwargs, the body is the only argument. */
+  record Mapping(
+      Expression topic,
+      Encoding encoding,
+      @Nullable Expression args,
+      @Nullable Expression kwargs,
+      @Nullable Expression id) {}
+
+  /** A queue whose messages are published. */
+  record In(String queue, int prefetch, @Nullable Declaration declaration, Mapping mapping) {}
+
+  List<Out> durableEntries() {
+    return out.stream().filter(Out::isDurable).toList();
+  }
+
+  Rule withStarts(Map<String, String> positions) {
+    return new Rule(name, realm, connection, out, in, document, Map.copyOf(positions));
+  }
+
+  /** Includes the start, so that an entry which is removed and added again starts afresh. */
+  String checkpointKey(Out entry) {
+    return entry.key() + " " + starts.get(entry.key());
+  }
+
+  /** Returns where a durable entry continues. */
+  String position(Out entry, Map<String, String> checkpoint) {
+    return checkpoint.getOrDefault(checkpointKey(entry), starts.getOrDefault(entry.key(), "now"));
+  }
+}

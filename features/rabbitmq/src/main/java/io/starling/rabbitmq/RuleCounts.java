@@ -1,0 +1,46 @@
+package io.starling.rabbitmq;
+
+import io.starling.kit.history.BacklogGauge;
+import io.starling.kit.job.Throughput;
+import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a node counts for one rule, across pauses and edits.
+ *
+ * <p>Threads: safe for all.
+ */
+final class RuleCounts {
+
+  /** Errors can quote a message, and end up in alarms. */
+  private static final int ERROR_MAX = 400;
+
+  final LongAdder sent = new LongAdder();
+  final LongAdder received = new LongAdder();
+  final LongAdder deadLetters = new LongAdder();
+  final BacklogGauge backlog = new BacklogGauge();
+  private final Throughput throughput = new Throughput();
+  private volatile @Nullable String lastError;
+
+  static String shorten(String error) {
+    return error.length() <= ERROR_MAX ? error : error.substring(0, ERROR_MAX) + "...";
+  }
+
+  /** Notes why a message was lost, rejected or dead-lettered. */
+  void failed(String error) {
+    lastError = shorten(error);
+  }
+
+  @Nullable String lastError() {
+    return lastError;
+  }
+
+  void sampleRate() {
+    throughput.sample(sent.sum() + received.sum(), System.nanoTime());
+  }
+
+  /** Returns the messages per second, in both directions together. */
+  double rate() {
+    return throughput.perSecond(sent.sum() + received.sum(), System.nanoTime());
+  }
+}

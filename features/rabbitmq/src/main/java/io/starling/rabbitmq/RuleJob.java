@@ -1,0 +1,125 @@
+package io.starling.rabbitmq;
+
+import io.starling.kit.history.Backlog;
+import io.starling.kit.job.Job;
+import io.starling.kit.report.Status;
+import io.starling.router.history.api.Place;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A rule that runs on this node.
+ *
+ * <p>Threads: safe for all.
+ */
+final class RuleJob implements Job {
+
+  private final Rule rule;
+  private final RuleContext context;
+  private final Map<String, String> initial;
+  private final List<Link> links = new ArrayList<>();
+
+  /**
+   * Starts the entries.
+   *
+   * @param broker null if this node lacks the rule's connection
+   */
+  RuleJob(Rule rule, RuleContext context, @Nullable Broker broker, Map<String, String> checkpoint) {
+    this.rule = rule;
+    this.context = context;
+    this.initial = checkpoint;
+    if (broker != null) {
+      rule.out().forEach(entry -> links.add(new Sender(context, broker, entry, backlog(entry))));
+      rule.in().forEach(entry -> links.add(new Receiver(context, broker, entry)));
+    }
+    links.forEach(Link::start);
+  }
+
+  private @Nullable Backlog backlog(Rule.Out entry) {
+    return entry.isDurable()
+        ? Backlog.of(
+            context::router,
+            rule.realm(),
+            entry.match(),
+            entry.topic(),
+            rule.position(entry, initial))
+        : null;
+  }
+
+  @Override
+  public void stop() {
+    links.forEach(Link::stop);
+  }
+
+  @Override
+  public void awaitEnd() {
+    links.forEach(Link::awaitEnd);
+  }
+
+  @Override
+  public void tick() {
+    context.counts().sampleRate();
+  }
+
+  @Override
+  public Map<String, String> checkpoint() {
+    Map<String, String> positions = new TreeMap<>();
+    rule.durableEntries()
+        .forEach(it -> positions.put(rule.checkpointKey(it), rule.position(it, initial)));
+    for (Link link : links) {
+      if (link instanceof Sender sender) {
+        Place position = sender.position();
+        if (position != null) {
+          positions.put(rule.checkpointKey(sender.entry()), position.text());
+        }
+      }
+    }
+    return positions;
+  }
+
+  /** Returns why entries do not work; null if all work, or are connecting for the first time. */
+  @Nullable String problem() {
+    if (links.isEmpty()) {
+      return "node " + context.node().name() + " has no rabbitmq.connections." + rule.connection();
+    }
+    List<String> problems = links.stream().map(Link::problem).filter(Objects::nonNull).toList();
+    return problems.isEmpty() ? null : String.join("; ", problems);
+  }
+
+  int inFlight() {
+    return links.stream().mapToInt(Link::inFlight).sum();
+  }
+
+  Status status() {
+    String problem = problem();
+    if (problem != null || !links.stream().allMatch(Link::isConnected)) {
+      return new Status(
+          context.subject(), Status.State.BLOCKED, problem == null ? "connecting" : problem);
+    }
+    boolean hasWork = context.counts().rate() > 0 || inFlight() > 0;
+    return new Status(context.subject(), hasWork ? Status.State.FLOWING : Status.State.IDLE, "");
+  }
+
+  /** Returns the columns of the status that only this node knows. */
+  Map<String, @Nullable Object> report() {
+    Status status = status();
+    RuleCounts counts = context.counts();
+    Map<String, @Nullable Object> row = new LinkedHashMap<>();
+    row.put("node", context.node().name());
+    row.put("state", status.state().label());
+    row.put("problem", status.detail().isEmpty() ? null : status.detail());
+    row.put("sent", counts.sent.sum());
+    row.put("received", counts.received.sum());
+    row.put("in_flight", inFlight());
+    row.put("dead_letters", counts.deadLetters.sum());
+    row.put("rate", counts.rate());
+    row.put("last_error", counts.lastError());
+    row.put(RuleStatus.CHECKPOINT, checkpoint());
+    return row;
+  }
+}

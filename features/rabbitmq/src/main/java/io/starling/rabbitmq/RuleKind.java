@@ -1,0 +1,109 @@
+package io.starling.rabbitmq;
+
+import io.starling.documents.Packed;
+import io.starling.kit.document.Document;
+import io.starling.kit.document.DocumentKind;
+import io.starling.kit.document.Reading;
+import io.starling.wamp.uri.Uri;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Declares RabbitMQ rules. A rule is stored with its realm, and is deleted with it. */
+final class RuleKind implements DocumentKind<Rule> {
+
+  static final String NAME = "rabbitmq";
+
+  @Override
+  public String name() {
+    return NAME;
+  }
+
+  @Override
+  public String noun() {
+    return "rule";
+  }
+
+  @Override
+  public String argument() {
+    return "rule";
+  }
+
+  @Override
+  public String section() {
+    return "rabbitmq_rules";
+  }
+
+  @Override
+  public String path() {
+    return "/rabbitmq";
+  }
+
+  @Override
+  public String missingError() {
+    return "no_such_rules";
+  }
+
+  @Override
+  public Scope scope() {
+    return Scope.REALM_IN_DOCUMENT;
+  }
+
+  @Override
+  public List<String> columns() {
+    return List.of("name", "realm", "connection");
+  }
+
+  @Override
+  public Rule parse(Map<String, @Nullable Object> document, Reading reading) {
+    return new RuleReader(reading).rule(document);
+  }
+
+  @Override
+  public String id(Rule rule) {
+    return rule.name();
+  }
+
+  @Override
+  public Uri realm(Rule rule, Uri addressed) {
+    return rule.realm();
+  }
+
+  @Override
+  public Map<String, @Nullable Object> write(Rule rule) {
+    return rule.document();
+  }
+
+  @Override
+  public List<String> examples() {
+    return List.of(
+        """
+        name: orders
+        realm: realm1
+        connection: default
+        out: [{topic: com.shop., match: prefix, exchange: shop, durable: true}]
+        in: [{queue: prices, topic: com.shop.price}]
+        """);
+  }
+
+  @Override
+  public String encode(Document<Rule> stored) {
+    Map<String, Object> value = new TreeMap<>();
+    value.put("document", write(stored.content()));
+    value.put("paused", stored.isPaused());
+    value.put("starts", new TreeMap<>(stored.content().starts()));
+    return Packed.write(value);
+  }
+
+  @Override
+  public Document<Rule> decode(String id, String value, Reading reading) {
+    Document<Rule> stored = DocumentKind.super.decode(id, value, reading);
+    Map<String, String> starts = new HashMap<>();
+    if (Packed.read(value) instanceof Map<?, ?> all && all.get("starts") instanceof Map<?, ?> map) {
+      map.forEach((entry, start) -> starts.put(String.valueOf(entry), String.valueOf(start)));
+    }
+    return stored.with(stored.content().withStarts(starts));
+  }
+}

@@ -1,0 +1,100 @@
+package io.starling.rabbitmq;
+
+import io.starling.administration.AdminCall;
+import io.starling.kit.FeatureContext;
+import io.starling.kit.document.Document;
+import io.starling.kit.document.DocumentEditor;
+import io.starling.kit.history.BacklogGauge;
+import io.starling.kit.history.Pending;
+import io.starling.kit.report.NodeAnswers;
+import io.starling.wamp.uri.Uri;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** The procedure {@code starling.rabbitmq.status}, which covers the whole cluster. */
+record RuleStatus(Rules rules, FeatureContext node) {
+
+  static final String REPORT = "rabbitmq.status";
+  static final String CHECKPOINT = "checkpoint";
+
+  /** Returns what this node reports about the rules that it runs. */
+  Object report() {
+    Map<String, Object> all = new HashMap<>();
+    for (Document<Rule> rule : rules.documents().all()) {
+      RuleJob job = rules.runner().job(rule);
+      if (job != null) {
+        all.put(Rules.subject(rule).toString(), job.report());
+      }
+    }
+    return all;
+  }
+
+  /** Returns a row for each rule that the caller can see. Backlogs are counted concurrently. */
+  List<Map<String, @Nullable Object>> rows(AdminCall call) {
+    NodeAnswers answers = node.ask(REPORT);
+    answers.warnings().forEach(call::warn);
+    Predicate<Uri> realms = rules.documents().editor().realmsOf(DocumentEditor.Request.of(call));
+    List<CompletableFuture<Map<String, @Nullable Object>>> rows = new ArrayList<>();
+    for (Document<Rule> rule : rules.documents().all()) {
+      if (realms.test(rule.realm())) {
+        rows.add(row(rule, answers));
+      }
+    }
+    List<Map<String, @Nullable Object>> all = new ArrayList<>();
+    rows.forEach(row -> all.add(row.join()));
+    rules
+        .documents()
+        .problems()
+        .forEach(
+            (id, problem) -> {
+              if (realms.test(id.realm())) {
+                all.add(
+                    new LinkedHashMap<>(
+                        Map.of("name", id.id(), "realm", id.realm().text(), "problem", problem)));
+              }
+            });
+    return all;
+  }
+
+  private CompletableFuture<Map<String, @Nullable Object>> row(
+      Document<Rule> rule, NodeAnswers answers) {
+    String owner = rules.runner().owner(rule);
+    Map<String, @Nullable Object> row = new LinkedHashMap<>();
+    row.put("name", rule.id());
+    row.put("realm", rule.realm().text());
+    row.put("node", owner);
+    row.put("paused", rule.isPaused());
+    row.put(
+        "state",
+        rule.isPaused() ? "paused" : answers.byNode().containsKey(owner) ? "starting" : "unknown");
+    for (Object answer : answers.byNode().values()) {
+      if (answer instanceof Map<?, ?> all
+          && all.get(Rules.subject(rule).toString()) instanceof Map<?, ?> columns) {
+        columns.forEach((name, value) -> row.put((String) name, value));
+      }
+    }
+    Map<String, String> checkpoint = new HashMap<>(rules.runner().checkpoint(rule));
+    if (row.remove(CHECKPOINT) instanceof Map<?, ?> latest) {
+      latest.forEach((entry, position) -> checkpoint.put((String) entry, (String) position));
+    }
+    Map<String, Long> lost = node.losses().byCause(Rules.subject(rule));
+    row.put("lost", lost.values().stream().mapToLong(Long::longValue).sum());
+    row.put("lost_by_cause", lost);
+    return BacklogGauge.sum(rules.backlogs(rule.content(), checkpoint))
+        .thenApply(it -> with(row, it));
+  }
+
+  private static Map<String, @Nullable Object> with(
+      Map<String, @Nullable Object> row, Pending pending) {
+    row.put("pending", pending.events());
+    row.put("pending_is_exact", pending.isComplete());
+    row.put("oldest_pending_seconds", pending.oldestSeconds());
+    return row;
+  }
+}

@@ -1,0 +1,213 @@
+package io.starling.rabbitmq;
+
+import io.starling.administration.AdminCall;
+import io.starling.administration.AdminException;
+import io.starling.kit.FeatureContext;
+import io.starling.kit.document.Document;
+import io.starling.kit.document.DocumentHandler;
+import io.starling.kit.document.DocumentStore;
+import io.starling.kit.document.Edit;
+import io.starling.kit.history.Backlog;
+import io.starling.kit.history.DurableHistories;
+import io.starling.kit.history.Pending;
+import io.starling.kit.job.JobRunner;
+import io.starling.kit.report.Subject;
+import io.starling.router.Router;
+import io.starling.security.directory.Realm;
+import io.starling.security.token.SecretStore;
+import io.starling.wamp.uri.MatchPolicy;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * The rules of a cluster. All nodes know all rules, and one node runs each.
+ *
+ * <p>Threads: safe for all.
+ */
+final class Rules implements DocumentHandler<Rule> {
+
+  private final RabbitSettings settings;
+  private final FeatureContext node;
+  private final Map<String, Broker> brokers;
+  private final JobRunner<Rule, RuleJob> runner;
+  private final DocumentStore<Rule> documents;
+  private final Map<Subject, RuleCounts> counts = new ConcurrentHashMap<>();
+  private final CompletableFuture<Router> router = new CompletableFuture<>();
+
+  Rules(RabbitSettings settings, FeatureContext node, Map<String, Broker> brokers) {
+    this.settings = settings;
+    this.node = node;
+    this.brokers = brokers;
+    this.runner = new JobRunner<>(node, RuleKind.NAME, null, this::run);
+    this.documents = new DocumentStore<>(new RuleKind(), node.documents(), this);
+    documents.open();
+  }
+
+  static Subject subject(Document<Rule> rule) {
+    return new Subject(rule.realm(), RuleKind.NAME, rule.id());
+  }
+
+  void start(Router started) {
+    router.complete(started);
+    settings.files().loadInto(documents);
+    runner.start();
+  }
+
+  private RuleJob run(Document<Rule> document, Map<String, String> checkpoint) {
+    Rule rule = document.content();
+    RuleContext context =
+        new RuleContext(
+            node,
+            router.join(),
+            subject(document),
+            RealmMark.of(node, rule.realm()),
+            counts(document),
+            settings.buffer().toIntBytes());
+    return new RuleJob(rule, context, brokers.get(rule.connection()), checkpoint);
+  }
+
+  DocumentStore<Rule> documents() {
+    return documents;
+  }
+
+  JobRunner<Rule, RuleJob> runner() {
+    return runner;
+  }
+
+  RuleCounts counts(Document<Rule> rule) {
+    return counts.computeIfAbsent(subject(rule), _ -> new RuleCounts());
+  }
+
+  /** Returns what a durable entry has yet to send, whether or not a history stores it. */
+  Backlog backlog(Rule rule, Rule.Out entry, Map<String, String> checkpoint) {
+    return Backlog.of(
+        router::join, rule.realm(), entry.match(), entry.topic(), rule.position(entry, checkpoint));
+  }
+
+  /** Returns the backlogs of the durable entries that have a history. */
+  List<Backlog> backlogs(Rule rule, Map<String, String> checkpoint) {
+    return rule.durableEntries().stream()
+        .filter(entry -> hasHistory(rule, entry))
+        .map(entry -> backlog(rule, entry, checkpoint))
+        .toList();
+  }
+
+  private boolean hasHistory(Rule rule, Rule.Out entry) {
+    return DurableHistories.isDurable(
+        node.directory().realm(rule.realm()), entry.match(), entry.topic().text());
+  }
+
+  @Override
+  public void changed(List<Change<Rule>> changes) {
+    for (Change<Rule> change : changes) {
+      if (change.after() == null && change.before() != null) {
+        counts.remove(subject(change.before()));
+      }
+    }
+    runner.changed(changes);
+  }
+
+  @Override
+  public void prepare(Edit<Rule> edit) {
+    switch (edit.action()) {
+      case LOAD -> {
+        checkAllowed(edit);
+        findDiscards(edit, edit.document().content().durableEntries());
+        edit.store(edit.document().with(withStarts(edit)));
+        warn(edit);
+      }
+      case DELETE -> findDiscards(edit, List.of());
+      case PAUSE, RESUME -> {}
+    }
+  }
+
+  @Override
+  public void commit(List<Edit<Rule>> edits, SecretStore.Writing writing) {
+    for (Edit<Rule> edit : edits) {
+      if (edit.action() == Edit.Action.DELETE) {
+        runner.forget(edit.document(), writing);
+        node.losses().forget(subject(edit.document()));
+      }
+    }
+  }
+
+  private void checkAllowed(Edit<Rule> edit) {
+    AdminCall call = edit.call();
+    if (call != null && !call.realm().uri().equals(node.masterRealm())) {
+      throw new AdminException(
+          AdminException.NOT_AUTHORIZED,
+          "rules use the node's RabbitMQ login, so only the master realm can load them");
+    }
+    Rule rule = edit.document().content();
+    for (Document<Rule> other : documents.all()) {
+      if (other.id().equals(rule.name()) && !other.realm().equals(rule.realm())) {
+        throw AdminException.invalid(
+            "the realm "
+                + other.realm()
+                + " has a rule "
+                + rule.name()
+                + "; delete it, or choose another name");
+      }
+    }
+  }
+
+  private void findDiscards(Edit<Rule> edit, List<Rule.Out> kept) {
+    Document<Rule> before = edit.before();
+    if (before == null) {
+      return;
+    }
+    for (Rule.Out entry : before.content().durableEntries()) {
+      if (kept.stream().noneMatch(it -> it.key().equals(entry.key()))
+          && hasHistory(before.content(), entry)) {
+        Pending pending =
+            backlog(before.content(), entry, runner.checkpoint(before)).count().join();
+        if (!pending.isEmpty()) {
+          edit.discards(
+              pending.describe(entry.topic().text()),
+              () -> node.losses().count(subject(before), RabbitLosses.DISCARDED, pending.events()));
+        }
+      }
+    }
+  }
+
+  /** A new durable entry starts after the events that are stored when the rule is loaded. */
+  private Rule withStarts(Edit<Rule> edit) {
+    Rule rule = edit.document().content();
+    Map<String, String> before =
+        edit.before() == null ? Map.of() : edit.before().content().starts();
+    Realm realm = node.directory().realm(rule.realm());
+    Map<String, String> starts = new HashMap<>();
+    for (Rule.Out entry : rule.durableEntries()) {
+      String start = before.get(entry.key());
+      starts.put(
+          entry.key(),
+          start != null ? start : Backlog.end(router.join(), realm, entry.match(), entry.topic()));
+    }
+    return rule.withStarts(starts);
+  }
+
+  private void warn(Edit<Rule> edit) {
+    Rule rule = edit.document().content();
+    if (!brokers.containsKey(rule.connection())) {
+      edit.warn(
+          "the rule cannot run until rabbitmq.connections."
+              + rule.connection()
+              + " is in the configuration of every node");
+    }
+    Realm realm = node.directory().realm(rule.realm());
+    for (Rule.Out entry : rule.out()) {
+      if (entry.isDurable() && !hasHistory(rule, entry)) {
+        edit.warn(
+            entry.topic() + " has no durable history, so its events are not sent until it has one");
+      }
+      if (entry.deadLetter() != null
+          && !DurableHistories.isDurable(realm, MatchPolicy.EXACT, entry.deadLetter().text())) {
+        edit.warn(
+            "dead_letter: " + entry.deadLetter() + " is unused until it has a durable history");
+      }
+    }
+  }
+}

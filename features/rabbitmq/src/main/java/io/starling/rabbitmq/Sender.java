@@ -1,0 +1,334 @@
+package io.starling.rabbitmq;
+
+import io.starling.kit.history.Backlog;
+import io.starling.kit.history.DurableHistories;
+import io.starling.rabbitmq.SendQueue.Item;
+import io.starling.router.history.api.Place;
+import io.starling.router.memory.KeptEvent;
+import io.starling.router.port.IngressEvent;
+import io.starling.wamp.message.PublishOptions;
+import io.starling.wamp.retry.Backoff;
+import io.starling.wamp.uri.MatchPolicy;
+import io.starling.wamp.uri.Uri;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Queue;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends the events of one entry to an exchange, in order, until RabbitMQ has confirmed each.
+ *
+ * <p>Many messages are in flight at once. After a failure the window shrinks to one message, and
+ * grows by one with each confirm. A message for which RabbitMQ closes the channel is therefore soon
+ * alone in flight, which identifies it.
+ */
+final class Sender extends Link {
+
+  private static final int WINDOW_MAX = 1000;
+  private static final long IDLE_NANOS = Duration.ofSeconds(2).toNanos();
+  private static final long SILENCE_NANOS = Duration.ofSeconds(30).toNanos();
+
+  private record Sent(Item item, AmqpMessage message, boolean isReturned) {}
+
+  /** The oldest event that is being retried. Later events wait for it. */
+  private record Blocker(Item item, String reason) {}
+
+  private final Broker broker;
+  private final Rule.Out entry;
+  private final MessageMaker maker;
+  private final SendQueue queue;
+  private final EventSource source;
+  private final Backoff.Retries retries = BACKOFF.start(new Random());
+  private final NavigableMap<Long, Sent> unconfirmed = new TreeMap<>();
+  private long lastTag;
+  private int window;
+  private long resumeAt = System.nanoTime();
+  private volatile @Nullable Blocker blocker;
+  private volatile @Nullable String blockedByBroker;
+  private volatile int inFlight;
+  private volatile long silentSince;
+
+  /**
+   * Creates a sender.
+   *
+   * @param backlog the events to send; null for a live entry
+   */
+  Sender(RuleContext rule, Broker broker, Rule.Out entry, @Nullable Backlog backlog) {
+    super(rule, "topic " + entry.topic());
+    this.broker = broker;
+    this.entry = entry;
+    this.maker = new MessageMaker(rule, entry);
+    this.queue = new SendQueue(rule.buffer(), rule.memory().open());
+    this.source =
+        backlog == null
+            ? new LiveSource(rule, entry, queue, this::wake)
+            : new HistorySource(rule, backlog, queue, this::wake);
+  }
+
+  Rule.Out entry() {
+    return entry;
+  }
+
+  /** Returns the position of a durable entry; null if it has not moved. */
+  @Nullable Place position() {
+    return queue.position();
+  }
+
+  @Override
+  void start() {
+    source.open();
+    super.start();
+  }
+
+  @Override
+  void stop() {
+    source.close();
+    super.stop();
+  }
+
+  @Override
+  void maintain() {
+    source.open();
+  }
+
+  @Override
+  void finish() {
+    long left = queue.close();
+    if (!entry.isDurable() && left > 0) {
+      rule.lost(RabbitLosses.STOPPED, left, entry.topic() + ": events were waiting at a stop");
+    }
+  }
+
+  @Override
+  boolean isConnected() {
+    return super.isConnected() && source.isReading();
+  }
+
+  @Override
+  int inFlight() {
+    return inFlight;
+  }
+
+  @Override
+  @Nullable String blockage() {
+    Blocker first = blocker;
+    String alarm = blockedByBroker;
+    if (alarm != null) {
+      return "RabbitMQ blocks publishers: " + alarm;
+    }
+    if (first != null) {
+      return first.reason();
+    }
+    return inFlight > 0 && System.nanoTime() - silentSince > SILENCE_NANOS
+        ? "RabbitMQ has confirmed nothing for 30 seconds"
+        : source.problem();
+  }
+
+  @Override
+  void serve() throws AmqpException, InterruptedException {
+    Queue<AmqpEvent> answers = new ConcurrentLinkedQueue<>();
+    lastTag = 0;
+    window = 1;
+    try (AmqpChannel channel =
+        broker.open(connectionName(), Long.MAX_VALUE, it -> add(answers, it))) {
+      if (entry.exchangeType() != null) {
+        channel.declareExchange(entry.exchange(), entry.exchangeType());
+      }
+      channel.beginPublishing(entry.exchange());
+      connected();
+      sendAll(channel, answers);
+    } catch (AmqpException e) {
+      takeAnswers(answers);
+      if (!e.isInvalidRequest() || unconfirmed.size() != 1) {
+        throw e;
+      }
+      failed(unconfirmed.pollFirstEntry().getValue().item(), e.reason());
+    } finally {
+      unconfirmed.values().forEach(sent -> queue.retry(sent.item()));
+      unconfirmed.clear();
+      inFlight = 0;
+      blockedByBroker = null;
+    }
+  }
+
+  /** Runs on the connection's thread. The sender's thread can be stuck in a write. */
+  private void add(Queue<AmqpEvent> answers, AmqpEvent event) {
+    if (event instanceof AmqpEvent.Blocked blocked) {
+      blockedByBroker = blocked.reason();
+    } else {
+      answers.add(event);
+      wake();
+    }
+  }
+
+  private void sendAll(AmqpChannel channel, Queue<AmqpEvent> answers)
+      throws AmqpException, InterruptedException {
+    while (!isOutOfTime()) {
+      AmqpException closed = takeAnswers(answers);
+      if (closed != null) {
+        throw closed;
+      }
+      if (isStopping() && (queue.isEmpty() || (blocker != null && unconfirmed.isEmpty()))) {
+        return;
+      }
+      long pause = resumeAt - System.nanoTime();
+      Item next = pause > 0 || unconfirmed.size() >= window ? null : queue.poll();
+      if (next != null) {
+        send(channel, next);
+      } else if (answers.isEmpty()) {
+        park(pause > 0 ? pause : IDLE_NANOS);
+        if (source.problem() != null) {
+          pause(Duration.ofMillis(100));
+          source.open();
+        }
+      }
+    }
+  }
+
+  private void send(AmqpChannel channel, Item item) throws AmqpException, InterruptedException {
+    AmqpMessage message;
+    try {
+      message = maker.message(item.event, item.unixMillis);
+    } catch (RuntimeException unfit) {
+      failed(item, String.valueOf(unfit.getMessage()));
+      return;
+    }
+    if (unconfirmed.isEmpty()) {
+      silentSince = System.nanoTime();
+    }
+    unconfirmed.put(++lastTag, new Sent(item, message, false));
+    inFlight = unconfirmed.size();
+    channel.publish(message);
+  }
+
+  // ---------------------------------------------------------------------------------- answers
+
+  /** Handles what RabbitMQ has sent, and returns why it has closed the channel, or null. */
+  private @Nullable AmqpException takeAnswers(Queue<AmqpEvent> answers)
+      throws InterruptedException {
+    for (AmqpEvent event = answers.poll(); event != null; event = answers.poll()) {
+      switch (event) {
+        case AmqpEvent.Confirmed confirm -> confirmed(confirm);
+        case AmqpEvent.Returned(AmqpMessage message) -> returned(message);
+        case AmqpEvent.Closed(AmqpException cause) -> {
+          return cause;
+        }
+        case AmqpEvent.Blocked _, AmqpEvent.Delivered _ -> {}
+      }
+    }
+    return null;
+  }
+
+  private void returned(AmqpMessage message) {
+    for (Map.Entry<Long, Sent> each : unconfirmed.entrySet()) {
+      Sent sent = each.getValue();
+      if (!sent.isReturned() && sent.message().isReturnedAs(message)) {
+        each.setValue(new Sent(sent.item(), sent.message(), true));
+        return;
+      }
+    }
+    throw new IllegalStateException("RabbitMQ has returned a message that is not in flight");
+  }
+
+  private void confirmed(AmqpEvent.Confirmed confirm) throws InterruptedException {
+    NavigableMap<Long, Sent> answered =
+        unconfirmed.subMap(confirm.isMultiple() ? 0 : confirm.tag(), true, confirm.tag(), true);
+    while (!answered.isEmpty()) {
+      Sent sent = answered.pollFirstEntry().getValue();
+      if (!confirm.isAccepted()) {
+        retry(sent.item(), "RabbitMQ has not accepted it; a queue may be full or unavailable");
+      } else if (sent.isReturned()) {
+        String key = sent.message().routingKey();
+        failed(
+            sent.item(),
+            "no queue is bound to exchange '"
+                + entry.exchange()
+                + "' for routing key '"
+                + key
+                + "'");
+      } else {
+        rule.counts().sent.increment();
+        done(sent.item());
+      }
+    }
+    inFlight = unconfirmed.size();
+    silentSince = System.nanoTime();
+  }
+
+  private void done(Item item) {
+    queue.done(item);
+    Blocker first = blocker;
+    if (first != null && first.item().equals(item)) {
+      blocker = null;
+      retries.reset();
+    } else if (first == null && window < WINDOW_MAX) {
+      window++;
+    }
+  }
+
+  // --------------------------------------------------------------------------------- failures
+
+  /** Handles an event that cannot be converted, or that RabbitMQ refuses or cannot route. */
+  private void failed(Item item, String reason) throws InterruptedException {
+    Uri topic = entry.deadLetter();
+    if (topic != null) {
+      String obstacle = deadLetter(item.event, topic, reason);
+      if (obstacle != null) {
+        retry(item, reason + ", and dead_letter " + topic + " " + obstacle);
+        return;
+      }
+      rule.counts().deadLetters.increment();
+      rule.counts().failed(describe(item, reason));
+    } else if (entry.onFailure() == Rule.OnFailure.RETRY) {
+      retry(item, reason + ". Fix the cause, or set dead_letter in the rule");
+      return;
+    } else {
+      rule.lost(
+          entry.isDurable() ? RabbitLosses.DROPPED : RabbitLosses.UNDELIVERABLE,
+          1,
+          describe(item, reason));
+    }
+    done(item);
+  }
+
+  /** Publishes a dead letter, and returns why that is not possible, or null. */
+  private @Nullable String deadLetter(KeptEvent event, Uri topic, String reason)
+      throws InterruptedException {
+    if (!DurableHistories.isDurable(
+        rule.node().directory().realm(rule.realm()), MatchPolicy.EXACT, topic.text())) {
+      return "has no durable history";
+    }
+    Map<String, Object> why =
+        Map.of(
+            "x_topic",
+            event.topic().text(),
+            "x_error",
+            RuleCounts.shorten(reason),
+            RealmMark.OPTION,
+            rule.mark().after(null));
+    PublishOptions options =
+        PublishOptions.DEFAULT.withReceivers(event.receivers()).withAttributes(why);
+    Uri refusal =
+        rule.publish(0, List.of(new IngressEvent(topic, event.payload(), options))).getFirst();
+    return refusal == null ? null : "refuses it with " + refusal;
+  }
+
+  private void retry(Item item, String reason) {
+    queue.retry(item);
+    window = 1;
+    Blocker first = blocker;
+    if (first == null || !first.item().isBefore(item)) {
+      blocker = new Blocker(item, describe(item, reason));
+      resumeAt = System.nanoTime() + retries.next().toNanos();
+    }
+  }
+
+  private static String describe(Item item, String reason) {
+    return "event " + item.event.id() + " of " + item.event.topic() + ": " + reason;
+  }
+}

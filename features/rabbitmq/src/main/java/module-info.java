@@ -1,0 +1,25 @@
+/**
+ * Sends events to RabbitMQ, and publishes RabbitMQ's messages as events.
+ *
+ * <p>Start here: {@link io.starling.rabbitmq.RabbitProvider}.
+ */
+@SuppressWarnings("requires-automatic") // RabbitMQ's client has no module descriptor.
+module io.starling.rabbitmq {
+  requires static transitive org.jspecify;
+  requires transitive io.starling.kit;
+  requires transitive io.starling.settings;
+  requires com.rabbitmq.client;
+  requires info.picocli;
+  requires io.netty.handler;
+  requires io.starling.administration;
+  requires io.starling.cli;
+  requires io.starling.client;
+  requires io.starling.documents;
+  requires io.starling.router;
+  requires io.starling.security;
+  requires io.starling.transport;
+  requires io.starling.wamp;
+  requires org.slf4j;
+
+  exports io.starling.rabbitmq;
+}
