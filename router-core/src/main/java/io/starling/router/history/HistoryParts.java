@@ -6,7 +6,6 @@ import io.starling.router.meta.MetaProcedures;
 import io.starling.router.meta.NodeQuestions.Reply;
 import io.starling.router.meta.Signature;
 import io.starling.wamp.message.Payload;
-import java.util.List;
 import java.util.Objects;
 
 /**
@@ -37,8 +36,9 @@ public final class HistoryParts {
         Payload.of(call.text(0), call.text(1), call.text(2), call.id(3)),
         result -> (byte[]) Objects.requireNonNull(result.getFirst()),
         replies -> {
-          List<byte[]> parts = Reply.results(replies);
-          call.result(parts, call.loop().nodes().isWhole() && parts.size() == replies.size());
+          boolean isWhole =
+              call.loop().nodes().isWhole() && replies.stream().allMatch(PageReads::hasToldAll);
+          call.result(Reply.results(replies), isWhole);
         });
   }
 }

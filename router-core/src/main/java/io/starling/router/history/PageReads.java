@@ -200,7 +200,7 @@ final class PageReads {
   }
 
   /** A node that cannot read its disk now may have what others lack. */
-  private static boolean hasToldAll(Reply<?> reply) {
+  static boolean hasToldAll(Reply<?> reply) {
     Refusal refusal = reply.refusal();
     return refusal == null ? !reply.isSilent() : refusal.error().equals(WampUris.NO_SUCH_HISTORY);
   }

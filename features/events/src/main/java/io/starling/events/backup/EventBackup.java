@@ -50,9 +50,16 @@ public final class EventBackup implements EventArchive {
 
   private static List<String> warnings(List<HistoryCopy> copies) {
     List<String> warnings = new ArrayList<>();
-    if (!copies.stream().allMatch(HistoryCopy::isWhole)) {
-      warnings.add("a node was unreachable; events that only it holds are not in the backup");
-    }
+    copies.stream()
+        .filter(copy -> !copy.isWhole())
+        .map(copy -> copy.history().realm())
+        .distinct()
+        .forEach(
+            realm ->
+                warnings.add(
+                    "a node did not answer for realm "
+                        + realm
+                        + "; events that only it holds are not in the backup"));
     for (HistoryCopy copy : copies) {
       if (copy.missing() > 0) {
         warnings.add(
