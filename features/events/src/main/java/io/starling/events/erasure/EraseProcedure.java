@@ -73,6 +73,11 @@ public final class EraseProcedure {
               erasures.forEach(erasure -> writing.put(erasure.entry(call.realm().uri())));
               return true;
             });
+    if (!node.historyReaders(call.realm().uri()).isEmpty()) {
+      call.warn(
+          "dead letters are separate events and were not erased; find their ids with 'history read'"
+              + " on the dead-letter topic");
+    }
     return outcome(call, requested, await(requested));
   }
 
