@@ -1,13 +1,13 @@
 #!/usr/bin/env bash
 # Runs the end-to-end suites against the packaged daemon.
 #
-#   dev/e2e/run.sh [js] [python] [java] [wire] [pages] [restart] [cluster] [network] [agents] [gateway] [rabbitmq] [containers] [pressure] [packages]        all without arguments
+#   dev/e2e/run.sh [js] [python] [java] [wire] [pages] [restart] [cluster] [network] [agents] [gateway] [rabbitmq] [mqtt] [containers] [pressure] [packages]        all without arguments
 #   dev/e2e/run.sh [docker] [kubernetes]        by name only, after changes of the compose file and the Helm chart; dev/e2e/setup.sh engines brings what they need
 #
 # STARLING_HOME   the packaged tree (default: distribution/target/starling)
 # CI=true         a missing tool is a failure instead of a skipped suite
 #
-# Each suite gets a daemon of its own on ports that the daemon chooses, but for pages, restart, cluster, network, agents, gateway, rabbitmq, containers, pressure, packages, docker and kubernetes, which start their own. Reports (JUnit XML) are left in dev/e2e/target/results.
+# Each suite gets a daemon of its own on ports that the daemon chooses, but for pages, restart, cluster, network, agents, gateway, rabbitmq, mqtt, containers, pressure, packages, docker and kubernetes, which start their own. Reports (JUnit XML) are left in dev/e2e/target/results.
 # shellcheck disable=SC2317 # functions are called by traps and by name
 set -uo pipefail
 here=$(cd "$(dirname "$0")" && pwd)
@@ -25,7 +25,7 @@ python=/usr/bin/python3 # the one that sees Debian's packages
 
 # The suites mostly wait, so two lanes run at once. Where possible, suites run in a network namespace of their own,
 # in which no other process can take the port of a node that restarts.
-clients=(js python wire network restart rabbitmq)
+clients=(js python wire network restart rabbitmq mqtt)
 nodes=(pages cluster agents gateway)
 on_host=(java containers pressure packages) # these download libraries or start containers
 engines=(docker kubernetes)
@@ -230,6 +230,19 @@ run_rabbitmq() {
   run_pytest rabbitmq rabbitmq .
 }
 
+run_mqtt() {
+  local newer
+  newer=$(newer_node) || { missing mqtt "no Node.js 24"; return; }
+  if [[ ! -x /usr/sbin/mosquitto ]] || ! command -v mosquitto_pub >/dev/null; then
+    missing mqtt "no Mosquitto"
+    return
+  fi
+  command -v "${CHROMIUM:-chromium}" >/dev/null || { missing mqtt "no chromium"; return; }
+  "$python" -c 'import paho.mqtt' 2>/dev/null || { missing mqtt "no Paho for $python"; return; }
+  [[ -d $here/js/node_modules/mqtt && -d $here/target/mqtt ]] || { missing mqtt "no mqtt.js or HiveMQ client"; return; }
+  PATH=$newer:$PATH run_several mqtt
+}
+
 run_agents() {
   local newer
   newer=$(newer_node) || { missing agents "no Node.js 24"; return; }
@@ -298,7 +311,7 @@ for suite in "${suites[@]}"; do
   if [[ $suite =~ ^(restart|cluster)$ ]]; then
     run_several "$suite"
     status=$?
-  elif [[ $suite =~ ^(pages|network|agents|gateway|rabbitmq|containers|pressure|packages|docker|kubernetes)$ ]]; then
+  elif [[ $suite =~ ^(pages|network|agents|gateway|rabbitmq|mqtt|containers|pressure|packages|docker|kubernetes)$ ]]; then
     "run_$suite"
     status=$?
   elif start_daemon "$suite"; then

@@ -18,6 +18,8 @@ debian_packages=(
   kcat
   libc6-dev
   lintian
+  mosquitto
+  mosquitto-clients
   netavark
   openssl
   podman
@@ -28,6 +30,7 @@ debian_packages=(
   python3-cbor2
   python3-msgpack
   python3-nacl
+  python3-paho-mqtt
   python3-passlib
   python3-pika
   python3-pyflakes
@@ -90,8 +93,8 @@ if [[ ${1:-} == engines ]]; then
   fi
 fi
 
-# The official SDK for agents in Java, and Testcontainers.
-for project in java-agent testcontainers; do
+# The official SDK for agents in Java, HiveMQ's MQTT client, and Testcontainers.
+for project in java-agent mqtt testcontainers; do
   if [[ ! $project/pom.xml -ot target/$project ]]; then
     ../../mvnw -B -q -ntp -f "$project/pom.xml" dependency:copy-dependencies </dev/null && touch "target/$project"
   fi

@@ -299,10 +299,11 @@ public final class StreamLink extends ChannelLink {
   @Override
   void endOutput() {
     WebSocketStream framing = channel.pipeline().get(WebSocketStream.class);
-    if (framing != null) {
-      framing.sendClose();
+    if (framing == null) {
+      super.endOutput();
+    } else {
+      var _ = framing.sendClose().addListener(_ -> super.endOutput());
     }
-    super.endOutput();
   }
 
   @Override

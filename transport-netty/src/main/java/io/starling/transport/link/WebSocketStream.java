@@ -2,6 +2,7 @@ package io.starling.transport.link;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelDuplexHandler;
+import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
 import io.netty.util.ReferenceCountUtil;
@@ -72,9 +73,10 @@ final class WebSocketStream extends ChannelDuplexHandler implements WebSocketDec
   }
 
   /** Sends the last frame, after all data. */
-  void sendClose() {
+  ChannelFuture sendClose() {
     link.loop.counters().addCloseCode(closeCode);
-    context().writeAndFlush(header(WebSocketDecoder.CLOSE, Short.BYTES).writeShort(closeCode));
+    return context()
+        .writeAndFlush(header(WebSocketDecoder.CLOSE, Short.BYTES).writeShort(closeCode));
   }
 
   @Override

@@ -1,0 +1,81 @@
+"""Two nodes of one cluster that serve MQTT, shared by all tests."""
+
+import contextlib
+import pathlib
+import signal
+import subprocess
+import sys
+from collections.abc import Iterator
+
+import pytest
+
+_suites = pathlib.Path(__file__).resolve().parents[1]
+sys.path += [str(_suites / folder) for folder in ('wire', 'pages')]
+
+from node import Node, run_command  # noqa: E402 (needs the path)
+
+signal.signal(signal.SIGTERM, signal.default_int_handler)
+
+CONFIG = """
+cluster: {{name: mqtt, secret: a-secret-of-the-mqtt-suite-0123456789}}
+security: {{realms-file: FILES/imported.yaml}}
+listeners:
+  http: {{bind: "127.0.0.1:0", mqtt: {{realm: realm1}}}}
+  admin-http: {{bind: "127.0.0.1:0"}}
+  raw-tcp: {{bind: "127.0.0.1:0"}}
+  cluster: {{bind: "127.0.0.1:0"}}
+  mqtt: {{bind: "127.0.0.1:0", realm: realm1}}
+  fleet: {{type: mqtt, bind: "127.0.0.1:0", realm: fleet}}
+  certified:
+    type: mqtt
+    bind: "127.0.0.1:0"
+    realm: certified
+    tls: {{certificate: FILES/pump1.pem, key: FILES/pump1.key, client-auth: required, client-ca: FILES/pump1.pem}}
+realms:
+  - uri: realm1
+    security_enabled: false
+    event_history: [{{uri: orders.new, durable: true}}]
+  - uri: certified
+    authmethods: [tls]
+    users: [{{username: pump1}}]
+    sources: [{{usernames: all, authmethod: tls}}]
+    grants: [{{permissions: [wamp.publish], roles: [all], resources: [{{uri: "devices.{{authid}}.", match: prefix}}]}}]
+"""
+
+ACL = 'pattern devices/%u/#\npattern write status/%c\n'
+
+
+@pytest.fixture(scope='session')
+def files(tmp_path_factory: pytest.TempPathFactory) -> pathlib.Path:
+    """A certificate, and the realm `fleet` as imported from Mosquitto's files."""
+    folder = tmp_path_factory.mktemp('files')
+    for command in (
+        'openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2 -subj /CN=pump1'
+        ' -addext subjectAltName=IP:127.0.0.1 -keyout pump1.key -out pump1.pem',
+        'mosquitto_passwd -c -b passwd pump1 first',
+        'mosquitto_passwd -H sha512 -b passwd pump2 second',
+    ):
+        subprocess.run(command.split(), cwd=folder, check=True, capture_output=True)
+    (folder / 'acl').write_text(ACL, encoding='utf-8')
+    imported = run_command('mqtt', 'import', 'fleet', '--passwords', 'passwd', '--acl', 'acl', cwd=folder, check=True)
+    (folder / 'imported.yaml').write_text(imported.stdout, encoding='utf-8')
+    return folder
+
+
+@pytest.fixture(scope='session')
+def node(files: pathlib.Path) -> Iterator[Node]:
+    with Node(CONFIG.replace('FILES', str(files)), node__name='a') as started:
+        yield started
+
+
+@pytest.fixture
+def second_node(files: pathlib.Path, node: Node) -> Iterator[Node]:
+    joins = f"['{node.ready['listeners']['cluster']}']"
+    with Node(CONFIG.replace('FILES', str(files)), node__name='b', cluster__join=joins) as started:
+        yield started
+
+
+@pytest.fixture
+def stack() -> Iterator[contextlib.ExitStack]:
+    with contextlib.ExitStack() as opened:
+        yield opened

@@ -1,0 +1,280 @@
+package io.starling.mqtt;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.netty.buffer.UnpooledByteBufAllocator;
+import io.netty.channel.Channel;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.starling.mqtt.session.MqttService;
+import io.starling.mqtt.session.MqttSettings;
+import io.starling.mqtt.session.Statistics;
+import io.starling.router.Router;
+import io.starling.router.RouterLoop;
+import io.starling.router.port.AnonymousAuthenticator;
+import io.starling.router.port.Authenticator;
+import io.starling.router.port.Authorizer.Action;
+import io.starling.router.port.ChannelBindings;
+import io.starling.router.port.Counter;
+import io.starling.router.port.DisconnectMode;
+import io.starling.router.port.DynamicAuthorizer;
+import io.starling.router.port.Limits;
+import io.starling.router.port.Ports;
+import io.starling.router.port.Principal;
+import io.starling.router.port.RealmDirectory;
+import io.starling.router.port.RealmRights;
+import io.starling.router.port.RealmSettings;
+import io.starling.router.port.Services;
+import io.starling.router.session.Connection;
+import io.starling.transport.limits.MessageLimits;
+import io.starling.transport.limits.ReceiveLimits;
+import io.starling.transport.limits.SendLimits;
+import io.starling.transport.limits.SilenceLimits;
+import io.starling.transport.link.ConnectionInfo;
+import io.starling.transport.link.Hops;
+import io.starling.transport.link.LinkSettings;
+import io.starling.transport.link.ListenerContext;
+import io.starling.transport.link.NettyLoop;
+import io.starling.transport.link.ReceiveBudget;
+import io.starling.transport.link.SendBudget;
+import io.starling.transport.link.StreamLink;
+import io.starling.transport.metrics.TransportCounter;
+import io.starling.wamp.message.Message;
+import io.starling.wamp.message.WampUris;
+import io.starling.wamp.uri.MatchPolicy;
+import io.starling.wamp.uri.Uri;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A router with two loops and MQTT clients, in one thread and in virtual time. Clients are assigned
+ * to the loops in turn. Every user has the password {@code secret}, and URIs that start with {@code
+ * denied} are forbidden.
+ */
+final class TestBroker implements AutoCloseable {
+
+  static final Uri REALM = Uri.of("realm1");
+  static final int PACKET_SIZE_MAX = 1 << 20;
+
+  private static final ConnectionInfo ARRIVAL =
+      new ConnectionInfo(
+          "mqtt", Set.of(), Set.of(), null, false, null, ChannelBindings.NONE, false);
+
+  private final UnpooledByteBufAllocator allocator = new UnpooledByteBufAllocator(true);
+  private final EmbeddedChannel tasks = new EmbeddedChannel();
+  private final List<EmbeddedChannel> channels = new ArrayList<>();
+  private final List<NettyLoop> loops = new ArrayList<>();
+  private final Router router;
+  private final MqttService service;
+  private long elapsed;
+  private long discarded;
+  private long rightsVersion;
+  private Predicate<Uri> isDenied = uri -> uri.text().startsWith("denied");
+  private @Nullable DynamicAuthorizer dynamic;
+
+  TestBroker() {
+    this(Limits.DEFAULT, MqttSettings.DEFAULT);
+  }
+
+  TestBroker(Limits limits, MqttSettings settings) {
+    RealmDirectory realms = RealmDirectory.of(List.of(RealmSettings.lenient(REALM)));
+    Ports ports = new Ports(realms, TestBroker::authenticate, _ -> new Rights(), Services.NONE);
+    router = new Router(limits, ports, Router.Randomness.ofSeed(1), 2, now());
+    service = new MqttService(settings, "1.2.3", (_, messages) -> discarded += messages);
+    LinkSettings links =
+        new LinkSettings(
+            allocator,
+            MessageLimits.DEFAULT.withSize(PACKET_SIZE_MAX),
+            SilenceLimits.DEFAULT,
+            LinkSettings.CLOSE_TIMEOUT,
+            limits.outboundSoft(),
+            new ReceiveBudget(ReceiveLimits.DEFAULT),
+            new SendBudget(SendLimits.DEFAULT));
+    for (int i = 0; i < router.loops(); i++) {
+      RouterLoop core = router.loop(i);
+      core.bind(() -> tasks.eventLoop().execute(() -> core.drain(now())));
+      loops.add(new NettyLoop(tasks.eventLoop(), core, links, this::now));
+    }
+  }
+
+  private static void authenticate(
+      Authenticator.Attempt attempt, Consumer<Authenticator.Step> next) {
+    String user = attempt.hello().authid();
+    if (user == null) {
+      new AnonymousAuthenticator().begin(attempt, next);
+      return;
+    }
+    Principal who =
+        new Principal(
+            user, "user", "password", "test", Map.of(), new Principal.Rights(user, Set.of()));
+    next.accept(
+        new Authenticator.Challenge(
+            "password",
+            Map.of(),
+            (password, _, then) ->
+                then.accept(
+                    password.equals("secret")
+                        ? new Authenticator.Accept(who)
+                        : new Authenticator.Deny(WampUris.AUTHENTICATION_DENIED, null))));
+  }
+
+  /** Returns a client that has not sent anything. The level is 3, 4 or 5, or 0x84 for a bridge. */
+  TestClient open(int level) {
+    EmbeddedChannel channel = newChannel();
+    StreamLink.install(nextLoop(), channel, service.realm(REALM), new Entrance());
+    return new TestClient(this, channel, level);
+  }
+
+  TestClient openWebSocket(int level) {
+    EmbeddedChannel channel = newChannel();
+    StreamLink.installOnWebSocket(nextLoop(), channel, service.realm(REALM), ARRIVAL, Map.of());
+    return new TestClient(this, channel, level);
+  }
+
+  private EmbeddedChannel newChannel() {
+    channels.add(new EmbeddedChannel());
+    return channels.getLast();
+  }
+
+  private NettyLoop nextLoop() {
+    return loops.get(channels.size() % loops.size());
+  }
+
+  /** Returns a connected client with an id of its own. */
+  TestClient client(int level, Object... properties) {
+    TestClient client = open(level);
+    return client.connect(Wire.CLEAN, client.properties(properties), "client" + channels.size());
+  }
+
+  WampPeer wamp() {
+    return new WampPeer(this, router.loop(0), ARRIVAL.origin("test", Map.of()));
+  }
+
+  void receive(Connection connection, Message message) {
+    router.loop(0).receive(connection, message, now());
+    settle();
+  }
+
+  void deny(Predicate<Uri> uris) {
+    isDenied = uris;
+    rightsVersion++;
+    router.rightsChanged(REALM);
+    settle();
+  }
+
+  /** Lets a procedure decide on what is otherwise forbidden. */
+  void authorizeBy(String procedure) {
+    dynamic = new DynamicAuthorizer(Uri.of(procedure), null, Duration.ofSeconds(5));
+    deny(isDenied);
+  }
+
+  void forgetClosed() {
+    channels.forEach(EmbeddedChannel::releaseOutbound);
+    channels.removeIf(channel -> !channel.isOpen());
+  }
+
+  long now() {
+    return System.nanoTime() + elapsed;
+  }
+
+  void advance(Duration time) {
+    elapsed += time.toNanos();
+    loops.forEach(loop -> loop.core().advance(now()));
+    settle();
+  }
+
+  /** Runs until no work is left. */
+  void settle() {
+    do {
+      tasks.runPendingTasks();
+      channels.forEach(EmbeddedChannel::runPendingTasks);
+    } while (tasks.hasPendingTasks());
+  }
+
+  void stop() {
+    loops.forEach(loop -> loop.core().partFromAll(DisconnectMode.GOODBYE, now()));
+    settle();
+  }
+
+  long count(Counter counter) {
+    return loops.stream().mapToLong(loop -> loop.core().counters().get(counter)).sum();
+  }
+
+  long discarded() {
+    return discarded;
+  }
+
+  int sessions() {
+    return loops.stream().mapToInt(loop -> loop.core().sessions()).sum();
+  }
+
+  /** Also checks that nothing failed, and that nothing is left behind. */
+  @Override
+  public void close() {
+    stop();
+    channels.forEach(EmbeddedChannel::finishAndReleaseAll);
+    settle();
+    assertThat(count(Counter.INTERNAL_ERRORS)).isZero();
+    for (NettyLoop loop : loops) {
+      assertThat(loop.counters().get(TransportCounter.INTERNAL_ERRORS)).isZero();
+    }
+    Statistics statistics = service.realm(REALM).statistics();
+    assertThat(statistics.clients().sum()).isZero();
+    assertThat(statistics.delayedWills().sum()).isZero();
+    assertThat(allocator.metric().usedDirectMemory()).isZero();
+  }
+
+  private final class Rights implements RealmRights {
+    @Override
+    public long version() {
+      return rightsVersion;
+    }
+
+    @Override
+    public boolean allowEverything() {
+      return false;
+    }
+
+    @Override
+    public boolean allow(Principal.Rights rights, Action action, Uri uri, MatchPolicy match) {
+      return !isDenied.test(uri);
+    }
+
+    @Override
+    public @Nullable DynamicAuthorizer dynamic() {
+      return dynamic;
+    }
+  }
+
+  private static final class Entrance implements ListenerContext {
+    @Override
+    public ConnectionInfo arrival(Channel channel) {
+      return ARRIVAL;
+    }
+
+    @Override
+    public ConnectionInfo arrival(Channel channel, Hops hops) {
+      return ARRIVAL;
+    }
+
+    @Override
+    public boolean enter(Channel stream, ConnectionInfo connectionInfo, NettyLoop loop) {
+      return true;
+    }
+
+    @Override
+    public boolean isSuspended() {
+      return false;
+    }
+
+    @Override
+    public boolean isTooMany(Channel channel) {
+      return false;
+    }
+  }
+}

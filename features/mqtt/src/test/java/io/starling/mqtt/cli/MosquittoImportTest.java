@@ -1,0 +1,62 @@
+package io.starling.mqtt.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class MosquittoImportTest {
+
+  private final MosquittoImport converted = new MosquittoImport();
+
+  @Test
+  void aclBecomesGrants() {
+    converted.readAcl(
+        "acl",
+        """
+        # anonymous clients
+        topic read public/#
+
+        user ann
+        topic hall.a/+
+        topic deny hall.a/door 1
+        pattern write dev/%u/%c
+        """);
+
+    assertThat(converted.errors()).isEmpty();
+    assertThat(converted.warnings()).containsExactly("the user ann has topics, but no password");
+    assertThat((List<?>) converted.realm("r", false).get("grants"))
+        .map(Object::toString)
+        .containsExactly(
+            "{roles=[anonymous], permissions=[wamp.subscribe], resources=[{uri=public,"
+                + " match=exact}, {uri=public., match=prefix}]}",
+            "{roles=[ann], permissions=[wamp.subscribe, wamp.publish], resources=[{uri=hall%2Ea.,"
+                + " match=wildcard}]}",
+            "{roles=[ann], permissions=[wamp.subscribe, wamp.publish], effect=deny,"
+                + " resources=[{uri=hall%2Ea.door%201, match=exact}]}",
+            "{roles=[all], permissions=[wamp.publish], resources=[{uri=dev.{authid}.{client_id},"
+                + " match=exact}]}");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "topic read a/+/#",
+        "topic reed a",
+        "topic a#",
+        "topics a",
+        "user all",
+        "pattern x-%u",
+        "topic any",
+        "topic +",
+        "topic {authid}",
+        "user"
+      })
+  void lineThatWouldChangeItsMeaningIsAnError(String line) {
+    converted.readAcl("acl", "\r\n" + line + "\r\n");
+
+    assertThat(converted.errors()).singleElement().asString().startsWith("acl:2: ");
+  }
+}
