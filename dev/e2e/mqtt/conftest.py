@@ -30,7 +30,7 @@ listeners:
     type: mqtt
     bind: "127.0.0.1:0"
     realm: certified
-    tls: {{certificate: FILES/pump1.pem, key: FILES/pump1.key, client-auth: required, client-ca: FILES/pump1.pem}}
+    tls: {{certificate: FILES/pump1.pem, key: FILES/pump1.key, client-auth: required, trust: FILES/pump1.pem}}
 realms:
   - uri: realm1
     security_enabled: false

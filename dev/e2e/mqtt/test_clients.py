@@ -164,7 +164,7 @@ def test_mosquitto_bridge_dials_in(node, stack, tmp_path):
 
 
 def test_bytes_properties_and_wills_cross_nodes(node, second_node, stack):
-    remote = Paho(stack, second_node.address('mqtt'), will=('far/will', b'"gone"', 1)).subscribe('far/+/#')
+    remote = Paho(stack, second_node.address('mqtt'), will=('far/will', b'{ "at": 1.50 }', 1)).subscribe('far/+/#')
     local = Paho(stack, node.address('mqtt')).subscribe('far/will')
     for _ in range(DEADLINE * 5):
         local.client.publish('far/ping', '')
@@ -188,7 +188,7 @@ def test_bytes_properties_and_wills_cross_nodes(node, second_node, stack):
             assert message.properties.UserProperty == properties.UserProperty
 
     second_node.kill()
-    assert local.next().payload == b'"gone"'
+    assert local.next().payload == b'{ "at": 1.50 }'
 
 
 def test_bench_measures_a_broker(node):

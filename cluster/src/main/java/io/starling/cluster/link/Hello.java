@@ -62,12 +62,12 @@ record Hello(
     /** The first version in which nodes balance their work, and hand it over with claims. */
     private static final int BALANCES_WORK = 5;
 
-    /** The first version in which routes can be MQTT topic filters. */
-    private static final int KNOWS_FILTERS = 5;
+    /** The first version in which routes can be topic filters, and testaments keep their format. */
+    private static final int KNOWS_MQTT = 5;
 
-    /** Returns whether a node that speaks these reads routes that are MQTT topic filters. */
-    boolean knowFilters() {
-      return max >= KNOWS_FILTERS;
+    /** Returns whether a node that speaks these reads what MQTT needs. */
+    boolean knowMqtt() {
+      return max >= KNOWS_MQTT;
     }
 
     /** Returns whether a node that speaks these keeps retained events of others. */

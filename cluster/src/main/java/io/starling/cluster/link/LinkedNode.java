@@ -94,7 +94,7 @@ final class LinkedNode implements RemoteNode {
 
   /** Returns whether the node reads routes that are MQTT topic filters. */
   boolean knowsFilters() {
-    return versions.knowFilters();
+    return versions.knowMqtt();
   }
 
   // For the router.
@@ -137,6 +137,11 @@ final class LinkedNode implements RemoteNode {
   @Override
   public boolean knowsRealmIncarnations() {
     return versions.knowRealmIncarnations();
+  }
+
+  @Override
+  public boolean readsTestamentsInAnyFormat() {
+    return versions.knowMqtt();
   }
 
   @Override

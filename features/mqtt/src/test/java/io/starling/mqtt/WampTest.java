@@ -13,8 +13,12 @@ import static io.starling.mqtt.Wire.utf8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.mqtt.Wire.Reply;
+import io.starling.mqtt.session.MqttSettings;
 import io.starling.mqtt.topic.Topic;
 import io.starling.router.port.Counter;
+import io.starling.router.port.Limits;
+import io.starling.router.port.Quota;
+import io.starling.router.port.Quotas;
 import io.starling.wamp.uri.Uri;
 import io.starling.wamp.uri.UriRule;
 import java.time.Duration;
@@ -234,6 +238,25 @@ class WampTest {
 
     assertThat(device.received()).containsExactly("PUBACK 1 0x87", "PUBACK 2 0x87");
     assertThat(wamp.received()).isEmpty();
+  }
+
+  @Test
+  void openRequestsAreChargedToTheRoutingMemory() {
+    Limits limits = Limits.DEFAULT.with(Quotas.of(Map.of(Quota.ROUTING_SIZE, 4L << 20)));
+    try (TestBroker small = new TestBroker(limits, MqttSettings.DEFAULT)) {
+      WampPeer callee = small.wamp().send("[64,1,{},'p']");
+      TestClient caller = small.client(5);
+      Object[] properties = {RESPONSE_TOPIC, "re", CORRELATION, "c".repeat(60_000)};
+      for (int id = 1; id <= 50; id++) {
+        caller.publish(2, id, "p", "", properties);
+      }
+      assertThat(caller.received()).startsWith("PUBACK 1").endsWith("PUBACK 50 0x97");
+
+      callee.send("[70,1,{}]");
+
+      assertThat(caller.publish(2, 51, "p", "", properties).received())
+          .containsExactly("PUBACK 51");
+    }
   }
 
   @Test

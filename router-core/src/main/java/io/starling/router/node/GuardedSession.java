@@ -7,9 +7,10 @@ import io.starling.router.port.Principal;
 import io.starling.router.port.Principal.Rights;
 import io.starling.router.session.LocalRealm;
 import io.starling.router.session.Session;
+import io.starling.wamp.message.EncodedPayload;
 import io.starling.wamp.message.Publish;
 import io.starling.wamp.message.SerializerFormat;
-import io.starling.wamp.serializer.Serializer;
+import io.starling.wamp.serializer.Serializers;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -22,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * What another node has to know of a session to tell of its end.
  *
- * @param testaments what is to be published then, as PUBLISH in CBOR
+ * @param testaments what is to be published then, as PUBLISH. It has the format of its payload if
+ *     the guardian reads that, so that an MQTT will keeps its bytes
  * @param clusterName identifies the realm's incarnation; null if the session's node is older
  * @param clientId of an MQTT session. It comes last, where older nodes ignore it
  */
@@ -38,13 +40,17 @@ record GuardedSession(
     @Nullable Uri clusterName,
     @Nullable String clientId) {
 
-  static GuardedSession of(Session session, Serializer cbor) {
+  static GuardedSession of(Session session, Serializers serializers, boolean keepsFormats) {
     Principal principal = session.principal();
     List<byte[]> testaments = new ArrayList<>();
     session.forEachTestament(
         testament -> {
           ByteBuf bytes = Unpooled.buffer();
-          cbor.write(testament, bytes);
+          SerializerFormat format =
+              keepsFormats && testament.payload() instanceof EncodedPayload encoded
+                  ? encoded.format()
+                  : SerializerFormat.CBOR;
+          serializers.of(format).write(testament, bytes);
           testaments.add(ByteBufUtil.getBytes(bytes));
         });
     return new GuardedSession(
@@ -113,10 +119,17 @@ record GuardedSession(
   }
 
   /** Returns the testaments, of which each borrows its bytes. */
-  List<Publish> testaments(Serializer cbor) {
-    assert cbor.format() == SerializerFormat.CBOR;
+  List<Publish> testaments(Serializers serializers) {
     return testaments.stream()
-        .map(bytes -> (Publish) cbor.read(Unpooled.wrappedBuffer(bytes)))
+        .map(bytes -> (Publish) serializers.of(formatOf(bytes)).read(Unpooled.wrappedBuffer(bytes)))
         .toList();
+  }
+
+  /** A message starts with a short list, whose first byte differs between the formats. */
+  private static SerializerFormat formatOf(byte[] message) {
+    if (message[0] == '[') {
+      return SerializerFormat.JSON;
+    }
+    return (message[0] & 0xF0) == 0x90 ? SerializerFormat.MSGPACK : SerializerFormat.CBOR;
   }
 }

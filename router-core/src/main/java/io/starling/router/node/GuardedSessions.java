@@ -7,8 +7,6 @@ import io.starling.router.port.RemoteNode;
 import io.starling.router.session.Session;
 import io.starling.router.session.Sessions;
 import io.starling.wamp.message.Payload;
-import io.starling.wamp.message.SerializerFormat;
-import io.starling.wamp.serializer.Serializer;
 import io.starling.wamp.serializer.Serializers;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -34,7 +32,7 @@ final class GuardedSessions {
   private final Loop loop;
   private final Sessions sessions;
   private final NodeQuestions questions;
-  private final Serializer cbor = new Serializers().of(SerializerFormat.CBOR);
+  private final Serializers serializers = new Serializers();
   private final Set<Long> untold = new LinkedHashSet<>();
   private @Nullable RemoteNode guardian;
   private long epoch;
@@ -132,7 +130,8 @@ final class GuardedSessions {
       if (session == null) {
         gone.add(id);
       } else {
-        GuardedSession guardedSession = GuardedSession.of(session, cbor);
+        GuardedSession guardedSession =
+            GuardedSession.of(session, serializers, to.readsTestamentsInAnyFormat());
         bytes += guardedSession.bytes();
         wards.add(guardedSession.values());
       }

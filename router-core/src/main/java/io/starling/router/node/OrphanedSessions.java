@@ -11,8 +11,6 @@ import io.starling.router.session.LocalRealm;
 import io.starling.router.session.RouterPeer;
 import io.starling.router.session.Session;
 import io.starling.wamp.message.Payload;
-import io.starling.wamp.message.SerializerFormat;
-import io.starling.wamp.serializer.Serializer;
 import io.starling.wamp.serializer.Serializers;
 import io.starling.wamp.uri.Uri;
 import java.util.HashMap;
@@ -50,7 +48,7 @@ final class OrphanedSessions {
   private final Guardian guardian;
   private final NodeQuestions questions;
   private final Function<Uri, @Nullable LocalRealm> realms;
-  private final Serializer cbor = new Serializers().of(SerializerFormat.CBOR);
+  private final Serializers serializers = new Serializers();
 
   OrphanedSessions(
       Loop loop,
@@ -114,7 +112,7 @@ final class OrphanedSessions {
     if (realm != null && guardedSession.wasIn(realm)) {
       RouterPeer ghost = new RouterPeer(guardedSession.session(), loop, guardedSession.principal());
       guardedSession
-          .testaments(cbor)
+          .testaments(serializers)
           .forEach(testament -> realm.broker().execute(ghost, testament));
       Session.tellEnd(realm.broker(), ghost);
     }

@@ -40,6 +40,11 @@ public interface RemoteNode {
     return true;
   }
 
+  /** Returns whether the node reads testaments in every format, and not only in CBOR. */
+  default boolean readsTestamentsInAnyFormat() {
+    return true;
+  }
+
   /** Returns whether the node exchanges replacements for damaged events. */
   default boolean replacesDamagedEvents() {
     return true;

@@ -89,6 +89,9 @@ public final class Session extends Peer {
   /** Set while acknowledged publications wait for slow subscribers; see {@link SessionHandle}. */
   @Nullable IngressBatch batch;
 
+  /** The routing memory that {@link SessionHandle#reserve} has taken. */
+  long adapterBytes;
+
   /** Set while a request waits for somebody outside to decide. */
   private @Nullable Waiting waiting;
 
@@ -668,6 +671,8 @@ public final class Session extends Peer {
 
   /** Ends its subscriptions, registrations and calls. */
   void withdraw() {
+    letGo(adapterBytes);
+    adapterBytes = 0;
     realm.broker().leave(subscriber);
     realm.dealer().withdraw(participant);
     realm.dealer().leave(participant);

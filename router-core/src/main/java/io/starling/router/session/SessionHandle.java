@@ -67,6 +67,24 @@ public final class SessionHandle {
   }
 
   /**
+   * Charges memory that the adapter keeps for the client to the session's routing memory.
+   *
+   * @return false if there is not enough
+   */
+  public boolean reserve(long bytes) {
+    boolean isTaken = session.isOpen() && session.keep(bytes);
+    session.adapterBytes += isTaken ? bytes : 0;
+    return isTaken;
+  }
+
+  /** Returns reserved memory. The end of the session returns all of it. */
+  public void release(long bytes) {
+    long returned = Math.min(bytes, session.adapterBytes);
+    session.adapterBytes -= returned;
+    session.letGo(returned);
+  }
+
+  /**
    * Adds a testament, which is published when the session ends, even if its node dies.
    *
    * @param testament with a payload on the heap

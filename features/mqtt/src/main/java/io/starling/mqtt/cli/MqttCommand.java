@@ -5,6 +5,7 @@ import io.starling.cli.Documents;
 import io.starling.cli.ExitCode;
 import io.starling.cli.Terminal;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -82,7 +83,8 @@ public final class MqttCommand implements Runnable {
         throw new CommandFailure(String.join("\n", converted.errors()));
       }
       converted.warnings().forEach(warning -> terminal.complain("warning: " + warning));
-      terminal.print(Documents.yaml(converted.realm(realm, allowAnonymous)).stripTrailing());
+      terminal.print(
+          Documents.yaml(List.of(converted.realm(realm, allowAnonymous))).stripTrailing());
       return ExitCode.DONE;
     }
   }

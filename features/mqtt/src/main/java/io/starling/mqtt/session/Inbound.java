@@ -113,12 +113,21 @@ final class Inbound {
     if (aliases == null) {
       aliases = new Topic[session.settings().topicAliases()];
     }
-    Topic topic = packet.topic() == null ? aliases[alias - 1] : packet.topic();
-    if (topic == null) {
-      throw PacketException.protocolError("the topic alias " + alias + " is not defined");
+    Topic known = aliases[alias - 1];
+    Topic named = packet.topic();
+    if (named == null) {
+      if (known == null) {
+        throw PacketException.protocolError("the topic alias " + alias + " is not defined");
+      }
+      return known;
     }
-    aliases[alias - 1] = topic;
-    return topic;
+    session.handle().release(known == null ? 0 : known.memory());
+    if (!session.handle().reserve(named.memory())) {
+      throw new PacketException(
+          ReasonCode.QUOTA_EXCEEDED, "there is no memory for the topic alias");
+    }
+    aliases[alias - 1] = named;
+    return named;
   }
 
   private void route(MqttMessage message, @Nullable Pending entry) {

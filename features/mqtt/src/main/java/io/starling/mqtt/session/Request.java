@@ -2,7 +2,6 @@ package io.starling.mqtt.session;
 
 import io.starling.mqtt.packet.MessageProperties;
 import io.starling.mqtt.packet.MqttMessage;
-import io.starling.mqtt.packet.ReasonCode;
 import io.starling.mqtt.payload.Attributes;
 import io.starling.mqtt.payload.Conversion;
 import io.starling.mqtt.payload.MqttPayload;
@@ -54,15 +53,25 @@ record Request(MqttSession session, MqttMessage message, Topic responseTopic) {
     Request request = new Request(session, message, responseTopic);
     if (Publications.isReserved(responseTopic)
         || !session.handle().may(Action.PUBLISH, responseTopic.uri())) {
-      String text = "may not publish on the response topic " + responseTopic;
-      session
-          .handle()
-          .refused(message.topic().uri(), request.asCall(Ids.MAX), Fate.NOT_AUTHORIZED, text);
-      return new Outcome(ReasonCode.NOT_AUTHORIZED, text);
+      return request.refuse(
+          WampUris.NOT_AUTHORIZED, "may not publish on the response topic " + responseTopic);
+    }
+    Request open = request.withoutPayload();
+    if (!session.handle().reserve(open.memory())) {
+      return request.refuse(WampUris.LIMIT_EXCEEDED, "there is no memory for another open request");
     }
     long id = session.nextRequest();
-    session.submit(id, request.asCall(id), request.withoutPayload()::answered);
+    session.submit(id, request.asCall(id), open::answered);
     return null;
+  }
+
+  private Outcome refuse(Uri error, String text) {
+    session.handle().refused(message.topic().uri(), asCall(Ids.MAX), Fate.of(error), text);
+    return Outcome.of(error, text);
+  }
+
+  private int memory() {
+    return message.memory() + message.topic().memory() + responseTopic.memory();
   }
 
   private Call asCall(long id) {
@@ -87,6 +96,7 @@ record Request(MqttSession session, MqttMessage message, Topic responseTopic) {
   }
 
   private void answered(Message answer) {
+    session.handle().release(memory());
     MqttMessage response =
         answer instanceof Error error
             ? failure(error.error(), error.payload())

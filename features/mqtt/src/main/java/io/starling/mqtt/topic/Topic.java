@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class Topic {
 
   private static final int BYTES_MAX = 0xFFFF;
+  private static final int OVERHEAD_BYTES = 160;
 
   private final String name;
   private final byte[] utf8;
@@ -81,6 +82,11 @@ public final class Topic {
   /** Returns the URI, such as {@code plant.7.temp}. */
   public Uri uri() {
     return uri;
+  }
+
+  /** Returns the approximate memory that the topic takes, in bytes. */
+  public int memory() {
+    return OVERHEAD_BYTES + 2 * (utf8.length + uri.byteLength());
   }
 
   /** Returns whether the name starts with {@code $}, which servers use for their own purposes. */
