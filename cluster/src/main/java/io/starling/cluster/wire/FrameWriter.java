@@ -73,7 +73,7 @@ final class FrameWriter {
     octet(payload.format().rawSocketId());
     varint(payload.argsLength());
     varint(payload.kwargsLength());
-    flush(payload.size(), out);
+    flush(payload.argsLength() + payload.kwargsLength(), out);
     out.writeBytes(payload.buffer(), payload.argsIndex(), payload.argsLength());
     if (payload.kwargsLength() > 0) {
       out.writeBytes(payload.buffer(), payload.kwargsIndex(), payload.kwargsLength());

@@ -16,6 +16,7 @@ import io.starling.router.port.NodeMessage.Published;
 import io.starling.router.port.NodeMessage.Replied;
 import io.starling.router.port.NodeMessage.Yielded;
 import io.starling.router.port.Told;
+import io.starling.wamp.message.DeferredPayload;
 import io.starling.wamp.message.EncodedPayload;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.Receivers;
@@ -126,6 +127,29 @@ class LaneTest {
     received.release();
 
     assertThatThrownBy(received::onHeap).isInstanceOf(IllegalReferenceCountException.class);
+  }
+
+  @Test
+  void deferredPayloadIsFramedByItsConvertedLength() {
+    ByteBuf args = Unpooled.wrappedBuffer(new byte[] {(byte) 0x81, 0x61, 'x'});
+    Payload payload =
+        new DeferredPayload() {
+          @Override
+          public int size() {
+            return 1;
+          }
+
+          @Override
+          protected EncodedPayload convert() {
+            return new EncodedPayload(SerializerFormat.CBOR, args, 0, 3, 3, 0);
+          }
+        };
+    ByteBuf out = Unpooled.buffer();
+
+    writer.write(new Yielded(1, YieldOptions.DEFAULT, payload), out);
+
+    Payload received = received(out).getFirst().payload();
+    assertThat(((EncodedPayload) received.onHeap()).buffer()).isEqualTo(args);
   }
 
   @Test

@@ -36,7 +36,10 @@ public sealed interface Payload permits EncodedPayload, ValuePayload {
   /** Returns whether there are neither positional nor keyword arguments. */
   boolean isEmpty();
 
-  /** Returns the number of bytes of the arguments; 0 where that is not known. */
+  /**
+   * Returns the size for limits and statistics; 0 where it is not known. It is not an encoded
+   * length, because a {@link DeferredPayload} reports its size before conversion.
+   */
   int size();
 
   /**
