@@ -284,6 +284,21 @@ class WampTest {
   }
 
   @Test
+  void responseFromAnEarlierConnectionAnswersNoOtherCall() {
+    device.subscribe("$rpc/door", 0);
+    wamp.send("[48,1,{},'door']");
+    String stale = (String) device.reply().property(RESPONSE_TOPIC).getFirst();
+    device.drop();
+    TestClient back = broker.client(5).subscribe("$rpc/door", 0).publish(2, 1, stale, "first");
+    wamp.send("[48,2,{},'door']").received();
+
+    back.publish(2, 2, stale, "first");
+
+    assertThat(back.received()).containsExactly("PUBACK 1", "$rpc/door q0: ", "PUBACK 2");
+    assertThat(wamp.received()).isEmpty();
+  }
+
+  @Test
   void registrationCanBeRefused() {
     wamp.send("[64,1,{},'taken']");
 

@@ -24,6 +24,9 @@ final class Replays extends Timer {
   private static final long DELAY_NANOS_MIN = 10_000_000;
   private static final long DELAY_NANOS_MAX = 16 * DELAY_NANOS_MIN;
 
+  /** A replay costs a search even if it finds nothing, so only a few fit into one turn. */
+  private static final long BYTES_OF_SEARCH = 256 << 10;
+
   private final Subscriber subscriber;
   private final Peer peer;
   private final Loop loop;
@@ -98,7 +101,7 @@ final class Replays extends Timer {
     Due next = replay.next();
     if (next == null) {
       end(replay);
-      return 0;
+      return peer.link().replaysAll() ? BYTES_OF_SEARCH : 0;
     }
     heldBytes += replay.liveBytes() - held;
     peer.send(next.event());

@@ -46,6 +46,11 @@ public final class SessionHandle {
     return session == null ? null : new SessionHandle(session, batches);
   }
 
+  /** Returns the session id. */
+  public long id() {
+    return session.id();
+  }
+
   /** Returns who the client is. */
   public Principal principal() {
     return session.principal();

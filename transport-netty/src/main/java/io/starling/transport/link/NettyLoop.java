@@ -306,6 +306,11 @@ public final class NettyLoop {
     now = clock.getAsLong();
   }
 
+  /** Returns the current time, without changing {@link #now}. */
+  public long currentTime() {
+    return clock.getAsLong();
+  }
+
   /** Returns the time when the present read began. */
   public long now() {
     return now;

@@ -270,6 +270,11 @@ public final class StreamLink extends ChannelLink {
     }
   }
 
+  /** Runs work on the loop after other connections have been served. */
+  public void executeAfterIo(Runnable work) {
+    NettyLoop.runBehindIo(loop.eventLoop(), () -> run(work));
+  }
+
   private void run(Runnable work) {
     try {
       loop.readClock();

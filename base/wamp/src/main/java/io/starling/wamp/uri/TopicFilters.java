@@ -40,20 +40,33 @@ public final class TopicFilters {
 
   /** Returns whether a valid filter matches a URI. */
   public static boolean matches(Uri filter, Uri uri) {
-    String[] wanted = filter.text().split("\\.", -1);
-    String[] found = uri.text().split("\\.", -1);
-    if (isWildcard(wanted[0]) && isSystem(uri)) {
-      return false;
-    }
-    for (int i = 0; i < wanted.length; i++) {
-      if (wanted[i].equals(REST)) {
-        return true;
-      }
-      if (i == found.length || !(wanted[i].equals(ONE) || wanted[i].equals(found[i]))) {
+    String wanted = filter.text();
+    String found = uri.text();
+    int w = 0;
+    int f = 0;
+    while (w <= wanted.length()) {
+      int length = componentEnd(wanted, w) - w;
+      boolean isRest = length == 1 && wanted.startsWith(REST, w);
+      boolean isOne = length == 1 && wanted.startsWith(ONE, w);
+      if (w == 0 && (isRest || isOne) && isSystem(uri)) {
         return false;
       }
+      if (isRest || f > found.length()) {
+        return isRest;
+      }
+      int end = componentEnd(found, f);
+      if (!isOne && !(end - f == length && found.regionMatches(f, wanted, w, length))) {
+        return false;
+      }
+      w += length + 1;
+      f = end + 1;
     }
-    return wanted.length == found.length;
+    return f > found.length();
+  }
+
+  private static int componentEnd(String text, int from) {
+    int dot = text.indexOf('.', from);
+    return dot < 0 ? text.length() : dot;
   }
 
   /** Returns the longest string that all URIs of a valid filter start with. */

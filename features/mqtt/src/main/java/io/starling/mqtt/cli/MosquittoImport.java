@@ -158,9 +158,14 @@ final class MosquittoImport {
     }
     resources.add(resource(uri, pattern.match()));
     Map<String, Object> grant =
-        ordered("roles", List.of(who), "permissions", Objects.requireNonNull(ACCESS.get(access)));
+        ordered(
+            "roles",
+            List.of(who),
+            "permissions",
+            new ArrayList<>(Objects.requireNonNull(ACCESS.get(access))));
     if (access.equals("deny")) {
       grant.put("effect", "deny");
+      warnings.add(who + " cannot subscribe to any filter that overlaps the denied " + uri);
     }
     grant.put("resources", resources);
     grants.add(grant);

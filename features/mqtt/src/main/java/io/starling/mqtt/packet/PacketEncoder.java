@@ -25,7 +25,7 @@ public record PacketEncoder(Version version, int sizeMax, boolean explainsAcks) 
   /** The bytes that a topic alias can add to PUBLISH, including longer length fields. */
   public static final int ALIAS_BYTES = 5;
 
-  private static final int REASON_CHARS_MAX = 1024;
+  private static final int REASON_CHARS_MAX = 200;
   private static final byte[] NO_BYTES = {};
 
   /**
@@ -119,8 +119,10 @@ public record PacketEncoder(Version version, int sizeMax, boolean explainsAcks) 
 
   private void writeExplained(ByteBuf out, PacketType type, byte[] head, String text, byte[] tail) {
     ByteBuf reason = Unpooled.buffer();
-    if (!text.isEmpty() && text.length() <= REASON_CHARS_MAX && Topic.isMqttString(text)) {
-      writeString(reason, Property.REASON_STRING, text);
+    String shown =
+        text.length() > REASON_CHARS_MAX ? text.substring(0, REASON_CHARS_MAX) + "..." : text;
+    if (!shown.isEmpty() && Topic.isMqttString(shown)) {
+      writeString(reason, Property.REASON_STRING, shown);
     }
     if (!write(out, type, head, ByteBufUtil.getBytes(reason), tail)) {
       write(out, type, head, NO_BYTES, tail);

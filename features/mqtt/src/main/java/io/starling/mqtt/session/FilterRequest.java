@@ -5,6 +5,7 @@ import io.starling.mqtt.packet.PacketType;
 import io.starling.mqtt.packet.ReasonCode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
@@ -13,8 +14,10 @@ import java.util.function.Consumer;
  */
 final class FilterRequest {
 
-  /** The router pauses after this many filters, so that other connections are served. */
-  private static final int FILTERS_AT_ONCE = 256;
+  /**
+   * A filter can search many retained messages, so other connections get a turn after this time.
+   */
+  private static final long TURN_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
 
   @FunctionalInterface
   private interface Step {
@@ -68,11 +71,11 @@ final class FilterRequest {
   }
 
   private void proceed() {
-    for (int done = 0; reasons.size() < count && session.isConnected(); done++) {
+    while (reasons.size() < count && session.isConnected()) {
       int index = reasons.size();
-      if (done == FILTERS_AT_ONCE) {
+      if (session.link().loop().currentTime() - session.now() > TURN_NANOS) {
         hold();
-        session.link().execute(this::proceed);
+        session.link().executeAfterIo(this::proceed);
         return;
       }
       step.run(index, this::finished);
@@ -104,7 +107,7 @@ final class FilterRequest {
     }
     if (isWaiting) {
       isWaiting = false;
-      session.link().execute(this::proceed);
+      session.link().executeAfterIo(this::proceed);
     }
   }
 }

@@ -86,8 +86,7 @@ final class Outbound {
     if (queue == null) {
       queue = new ArrayDeque<>();
     }
-    session.link().loop().readClock();
-    queue.add(new Queued(delivery, session.now()));
+    queue.add(new Queued(delivery, session.link().loop().currentTime()));
     queuedBytes += delivery.message().memory();
     session.link().heldBytesChanged();
     return SendResult.SENT;

@@ -13,9 +13,11 @@ import io.starling.mqtt.payload.MqttPayload;
 import io.starling.mqtt.topic.Topic;
 import io.starling.mqtt.topic.TopicFilter;
 import io.starling.router.loop.LongMap;
+import io.starling.router.port.Fate;
 import io.starling.router.port.SendResult;
 import io.starling.wamp.message.Error;
 import io.starling.wamp.message.ErrorDetails;
+import io.starling.wamp.message.Ids;
 import io.starling.wamp.message.Invocation;
 import io.starling.wamp.message.InvocationDetails;
 import io.starling.wamp.message.MessageType;
@@ -39,20 +41,24 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The procedures that one client serves. Subscribing to {@code $rpc/TOPIC} registers a procedure.
- * Each invocation is a request on that topic, with the response topic {@code $reply/ID}.
+ * Each invocation is a request on that topic, with the response topic {@code $reply/SESSION/ID}.
+ * The session id keeps a response that the client repeats after a reconnect from answering another
+ * caller.
  */
 final class ServedProcedures {
 
   static final String REQUESTS = "$rpc/";
   static final String RESPONSES = "$reply/";
 
-  private static final Pattern RESPONSE_TOPIC = Pattern.compile("\\$reply/([1-9][0-9]{0,14})");
+  private static final Pattern RESPONSE_TOPIC =
+      Pattern.compile("\\$reply/([0-9]{1,16})/([1-9][0-9]{0,15})");
 
   private record Served(Uri uri, Packet.SubscriptionOptions options) {}
 
   private final MqttSession session;
   private final Map<String, Long> registrations = new HashMap<>();
   private final LongMap<Served> served = new LongMap<>();
+  private long lastInvocation;
 
   ServedProcedures(MqttSession session) {
     this.session = session;
@@ -118,7 +124,8 @@ final class ServedProcedures {
     if (sent == null) {
       return SendResult.UNREPRESENTABLE;
     }
-    String id = Long.toString(invocation.request());
+    lastInvocation = Math.max(lastInvocation, invocation.request());
+    String id = session.handle().id() + "/" + invocation.request();
     MessageProperties given = sent.properties();
     MessageProperties properties =
         new MessageProperties(
@@ -143,7 +150,17 @@ final class ServedProcedures {
     if (!topic.matches()) {
       return new Outcome(ReasonCode.TOPIC_NAME_INVALID, "no request has this response topic");
     }
-    long invocation = Long.parseLong(topic.group(1));
+    long invocation = Long.parseLong(topic.group(2));
+    if (Long.parseLong(topic.group(1)) != session.handle().id() || invocation > lastInvocation) {
+      session
+          .handle()
+          .refused(
+              response.topic().uri(),
+              Publications.confirmed(Ids.MAX, response, false),
+              Fate.CANCELED,
+              "the response belongs to a request of an earlier connection");
+      return null;
+    }
     String error = response.properties().userValue(Request.ERROR);
     Payload payload = new MqttPayload(response);
     if (error == null) {

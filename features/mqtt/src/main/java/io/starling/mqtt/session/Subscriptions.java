@@ -114,7 +114,9 @@ final class Subscriptions {
       Consumer<Outcome> then) {
     TopicFilter narrower = pattern.withoutParent();
     if (refusal.reason() == ReasonCode.NOT_AUTHORIZED && narrower != null) {
-      session.link().execute(() -> subscribe(narrower, options, then));
+      Consumer<Outcome> asWritten =
+          retried -> then.accept(retried.reason().isFailure() ? refusal : retried);
+      session.link().execute(() -> subscribe(narrower, options, asWritten));
     } else {
       then.accept(refusal);
     }

@@ -26,7 +26,10 @@ class MosquittoImportTest {
         """);
 
     assertThat(converted.errors()).isEmpty();
-    assertThat(converted.warnings()).containsExactly("the user ann has topics, but no password");
+    assertThat(converted.warnings())
+        .containsExactly(
+            "the user ann has topics, but no password",
+            "ann cannot subscribe to any filter that overlaps the denied hall%2Ea.door%201");
     assertThat((List<?>) converted.realm("r", false).get("grants"))
         .map(Object::toString)
         .containsExactly(
