@@ -846,6 +846,8 @@
                     <ignored>${starling.declared-ahead}</ignored>
                   </ignoredUnusedDeclaredDependencies>
                   <ignoredNonTestScopedDependencies>
+                    <!-- A module needs all that the kit requires on its module path, even if only its tests import it. -->
+                    <ignored>io.starling:*</ignored>
                     <!-- The kit needs these on the module path, even where only a feature's tests use them. -->
                     <ignored>io.starling:starling-administration</ignored>
                     <ignored>io.starling:starling-client</ignored>

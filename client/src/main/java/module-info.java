@@ -18,7 +18,8 @@ module io.starling.client {
   exports io.starling.client.auth;
   exports io.starling.client.session to
       io.starling.bridge,
-      io.starling.kit;
+      io.starling.kit,
+      io.starling.rabbitmq;
   exports io.starling.client.transport to
       io.starling.bridge;
 }
