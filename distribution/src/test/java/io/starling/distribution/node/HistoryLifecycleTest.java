@@ -62,6 +62,26 @@ class HistoryLifecycleTest {
                     .containsExactly(Stream.of(texts).map(List::of).toArray()));
   }
 
+  private static Object storedEvents(TestNode node) {
+    return ((Map<?, ?>) root(node).call("starling.history.get", "shop", TOPIC).join().value()).get("stored_events");
+  }
+
+  @Test
+  void theCountOfStoredEventsIncludesThoseThatOnlyAReplicaHas() throws IOException {
+    try (TestNode a = TestNode.start(first, REALMS, TestNode.clustered("a"))) {
+      setHistory(root(a), 2);
+      publish(a, "one");
+      try (TestNode b = TestNode.start(second, REALMS, TestNode.joining("b", a))) {
+        awaitEvents(b, "one");
+        publish(b, "two");
+        assertThat(storedEvents(a)).isEqualTo(2L);
+      }
+
+      awaitEvents(a, "one", "two");
+      assertThat(storedEvents(a)).isEqualTo(2L);
+    }
+  }
+
   @Test
   void deletedEventsStayDeletedEvenOnANodeThatWasOffline() throws IOException {
     try (TestNode one = TestNode.start(first, REALMS, TestNode.clustered("a"))) {

@@ -181,6 +181,11 @@ final class DurableHistory implements NumberedHistory {
   }
 
   @Override
+  public List<LogExtent> openExtents() {
+    return files.open().map(log -> new LogExtent(log.sequence(), log.first(), log.latest())).toList();
+  }
+
+  @Override
   public List<LogExtent> extents(byte[] part) {
     return runsIn(part).stream()
         .map(run -> new LogExtent(run.sequence(), run.from(), run.last()))

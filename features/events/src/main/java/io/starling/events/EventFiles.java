@@ -484,6 +484,12 @@ final class EventFiles {
     return folder.resolve(name.folder());
   }
 
+  /** Returns the logs that are open, including replicas. Never waits. */
+  Stream<EventLog> open() {
+    Map<CopyName, EventLog> replicas = copies;
+    return Stream.concat(Stream.ofNullable(own), replicas == null ? Stream.empty() : replicas.values().stream());
+  }
+
   /** Returns the number of this node's own events, 0 when they are not open. */
   long size() {
     EventLog present = own;

@@ -24,6 +24,11 @@ public interface NumberedHistory extends EventHistory {
   /** Returns which events the logs of this node have. */
   List<LogExtent> extents();
 
+  /** Like {@link #extents()} for the logs that are open, without waiting; null if unknown. */
+  default @Nullable List<LogExtent> openExtents() {
+    return null;
+  }
+
   /** Returns which events the logs of another node have, from the place of its {@link #part} on. */
   List<LogExtent> extents(byte[] part);
 
