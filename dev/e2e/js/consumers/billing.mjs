@@ -13,6 +13,7 @@ globalThis.WebSocket ??= class extends WebSocket {
 };
 const autobahn = createRequire(import.meta.url)('autobahn');
 autobahn.log.warn = () => {};
+console.error = () => {}; // The library reports each error that a procedure returns.
 
 const [url, realm, repaired] = process.argv.slice(2);
 

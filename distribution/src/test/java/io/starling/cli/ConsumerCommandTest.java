@@ -8,9 +8,11 @@ import io.starling.client.PublishRequest;
 import io.starling.client.WampClient;
 import io.starling.client.WampException;
 import io.starling.documents.json.Json;
+import io.starling.wamp.message.TraceContext;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
@@ -144,6 +146,29 @@ class ConsumerCommandTest extends NodeCommands {
 
       await().atMost(PATIENCE).until(() -> billed.equals(List.of(2L)));
       assertThat(billing().get("missed_by_cause")).isEqualTo(Map.of("skipped", 1L));
+    }
+  }
+
+  @Test
+  void aCallContinuesThePublishersTrace() {
+    done("history", "set", "realm1", "com.shop.sold", "--durable");
+    create("billing");
+    TraceContext trace =
+        TraceContext.of("0af7651916cd43dd8448eb211c80319c", "b7ad6b7169203331", true, null);
+    try (WampClient client = connect()) {
+      client
+          .publish(
+              PublishRequest.to("com.shop.sold")
+                  .withAttributes(trace.addedTo(Map.of()))
+                  .withAcknowledge())
+          .join();
+      CompletableFuture<Map<String, ?>> attributes = new CompletableFuture<>();
+
+      client
+          .register("com.billing.on_sold", call -> attributes.complete(call.details().attributes()))
+          .join();
+
+      assertThat(TraceContext.of(attributes.join())).isEqualTo(trace);
     }
   }
 

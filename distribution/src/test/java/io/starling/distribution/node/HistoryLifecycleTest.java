@@ -63,7 +63,8 @@ class HistoryLifecycleTest {
   }
 
   private static Object storedEvents(TestNode node) {
-    return ((Map<?, ?>) root(node).call("starling.history.get", "shop", TOPIC).join().value()).get("stored_events");
+    return ((Map<?, ?>) root(node).call("starling.history.get", "shop", TOPIC).join().value())
+        .get("stored_events");
   }
 
   @Test

@@ -182,7 +182,10 @@ final class DurableHistory implements NumberedHistory {
 
   @Override
   public List<LogExtent> openExtents() {
-    return files.open().map(log -> new LogExtent(log.sequence(), log.first(), log.latest())).toList();
+    return files
+        .open()
+        .map(log -> new LogExtent(log.sequence(), log.first(), log.latest()))
+        .toList();
   }
 
   @Override

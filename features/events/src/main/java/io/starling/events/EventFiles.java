@@ -487,7 +487,8 @@ final class EventFiles {
   /** Returns the logs that are open, including replicas. Never waits. */
   Stream<EventLog> open() {
     Map<CopyName, EventLog> replicas = copies;
-    return Stream.concat(Stream.ofNullable(own), replicas == null ? Stream.empty() : replicas.values().stream());
+    return Stream.concat(
+        Stream.ofNullable(own), replicas == null ? Stream.empty() : replicas.values().stream());
   }
 
   /** Returns the number of this node's own events, 0 when they are not open. */

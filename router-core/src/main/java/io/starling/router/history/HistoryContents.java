@@ -1,16 +1,16 @@
 package io.starling.router.history;
 
-import java.util.HashMap;
-import java.util.Comparator;
-import java.util.stream.Stream;
+import io.starling.router.history.api.EventHistory;
 import io.starling.router.history.api.LogExtent;
 import io.starling.router.history.api.NumberedHistory;
-import io.starling.router.history.api.EventHistory;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  * @param times when the oldest and the latest came, in milliseconds since 1970; empty without any
  * @param extents the events in all logs, including replicas; null if a node has not reported them
  */
-record HistoryContents(String name, long events, long bytes, List<Long> times, @Nullable List<LogExtent> extents) {
+record HistoryContents(
+    String name, long events, long bytes, List<Long> times, @Nullable List<LogExtent> extents) {
 
   static HistoryContents of(History history, long now) {
     EventHistory events = history.events();
@@ -31,7 +32,7 @@ record HistoryContents(String name, long events, long bytes, List<Long> times, @
         events.size(),
         events.bytes(),
         events.times(now),
- events instanceof NumberedHistory numbered ? numbered.openExtents() : null);
+        events instanceof NumberedHistory numbered ? numbered.openExtents() : null);
   }
 
   /** Returns this for another node. */
@@ -39,7 +40,10 @@ record HistoryContents(String name, long events, long bytes, List<Long> times, @
     if (extents == null) {
       return List.of(name, events, bytes, times);
     }
-    List<?> rows = extents.stream().map(log -> List.of(Long.toString(log.sequence()), log.first(), log.last())).toList();
+    List<?> rows =
+        extents.stream()
+            .map(log -> List.of(Long.toString(log.sequence()), log.first(), log.last()))
+            .toList();
     return List.of(name, events, bytes, times, rows);
   }
 
@@ -51,13 +55,16 @@ record HistoryContents(String name, long events, long bytes, List<Long> times, @
         (Long) told.get(1),
         (Long) told.get(2),
         ((List<?>) told.get(3)).stream().map(Long.class::cast).toList(),
-        told.size() > 4 ? ((List<?>) told.get(4)).stream().map(HistoryContents::extent).toList() : null);
+        told.size() > 4
+            ? ((List<?>) told.get(4)).stream().map(HistoryContents::extent).toList()
+            : null);
   }
 
   /** A sequence is a string, because it can exceed the range of WAMP's integers. */
   private static LogExtent extent(Object row) {
     List<?> values = (List<?>) row;
-    return new LogExtent(Long.parseLong((String) values.get(0)), (Long) values.get(1), (Long) values.get(2));
+    return new LogExtent(
+        Long.parseLong((String) values.get(0)), (Long) values.get(1), (Long) values.get(2));
   }
 
   /** Returns what both hold together. */
@@ -68,7 +75,9 @@ record HistoryContents(String name, long events, long bytes, List<Long> times, @
         events + other.events,
         bytes + other.bytes,
         all.length == 0 ? List.of() : List.of(all[0], all[all.length - 1]),
-        extents == null || other.extents == null ? null : Stream.concat(extents.stream(), other.extents.stream()).toList());
+        extents == null || other.extents == null
+            ? null
+            : Stream.concat(extents.stream(), other.extents.stream()).toList());
   }
 
   /** Counts each event once, whether its own node or only a replica has it. */
@@ -78,7 +87,8 @@ record HistoryContents(String name, long events, long bytes, List<Long> times, @
     }
     Map<Long, Long> counted = new HashMap<>();
     long total = 0;
-    for (LogExtent log : extents.stream().sorted(Comparator.comparingLong(LogExtent::first)).toList()) {
+    for (LogExtent log :
+        extents.stream().sorted(Comparator.comparingLong(LogExtent::first)).toList()) {
       long before = Math.max(log.first() - 1, counted.getOrDefault(log.sequence(), 0L));
       total += Math.max(0, log.last() - before);
       counted.merge(log.sequence(), log.last(), Math::max);

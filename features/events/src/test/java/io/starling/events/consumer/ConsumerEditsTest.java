@@ -8,13 +8,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.starling.client.CallRequest;
 import io.starling.documents.json.Json;
 import io.starling.security.token.SecretStore.Entry;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -48,7 +46,7 @@ class ConsumerEditsTest {
 
     assertThatThrownBy(() -> call(shop.root(), "seek", "billing", "now"))
         .hasMessageContaining("would discard 1 unprocessed events");
-    force("seek", "billing", "now");
+    shop.force("seek", "billing", "now");
     assertThat(shop.get("billing")).containsEntry("missed_by_cause", Map.of("discarded", 1L));
     List.of(1L, 2L, 3L).forEach(number -> shop.history.publish(number, Map.of()));
     shop.restart();
@@ -61,16 +59,6 @@ class ConsumerEditsTest {
     assertThat(shop.get("billing")).containsEntry("start", "now");
   }
 
-  private void force(String verb, Object... args) {
-    Object[] all = Stream.concat(Stream.of("shop"), Stream.of(args)).toArray();
-    shop.root()
-        .call(
-            CallRequest.to("starling.consumer." + verb)
-                .withArgs(all)
-                .withKwargs(Map.of("force", true)))
-        .join();
-  }
-
   @Test
   void aForcedChangeOfTopicCountsTheBacklogAsLost() {
     shop.create("paused", true);
@@ -78,7 +66,7 @@ class ConsumerEditsTest {
     assertThatThrownBy(() -> edit("topic", "com.shop.returned"))
         .hasMessageContaining("2 unprocessed");
 
-    force("create", fields("name", "billing", "topic", "com.shop.returned"));
+    shop.force("create", fields("name", "billing", "topic", "com.shop.returned"));
 
     assertThat(shop.get("billing")).containsEntry("missed_by_cause", Map.of("discarded", 2L));
   }
@@ -90,7 +78,7 @@ class ConsumerEditsTest {
     assertThatThrownBy(() -> call(shop.root(), "delete", "billing"))
         .hasMessageContaining("1 unprocessed");
 
-    force("delete", "billing");
+    shop.force("delete", "billing");
 
     assertThat(shop.node().losses().all())
         .singleElement()

@@ -153,7 +153,7 @@ class ConsumerMemoryTest {
     shop.history.publish(1L, Map.of());
     await().until(() -> usedByConsumers() > 0);
 
-    ConsumerNode.call(shop.root(), "delete", "billing");
+    shop.force("delete", "billing");
 
     await().until(() -> usedByConsumers() == 0);
   }

@@ -1,6 +1,7 @@
 package io.starling.events.consumer;
 
 import io.starling.administration.AdminProcedure;
+import io.starling.client.CallRequest;
 import io.starling.client.CallResult;
 import io.starling.client.InvocationHandler;
 import io.starling.client.WampClient;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 
 /**
  * A small node whose consumers read a {@link FakeHistory}. In the realm {@code shop}, ann may
@@ -156,6 +158,16 @@ final class ConsumerNode implements AutoCloseable {
     all[0] = "shop";
     System.arraycopy(args, 0, all, 1, args.length);
     return client.call("starling.consumer." + name, all).join();
+  }
+
+  /** Calls a procedure with {@code force} as the master administrator. */
+  void force(String verb, Object... args) {
+    Object[] all = Stream.concat(Stream.of("shop"), Stream.of(args)).toArray();
+    root.call(
+            CallRequest.to("starling.consumer." + verb)
+                .withArgs(all)
+                .withKwargs(Map.of("force", true)))
+        .join();
   }
 
   /** Returns a consumer as the master administrator sees it. */

@@ -66,6 +66,6 @@ class DeadLetterHistoryTest {
 
     await().until(() -> letters.equals(List.of(1L)));
     await().until(() -> shop.get("billing").get("behind_since") == null);
-    assertThat(shop.get("billing")).containsEntry("waits", null);
+    await().until(() -> shop.get("billing").get("waits") == null);
   }
 }
