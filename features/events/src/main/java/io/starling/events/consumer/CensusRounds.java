@@ -101,7 +101,7 @@ final class CensusRounds implements AutoCloseable {
             consumers.lost(definition.subject(), Missed.DEAD_LETTER_EXPIRED, letters.lost());
           }
           if (local.differsFromSaved()) {
-            consumers.save(consumer);
+            consumers.scheduler().save(consumer);
           }
         };
     CompletableFuture.runAsync(apply, consumerThread).join();

@@ -116,11 +116,11 @@ public final class ConsumerFeature implements Feature {
 
   @Override
   public void stop() {
-    consumers.stop();
+    consumers.scheduler().stop();
   }
 
   @Override
   public void close() {
-    consumers.close();
+    consumers.scheduler().close();
   }
 }

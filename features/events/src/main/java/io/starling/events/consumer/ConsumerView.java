@@ -42,7 +42,7 @@ final class ConsumerView {
     String error = state.lastError();
     Map<String, @Nullable Object> view = new LinkedHashMap<>();
     view.put("paused", definition.isPaused());
-    view.put("node", definition.isPaused() ? null : consumers.owner(definition.id()));
+    view.put("node", definition.isPaused() ? null : consumers.scheduler().owner(definition.id()));
     view.put("pending", numbers.pending());
     view.put("in_flight", numbers.inFlight());
     view.put("retrying", numbers.retrying());

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * This node's work on one consumer: its lease, its dispatch, and the progress that passes from one
  * dispatch to the next.
  *
- * <p>Threads: confined to the thread of {@link Consumers}, except where a method says otherwise.
+ * <p>Threads: confined to the thread of {@link Scheduler}, except where a method says otherwise.
  */
 final class LocalConsumer {
 

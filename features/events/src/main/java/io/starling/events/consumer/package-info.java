@@ -3,12 +3,13 @@
  * it has done the event.
  *
  * <pre>
- *   procedures -> store -> Consumers, on all nodes: one of them drives a consumer
- *                              |
- *   Router.follow -> Dispatch -> Intake -> Window -> Router.call -> what is done -> store, once a second
+ *   ConsumerEdits --> store --> Consumers, on all nodes
+ *                       ^           |
+ *                       |       Scheduler, on the owner --> Dispatch --> worker
+ *                       +--- reports, once a second <---------+
  * </pre>
  *
- * <p>Start here: {@link io.starling.events.consumer.Consumers}, {@link
+ * <p>Start here: {@link io.starling.events.consumer.Scheduler}, {@link
  * io.starling.events.consumer.Dispatch}, {@link io.starling.events.consumer.Window}.
  */
 @NullMarked
