@@ -16,6 +16,7 @@ import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.token.SecretStore;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,8 @@ final class ConsumerEdits implements DocumentHandler<Definition> {
 
   /** Counts the losses of deleted consumers, so that a new one with the same name has none. */
   private static final String DELETED = "(deleted)";
+
+  private static final Duration FIRST_EVENT_TIME = Duration.ofSeconds(10);
 
   private final Consumers consumers;
   private final SecurityDirectory directory;
@@ -87,7 +90,9 @@ final class ConsumerEdits implements DocumentHandler<Definition> {
       reportDiscards(edit, stored.content(), next.document());
       return next;
     }
-    return next.restartedAt(startOf(edit));
+    return edit.call() == null
+        ? declared(next)
+        : next.restartedAt(resolveStart(next.realm(), next.document()));
   }
 
   private void reportDiscards(Edit<Definition> edit, Definition before, ConsumerDocument next) {
@@ -197,13 +202,23 @@ final class ConsumerEdits implements DocumentHandler<Definition> {
     }
   }
 
-  /** No history can be read while a node starts, so {@code now} in a file becomes a time. */
-  private @Nullable Place startOf(Edit<Definition> edit) {
-    ConsumerDocument document = edit.document().content().document();
-    if (edit.call() != null) {
-      return resolveStart(edit.document().realm(), document);
+  /**
+   * An empty node that cannot reach its cluster declares the consumers of its file again, and its
+   * definition can win when the stores merge. That definition must neither void the saved progress
+   * nor start after the backlog. So {@code now} means {@code earliest} while the topic is empty.
+   */
+  private Definition declared(Definition consumer) {
+    if (!(consumer.document().firstEvent() instanceof Start.Now)) {
+      return consumer.declaredAt(null);
     }
-    return document.firstEvent() instanceof Start.Now ? Place.at(System.currentTimeMillis()) : null;
+    long now = System.currentTimeMillis();
+    Scan.Result first =
+        Scan.run(
+            Scan.Target.topicOf(consumer, consumers.source()),
+            Acknowledged.upTo(Place.START),
+            FIRST_EVENT_TIME,
+            _ -> Scan.Action.STOP);
+    return consumer.declaredAt(first.progress().open().isEmpty() ? Place.START : Place.at(now));
   }
 
   /** The position names its history, so a history that is added later cannot hide its events. */

@@ -113,7 +113,9 @@ final class CreatorRights {
       known =
           switch (definition.creator().kind()) {
             case ADMINISTRATOR -> new Decision(version, null, "", "", 0);
-            case REMOVED -> refused(version, "was removed; create it again to take it over");
+            case REMOVED ->
+                refused(
+                    version, "was removed; run consumer create again to take the consumer over");
             case USER -> decideForUser(version);
           };
       last = known;

@@ -73,6 +73,7 @@ record DeadLetter(
   Map<String, @Nullable Object> view() {
     Map<String, @Nullable Object> view = new LinkedHashMap<>();
     view.put("publication", publication);
+    view.put("dead_letter_publication", stored.event().id());
     view.put("failed_at", Instant.ofEpochMilli(stored.unixMillis()).toString());
     for (String field : List.of("topic", "time", "x_id", "attempt", "error", "message")) {
       view.put(field, reason.get(field));

@@ -38,6 +38,8 @@ record Definition(
   static final String KIND = "consumer";
   static final String ALL_ROLES = "all";
 
+  private static final long MADE_BY_FILE = 1;
+
   /**
    * Who has made a consumer.
    *
@@ -121,6 +123,11 @@ record Definition(
 
   Definition withProtection(boolean isOn) {
     return new Definition(realm, document, creator, role, isOn, made, position, pause);
+  }
+
+  /** Returns a new consumer from a file. Its progress is valid for every node's copy of it. */
+  Definition declaredAt(@Nullable Place first) {
+    return new Definition(realm, document, creator, role, protects, MADE_BY_FILE, first, pause);
   }
 
   /** Returns the consumer at a new position, without its earlier progress. */

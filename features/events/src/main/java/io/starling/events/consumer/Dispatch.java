@@ -35,6 +35,8 @@ final class Dispatch implements Feed.Host, Attempts.Host {
   /** Delays follow the wall clock, which can jump, so long waits are checked this often. */
   private static final long WAIT_MILLIS_MAX = 60_000;
 
+  private static final long CLOCK_STEP_MILLIS = 5_000;
+
   /** The open events' bitmap has several copies: live, in a snapshot, and in the store. */
   private static final long BITMAP_COPIES = 6;
 
@@ -85,6 +87,9 @@ final class Dispatch implements Feed.Host, Attempts.Host {
   private boolean isClosed;
   private boolean lacksMemory;
   private long wakeTime = Long.MAX_VALUE;
+
+  /** How far the wall clock has been ahead of {@link #now}. */
+  private long clockLead;
 
   /** Creates a dispatch that does nothing yet. */
   Dispatch(
@@ -171,6 +176,12 @@ final class Dispatch implements Feed.Host, Attempts.Host {
       return hasStarted;
     }
     long wallMillis = System.currentTimeMillis();
+    boolean hasClockGoneBack = wallMillis - now() < clockLead - CLOCK_STEP_MILLIS;
+    clockLead = hasClockGoneBack ? wallMillis - now() : Math.max(clockLead, wallMillis - now());
+    if (window.delayed() > 0 && hasClockGoneBack) {
+      end(); // The clock was set back, so the next dispatch computes the due times again.
+      return hasStarted;
+    }
     recall(wallMillis);
     boolean wantsMore = !lacksMemory && intake.wantsMore(wallMillis);
     feeds.values().forEach(feed -> feed.proceed(wantsMore));

@@ -112,7 +112,7 @@ final class Handler {
         List.of(
             new IngressEvent(
                 topic,
-                LastKeyword.append(delivery.event().event().payload(), DeadLetter.KEYWORD, reason),
+                LastKeyword.shadow(delivery.event().event().payload(), DeadLetter.KEYWORD, reason),
                 PublishOptions.DEFAULT
                     .withAcknowledge(true)
                     .withAttributes(traceOf(delivery.event().event())))),

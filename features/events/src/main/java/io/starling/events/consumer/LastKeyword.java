@@ -12,6 +12,7 @@ import io.starling.wamp.serializer.PayloadReader;
 import io.starling.wamp.serializer.Serializers;
 import io.starling.wamp.serializer.ValueBound;
 import io.starling.wamp.serializer.ValueCodec;
+import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,6 +61,27 @@ final class LastKeyword {
     };
   }
 
+  /** Like {@link #append}, but {@link #remove} restores an encoded keyword of the same name. */
+  static Payload shadow(Payload payload, String keyword, Object value) {
+    if (!(payload instanceof EncodedPayload encoded) || !mentions(encoded, keyword)) {
+      return append(payload, keyword, value);
+    }
+    ByteBuf out = copyOfArgs(encoded);
+    int argsLength = out.writerIndex();
+    byte[] entry = new ValueCodec(encoded.format()).write(Map.of(keyword, value));
+    join(encoded.format(), kwargsOf(encoded), entry, out);
+    return payloadOf(encoded.format(), out, argsLength);
+  }
+
+  private static boolean mentions(EncodedPayload payload, String keyword) {
+    ByteBuf text = Unpooled.wrappedBuffer(keyword.getBytes(StandardCharsets.UTF_8));
+    return payload.kwargsLength() > 0 && ByteBufUtil.indexOf(text, kwargsOf(payload)) >= 0;
+  }
+
+  private static ByteBuf kwargsOf(EncodedPayload payload) {
+    return payload.buffer().slice(payload.kwargsIndex(), payload.kwargsLength());
+  }
+
   private static Payload append(EncodedPayload payload, String keyword, Object value) {
     ValueCodec codec = new ValueCodec(payload.format());
     ByteBuf out = copyOfArgs(payload);
@@ -71,7 +93,7 @@ final class LastKeyword {
       keywords.put(keyword, value);
       out.writeBytes(codec.write(keywords));
     } catch (ProtocolViolation tooLargeOrUnreadable) {
-      ByteBuf dict = payload.buffer().slice(payload.kwargsIndex(), payload.kwargsLength());
+      ByteBuf dict = kwargsOf(payload);
       join(payload.format(), dict, codec.write(Map.of(keyword, value)), out);
     }
     return payloadOf(payload.format(), out, argsLength);
@@ -139,7 +161,7 @@ final class LastKeyword {
     ValueCodec codec = new ValueCodec(payload.format());
     byte[] key = codec.write(keyword);
     ByteBuf wanted = Unpooled.wrappedBuffer(key);
-    ByteBuf dict = payload.buffer().slice(payload.kwargsIndex(), payload.kwargsLength());
+    ByteBuf dict = kwargsOf(payload);
     boolean isJson = payload.format() == SerializerFormat.JSON;
     boolean hasEndMarker =
         isJson

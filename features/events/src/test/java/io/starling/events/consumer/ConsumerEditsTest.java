@@ -88,6 +88,31 @@ class ConsumerEditsTest {
   }
 
   @Test
+  void theDeclarationOfAnEmptyNodeKeepsTheProgressAndTheBacklog() {
+    shop.declare();
+    List<Object> before = shop.work();
+    shop.history.publish(1L, Map.of());
+    await().until(() -> before.size() == 1 && shop.get("billing").get("pending").equals(0L));
+    shop.restart();
+    shop.history.publish(2L, Map.of());
+
+    try (ConsumerNode empty = new ConsumerNode()) {
+      Entry later = empty.declare().entry();
+      shop.node()
+          .secrets()
+          .change(
+              writing -> {
+                writing.put(later);
+                return true;
+              });
+    }
+
+    List<Object> after = shop.work();
+    await().until(() -> after.contains(2L));
+    assertThat(after).containsExactly(2L);
+  }
+
+  @Test
   void anExportedConsumerKeepsItsUsersPermissions() {
     shop.create();
     Map<String, Object> exported = shop.get("billing");

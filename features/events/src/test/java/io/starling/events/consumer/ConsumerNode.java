@@ -11,6 +11,7 @@ import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
 import io.starling.router.Router;
 import io.starling.router.port.Authorizer;
+import io.starling.wamp.uri.Uri;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -158,6 +159,20 @@ final class ConsumerNode implements AutoCloseable {
     all[0] = "shop";
     System.arraycopy(args, 0, all, 1, args.length);
     return client.call("starling.consumer." + name, all).join();
+  }
+
+  /** Declares the consumer {@code billing} as a realm's file does, and returns its definition. */
+  Definition declare() {
+    Object declared =
+        feature
+            .documents()
+            .getFirst()
+            .editor()
+            .loadDeclared(billing(), Uri.of("shop"), "a file")
+            .documents()
+            .getFirst()
+            .content();
+    return (Definition) declared;
   }
 
   /** Calls a procedure with {@code force} as the master administrator. */

@@ -197,7 +197,7 @@ class ConsumersTest {
     await()
         .until(
             () ->
-                "its creator ann was removed; create it again to take it over"
+                "its creator ann was removed; run consumer create again to take the consumer over"
                     .equals(
                         ((Map<?, ?>)
                                 root.call("starling.consumer.get", "shop", "billing")

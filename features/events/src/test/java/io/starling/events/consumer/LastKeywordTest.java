@@ -76,9 +76,13 @@ class LastKeywordTest {
   void theLastKeywordIsFoundAndRemovedWhateverItsValueQuotes(SerializerFormat format) {
     Map<String, Object> value = Map.of("message", "\"event\":{},", "nested", Map.of("event", 1L));
     for (Map<String, ?> kwargs :
-        List.<Map<String, ?>>of(Map.of(), Map.of("a", "b,c"), Map.of("bulk", TOO_LARGE_TO_PARSE))) {
+        List.<Map<String, ?>>of(
+            Map.of(),
+            Map.of("a", "b,c"),
+            Map.of("event", "mine"),
+            Map.of("bulk", TOO_LARGE_TO_PARSE))) {
       Payload plain = encoded(format, List.of(7L), kwargs);
-      Payload more = LastKeyword.append(plain, "event", value);
+      Payload more = LastKeyword.shadow(plain, "event", value);
 
       Payload restored = LastKeyword.remove(more, "event");
 
