@@ -1,13 +1,14 @@
 package io.starling.client.session;
 
-import io.netty.util.collection.LongObjectHashMap;
 import io.starling.wamp.message.Error;
 import io.starling.wamp.message.Ids;
 import io.starling.wamp.message.Message;
 import io.starling.wamp.message.MessageType;
 import io.starling.wamp.message.ProtocolViolation;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +17,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class Requests {
 
-  private final LongObjectHashMap<Pending> pending = new LongObjectHashMap<>();
+  /** Not an open-addressing map: with consecutive ids, each removal would scan all entries. */
+  private final Map<Long, Pending> pending = new LinkedHashMap<>();
+
   private final MessageSink sink;
   private long lastId;
 

@@ -2,7 +2,6 @@ package io.starling.bridge;
 
 import io.starling.client.Event;
 import io.starling.kit.report.LossCause;
-import io.starling.wamp.message.PublishOptions;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +24,7 @@ final class DurableEvent extends OutgoingEvent {
   DurableEvent(
       Way way,
       Event event,
-      PublishOptions options,
+      ChainedOptions options,
       @Nullable DeadLetters deadLetters,
       Runnable advance) {
     super(way, event, options);
@@ -39,7 +38,7 @@ final class DurableEvent extends OutgoingEvent {
       return super.publish(chain);
     }
     Map<String, Object> why = Map.of("x_topic", event.topic(), "x_error", poison.text());
-    return publish(deadLetters.end(), deadLetters.topic(), why);
+    return publish(deadLetters.end(), deadLetters.topic(), options.with(deadLetters.end(), why));
   }
 
   @Override

@@ -5,9 +5,11 @@ import io.starling.client.EventHandler;
 import io.starling.client.SubscribeRequest;
 import io.starling.client.Subscription;
 import io.starling.kit.report.LossCause;
+import io.starling.wamp.message.Passthru;
 import io.starling.wamp.message.PublishOptions;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +33,7 @@ final class EventCrossing implements Crossing, EventHandler {
   private final @Nullable RetainedMirror mirror;
   private final @Nullable Progress progress;
   private final @Nullable DeadLetters deadLetters;
+  private final ChainedOptions plainOptions;
   private final Outbox outbox = new Outbox(Outbox.Timer.REAL, System::nanoTime);
 
   private EventCrossing(
@@ -42,6 +45,8 @@ final class EventCrossing implements Crossing, EventHandler {
     this.mirror = mirrored == null ? null : new RetainedMirror(way, mirrored, outbox::isCongested);
     this.progress = progress;
     this.deadLetters = deadLetters;
+    this.plainOptions =
+        options(null, Objects.requireNonNull(way.from().attributesTo(way.to(), Map.of())));
   }
 
   static EventCrossing live(Way way) {
@@ -77,6 +82,10 @@ final class EventCrossing implements Crossing, EventHandler {
   @Override
   public void handle(Event event) throws InterruptedException {
     Map<String, Object> attributes = event.details().attributes();
+    if (progress == null && attributes.isEmpty() && event.details().passthru() == null) {
+      addLive(event, plainOptions);
+      return;
+    }
     if (attributes.get(End.MISSED) instanceof Long missed && missed > 0) {
       lose(BridgeLosses.EXPIRED, event, missed, "deleted from the history before they crossed");
     }
@@ -92,27 +101,34 @@ final class EventCrossing implements Crossing, EventHandler {
       }
       advance.run();
     } else if (progress == null) {
-      if (mirror != null) {
-        mirror.crossing(event);
-      }
       for (String option : ID_OPTIONS) {
         if (next.get(option) instanceof String id && id.startsWith(ID_PREFIX)) {
           next.remove(option); // The receiver would take the publisher's id for the bridge's own.
         }
       }
-      outbox.add(new LiveEvent(way, event, options(event, next)));
+      addLive(event, options(event.details().passthru(), next));
     } else {
       next.put(ID, ID_PREFIX + event.publication());
-      outbox.add(new DurableEvent(way, event, options(event, next), deadLetters, advance));
+      outbox.add(
+          new DurableEvent(
+              way, event, options(event.details().passthru(), next), deadLetters, advance));
     }
   }
 
-  private PublishOptions options(Event event, Map<String, Object> attributes) {
-    return PublishOptions.DEFAULT
-        .withAcknowledge(true)
-        .withRetain(mirror != null)
-        .withPassthru(event.details().passthru())
-        .withAttributes(attributes);
+  private void addLive(Event event, ChainedOptions options) throws InterruptedException {
+    if (mirror != null) {
+      mirror.crossing(event);
+    }
+    outbox.add(new LiveEvent(way, event, options));
+  }
+
+  private ChainedOptions options(@Nullable Passthru passthru, Map<String, Object> attributes) {
+    return new ChainedOptions(
+        PublishOptions.DEFAULT
+            .withAcknowledge(true)
+            .withRetain(mirror != null)
+            .withPassthru(passthru)
+            .withAttributes(attributes));
   }
 
   private void lose(LossCause cause, Event event, long number, String reason) {

@@ -2,12 +2,11 @@ package io.starling.bridge;
 
 import io.starling.client.Event;
 import io.starling.kit.report.LossCause;
-import io.starling.wamp.message.PublishOptions;
 
 /** An event that crosses at most once. It waits for a rate limit; any other failure loses it. */
 final class LiveEvent extends OutgoingEvent {
 
-  LiveEvent(Way way, Event event, PublishOptions options) {
+  LiveEvent(Way way, Event event, ChainedOptions options) {
     super(way, event, options);
   }
 

@@ -4,8 +4,6 @@ import io.starling.client.Event;
 import io.starling.client.PublishRequest;
 import io.starling.client.WampException;
 import io.starling.wamp.message.PublishOptions;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /** An event on its way across a bridge. The subclasses decide what happens if it is refused. */
@@ -22,9 +20,9 @@ abstract sealed class OutgoingEvent implements Outbox.Item permits LiveEvent, Du
 
   final Way way;
   final Event event;
-  private final PublishOptions options;
+  final ChainedOptions options;
 
-  OutgoingEvent(Way way, Event event, PublishOptions options) {
+  OutgoingEvent(Way way, Event event, ChainedOptions options) {
     this.way = way;
     this.event = event;
     this.options = options;
@@ -32,14 +30,11 @@ abstract sealed class OutgoingEvent implements Outbox.Item permits LiveEvent, Du
 
   @Override
   public CompletableFuture<?> publish(long chain) {
-    return publish(way.to(), way.names().rename(event.topic()), Map.of(Outbox.CHAIN, chain));
+    return publish(way.to(), way.names().rename(event.topic()), options.inChain(way.to(), chain));
   }
 
-  /** Publishes the event at an end, with additional custom options. */
-  final CompletableFuture<?> publish(End end, String topic, Map<String, Object> more) {
-    Map<String, Object> attributes = new HashMap<>(options.attributes());
-    attributes.putAll(more);
-    PublishOptions all = options.withReceivers(end.receivers()).withAttributes(attributes);
+  /** Publishes the event at an end. */
+  final CompletableFuture<?> publish(End end, String topic, PublishOptions all) {
     CompletableFuture<Boolean> answer = new CompletableFuture<>();
     CompletableFuture<?> _ =
         end.client()
