@@ -182,13 +182,17 @@ final class Crossings implements AutoCloseable {
     return end;
   }
 
-  /** Returns the listener of the session whose incoming events {@code traffic} counts. */
-  SessionListener listener(Traffic traffic) {
+  /**
+   * Returns the listener of the session whose incoming events {@code traffic} counts.
+   *
+   * @param suffix is added to the reason for which the session ends
+   */
+  SessionListener listener(Traffic traffic, String suffix) {
     return new SessionListener() {
       @Override
       public void closed(RuntimeException reason) {
         if (end.isEmpty()) {
-          end = String.valueOf(reason.getMessage());
+          end = reason.getMessage() + suffix;
         }
       }
 

@@ -161,8 +161,8 @@ final class Span {
     InnerConnection inner = new InnerConnection();
     try (Crossings all = new Crossings();
         WampClient there =
-            await(services.dialer().join(bridge, shared, all.listener(ledger.in())));
-        WampClient here = await(joinLocally(inner, all.listener(ledger.out())))) {
+            await(services.dialer().join(bridge, shared, all.listener(ledger.in(), "")));
+        WampClient here = await(joinLocally(inner, all.listener(ledger.out(), asLocalUser())))) {
       String remoteName =
           UrlSecrets.hiddenIn(bridge.urls().getFirst()) + " " + shared.remoteRealm();
       End.Local local = new End.Local(inner::pace, services.runs(), ledger::cloneSeen);
@@ -215,7 +215,10 @@ final class Span {
       boolean isDurable = share.delivery() == Delivery.DURABLE;
       if (share.direction().isOut()) {
         Way way = new Way(here, there, names, ledger.out());
-        all.add("topic " + names.from(), isDurable, () -> events(way, share, Direction.OUT, here));
+        all.add(
+            "topic " + names.from() + asLocalUser(),
+            isDurable,
+            () -> events(way, share, Direction.OUT, here));
       }
       if (share.direction().isIn()) {
         Way way = new Way(there, here, names.reversed(), ledger.in());
@@ -233,9 +236,14 @@ final class Span {
       }
       if (share.direction().isIn()) {
         Way way = new Way(here, there, names, ledger.out());
-        all.add("procedure " + names.from(), false, () -> calls(way));
+        all.add("procedure " + names.from() + asLocalUser(), false, () -> calls(way));
       }
     }
+  }
+
+  /** Returns a suffix that attributes a refusal to the user of {@code run_as}, if there is one. */
+  private String asLocalUser() {
+    return shared.runAs().map(user -> " (local user " + user + ", run_as)").orElse("");
   }
 
   private Crossing events(Way way, Share share, Direction direction, End here) {
