@@ -7,10 +7,11 @@ import subprocess
 
 import paho.mqtt.client as paho
 import pytest
-import wire
-from node import run_command
 from paho.mqtt.packettypes import PacketTypes
 from paho.mqtt.properties import Properties
+
+import wire
+from node import run_command
 from snippets import find
 from terminal import READY, Terminal, free_ports
 from toolchain import jdk
