@@ -145,7 +145,7 @@ public final class EraseProcedure {
       Thread.sleep(time);
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
-      throw new AdminException("unavailable", "the node is stopping; repeat the call");
+      throw new IllegalStateException("interrupted while waiting for an erasure", interrupted);
     }
   }
 

@@ -73,7 +73,7 @@ final class Scan implements AutoCloseable {
         return null;
       }
       if (step == null) {
-        throw new AdminException("unavailable", "the history does not respond");
+        throw new AdminException("history_unreadable", "the history does not respond");
       }
       step.run();
     }
