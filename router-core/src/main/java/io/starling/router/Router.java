@@ -32,6 +32,7 @@ import io.starling.router.port.RemoteNode;
 import io.starling.router.port.RemoteRoutes;
 import io.starling.router.port.Reporter;
 import io.starling.router.port.Route;
+import io.starling.router.port.Services;
 import io.starling.router.quota.Parties;
 import io.starling.router.session.LoadShedding;
 import io.starling.router.session.LocalRealm;
@@ -82,6 +83,7 @@ public final class Router {
   private final Limits limits;
   private final RealmDirectory directory;
   private final Authorizer authorizer;
+  private final Services services;
   private final RemoteRoutes routes;
   private volatile byte[] ownKey = new byte[32];
   private final ConcurrentMap<Uri, Realm> realms = new ConcurrentHashMap<>();
@@ -152,6 +154,7 @@ public final class Router {
     this.directory = ports.realms();
     this.routes = ports.nodes();
     this.authorizer = ports.authorizer();
+    this.services = ports.services();
     this.budget = ports.values().budget();
     randomness.secret().nextBytes(ownKey);
     long size = limits.quotas().of(Quota.ROUTING_SIZE);
@@ -321,16 +324,19 @@ public final class Router {
    */
   public long callables(Uri realm) {
     Realm present = realms.get(realm);
-    return present == null ? 0 : 1 + present.proceduresVersion() + authorizer.in(realm).version();
+    return present == null
+        ? 0
+        : 1 + present.proceduresVersion() + services.version() + authorizer.in(realm).version();
   }
 
   /**
-   * Returns whether some client has registered a procedure, on any node. From any thread, and
+   * Returns whether a service or a client on any node offers a procedure. From any thread, and
    * cheap.
    */
   public boolean isRegistered(Uri realm, Uri procedure) {
     Realm present = realms.get(realm);
-    return present != null && present.isRegistered(procedure);
+    return present != null
+        && (present.isRegistered(procedure) || services.find(realm, procedure) != null);
   }
 
   /** Visits the realms that have been used, with their tables; for metrics. */

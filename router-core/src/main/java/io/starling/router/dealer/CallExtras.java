@@ -40,6 +40,9 @@ final class CallExtras extends Timer {
   /** Set if the realm has a circuit breaker for the procedure. */
   CalleeBreakers.@Nullable Admission admission;
 
+  /** Tells the service that handles the call when it ends. */
+  @Nullable Runnable onEnd;
+
   private Collection<Callee> tried = List.of();
   private List<Chunk> parked = List.of();
   private @Nullable Payload kept;

@@ -166,7 +166,7 @@ final class Calls {
    */
   void callFromInside(Participant caller, Call request) {
     Uri procedure = request.procedure();
-    if (meta.isOfTheCore(procedure)) {
+    if (meta.isOfTheCore(procedure) || meta.isInternalService(procedure)) {
       answerItself(open(caller, request), request);
     } else if (!rules.isOpenToClients(procedure, MatchPolicy.EXACT)) {
       refuse(caller, request, WampUris.NO_SUCH_PROCEDURE, "no client can register " + procedure);
@@ -264,6 +264,11 @@ final class Calls {
         ended.addResult(call);
         deliver(call, new Result(call.request, ResultDetails.DEFAULT, payload));
       }
+    }
+
+    @Override
+    public void onEnd(Runnable action) {
+      call.extras().onEnd = action;
     }
 
     @Override
@@ -624,6 +629,9 @@ final class Calls {
     CallExtras extras = call.extrasIfAny();
     if (extras != null) {
       loop.timers().cancel(extras);
+      if (extras.onEnd != null) {
+        extras.onEnd.run();
+      }
     }
     call.caller.removeCall(call);
     call.caller.peer.leave(Resource.CALLS, 0);

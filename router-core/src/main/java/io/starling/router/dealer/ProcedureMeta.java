@@ -10,6 +10,7 @@ import io.starling.router.meta.Signature;
 import io.starling.router.port.Authorizer.Action;
 import io.starling.router.port.Descriptions;
 import io.starling.router.port.Quota;
+import io.starling.router.port.Services;
 import io.starling.router.realm.Rules;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.WampUris;
@@ -53,6 +54,7 @@ final class ProcedureMeta {
   /** All entries of a version: many may ask for them when it is new. */
   private record Listed(long version, List<String> prefixes, List<Entry> entries) {}
 
+  private Services services = Services.NONE;
   private Seen seen = new Seen(-1, 0, Map.of(), Map.of());
   private long version;
   private Listed listed = new Listed(-1, List.of(), List.of());
@@ -64,6 +66,7 @@ final class ProcedureMeta {
   }
 
   void addTo(MetaProcedures meta) {
+    services = meta.services();
     meta.add("starling.procedure.list", Signature.NONE, this::list);
     meta.add("starling.procedure.describe", Signature.of(Argument.TEXT), this::describe);
     meta.add(
@@ -93,7 +96,10 @@ final class ProcedureMeta {
     Uri realm = rules.settings().uri();
     Seen present =
         new Seen(
-            procedures.version(), rules.rightsVersion(), written.of(realm), written.topics(realm));
+            procedures.version() + services.version(),
+            rules.rightsVersion(),
+            written.of(realm),
+            written.topics(realm));
     if (!present.isSame(seen)) {
       seen = present;
       version++;
@@ -145,7 +151,24 @@ final class ProcedureMeta {
                 uri.text(), new Entry(uri, told(uri, registration.match, description)));
           }
         });
+    found.putAll(served());
     return found;
+  }
+
+  /** Returns the described services that no client's registration overrides. */
+  private Map<String, Entry> served() {
+    Uri realm = rules.settings().uri();
+    Map<String, Entry> served = new LinkedHashMap<>();
+    services.describe(
+        realm,
+        (uri, own) -> {
+          Registration registration = procedures.match(uri);
+          if (registration == null || registration.isLastResort) {
+            Map<String, Object> description = written.of(realm).getOrDefault(uri, own);
+            served.put(uri.text(), new Entry(uri, told(uri, MatchPolicy.EXACT, description)));
+          }
+        });
+    return served;
   }
 
   private static List<String> prefixes(MetaCall call) {
@@ -158,6 +181,12 @@ final class ProcedureMeta {
 
   private void describe(MetaCall call) {
     Uri uri = Uri.of(call.text(0));
+    Entry service =
+        services.find(rules.settings().uri(), uri) == null ? null : served().get(uri.text());
+    if (service != null && rules.may(call.caller(), Action.CALL, uri)) {
+      call.result(service.told);
+      return;
+    }
     Registration registration = procedures.match(uri);
     if (registration == null || !rules.may(call.caller(), Action.CALL, uri)) {
       throw new Refusal(

@@ -39,6 +39,9 @@ public final class MetaCall {
       return false;
     }
 
+    /** Runs an action when the call ends, whether or not it was answered. */
+    default void onEnd(Runnable action) {}
+
     /** Answers with ERROR and a text for people. */
     default void error(Uri error, String text) {
       error(error, Payload.of(text));

@@ -154,6 +154,11 @@ public final class MetaProcedures {
     questions.tell(loop.nodes().nodes(), clusterName, Uri.of(part), arguments);
   }
 
+  /** Returns the procedures of the modules around the core. */
+  public Services services() {
+    return services;
+  }
+
   /** Returns whether there is a procedure of this name. */
   public boolean contain(Uri uri) {
     return procedures.containsKey(uri) || services.find(realm, uri) != null;
@@ -162,6 +167,12 @@ public final class MetaProcedures {
   /** Returns whether the core itself answers a procedure of this name, when the router calls. */
   public boolean isOfTheCore(Uri uri) {
     return procedures.containsKey(uri) || inside.containsKey(uri);
+  }
+
+  /** Returns whether a service takes the router's calls even if a client has registered the URI. */
+  public boolean isInternalService(Uri uri) {
+    Service service = services.find(realm, uri);
+    return service != null && service.isInternal();
   }
 
   /** Has a call handled; without effect when there is no such procedure. */

@@ -104,6 +104,11 @@ final class ServiceRequest implements ServiceCall {
   }
 
   @Override
+  public void onEnd(Runnable action) {
+    answers.onEnd(action);
+  }
+
+  @Override
   public boolean progress(List<? extends @Nullable Object> results) {
     Payload payload = new ValuePayload(results, Map.of());
     Loop.postFromOutside(

@@ -59,6 +59,7 @@ public final class KnownErrors {
                   backup_failed
                   clocks_differ
                   history_unreadable
+                  bad_gateway
                   bad_password
                   command_failed
                   conflict
@@ -72,6 +73,7 @@ public final class KnownErrors {
                   no_such_api
                   no_such_bridge
                   no_such_client
+                  no_such_connector
                   no_such_consumer
                   no_such_grant
                   no_such_group
@@ -84,6 +86,7 @@ public final class KnownErrors {
                   no_such_source
                   no_such_tool
                   no_such_user
+                  not_found
                   not_resumable
                   not_sent
                   others

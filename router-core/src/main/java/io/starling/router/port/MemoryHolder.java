@@ -19,6 +19,8 @@ public enum MemoryHolder {
   CONSUMERS(75),
   /** Events and calls that bridges have read or parsed. */
   BRIDGES(75),
+  /** Requests and responses of connectors. */
+  CONNECTORS(50),
   /** Messages that traces have recorded and not yet returned. */
   TRACES(25),
   /** Events in histories that are not durable. */

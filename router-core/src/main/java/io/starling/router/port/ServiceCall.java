@@ -68,6 +68,13 @@ public interface ServiceCall {
     return false;
   }
 
+  /**
+   * Runs an action when the call ends for any reason, including a timeout, CANCEL and the caller's
+   * departure. Call it at most once, from {@link Services.Service#handle}. The action runs on the
+   * caller's loop, and must not block.
+   */
+  default void onEnd(Runnable action) {}
+
   /** Answers with RESULT. */
   void result(
       List<? extends @Nullable Object> args, Map<String, ? extends @Nullable Object> kwargs);

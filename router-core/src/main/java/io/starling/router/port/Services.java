@@ -1,6 +1,8 @@
 package io.starling.router.port;
 
 import io.starling.wamp.uri.Uri;
+import java.util.Map;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +20,17 @@ public interface Services {
   /** Returns the procedure of this name in a realm, or null when there is none. */
   @Nullable Service find(Uri realm, Uri procedure);
 
+  /**
+   * Passes on the procedures of a realm that clients and agents can discover, with their
+   * descriptions in the form of {@link Descriptions}.
+   */
+  default void describe(Uri realm, BiConsumer<Uri, Map<String, Object>> visitor) {}
+
+  /** Returns a number that grows whenever {@link #describe} would give another answer. */
+  default long version() {
+    return 0;
+  }
+
   /** Is told, on its loop, that a session has ended: nothing that was kept for it is needed. */
   default void ended(long session) {}
 
@@ -29,6 +42,17 @@ public interface Services {
       public @Nullable Service find(Uri realm, Uri procedure) {
         Service found = first.find(realm, procedure);
         return found == null ? others.find(realm, procedure) : found;
+      }
+
+      @Override
+      public void describe(Uri realm, BiConsumer<Uri, Map<String, Object>> visitor) {
+        first.describe(realm, visitor);
+        others.describe(realm, visitor);
+      }
+
+      @Override
+      public long version() {
+        return first.version() + others.version();
       }
 
       @Override
@@ -48,5 +72,13 @@ public interface Services {
      * once or later, from any thread. An exception is answered with an internal error.
      */
     void handle(ServiceCall call);
+
+    /**
+     * Returns whether the procedure exists for the router's own calls, such as a consumer's. No
+     * client's registration can intercept those calls.
+     */
+    default boolean isInternal() {
+      return false;
+    }
   }
 }

@@ -201,7 +201,9 @@ public final class LocalRealm {
   }
 
   private Origin origin(Peer peer) {
-    return Objects.requireNonNull(session(peer.id())).origin();
+    return peer instanceof RouterPeer
+        ? RouterPeer.ORIGIN
+        : Objects.requireNonNull(session(peer.id())).origin();
   }
 
   /** Returns whether somebody, who may be on another loop, may end a session of this one. */

@@ -3,11 +3,13 @@ package io.starling.router.session;
 import io.starling.router.loop.Loop;
 import io.starling.router.loop.Peer;
 import io.starling.router.port.Link;
+import io.starling.router.port.Origin;
 import io.starling.router.port.Principal;
 import io.starling.router.port.SendResult;
 import io.starling.wamp.message.Message;
 import io.starling.wamp.message.PeerRoles;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The router itself as a peer, with the id of a session that nobody can ask about.
@@ -17,6 +19,9 @@ import java.util.Map;
 public final class RouterPeer extends Peer {
 
   static final String NAME = "starling";
+
+  /** What a service is told of the router's own calls, which have no connection. */
+  static final Origin ORIGIN = new Origin(NAME, "internal", null, Set.of(), true, null, Map.of());
 
   private static final Principal ITSELF =
       new Principal(NAME, NAME, NAME, NAME, Map.of(), Principal.Rights.ROUTER);
