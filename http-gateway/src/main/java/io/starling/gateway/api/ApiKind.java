@@ -5,6 +5,8 @@ import io.starling.gateway.api.SpecificationReader.Surroundings;
 import io.starling.kit.document.Document;
 import io.starling.kit.document.DocumentKind;
 import io.starling.kit.document.Reading;
+import io.starling.kit.http.WebhookSignature;
+import io.starling.settings.Secret;
 import io.starling.wamp.uri.Uri;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -50,12 +52,17 @@ final class ApiKind implements DocumentKind<Specification> {
     return api == null ? null : api.writtenAs(document);
   }
 
-  /** Replaces each {@code {secret: NAME}} in the headers of a {@code forward} action. */
+  /**
+   * Replaces each {@code {secret: NAME}} in the headers of a {@code forward} action, and in a
+   * signature.
+   */
   private static Map<?, ?> withSecrets(Map<?, ?> object, String pointer, Reading reading) {
     Map<Object, @Nullable Object> resolved = new LinkedHashMap<>(object);
     for (Map.Entry<?, ?> member : object.entrySet()) {
-      if (member.getValue() instanceof Map<?, ?> below) {
-        String at = Compiler.pointer(pointer, String.valueOf(member.getKey()));
+      String at = Compiler.pointer(pointer, String.valueOf(member.getKey()));
+      if (isSignature(object) && SignatureCheck.SECRET_KEYS.contains(member.getKey())) {
+        resolved.put(member.getKey(), signatureSecret(object, member.getKey(), at, reading));
+      } else if (member.getValue() instanceof Map<?, ?> below) {
         boolean isHeaders =
             "forward".equals(object.get("type")) && member.getKey().equals("headers");
         resolved.put(
@@ -64,6 +71,24 @@ final class ApiKind implements DocumentKind<Specification> {
       }
     }
     return resolved;
+  }
+
+  private static boolean isSignature(Map<?, ?> object) {
+    return "signature".equals(object.get("type")) && object.containsKey("secret");
+  }
+
+  private static Secret signatureSecret(
+      Map<?, ?> signature, Object key, String pointer, Reading reading) {
+    Secret secret = reading.secret(signature.get(key), pointer);
+    boolean isResolved = reading.secrets() != null && !reading.findings().hasFaults();
+    if (isResolved && !key.equals("password") && !"github".equals(signature.get("scheme"))) {
+      try {
+        WebhookSignature.parseKey(secret.reveal());
+      } catch (IllegalArgumentException malformed) {
+        reading.findings().fault(pointer, String.valueOf(malformed.getMessage()));
+      }
+    }
+    return secret;
   }
 
   private static Map<?, ?> headers(Map<?, ?> headers, String pointer, Reading reading) {

@@ -9,6 +9,7 @@ import io.starling.documents.expression.ExpressionException;
 import io.starling.gateway.api.Endpoint.Action;
 import io.starling.gateway.api.Endpoint.Operation;
 import io.starling.gateway.api.Endpoint.Reply;
+import io.starling.gateway.api.Endpoint.Security;
 import io.starling.gateway.oauth.TokenIssuer;
 import io.starling.kit.endpoint.ApiError;
 import io.starling.kit.endpoint.Body;
@@ -25,6 +26,8 @@ import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.PublishOptions;
 import io.starling.wamp.message.TraceContext;
 import io.starling.wamp.uri.Uri;
+import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -117,6 +120,23 @@ final class ApiRequest {
 
   /** Serves it. */
   void begin() {
+    if (!(endpoint.security() instanceof Security.Signed(SignatureCheck check))) {
+      logIn();
+      return;
+    }
+    Runnable verifyAndLogIn =
+        () -> {
+          check.verify(headers, body == null ? new byte[0] : body.octets(), Instant.now());
+          logIn();
+        };
+    if (isLarge) {
+      stepElsewhere(verifyAndLogIn);
+    } else {
+      step(verifyAndLogIn);
+    }
+  }
+
+  private void logIn() {
     services
         .door()
         .sessions()
@@ -208,6 +228,11 @@ final class ApiRequest {
 
   private CompletableFuture<CallOutcome> published(Action.Publish publish) {
     PublishOptions options = Arguments.publishOptions(publish.arguments(), context);
+    if (endpoint.security() instanceof Security.Signed(SignatureCheck check)) {
+      Map<String, Object> attributes = new HashMap<>(options.attributes());
+      attributes.putIfAbsent("x_id", check.deliveryId(headers));
+      options = options.withAttributes(attributes);
+    }
     return Objects.requireNonNull(session)
         .publish(
             Arguments.uri(publish.topic(), context),

@@ -146,6 +146,9 @@ record Endpoint(
     /** Who has a ticket, which stands in a header of this name. */
     record ApiKey(String header) implements Security {}
 
+    /** The sender of a webhook, who signs each request. */
+    record Signed(SignatureCheck check) implements Security {}
+
     /** Who has logged in at a provider, which is not possible here: nobody. */
     record Oidc() implements Security {}
   }

@@ -32,6 +32,7 @@ record Login(Credential credential, Origin origin, Endpoint endpoint) {
             case Security.Basic _ -> Credential.of(realm, having("Basic", authorization));
             case Security.ApiKey key ->
                 Credential.ticket(realm, exchange.headers().get(key.header()));
+            case Security.Signed(SignatureCheck check) -> check.credential(realm);
             case Security.Oidc _ ->
                 throw new ApiError(
                     401, "authentication_required", "logins at OpenID providers are not supported");
@@ -62,6 +63,7 @@ record Login(Credential credential, Origin origin, Endpoint endpoint) {
           case Security.Basic _ -> "Basic realm=\"" + name + "\", charset=\"UTF-8\"";
           case Security.ApiKey key ->
               "ApiKey realm=\"" + name + "\", header=\"" + key.header() + "\"";
+          case Security.Signed _ -> "Signature realm=\"" + name + "\"";
           case Security.Open _, Security.OAuth2 _, Security.Oidc _ ->
               "Bearer realm=\"" + name + "\"";
         });

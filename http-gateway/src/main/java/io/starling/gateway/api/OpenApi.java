@@ -267,6 +267,10 @@ final class OpenApi {
       case Security.Basic _ -> with("password", Map.of("type", "http", "scheme", "basic"));
       case Security.ApiKey key ->
           with("ticket", Map.of("type", "apiKey", "in", "header", "name", key.header()));
+      case Security.Signed(SignatureCheck check) ->
+          with(
+              check.scheme().signatureHeader,
+              Map.of("type", "apiKey", "in", "header", "name", check.scheme().signatureHeader));
       case Security.Oidc _ -> with("provider", Map.of("type", "http", "scheme", "bearer"));
     };
   }

@@ -306,12 +306,14 @@ final class SpecificationReader {
             security.text("flow", PASSWORD_FLOW).equals(PASSWORD_FLOW));
       }
       case "basic" -> new Security.Basic();
+      case "signature" -> new Security.Signed(SignatureCheck.read(security, findings));
       case "oidc" -> new Security.Oidc();
       case "api_key" ->
           new Security.ApiKey(security.text("header_name", "x-api-key").toLowerCase(Locale.ROOT));
       default -> {
         findings.fault(
-            security.pointer("type"), "must be oauth2, basic, api_key or oidc, found " + type);
+            security.pointer("type"),
+            "must be oauth2, basic, api_key, signature or oidc, found " + type);
         yield new Security.Oidc(); // Never open.
       }
     };

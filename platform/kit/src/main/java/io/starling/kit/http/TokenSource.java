@@ -80,6 +80,15 @@ public final class TokenSource {
     }
   }
 
+  /** Returns a text, such as a service's error, without the cached token. */
+  public synchronized String redact(String text) {
+    if (latest == null || latest.state() != Future.State.SUCCESS) {
+      return text;
+    }
+    Secret token = latest.resultNow().value;
+    return text.replace(token.reveal(), token.toString());
+  }
+
   /** Requests a new token, bypassing the cache. */
   public CompletableFuture<Token> request(Upstreams client, EventLoop loop) {
     HttpHeaders headers =

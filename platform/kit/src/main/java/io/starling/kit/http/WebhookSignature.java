@@ -1,0 +1,73 @@
+package io.starling.kit.http;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.security.GeneralSecurityException;
+import java.util.Base64;
+import java.util.HexFormat;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+
+/** The HMAC signatures of the Standard Webhooks specification, and of GitHub. */
+public final class WebhookSignature {
+
+  /** The header with the id of a delivery, which is the same in all its attempts. */
+  public static final String ID = "webhook-id";
+
+  /** The header with the time of an attempt, in seconds since 1970. */
+  public static final String TIMESTAMP = "webhook-timestamp";
+
+  /** The header with one signature for each key, separated by spaces. */
+  public static final String SIGNATURE = "webhook-signature";
+
+  private static final String PREFIX = "whsec_";
+  private static final int KEY_MIN = 16;
+
+  private WebhookSignature() {}
+
+  /**
+   * Returns the bytes of a key such as {@code whsec_MfKQ9r8G...}.
+   *
+   * @throws IllegalArgumentException if it is malformed; the message does not quote it
+   */
+  public static byte[] parseKey(String text) {
+    try {
+      byte[] key =
+          Base64.getDecoder()
+              .decode(text.startsWith(PREFIX) ? text.substring(PREFIX.length()) : text);
+      if (key.length >= KEY_MIN) {
+        return key;
+      }
+    } catch (IllegalArgumentException malformed) {
+      // Its message would reveal a part of the key.
+    }
+    throw new IllegalArgumentException(
+        "the secret must be " + PREFIX + " followed by at least " + KEY_MIN + " bytes in Base64");
+  }
+
+  /** Returns a key in the form that receivers' libraries take. */
+  public static String formatKey(byte[] key) {
+    return PREFIX + Base64.getEncoder().encodeToString(key);
+  }
+
+  /** Returns one entry of the header {@value #SIGNATURE}. */
+  public static String standard(byte[] key, String id, String timestamp, byte[] body) {
+    return "v1," + Base64.getEncoder().encodeToString(hmac(key, id + "." + timestamp + ".", body));
+  }
+
+  /** Returns the value of the header {@code X-Hub-Signature-256}. */
+  public static String github(byte[] key, byte[] body) {
+    return "sha256=" + HexFormat.of().formatHex(hmac(key, "", body));
+  }
+
+  private static byte[] hmac(byte[] key, String prefix, byte[] body) {
+    try {
+      Mac mac = Mac.getInstance("HmacSHA256");
+      mac.init(new SecretKeySpec(key, "HmacSHA256"));
+      mac.update(prefix.getBytes(UTF_8));
+      return mac.doFinal(body);
+    } catch (GeneralSecurityException missing) {
+      throw new IllegalStateException("every Java runtime has HmacSHA256", missing);
+    }
+  }
+}
