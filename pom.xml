@@ -40,6 +40,7 @@
     <module>features/mqtt</module>
     <module>features/rabbitmq</module>
     <module>features/router-bridge</module>
+    <module>features/connectors</module>
     <module>features/telemetry</module>
     <module>testkit</module>
     <module>platform/cli</module>
@@ -200,6 +201,11 @@
       <dependency>
         <groupId>io.starling</groupId>
         <artifactId>starling-kafka-bridge</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.starling</groupId>
+        <artifactId>starling-connectors</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -194,6 +194,11 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations: {summary: "{{ $labels.instance }} cannot call the tools of agents.servers.{{ $labels.subject }}: starling alarm list tells why"}
+      - alert: StarlingConnectorBlocked
+        expr: starling_alarm{name="connector_blocked"} == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "Calls of the connector {{ $labels.subject }} fail on {{ $labels.instance }}: starling alarm list shows why"}
       - alert: StarlingServiceAway
         expr: starling_alarm{name="service_away"} == 1
         for: 1m

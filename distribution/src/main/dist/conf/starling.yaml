@@ -455,6 +455,11 @@ kafka:
   topics: {}                           # like {orders: shop.orders}, for rules
   rules: []                            # files with rules
 
+# HTTP services as procedures, and webhooks: docs/connectors.md.
+connectors:
+  per-realm: 1000
+  size-per-realm: 0                    # 0: a sixteenth of the heap
+
 bridges:
   files: []                            # files with bridges to other clusters, see docs/edge.md
   backlog: 16MiB                       # events that wait for a slow line, for each entry of topics

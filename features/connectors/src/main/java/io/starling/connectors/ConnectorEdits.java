@@ -1,0 +1,119 @@
+package io.starling.connectors;
+
+import io.starling.administration.AdminCall;
+import io.starling.administration.AdminException;
+import io.starling.connectors.document.Connector;
+import io.starling.connectors.document.Procedure;
+import io.starling.kit.FeatureContext;
+import io.starling.kit.document.Document;
+import io.starling.kit.document.Edit;
+import io.starling.router.port.Authorizer;
+import io.starling.security.authorization.DirectoryAuthorizer;
+import io.starling.settings.ByteSize;
+import io.starling.wamp.uri.Uri;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Decides whether an edit of connectors is allowed. Thread-safe. */
+final class ConnectorEdits {
+
+  private final ConnectorSettings settings;
+  private final Uri masterRealm;
+  private final Authorizer grants;
+
+  ConnectorEdits(ConnectorSettings settings, FeatureContext node) {
+    this.settings = settings;
+    this.masterRealm = node.masterRealm();
+    this.grants = new DirectoryAuthorizer(node.directory());
+  }
+
+  /**
+   * A connector serves any URI without a grant to register it, and can send the realm's secrets
+   * anywhere. A grant on the procedure alone is therefore not enough.
+   */
+  void requireAdministrator(AdminCall call) {
+    Uri realm = call.call().realm();
+    if (!realm.equals(masterRealm)
+        && !grants.in(realm).isAdministrator(call.call().principal().rights())) {
+      throw new AdminException(
+          AdminException.NOT_AUTHORIZED, "only administrators can manage connectors");
+    }
+  }
+
+  void prepare(Edit<Connector> edit) {
+    AdminCall call = edit.call();
+    if (call != null) {
+      requireAdministrator(call);
+    }
+    Connector connector = edit.document().content();
+    if (connector.procedures().stream().noneMatch(Procedure::isWebhook)) {
+      return;
+    }
+    if (edit.action() == Edit.Action.DELETE) {
+      edit.breaks("the consumer of this webhook; starling webhook remove deletes both");
+    } else if (edit.action() == Edit.Action.PAUSE) {
+      edit.warn(
+          "each delivery now fails and uses up an attempt; to keep the events waiting, pause the"
+              + " consumer instead");
+    }
+  }
+
+  /** Checks what involves other connectors: the limits, and that each URI has one connector. */
+  void check(List<Edit<Connector>> edits, Collection<Document<Connector>> stored) {
+    List<Document<Connector>> all = new ArrayList<>(stored);
+    for (Edit<Connector> edit : edits) {
+      Document<Connector> edited = edit.document();
+      all.removeIf(other -> other.realm().equals(edited.realm()) && other.id().equals(edited.id()));
+      if (edit.action() != Edit.Action.DELETE) {
+        all.add(edited);
+      }
+    }
+    for (Edit<Connector> edit : edits) {
+      if (edit.action() == Edit.Action.LOAD) {
+        Uri realm = edit.document().realm();
+        List<Connector> inRealm =
+            all.stream()
+                .filter(other -> other.realm().equals(realm))
+                .map(Document::content)
+                .toList();
+        checkUris(edit.document().content(), inRealm);
+        checkLimits(edit, inRealm, all.stream().mapToLong(other -> other.content().size()).sum());
+      }
+    }
+  }
+
+  private static void checkUris(Connector loaded, List<Connector> inRealm) {
+    Map<Uri, String> owners = new HashMap<>();
+    inRealm.stream()
+        .filter(other -> !other.name().equals(loaded.name()))
+        .forEach(
+            other ->
+                other.procedures().forEach(procedure -> owners.put(procedure.uri(), other.name())));
+    for (Procedure procedure : loaded.procedures()) {
+      if (owners.containsKey(procedure.uri())) {
+        throw new IllegalArgumentException(
+            "connector " + owners.get(procedure.uri()) + " already serves " + procedure.uri());
+      }
+    }
+  }
+
+  /** An edit that needs no more than before is allowed even if a limit has been lowered. */
+  private void checkLimits(Edit<Connector> edit, List<Connector> inRealm, long nodeBytes) {
+    Document<Connector> before = edit.before();
+    if (before == null && inRealm.size() > settings.perRealm()) {
+      throw new IllegalArgumentException(
+          "connectors.per-realm allows " + settings.perRealm() + " connectors");
+    }
+    boolean grows = before == null || edit.document().content().size() > before.content().size();
+    long realmBytes = inRealm.stream().mapToLong(Connector::size).sum();
+    if (grows && (realmBytes > settings.realmBytes() || nodeBytes > settings.nodeBytes())) {
+      throw new IllegalArgumentException(
+          "the connectors need more memory than connectors.size-per-realm allows ("
+              + new ByteSize(settings.realmBytes() >> 10 << 10)
+              + "); import fewer operations, or raise the limit");
+    }
+  }
+}

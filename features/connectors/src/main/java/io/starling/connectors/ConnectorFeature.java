@@ -1,0 +1,153 @@
+package io.starling.connectors;
+
+import io.starling.administration.AdminCall;
+import io.starling.administration.AdminProcedure;
+import io.starling.administration.Argument;
+import io.starling.connectors.call.RunningConnector;
+import io.starling.connectors.document.Connector;
+import io.starling.connectors.document.ConnectorKind;
+import io.starling.connectors.document.Procedure;
+import io.starling.connectors.document.SigningKey;
+import io.starling.kit.Condition;
+import io.starling.kit.Feature;
+import io.starling.kit.FeatureContext;
+import io.starling.kit.document.Document;
+import io.starling.kit.document.DocumentEditor.Request;
+import io.starling.kit.document.DocumentHandler;
+import io.starling.kit.document.DocumentStore;
+import io.starling.kit.document.Edit;
+import io.starling.kit.http.WebhookSignature;
+import io.starling.kit.report.NodeAnswers;
+import io.starling.kit.report.Status;
+import io.starling.kit.report.Subject;
+import io.starling.router.port.Services;
+import io.starling.security.token.SecretStore;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Serves the procedures of all connectors. Every node runs every connector for its own callers. */
+final class ConnectorFeature implements Feature, DocumentHandler<Connector> {
+
+  private static final String REPORT = "connector.status";
+
+  private final FeatureContext node;
+  private final ConnectorTable table;
+  private final ConnectorReports reports;
+  private final ConnectorEdits edits;
+  private final DocumentStore<Connector> store;
+
+  ConnectorFeature(ConnectorSettings settings, FeatureContext node) {
+    this.node = node;
+    this.table = new ConnectorTable(node);
+    this.reports = new ConnectorReports(table);
+    this.edits = new ConnectorEdits(settings, node);
+    this.store = new DocumentStore<>(new ConnectorKind(), node.documents(), this);
+    store.open();
+  }
+
+  @Override
+  public List<DocumentStore<?>> documents() {
+    return List.of(store);
+  }
+
+  @Override
+  public Services services() {
+    return table;
+  }
+
+  @Override
+  public void prepare(Edit<Connector> edit) {
+    edits.prepare(edit);
+  }
+
+  @Override
+  public void commit(List<Edit<Connector>> planned, SecretStore.Writing writing) {
+    edits.check(planned, store.all());
+  }
+
+  @Override
+  public void changed(List<Change<Connector>> changes) {
+    table.apply(changes);
+  }
+
+  @Override
+  public List<AdminProcedure> procedures() {
+    return store.procedures(
+        AdminProcedure.ofRealm("connector.status", this::clusterStatus)
+            .at("GET /realms/{realm}/services/connector_status"),
+        AdminProcedure.ofRealm("connector.reveal_keys", this::revealKeys, Argument.text("name"))
+            .tells("connector.keys_revealed")
+            .at("POST /realms/{realm}/connectors/{name}/revealed_keys"));
+  }
+
+  private Object clusterStatus(AdminCall call) {
+    NodeAnswers answers = node.ask(REPORT);
+    answers.warnings().forEach(call::warn);
+    List<Map<String, @Nullable Object>> rows = store.status(Request.of(call));
+    for (Map<String, @Nullable Object> row : rows) {
+      Subject subject =
+          new Subject(call.realm().uri(), "connector", String.valueOf(row.get("name")));
+      row.putAll(ConnectorReports.combined(answers, subject));
+      row.put("refused", node.losses().byCause(subject));
+    }
+    return rows;
+  }
+
+  /** Returns a webhook's generated keys. The values of named secrets are never returned. */
+  private Object revealKeys(AdminCall call) {
+    edits.requireAdministrator(call);
+    Document<Connector> document = store.editor().get(call.text(0), Request.of(call));
+    List<String> keys = new ArrayList<>();
+    for (Procedure procedure : document.content().procedures()) {
+      for (SigningKey key : procedure.signingKeys()) {
+        if (key instanceof SigningKey.Generated) {
+          keys.add(
+              WebhookSignature.formatKey(
+                  key.bytes(node.loginSecret(), document.realm(), procedure.uri())));
+        }
+      }
+    }
+    return keys;
+  }
+
+  @Override
+  public Map<String, Supplier<Object>> reports() {
+    return Map.of(REPORT, reports::local);
+  }
+
+  @Override
+  public List<Status> statuses() {
+    return table.all().map(RunningConnector::status).toList();
+  }
+
+  @Override
+  public List<Measure> measures() {
+    return reports.measures();
+  }
+
+  @Override
+  public List<Condition> conditions() {
+    return List.of(new Condition("connector_blocked", Condition.Severity.WARNING, this::blocked));
+  }
+
+  private Map<String, String> blocked() {
+    Map<String, String> alarms = new TreeMap<>(reports.unreachable());
+    store
+        .problems()
+        .forEach(
+            (id, problem) ->
+                alarms.put(
+                    id.realm() + "/" + id.id(),
+                    "connector " + id.id() + " in " + id.realm() + ": " + problem));
+    return alarms;
+  }
+
+  @Override
+  public void close() {
+    table.all().forEach(RunningConnector::close);
+  }
+}

@@ -1,0 +1,129 @@
+package io.starling.connectors;
+
+import io.starling.connectors.call.CallCounts;
+import io.starling.connectors.call.RunningConnector;
+import io.starling.kit.Feature.Measure;
+import io.starling.kit.Metric;
+import io.starling.kit.Metrics;
+import io.starling.kit.report.NodeAnswers;
+import io.starling.kit.report.Status;
+import io.starling.kit.report.Subject;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+
+/** The metrics, alarms and status rows of connectors. */
+final class ConnectorReports {
+
+  static final Metrics METRICS = new Metrics("starling.connector");
+
+  private static final Metric CALLS =
+      METRICS.counter(
+          "calls",
+          "Calls of a connector that have ended, by outcome: result or error.",
+          "realm",
+          "connector",
+          "outcome");
+  private static final Metric IN_FLIGHT =
+      METRICS.gauge(
+          "calls.in.flight",
+          "Calls of a connector that wait for the service.",
+          "realm",
+          "connector");
+
+  /** Bounds the number of time series. */
+  private static final int MEASURED_MAX = 1_000;
+
+  private static final List<String> COUNTS = List.of("in_flight", "results", "errors");
+
+  /** A cluster has the first of these states that any of its nodes has. */
+  private static final List<String> STATES = List.of("paused", "blocked", "flowing", "idle");
+
+  private final ConnectorTable table;
+
+  ConnectorReports(ConnectorTable table) {
+    this.table = table;
+  }
+
+  List<Measure> measures() {
+    List<Measure> measures = new ArrayList<>();
+    for (RunningConnector connector : table.all().limit(MEASURED_MAX).toList()) {
+      String realm = connector.subject().realm().text();
+      String name = connector.subject().name();
+      measures.add(CALLS.of(connector.counts().results(), realm, name, "result"));
+      measures.add(CALLS.of(connector.counts().errors(), realm, name, "error"));
+      measures.add(IN_FLIGHT.of(connector.counts().inFlight(), realm, name));
+    }
+    return measures;
+  }
+
+  Map<String, String> unreachable() {
+    Map<String, String> alarms = new TreeMap<>();
+    table
+        .all()
+        .map(RunningConnector::status)
+        .filter(status -> status.state() == Status.State.BLOCKED)
+        .forEach(
+            status ->
+                alarms.put(
+                    key(status.subject()),
+                    "calls of " + status.subject() + " fail: " + status.detail()));
+    return alarms;
+  }
+
+  static String key(Subject subject) {
+    return subject.realm() + "/" + subject.name();
+  }
+
+  /** Returns this node's rows, by {@link #key}. */
+  Object local() {
+    Map<String, Object> rows = new HashMap<>();
+    table.all().forEach(connector -> rows.put(key(connector.subject()), row(connector)));
+    return rows;
+  }
+
+  private static Map<String, Object> row(RunningConnector connector) {
+    Status status = connector.status();
+    CallCounts counts = connector.counts();
+    return Map.of(
+        "state", status.state().label(),
+        "in_flight", counts.inFlight(),
+        "results", counts.results(),
+        "errors", counts.errors(),
+        "last_error", status.detail().isEmpty() ? counts.lastError() : status.detail());
+  }
+
+  /** Combines the rows that all nodes have reported for one connector. */
+  static Map<String, Object> combined(NodeAnswers answers, Subject subject) {
+    List<Map<?, ?>> rows = new ArrayList<>();
+    for (Object report : new TreeMap<>(answers.byNode()).values()) {
+      if (report instanceof Map<?, ?> all && all.get(key(subject)) instanceof Map<?, ?> row) {
+        rows.add(row);
+      }
+    }
+    rows.sort(Comparator.comparingInt(row -> STATES.indexOf(String.valueOf(row.get("state")))));
+    Map<String, Object> combined = new LinkedHashMap<>();
+    combined.put(
+        "state", rows.isEmpty() ? "blocked" : String.valueOf(rows.getFirst().get("state")));
+    for (String count : COUNTS) {
+      combined.put(
+          count,
+          rows.stream()
+              .mapToLong(row -> row.get(count) instanceof Number n ? n.longValue() : 0)
+              .sum());
+    }
+    combined.put(
+        "last_error",
+        rows.stream()
+            .map(row -> Objects.toString(row.get("last_error"), ""))
+            .filter(error -> !error.isEmpty())
+            .findFirst()
+            .orElse(""));
+    return combined;
+  }
+}

@@ -1,0 +1,199 @@
+package io.starling.connectors.call;
+
+import io.netty.channel.EventLoop;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.HttpMethod;
+import io.starling.connectors.call.Failure.Dispatched;
+import io.starling.connectors.document.Connector;
+import io.starling.connectors.document.Login;
+import io.starling.connectors.request.RequestTemplate.Filled;
+import io.starling.kit.http.TokenSource;
+import io.starling.kit.http.Upstreams;
+import io.starling.kit.http.Upstreams.Response;
+import io.starling.router.port.Reservation;
+import io.starling.router.port.ServiceCall;
+import io.starling.wamp.message.TraceContext;
+import io.starling.wamp.message.WampUris;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One call of a connector's procedure.
+ *
+ * <p>Its steps run one after another, on event loops, or on a virtual thread if there is much to
+ * parse. Only {@link #abort} runs concurrently with them.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // Every failure ends the call.
+final class ConnectorCall {
+
+  /** What the HTTP client buffers of a response before it can be charged piece by piece. */
+  private static final int SHORT = 64 << 10;
+
+  private static final int UNAUTHORIZED = 401;
+
+  private final RunningConnector connector;
+  private final Binding binding;
+  private final HttpMethod method;
+  private final ServiceCall call;
+  private final EventLoop loop;
+  private final Reservation memory;
+
+  private Dispatched dispatched = Dispatched.NO;
+  private boolean hasRenewedToken;
+  private volatile boolean isAborted;
+  private volatile @Nullable CompletableFuture<?> waiting;
+
+  ConnectorCall(RunningConnector connector, Binding binding, HttpMethod method, ServiceCall call) {
+    this.connector = connector;
+    this.binding = binding;
+    this.method = method;
+    this.call = call;
+    this.loop = connector.loop();
+    this.memory = connector.reserve();
+  }
+
+  /** Starts the call, on the caller's loop. */
+  void start() {
+    call.onEnd(this::abort);
+    step(call.isLong(), this::prepare);
+  }
+
+  private void abort() {
+    isAborted = true;
+    CompletableFuture<?> pending = waiting;
+    if (pending != null && !pending.isDone()) {
+      loop.execute(() -> pending.cancel(false));
+    }
+  }
+
+  private void prepare() {
+    memory.accept(SHORT);
+    Filled request = binding.request(call, memory);
+    memory.accept(request.body().length + (long) request.target().length());
+    if (!request.headers().contains(HttpHeaderNames.USER_AGENT)) {
+      request.headers().set(HttpHeaderNames.USER_AGENT, "starling");
+    }
+    TraceContext trace = call.trace();
+    if (trace != null) {
+      trace.forEach(request.headers()::set);
+    }
+    if (connector.document().login() instanceof Login.Header header) {
+      request.headers().set(header.name(), header.value().reveal());
+    }
+    authorize(request);
+  }
+
+  private void authorize(Filled request) {
+    TokenSource tokens = connector.tokens();
+    if (tokens == null) {
+      send(request, null);
+      return;
+    }
+    await(tokens.token(connector.client(), loop))
+        .whenComplete(
+            (token, failure) -> {
+              if (failure == null) {
+                step(false, () -> send(request, token));
+              } else {
+                fail(
+                    new Failure(
+                        WampUris.UNAVAILABLE,
+                        "no OAuth2 token: " + unwrap(failure).getMessage(),
+                        Dispatched.NO));
+              }
+            });
+  }
+
+  private void send(Filled request, TokenSource.@Nullable Token token) {
+    if (isAborted) {
+      throw new Failure(WampUris.CANCELED, "the call has ended", dispatched);
+    }
+    HttpHeaders headers = request.headers();
+    if (token != null) {
+      headers =
+          headers.copy().set(HttpHeaderNames.AUTHORIZATION, "Bearer " + token.value().reveal());
+    }
+    Connector.Limits limits = connector.document().limits();
+    ResponseBuffer buffer = new ResponseBuffer(binding.readsBody(), limits.responseSize(), memory);
+    Upstreams.Request sent =
+        new Upstreams.Request(
+            method,
+            request.target(),
+            headers,
+            request.body(),
+            limits.connectTimeout(),
+            limits.timeout(),
+            limits.retries(),
+            buffer);
+    dispatched = Dispatched.UNKNOWN;
+    await(connector.client().send(loop, connector.document().origin(), sent))
+        .whenComplete(
+            (response, failure) -> {
+              if (failure != null) {
+                fail(failure);
+              } else if (response.status() == UNAUTHORIZED && token != null && !hasRenewedToken) {
+                renewToken(request, token);
+              } else {
+                step(false, () -> received(buffer.complete(response)));
+              }
+            });
+  }
+
+  /** A service that responds with 401 has not performed the request, whatever its method is. */
+  private void renewToken(Filled request, TokenSource.Token rejected) {
+    hasRenewedToken = true;
+    Objects.requireNonNull(connector.tokens()).reject(rejected);
+    step(false, () -> authorize(request));
+  }
+
+  private void received(Response response) {
+    dispatched = Dispatched.YES;
+    step(response.body().length > SHORT, () -> succeed(binding.result(call, response, memory)));
+  }
+
+  private <T> CompletableFuture<T> await(CompletableFuture<T> pending) {
+    waiting = pending;
+    if (isAborted) {
+      abort();
+    }
+    return pending;
+  }
+
+  private void step(boolean isLong, Runnable work) {
+    if (isLong) {
+      Thread.startVirtualThread(() -> step(false, work));
+      return;
+    }
+    try {
+      work.run();
+    } catch (RuntimeException failure) {
+      fail(failure);
+    }
+  }
+
+  private void succeed(List<@Nullable Object> results) {
+    memory.close();
+    connector.ended(null);
+    call.result(results);
+  }
+
+  private void fail(Throwable cause) {
+    Failure failure =
+        isAborted
+            ? new Failure(WampUris.CANCELED, "the call has ended", dispatched)
+            : Failure.of(unwrap(cause), dispatched);
+    memory.close();
+    connector.ended(failure);
+    connector.answer(call, failure);
+  }
+
+  private static Throwable unwrap(Throwable failure) {
+    return failure instanceof CompletionException && failure.getCause() != null
+        ? failure.getCause()
+        : failure;
+  }
+}

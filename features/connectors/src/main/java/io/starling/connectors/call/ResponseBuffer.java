@@ -1,0 +1,74 @@
+package io.starling.connectors.call;
+
+import io.netty.handler.codec.TooLongFrameException;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.starling.kit.http.AnswerReader;
+import io.starling.kit.http.Upstreams.Response;
+import java.io.ByteArrayOutputStream;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Collects a long response, and charges each piece before it is kept. A short response bypasses it.
+ * Confined to the connection's loop.
+ */
+final class ResponseBuffer implements AnswerReader {
+
+  private static final CompletableFuture<?> TAKEN = CompletableFuture.completedFuture(null);
+
+  private final boolean keepsBody;
+  private final int limit;
+  private final LongConsumer memory;
+  private final ByteArrayOutputStream body = new ByteArrayOutputStream(0);
+
+  /** Kept because a refusal from the client's timer does not end the request. */
+  private @Nullable RuntimeException refusal;
+
+  /** Creates a buffer. If {@code keepsBody} is false, it discards a body of any size. */
+  ResponseBuffer(boolean keepsBody, int limit, LongConsumer memory) {
+    this.keepsBody = keepsBody;
+    this.limit = limit;
+    this.memory = memory;
+  }
+
+  @Override
+  public boolean takes(int status, HttpHeaders headers) {
+    return true;
+  }
+
+  @Override
+  public void begun(int status, HttpHeaders headers) {}
+
+  @Override
+  public CompletableFuture<?> received(byte[] piece) {
+    if (keepsBody) {
+      try {
+        requireRoom(body.size() + (long) piece.length);
+        memory.accept(3L * piece.length); // The buffer doubles, and is copied at the end.
+      } catch (RuntimeException full) {
+        refusal = full;
+        throw full;
+      }
+      body.writeBytes(piece);
+    }
+    return TAKEN;
+  }
+
+  /** Returns a response with its whole body. */
+  Response complete(Response response) {
+    requireRoom(keepsBody ? response.body().length : 0);
+    return body.size() == 0
+        ? response
+        : new Response(response.status(), response.headers(), body.toByteArray());
+  }
+
+  private void requireRoom(long size) {
+    if (refusal != null) {
+      throw refusal;
+    }
+    if (size > limit) {
+      throw new TooLongFrameException();
+    }
+  }
+}

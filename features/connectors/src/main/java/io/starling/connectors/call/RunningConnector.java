@@ -1,0 +1,191 @@
+package io.starling.connectors.call;
+
+import io.netty.channel.EventLoop;
+import io.starling.connectors.call.Failure.Dispatched;
+import io.starling.connectors.document.Connector;
+import io.starling.connectors.document.Login;
+import io.starling.connectors.document.Procedure;
+import io.starling.kit.FeatureContext;
+import io.starling.kit.document.Document;
+import io.starling.kit.http.TokenSource;
+import io.starling.kit.http.Upstreams;
+import io.starling.kit.report.LossCause;
+import io.starling.kit.report.Status;
+import io.starling.kit.report.Subject;
+import io.starling.router.port.MemoryHolder;
+import io.starling.router.port.Reservation;
+import io.starling.router.port.ServiceCall;
+import io.starling.router.port.Services.Service;
+import io.starling.settings.Secret;
+import io.starling.wamp.message.WampUris;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** One version of a connector on this node: its connections, its login and its breaker. */
+public final class RunningConnector implements AutoCloseable {
+
+  private static final LossCause PAUSED =
+      LossCause.live(
+          "paused", "the connector was paused", "resume it with starling connector resume");
+  private static final LossCause BUSY =
+      LossCause.live(
+          "concurrency",
+          "the connector had too many calls in flight",
+          "raise its concurrency, or speed up the service");
+  private static final LossCause UNREACHABLE =
+      LossCause.live("unreachable", "the service was unreachable", "see starling connector status");
+
+  /** Only tokens are buffered by the client itself. */
+  private static final int TOKEN_RESPONSE_MAX = 64 << 10;
+
+  private final Document<Connector> document;
+  private final FeatureContext node;
+  private final CallCounts counts;
+  private final Upstreams client;
+  private final @Nullable TokenSource tokens;
+
+  /**
+   * Prepares a connector, without connecting. The counts continue those of its earlier versions.
+   */
+  public RunningConnector(Document<Connector> document, FeatureContext node, CallCounts counts) {
+    this.document = document;
+    this.node = node;
+    this.counts = counts;
+    this.client =
+        new Upstreams(
+            document().tls().apply(node.outbound()),
+            TOKEN_RESPONSE_MAX,
+            node.tracer(),
+            Upstreams.Outage.NO_RESPONSE);
+    this.tokens =
+        document().login() instanceof Login.OAuth2 login
+            ? new TokenSource(
+                login.tokenUrl(), login.clientId(), login.clientSecret(), login.scope())
+            : null;
+  }
+
+  /** Returns the handler of one of the connector's procedures. */
+  public Service service(Procedure procedure) {
+    Binding binding =
+        procedure.isWebhook()
+            ? new WebhookBinding(procedure, node.loginSecret())
+            : new OperationBinding(procedure, this::redact);
+    return new Service() {
+      @Override
+      public void handle(ServiceCall call) {
+        if (admit(call)) {
+          new ConnectorCall(RunningConnector.this, binding, procedure.request().method(), call)
+              .start();
+        }
+      }
+
+      @Override
+      public boolean isInternal() {
+        return procedure.isWebhook();
+      }
+    };
+  }
+
+  private boolean admit(ServiceCall call) {
+    if (!document.isPaused() && counts.begin(document().limits().concurrency())) {
+      return true;
+    }
+    LossCause cause = document.isPaused() ? PAUSED : BUSY;
+    node.losses().count(subject(), cause, 1);
+    answer(call, new Failure(WampUris.UNAVAILABLE, cause.text(), Dispatched.NO));
+    return false;
+  }
+
+  /** Counts the end of a call that was admitted. */
+  void ended(@Nullable Failure failure) {
+    if (failure == null) {
+      counts.succeeded();
+      return;
+    }
+    boolean isUnsent = "no".equals(failure.kwargs().get("dispatched"));
+    boolean isOutage = isUnsent && failure.error().equals(WampUris.UNAVAILABLE);
+    // A webhook's consumer retries, so nothing is lost yet.
+    if (isOutage && !document().procedures().getFirst().isWebhook()) {
+      node.losses().count(subject(), UNREACHABLE, 1);
+    }
+    boolean isCallersOwn = (isUnsent && !isOutage) || failure.error().equals(WampUris.CANCELED);
+    // The errors of callers can quote their arguments, and say nothing about the service.
+    counts.failed(isCallersOwn ? null : redact(String.valueOf(failure.getMessage())), isOutage);
+  }
+
+  void answer(ServiceCall call, Failure failure) {
+    call.error(
+        failure.error(), List.of(redact(String.valueOf(failure.getMessage()))), failure.kwargs());
+  }
+
+  private String redact(String text) {
+    String redacted =
+        document().login() instanceof Login.Header header ? hide(text, header.value()) : text;
+    for (Secret secret : document().secrets()) {
+      redacted = hide(redacted, secret);
+    }
+    return tokens == null ? redacted : tokens.redact(redacted);
+  }
+
+  private static String hide(String text, Secret secret) {
+    return text.replace(secret.reveal(), secret.toString());
+  }
+
+  /** Returns the connector's state on this node. */
+  public Status status() {
+    Map<String, String> lost = client.lost();
+    String outage =
+        lost.isEmpty()
+            ? counts.outage()
+            : lost.entrySet().stream()
+                .map(service -> service.getKey() + " is unreachable: " + service.getValue())
+                .collect(Collectors.joining("; "));
+    if (document.isPaused()) {
+      return new Status(subject(), Status.State.PAUSED, "");
+    }
+    if (outage != null) {
+      return new Status(subject(), Status.State.BLOCKED, outage);
+    }
+    return new Status(
+        subject(), counts.inFlight() > 0 ? Status.State.FLOWING : Status.State.IDLE, "");
+  }
+
+  /** Returns the connector's name in reports. */
+  public Subject subject() {
+    return new Subject(document.realm(), "connector", document.id());
+  }
+
+  /** Returns the counts of this node's calls. */
+  public CallCounts counts() {
+    return counts;
+  }
+
+  /** Returns the parsed document. */
+  public Connector document() {
+    return document.content();
+  }
+
+  Upstreams client() {
+    return client;
+  }
+
+  @Nullable TokenSource tokens() {
+    return tokens;
+  }
+
+  EventLoop loop() {
+    return node.loop();
+  }
+
+  Reservation reserve() {
+    return node.budget().account(document.realm(), MemoryHolder.CONNECTORS).open();
+  }
+
+  /** Closes the idle connections. Calls in flight finish with this version. */
+  @Override
+  public void close() {
+    client.close();
+  }
+}

@@ -1,0 +1,112 @@
+package io.starling.connectors.call;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaderValues;
+import io.starling.connectors.document.Procedure;
+import io.starling.connectors.document.Webhooks;
+import io.starling.connectors.request.RequestTemplate.Filled;
+import io.starling.documents.expression.Context;
+import io.starling.documents.json.Json;
+import io.starling.kit.http.Upstreams.Response;
+import io.starling.kit.http.WebhookSignature;
+import io.starling.router.port.Principal;
+import io.starling.router.port.ServiceCall;
+import io.starling.security.authentication.LoginSecret;
+import io.starling.wamp.message.WampUris;
+import io.starling.wamp.retry.RetryAfter;
+import io.starling.wamp.uri.Uri;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongConsumer;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Delivers a consumer's events as the Standard Webhooks specification describes. The consumer owns
+ * the order, the retries and the dead letters, so each call is exactly one signed attempt.
+ */
+record WebhookBinding(Procedure procedure, LoginSecret clusterSecret) implements Binding {
+
+  private static final Uri PAUSE = Uri.of("starling.error.pause");
+  private static final Uri RETRY = Uri.of("starling.error.retry");
+  private static final int GONE = 410;
+
+  @Override
+  public Filled request(ServiceCall call, LongConsumer memory) {
+    Map<?, ?> event = event(call);
+    Map<String, @Nullable Object> kwargs = new LinkedHashMap<>(call.kwargs());
+    kwargs.remove(Webhooks.DETAILS_ARG);
+    Map<String, @Nullable Object> data = new LinkedHashMap<>();
+    data.put("args", call.args());
+    data.put("kwargs", kwargs);
+    Map<String, @Nullable Object> payload = new LinkedHashMap<>();
+    payload.put("type", event.get("topic"));
+    payload.put("timestamp", event.get("time"));
+    payload.put("data", data);
+    Context context = new Context(Map.of(), memory);
+    byte[] body = Json.write(context.written(payload)).getBytes(UTF_8);
+
+    String id = "msg_" + event.get("publication");
+    String now = Long.toString(Instant.now().getEpochSecond());
+    String signatures =
+        procedure.signingKeys().stream()
+            .map(key -> key.bytes(clusterSecret, call.realm(), procedure.uri()))
+            .map(key -> WebhookSignature.standard(key, id, now, body))
+            .collect(Collectors.joining(" "));
+    Filled unsigned = procedure.request().fill(context);
+    unsigned
+        .headers()
+        .set(HttpHeaderNames.CONTENT_TYPE, HttpHeaderValues.APPLICATION_JSON)
+        .set(WebhookSignature.ID, id)
+        .set(WebhookSignature.TIMESTAMP, now)
+        .set(WebhookSignature.SIGNATURE, signatures);
+    return new Filled(unsigned.target(), unsigned.headers(), body);
+  }
+
+  /** A client that could call the procedure could make the node sign anything. */
+  private static Map<?, ?> event(ServiceCall call) {
+    if (!call.principal().rights().equals(Principal.Rights.ROUTER)) {
+      throw new Failure(
+          WampUris.NOT_AUTHORIZED,
+          "only a consumer can call a webhook; publish to its topic",
+          Failure.Dispatched.NO);
+    }
+    if (call.kwargs().get(Webhooks.DETAILS_ARG) instanceof Map<?, ?> event
+        && event.get("publication") instanceof Number) {
+      return event;
+    }
+    throw new IllegalArgumentException(
+        "a webhook's consumer needs details_arg: " + Webhooks.DETAILS_ARG);
+  }
+
+  @Override
+  public boolean readsBody() {
+    return false;
+  }
+
+  @Override
+  public List<@Nullable Object> result(ServiceCall call, Response response, LongConsumer memory) {
+    int status = response.status();
+    if (status / 100 == 2) {
+      return List.of();
+    }
+    if (status == GONE) {
+      throw Failure.ofStatus(PAUSE, status);
+    }
+    Duration asked =
+        RetryAfter.parse(
+            response.headers().get(HttpHeaderNames.RETRY_AFTER), Instant.now(), Duration.ofDays(1));
+    // Following a shorter Retry-After would use up all attempts within seconds.
+    int attempt =
+        event(call).get("attempt") instanceof Number number ? Math.max(1, number.intValue()) : 1;
+    if (asked.compareTo(Webhooks.SCHEDULE.nominal(attempt)) > 0) {
+      throw Failure.ofStatus(RETRY, status).with("after", asked.toSeconds());
+    }
+    throw Failure.ofStatus(Failure.BAD_GATEWAY, status);
+  }
+}

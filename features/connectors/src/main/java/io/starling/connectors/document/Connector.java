@@ -1,0 +1,41 @@
+package io.starling.connectors.document;
+
+import io.starling.kit.http.OutboundPolicy;
+import io.starling.kit.http.Upstream;
+import io.starling.settings.Secret;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A parsed connector document.
+ *
+ * @param origin the scheme, host and port; the procedures' templates contain the base path
+ * @param tls adds the service's authorities and the client certificate to the node's policy
+ * @param secrets all that the document uses, so that errors can be redacted
+ * @param source the document as it was written
+ * @param size the memory that the document takes, in bytes
+ */
+public record Connector(
+    String name,
+    Upstream origin,
+    Login login,
+    UnaryOperator<OutboundPolicy> tls,
+    Limits limits,
+    List<Procedure> procedures,
+    List<Secret> secrets,
+    Map<String, @Nullable Object> source,
+    long size) {
+
+  /**
+   * The bounds of a connector's calls.
+   *
+   * @param timeout of a request, including its retries
+   * @param concurrency calls in flight on each node
+   * @param responseSize in bytes
+   */
+  public record Limits(
+      Duration timeout, Duration connectTimeout, int retries, int concurrency, int responseSize) {}
+}

@@ -1,0 +1,32 @@
+package io.starling.connectors.document;
+
+import io.starling.kit.http.WebhookSignature;
+import io.starling.security.authentication.LoginSecret;
+import io.starling.settings.Secret;
+import io.starling.wamp.uri.Uri;
+
+/** A key that signs webhooks. Neither form puts the key into the document. */
+public sealed interface SigningKey {
+
+  /** Returns the key's bytes. */
+  byte[] bytes(LoginSecret clusterSecret, Uri realm, Uri procedure);
+
+  /** A key that the node's configuration defines, in the form {@code whsec_BASE64}. */
+  record Named(Secret secret) implements SigningKey {
+    @Override
+    public byte[] bytes(LoginSecret clusterSecret, Uri realm, Uri procedure) {
+      return WebhookSignature.parseKey(secret.reveal());
+    }
+  }
+
+  /**
+   * A key that is derived from the cluster's own secret. The same id gives another key in another
+   * realm or procedure, so the id need not be secret.
+   */
+  record Generated(String id) implements SigningKey {
+    @Override
+    public byte[] bytes(LoginSecret clusterSecret, Uri realm, Uri procedure) {
+      return clusterSecret.hmac("webhook " + realm + " " + procedure + " " + id);
+    }
+  }
+}

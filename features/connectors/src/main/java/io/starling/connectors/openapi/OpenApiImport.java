@@ -1,0 +1,235 @@
+package io.starling.connectors.openapi;
+
+import static io.starling.connectors.openapi.References.list;
+import static io.starling.connectors.openapi.References.object;
+
+import io.starling.connectors.document.ConnectorKind;
+import io.starling.connectors.openapi.OperationImport.Operation;
+import io.starling.documents.DocumentText;
+import io.starling.kit.document.Reading;
+import io.starling.settings.Suggestion;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Converts an OpenAPI description into a connector document. */
+public final class OpenApiImport {
+
+  private static final List<String> METHODS =
+      List.of("get", "put", "post", "delete", "options", "head", "patch", "trace");
+  private static final int NAME_MAX = 120;
+
+  /**
+   * What to import, and under which names.
+   *
+   * @param name of the connector
+   * @param baseUrl null for the description's first server
+   * @param tags with {@code operations}, selects operations; if both are empty, all are imported
+   * @param operations the ids of operations, or their snake case
+   */
+  public record Options(
+      String name,
+      String prefix,
+      @Nullable String baseUrl,
+      List<String> tags,
+      List<String> operations) {}
+
+  /**
+   * An imported connector.
+   *
+   * @param notes what was left out, renamed or simplified, one line each
+   */
+  public record Result(Map<String, Object> document, List<String> notes) {}
+
+  private final Map<?, ?> root;
+  private final Options options;
+  private final References references;
+  private final Set<String> notes = new LinkedHashSet<>();
+
+  private OpenApiImport(Map<?, ?> root, Options options) {
+    this.root = root;
+    this.options = options;
+    this.references = new References(root);
+  }
+
+  /**
+   * Converts a description in JSON or YAML.
+   *
+   * @throws IllegalArgumentException if it is not OpenAPI 3.0 or 3.1, or nothing can be imported
+   */
+  public static Result of(String text, Options options) {
+    Map<?, ?> root = object(DocumentText.read(text));
+    if (!String.valueOf(root.get("openapi")).matches("3\\.[01](\\..*)?")) {
+      throw new IllegalArgumentException(
+          root.containsKey("swagger")
+              ? "this is Swagger 2.0; convert it to OpenAPI 3 first, for example with"
+                  + " swagger2openapi"
+              : "expected an OpenAPI description whose key openapi is 3.0.x or 3.1.x");
+    }
+    return new OpenApiImport(root, options).run();
+  }
+
+  private Result run() {
+    Map<String, Object> document = new LinkedHashMap<>();
+    document.put("name", options.name);
+    document.put("base_url", options.baseUrl != null ? options.baseUrl : firstServer());
+    Map<String, Object> head = Map.copyOf(document);
+    List<String> errors = errors(head, Map.of("uri", options.prefix + ".operation"));
+    if (!errors.isEmpty()) {
+      throw new IllegalArgumentException(
+          "check --name, --prefix and --base-url: " + String.join("; ", errors));
+    }
+    List<Operation> all = operations();
+    checkSelection(all);
+    List<Object> procedures = new ArrayList<>();
+    Set<String> names = new HashSet<>();
+    for (Operation operation : all) {
+      // Unselected operations take part in the naming, so that a selection changes no URI.
+      String name = Names.unique(name(operation), names);
+      names.add(name);
+      if (isSelected(operation)) {
+        add(operation, name, head, procedures);
+      }
+    }
+    if (procedures.isEmpty()) {
+      throw new IllegalArgumentException(
+          "it has no operation that can be imported"
+              + notes.stream().map(note -> "\n" + note).collect(Collectors.joining()));
+    }
+    document.put("procedures", procedures);
+    addGeneralNotes();
+    return new Result(document, List.copyOf(notes));
+  }
+
+  private String firstServer() {
+    Map<?, ?> server =
+        object(
+            list(root.get("servers")).stream()
+                .map(References::object)
+                .findFirst()
+                .orElse(Map.of()));
+    String url = String.valueOf(server.get("url"));
+    for (Map.Entry<?, ?> variable : object(server.get("variables")).entrySet()) {
+      url =
+          url.replace(
+              "{" + variable.getKey() + "}",
+              String.valueOf(object(variable.getValue()).get("default")));
+    }
+    if (!url.startsWith("http")) {
+      throw new IllegalArgumentException("it names no server with an absolute URL; add --base-url");
+    }
+    return url;
+  }
+
+  private List<Operation> operations() {
+    List<Operation> operations = new ArrayList<>();
+    for (Map.Entry<?, ?> path : object(root.get("paths")).entrySet()) {
+      try {
+        Map<?, ?> item = references.follow(path.getValue());
+        for (String method : METHODS) {
+          if (item.get(method) instanceof Map<?, ?> own) {
+            operations.add(
+                new Operation(
+                    method.toUpperCase(Locale.ROOT), String.valueOf(path.getKey()), item, own));
+          }
+        }
+      } catch (Inexpressible unresolved) {
+        notes.add(path.getKey() + ": skipped: " + unresolved.getMessage());
+      }
+    }
+    return operations;
+  }
+
+  private static String name(Operation operation) {
+    String name =
+        operation.own().get("operationId") instanceof String id ? Names.snakeCase(id) : "";
+    String chosen = name.isEmpty() ? Names.snakeCase(operation.toString()) : name;
+    return chosen.substring(0, Math.min(chosen.length(), NAME_MAX));
+  }
+
+  private static List<String> tags(Operation operation) {
+    return list(operation.own().get("tags")).stream().map(String::valueOf).toList();
+  }
+
+  private boolean isSelected(Operation operation) {
+    return (options.tags.isEmpty() && options.operations.isEmpty())
+        || tags(operation).stream().anyMatch(options.tags::contains)
+        || options.operations.stream().map(Names::snakeCase).anyMatch(name(operation)::equals);
+  }
+
+  private void checkSelection(List<Operation> all) {
+    Set<String> tags =
+        all.stream().flatMap(operation -> tags(operation).stream()).collect(Collectors.toSet());
+    Set<String> names = all.stream().map(OpenApiImport::name).collect(Collectors.toSet());
+    options.tags.forEach(tag -> requireKnown("tag", tag, tags));
+    options.operations.forEach(id -> requireKnown("operation", Names.snakeCase(id), names));
+  }
+
+  private static void requireKnown(String what, String name, Set<String> known) {
+    if (!known.contains(name)) {
+      throw new IllegalArgumentException(
+          "it has no "
+              + what
+              + " "
+              + name
+              + Suggestion.of(name, known).map(hint -> "; " + hint).orElse(""));
+    }
+  }
+
+  private void add(
+      Operation operation, String name, Map<String, Object> head, List<Object> procedures) {
+    String uri = options.prefix + "." + name;
+    try {
+      Map<String, Object> procedure =
+          new OperationImport(operation, references, note -> notes.add(operation + ": " + note))
+              .convert(uri);
+      List<String> errors = errors(head, procedure);
+      if (!errors.isEmpty()) {
+        throw new Inexpressible(String.join("; ", errors));
+      }
+      procedures.add(procedure);
+    } catch (Inexpressible reason) {
+      notes.add(operation + ": skipped: " + reason.getMessage());
+      return;
+    }
+    if (!name.equals(name(operation))) {
+      notes.add(operation + ": its name is taken, so it is " + uri);
+    }
+    if (operation.own().containsKey("servers") || operation.item().containsKey("servers")) {
+      notes.add(operation + ": it names its own server, but the connector uses base_url");
+    }
+    if (operation.own().containsKey("callbacks")) {
+      notes.add(operation + ": its callbacks are left out");
+    }
+  }
+
+  /** Runs the parser of {@code load}, so that one odd operation cannot spoil the whole document. */
+  private static List<String> errors(Map<String, Object> head, Map<String, Object> procedure) {
+    Map<String, @Nullable Object> document = new LinkedHashMap<>(head);
+    document.put("procedures", List.of(procedure));
+    Reading reading = Reading.offline();
+    new ConnectorKind().parse(document, reading);
+    return reading.findings().faults("").stream()
+        .map(error -> error.replaceFirst("^/(procedures/0/?)?", ""))
+        .toList();
+  }
+
+  private void addGeneralNotes() {
+    Map<?, ?> schemes = object(object(root.get("components")).get("securitySchemes"));
+    if (!schemes.isEmpty()) {
+      String names =
+          schemes.keySet().stream().map(String::valueOf).collect(Collectors.joining(", "));
+      notes.add("the service has security schemes (" + names + "); add login to the document");
+    }
+    if (root.containsKey("webhooks")) {
+      notes.add("the service's webhooks are left out; receive them with the HTTP API gateway");
+    }
+  }
+}

@@ -1,0 +1,71 @@
+package io.starling.connectors.openapi;
+
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Resolves {@code $ref} within one description. It never reads another file or URL. */
+record References(Map<?, ?> root) {
+
+  private static final int CHAIN_MAX = 32;
+
+  static Map<?, ?> object(@Nullable Object value) {
+    return value instanceof Map<?, ?> map ? map : Map.of();
+  }
+
+  static List<?> list(@Nullable Object value) {
+    return value instanceof List<?> list ? list : List.of();
+  }
+
+  /**
+   * Follows references until it reaches an object without one.
+   *
+   * @throws Inexpressible if a reference is remote, dangling or circular
+   */
+  Map<?, ?> follow(@Nullable Object value) {
+    Map<?, ?> object = object(value);
+    for (int steps = 0; object.get("$ref") instanceof String reference; steps++) {
+      if (steps == CHAIN_MAX) {
+        throw new Inexpressible("the reference " + reference + " leads to itself");
+      }
+      object = object(target(reference));
+    }
+    return object;
+  }
+
+  /**
+   * Returns what one reference points to.
+   *
+   * @throws Inexpressible if it is remote or dangling
+   */
+  Object target(String reference) {
+    if (!reference.startsWith("#/")) {
+      throw new Inexpressible(
+          "the reference " + reference + " is outside this file; bundle the files first");
+    }
+    Object value = root;
+    for (String part : reference.substring(2).split("/", -1)) {
+      String key = decoded(part).replace("~1", "/").replace("~0", "~");
+      value =
+          value instanceof List<?> list
+                  && key.matches("\\d{1,6}")
+                  && Integer.parseInt(key) < list.size()
+              ? list.get(Integer.parseInt(key))
+              : object(value).get(key);
+      if (value == null) {
+        throw new Inexpressible("the reference " + reference + " points to nothing");
+      }
+    }
+    return value;
+  }
+
+  private static String decoded(String part) {
+    try {
+      return URLDecoder.decode(part.replace("+", "%2B"), StandardCharsets.UTF_8);
+    } catch (IllegalArgumentException plainPercentSign) {
+      return part;
+    }
+  }
+}

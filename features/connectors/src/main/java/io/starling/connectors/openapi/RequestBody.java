@@ -1,0 +1,118 @@
+package io.starling.connectors.openapi;
+
+import static io.starling.connectors.openapi.References.list;
+import static io.starling.connectors.openapi.References.object;
+
+import io.starling.connectors.request.BodyTemplate;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The request body of an operation, in the media type that a connector handles best.
+ *
+ * @param fields the schemas of its fields; null unless the body is a plain object
+ * @param encoding how a form's fields are written
+ */
+record RequestBody(
+    String contentType,
+    boolean isRequired,
+    @Nullable Object schema,
+    @Nullable Map<String, Object> fields,
+    Set<String> requiredFields,
+    Map<?, ?> encoding) {
+
+  private static final int ALL_OF_MAX = 100;
+
+  /** Returns null if the operation takes no body. */
+  static @Nullable RequestBody of(Map<?, ?> operation, References references) {
+    Map<?, ?> body = references.follow(operation.get("requestBody"));
+    Map<?, ?> content = object(body.get("content"));
+    String offered =
+        content.keySet().stream()
+            .map(String::valueOf)
+            .min(Comparator.comparingInt(RequestBody::rank))
+            .orElse(null);
+    if (offered == null) {
+      return null;
+    }
+    Map<?, ?> media = object(content.get(offered));
+    boolean isRequired = Boolean.TRUE.equals(body.get("required"));
+    Map<String, Object> fields = new LinkedHashMap<>();
+    Set<String> required = new LinkedHashSet<>();
+    boolean isObject = collect(media.get("schema"), references, fields, required);
+    boolean isWildcard = offered.contains("*");
+    String type =
+        !isWildcard
+            ? offered
+            : isObject || offered.endsWith("json")
+                ? "application/json"
+                : "application/octet-stream";
+    if (rank(type) > 2) {
+      return new RequestBody(
+          type,
+          isRequired,
+          Map.of("type", "string", "description", "The body, as " + type + "."),
+          null,
+          Set.of(),
+          Map.of());
+    }
+    // A form without fields is how some descriptions say that there is no body.
+    boolean hasFields = isObject && (!fields.isEmpty() || rank(type) > 0);
+    return new RequestBody(
+        type,
+        isRequired,
+        media.get("schema"),
+        hasFields ? fields : null,
+        required,
+        object(media.get("encoding")));
+  }
+
+  private static int rank(String type) {
+    if (BodyTemplate.isJson(type)) {
+      return 0;
+    }
+    return switch (BodyTemplate.mediaType(type)) {
+      case BodyTemplate.FORM -> 1;
+      case BodyTemplate.MULTIPART -> 2;
+      default -> 3;
+    };
+  }
+
+  /** Gathers the fields of a schema and of its {@code allOf}; false if it is not a plain object. */
+  private static boolean collect(
+      @Nullable Object root,
+      References references,
+      Map<String, Object> fields,
+      Set<String> required) {
+    List<@Nullable Object> parts = new ArrayList<>();
+    parts.add(root);
+    try {
+      for (int i = 0; i < parts.size(); i++) {
+        Map<?, ?> schema = references.follow(parts.get(i));
+        if (root == null || i == ALL_OF_MAX || !isPlainObject(schema)) {
+          return false;
+        }
+        object(schema.get("properties"))
+            .forEach((name, field) -> fields.putIfAbsent(String.valueOf(name), object(field)));
+        list(schema.get("required")).forEach(name -> required.add(String.valueOf(name)));
+        parts.addAll(list(schema.get("allOf")));
+      }
+      return true;
+    } catch (Inexpressible unresolved) {
+      return false; // Converting the schema reports it.
+    }
+  }
+
+  private static boolean isPlainObject(Map<?, ?> schema) {
+    Object type = schema.get("type");
+    boolean hasAlternatives = schema.containsKey("oneOf") || schema.containsKey("anyOf");
+    return (type == null || type.equals("object") || list(type).contains("object"))
+        && (!hasAlternatives || schema.containsKey("properties"));
+  }
+}

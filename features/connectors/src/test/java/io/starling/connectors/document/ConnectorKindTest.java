@@ -1,0 +1,43 @@
+package io.starling.connectors.document;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ConnectorKindTest {
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          {uri: com.a.*}                                  | without *
+          {uri: com.a.}                                   | trailing dot
+          {uri: wamp.session.get}                         | reserves
+          {uri: a, metod: GET}                            | did you mean 'method'
+          {uri: a, method: TRACE}                         | must be one of GET
+          {uri: a, path: invoices}                        | expected a path
+          {uri: a, path: '/a?b=1'}                        | a query in query
+          {uri: a, path: '/{{call.kwargs.id}}'}           | path_values
+          {uri: a, path: /a/../b}                         | expected a path
+          {uri: a, path_values: {id: 1}}                  | unknown key
+          {uri: a, query: {q: call.kwargs.q}}             | double braces
+          {uri: a, query: {q: '{{request.body}}'}}        | starts with call.args
+          {uri: a, query: {q: {value: 1, style: matrix}}} | style must be one of form
+          {uri: a, headers: {Host: other}}                | not a header that a connector can set
+          {uri: a, body: {a: 1}}                          | needs a method
+          {uri: a, method: PUT, body: {k: {secret: x}}}   | a secret can be used only in
+          {uri: a, content_type: text/plain}              | unknown key
+          {uri: a, webhook: {keys: []}}                   | at least one entry
+          {uri: a}, {uri: a}                              | another procedure
+          """)
+  void aProcedureThatCannotMeanWhatItSaysIsRefusedAtItsLine(String procedure, String error) {
+    String document = "name: a\nbase_url: https://example.com\nprocedures: [" + procedure + "]";
+
+    assertThatThrownBy(() -> new ConnectorKind().check(document))
+        .hasMessageContaining(error)
+        .hasMessageContaining("(line 3)");
+  }
+}

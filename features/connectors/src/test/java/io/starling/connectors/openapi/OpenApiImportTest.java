@@ -1,0 +1,135 @@
+package io.starling.connectors.openapi;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.starling.connectors.document.ConnectorKind;
+import io.starling.connectors.document.Procedure;
+import io.starling.connectors.request.RequestTemplate.Filled;
+import io.starling.documents.expression.Context;
+import io.starling.documents.json.Json;
+import io.starling.kit.document.Reading;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class OpenApiImportTest {
+
+  private static final String DESCRIPTION =
+      """
+      openapi: 3.0.3
+      servers: [{url: "https://{host}/v1", variables: {host: {default: api.example.com}}}]
+      paths:
+        /labels/{name}:
+          parameters: [{name: name, in: path, required: true, schema: {type: string}}]
+          patch:
+            operationId: issues/updateHTTPLabel
+            tags: [labels]
+            parameters:
+              - {name: X-Request-Id, in: header, schema: {type: string}}
+              - {name: "ids[]", in: query, explode: false, schema: {type: array}}
+            requestBody:
+              required: true
+              content: {application/json: {schema: {$ref: "#/components/schemas/Label"}}}
+          put:
+            requestBody: {content: {application/json: {schema: {type: array}}}}
+          delete:
+            parameters: [{$ref: "other.yaml#/Force"}]
+        /charges:
+          post:
+            operationId: charge
+            requestBody:
+              content:
+                application/x-www-form-urlencoded:
+                  schema: {properties: {expand: {type: array}, card: {type: object}}}
+                  encoding: {expand: {style: deepObject}}
+      components:
+        schemas:
+          Label:
+            required: [id, name]
+            properties:
+              id: {type: integer, readOnly: true}
+              name: {type: string, nullable: true}
+              rank: {type: integer, minimum: 0, exclusiveMinimum: true}
+              parent: {$ref: "#/components/schemas/Label"}
+      """;
+
+  private static OpenApiImport.Result imported(List<String> tags, List<String> operations) {
+    return OpenApiImport.of(
+        DESCRIPTION, new OpenApiImport.Options("api", "com.api", null, tags, operations));
+  }
+
+  private static List<Procedure> procedures(OpenApiImport.Result result) {
+    return Reading.offline().parse(new ConnectorKind(), result.document()).procedures();
+  }
+
+  private static Procedure procedure(String operation) {
+    return procedures(imported(List.of(), List.of(operation))).getFirst();
+  }
+
+  private static Filled request(String operation, String kwargs) {
+    return procedure(operation)
+        .request()
+        .fill(Context.of(Map.of("call", Map.of("kwargs", Json.read(kwargs)))));
+  }
+
+  @Test
+  void aParameterYieldsItsNameToABodyField() {
+    Filled request =
+        request(
+            "issues/updateHTTPLabel",
+            "{\"path_name\": \"old\", \"name\": \"new\", \"ids\": [1, 2], \"x_request_id\":"
+                + " \"r\"}");
+
+    assertThat(request.target()).isEqualTo("/v1/labels/old?ids%5B%5D=1,2");
+    assertThat(request.headers().get("X-Request-Id")).isEqualTo("r");
+    assertThat(new String(request.body(), UTF_8)).isEqualTo("{\"name\":\"new\"}");
+  }
+
+  @Test
+  void aBodyThatIsNotAnObjectIsOneArgument() {
+    assertThat(request("put_labels_name", "{\"name\": \"a\", \"body\": [1]}").body())
+        .asString(UTF_8)
+        .isEqualTo("[1]");
+  }
+
+  @Test
+  void formsNestWithBracketsAndAnEmptyOptionalBodyIsOmitted() {
+    assertThat(request("charge", "{\"expand\": [\"a\"], \"card\": {\"to\": {\"zip\": 1}}}").body())
+        .asString(UTF_8)
+        .isEqualTo("expand%5B0%5D=a&card%5Bto%5D%5Bzip%5D=1");
+    assertThat(request("charge", "{}").headers().isEmpty()).isTrue();
+  }
+
+  @Test
+  void schemasBecomeJsonSchemaWithRecursionInDefinitions() {
+    assertThat(Json.write(procedure("issues/updateHTTPLabel").description().get("arguments")))
+        .contains(
+            "\"name\":{\"type\":[\"string\",\"null\"]}",
+            "\"rank\":{\"type\":\"integer\",\"exclusiveMinimum\":0}",
+            "\"parent\":{\"$ref\":\"#/$defs/Label\"}",
+            "\"required\":[\"path_name\",\"name\"]",
+            "\"$defs\":{\"Label\":");
+  }
+
+  @Test
+  void whatCannotBeExpressedIsListed() {
+    OpenApiImport.Result result = imported(List.of(), List.of());
+
+    assertThat(procedures(result))
+        .map(procedure -> procedure.uri().text())
+        .containsExactly(
+            "com.api.put_labels_name", "com.api.issues_update_http_label", "com.api.charge");
+    assertThat(result.notes())
+        .anyMatch(
+            note -> note.startsWith("DELETE /labels/{name}: skipped: the reference other.yaml"));
+  }
+
+  @Test
+  void tagsSelectOperationsAndAMisspeltOneIsAnError() {
+    assertThat(procedures(imported(List.of("labels"), List.of()))).hasSize(1);
+    assertThatThrownBy(() -> imported(List.of("lables"), List.of()))
+        .hasMessageContaining("did you mean 'labels'");
+  }
+}
