@@ -26,6 +26,7 @@ class CommonMistakesTest {
           """
           realms: [{uri: a, event_history: [{uri: b.*, durable: true}]}]   | with match: prefix
           realms: [{uri: a, event_history: [{uri: b, copies: 2}]}]         | without durable: true
+          realms: [{uri: a, consumers: [{name: c, topic: b.*, procedure: p}]}] | with match: prefix
           bridges: {files: [absent.yaml]}                                  | absent.yaml: no such file
           gateway: {specifications: [absent.yaml]}                         | absent.yaml: no such file
           secrets: {token: {realms: [a]}}                                  | set either file or env
@@ -57,14 +58,37 @@ class CommonMistakesTest {
   }
 
   @Test
-  void applyCreatesASingleSignOnRealmBeforeItsUsersNeedIt() throws IOException {
+  void aNodeLoadsWhatUsersMean() throws IOException {
+    String realms =
+        """
+        realms:
+          - uri: mill
+            security_enabled: false
+            event_history: [{uri: com.flour, durable: true}]
+            consumers: [{name: baker, topic: com.flour, procedure: com.bake}]
+        """;
+    String commented =
+        """
+        // Starts on a morning.
+        {"name": "late", "topic": "com.flour", "procedure": "com.late",
+         "start": "2026-03-01 06:00:00Z"}
+        """;
+    String constantKey = "{name: keyed, topic: com.flour, procedure: com.k, key: event.kwargs.id}";
     String singleSignOn =
         """
         - {uri: logins, is_sso_realm: true, users: [{username: eve, password: long-secret-1}]}
         - {uri: app, users: [{username: eve, sso_realm_uri: logins}]}
         """;
 
-    try (TestNode node = TestNode.start(directory, "")) {
+    try (TestNode node = TestNode.start(directory, realms)) {
+      assertThat(Commands.on(node, directory, "consumer", "load", "mill", file(commented)))
+          .startsWith("0 ");
+      assertThat(Commands.on(node, directory, "consumer", "load", "mill", file(constantKey)))
+          .startsWith("1 ")
+          .contains("{{event.kwargs.id}}");
+      assertThat(Commands.on(node, directory, "export", "mill"))
+          .contains("baker", "2026-03-01T06:00:00Z")
+          .doesNotContain("keyed");
       assertThat(Commands.on(node, directory, "apply", file(singleSignOn))).startsWith("0 ");
       assertThat(Commands.on(node, directory, "user", "list", "app")).contains("eve");
     }

@@ -90,9 +90,13 @@ class ConsumerHistoriesTest {
   }
 
   private void awaitEachOnce(long last) {
+    awaitEachOnce(last, 0);
+  }
+
+  private void awaitEachOnce(long last, long missed) {
     await().atMost(PATIENCE).until(() -> processed.contains(last));
     assertThat(processed).isEqualTo(LongStream.rangeClosed(1, last).boxed().toList());
-    assertThat(((Map<?, ?>) admin("consumer.get", "billing")).get("missed")).isEqualTo(0L);
+    assertThat(((Map<?, ?>) admin("consumer.get", "billing")).get("missed")).isEqualTo(missed);
   }
 
   @Test
@@ -131,7 +135,7 @@ class ConsumerHistoriesTest {
 
     work();
     admin("consumer.resume", "billing");
-    awaitEachOnce(3);
+    awaitEachOnce(3, 1); // The forced seek has discarded one event.
   }
 
   @Test
