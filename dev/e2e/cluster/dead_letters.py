@@ -4,6 +4,9 @@ Twenty orders fail and one crashes its worker. They are found, repaired and repl
 With --delayed, that many events then wait for a day, through another failover, and the heap is measured.
 """
 
+# The helpers for nodes have no type annotations.
+# mypy: allow-untyped-calls
+
 import argparse
 import collections
 import concurrent.futures
