@@ -10,8 +10,11 @@ import { text } from 'node:stream/consumers';
 import { promisify } from 'node:util';
 
 import autobahn from 'autobahn';
+import WebSocket from 'ws';
 
 import { adminUrl, realm, webSocketUrl } from '../lib/daemon.mjs';
+
+globalThis.WebSocket ??= WebSocket; // Node.js 20 has none.
 
 const [work, ...parts] = process.argv.slice(2);
 const packages = `${process.env.CONNECTOR_PACKAGES}/node_modules`;
