@@ -116,7 +116,7 @@ class CliPageTest {
         command ->
             !isAdministration(command)
                 || WITHOUT_A_NODE.contains(command)
-                || command.endsWith(" check"));
+                || (command.endsWith(" check") && spec(command).findOption("--url") == null));
 
     assertThat(beside).isEqualTo(wanted);
   }
