@@ -25,7 +25,7 @@ DEADLINE = 60
 CLIENTS = {
     'autobahn-js': ['node', '--no-deprecation', SUITES / 'js/restart/durable-autobahn.mjs'],
     'wampy': ['node', '--no-deprecation', SUITES / 'js/restart/durable-wampy.mjs'],
-    'autobahn-python': [sys.executable, SUITES / 'python/durable.py'],
+    'autobahn-python': [sys.executable, SUITES / 'python/durable_recipes.py'],
 }
 
 SHOP = """[{

@@ -1,4 +1,4 @@
-"""The recipes for durable events with Autobahn on Twisted: durable.py URL"""
+"""The recipes for durable events with Autobahn on Twisted: durable_recipes.py URL"""
 
 import sys
 from typing import Any
