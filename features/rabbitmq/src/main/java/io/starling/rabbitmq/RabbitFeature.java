@@ -11,6 +11,7 @@ import io.starling.kit.document.Document;
 import io.starling.kit.document.DocumentStore;
 import io.starling.kit.history.Pending;
 import io.starling.kit.report.Status;
+import io.starling.kit.report.Subject;
 import io.starling.router.Router;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
@@ -152,13 +153,19 @@ final class RabbitFeature implements Feature {
             rules
                 .backlog(rule.content(), entry, rules.runner().checkpoint(rule))
                 .asReader(
-                    RuleKind.NAME + " " + rule.id(),
-                    false,
-                    events ->
-                        node.losses().count(Rules.subject(rule), RabbitLosses.DISCARDED, events)));
+                    RuleKind.NAME + " " + rule.id(), true, events -> countDeleted(rule, events)));
       }
     }
     return all;
+  }
+
+  /** The counts of a deleted realm are deleted too, so the master realm keeps that loss. */
+  private void countDeleted(Document<Rule> rule, long events) {
+    Subject subject =
+        node.directory().realm(rule.realm()) == null
+            ? new Subject(node.masterRealm(), RuleKind.NAME, rule.id() + " of " + rule.realm())
+            : Rules.subject(rule);
+    node.losses().count(subject, RabbitLosses.DISCARDED, events);
   }
 
   @Override

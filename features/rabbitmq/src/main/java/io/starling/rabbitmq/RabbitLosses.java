@@ -11,7 +11,10 @@ final class RabbitLosses {
   private static final String SEE_STATUS = "see last_error in starling rabbitmq status";
 
   static final LossCause BUFFER_FULL =
-      LossCause.live("buffer_full", "more events waited than rabbitmq.buffer allows", USE_DURABLE);
+      LossCause.live(
+          "buffer_full",
+          "more events waited than rabbitmq.buffer or the realm's memory budget allows",
+          USE_DURABLE);
   static final LossCause STOPPED =
       LossCause.live("stopped", "the rule stopped before RabbitMQ had confirmed them", USE_DURABLE);
   static final LossCause UNDELIVERABLE = LossCause.live("undeliverable", FAILED, SEE_STATUS);

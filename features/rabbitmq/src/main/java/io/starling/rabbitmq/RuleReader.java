@@ -46,7 +46,7 @@ final class RuleReader {
     Map<String, @Nullable Object> head = new LinkedHashMap<>(document);
     Object out = head.remove("out");
     Object in = head.remove("in");
-    Fields fields = Fields.of(compiler("", Set.of()).compile(head, ""), "", findings);
+    Fields fields = object(compiler("", Set.of()).compile(head, ""), "");
     String name = fields.name("name", null);
     if (!name.matches("[\\w.-]{0,64}")) {
       findings.fault("/name", "expected up to 64 letters, digits, dots, dashes and underscores");
@@ -94,6 +94,13 @@ final class RuleReader {
       Fields declare = fields.section("declare");
       type = declare.name("type", "topic");
       declare.warnOfOthers();
+      if (exchange.isEmpty()) {
+        findings.mistake(declare.pointer(), "the default exchange cannot be declared");
+      }
+      if (!type.matches("direct|fanout|headers|topic|x-.+")) {
+        findings.mistake(
+            declare.pointer("type"), "expected direct, fanout, headers, topic or x-...");
+      }
     }
     Rule.OnFailure onFailure =
         choice(fields, "on_failure", isDurable ? Rule.OnFailure.RETRY : Rule.OnFailure.DROP);
@@ -109,10 +116,18 @@ final class RuleReader {
 
   private Rule.Template template(Fields fields) {
     Expression routingKey = expression(fields, "routing_key");
+    if (routingKey instanceof Expression.Constant constant && constant.value() instanceof String) {
+      shortString(fields, "routing_key", null);
+    }
     Map<String, Expression> properties = members(fields, "properties");
     Set<String> known = new TreeSet<>(AmqpMessage.TEXT_PROPERTIES);
     known.addAll(AmqpMessage.NUMBER_PROPERTIES);
     for (String name : properties.keySet()) {
+      if (AmqpMessage.NUMBER_PROPERTIES.contains(name)
+          && properties.get(name) instanceof Expression.Constant constant
+          && constant.value() instanceof String) {
+        findings.mistake(Compiler.pointer(fields.pointer("properties"), name), "expected a number");
+      }
       if (!known.contains(name)) {
         findings.fault(
             Compiler.pointer(fields.pointer("properties"), name),
@@ -141,7 +156,9 @@ final class RuleReader {
     Expression topic = fields.need("topic");
     if (topic instanceof Expression.Constant constant && constant.value() != null) {
       expression(fields, "topic");
-      topic(fields, "topic", MatchPolicy.EXACT);
+      if (topic(fields, "topic", MatchPolicy.EXACT).text().matches("(wamp|starling)\\..*")) {
+        findings.mistake(fields.pointer("topic"), "is reserved for the router");
+      }
     }
     Rule.Mapping mapping =
         new Rule.Mapping(
@@ -197,11 +214,19 @@ final class RuleReader {
             + String.join(", ", new TreeSet<>(facts));
   }
 
+  private Fields object(Expression value, String at) {
+    Fields fields = Fields.of(value, at, findings);
+    if (fields.find("enabled") != null) {
+      findings.mistake(fields.pointer("enabled"), "has no effect; pause the rule instead");
+    }
+    return fields;
+  }
+
   private <T> List<T> list(@Nullable Expression value, String at, Function<Fields, T> reader) {
     List<T> all = new ArrayList<>();
     if (value instanceof Expression.Elements list) {
       for (Expression element : list.elements()) {
-        all.add(reader.apply(Fields.of(element, at + "/" + all.size(), findings)));
+        all.add(reader.apply(object(element, at + "/" + all.size())));
       }
     } else if (value != null && !value.equals(new Expression.Constant(List.of()))) {
       findings.fault(at, "expected a list");

@@ -21,6 +21,9 @@ final class SendQueue {
   /** A history is read ahead by this many events. */
   private static final int READ_AHEAD = 2000;
 
+  /** An entry gets this much even if blocked entries have used up the realm's memory budget. */
+  private static final long GUARANTEED_BYTES = 256 << 10;
+
   /** One event. The sender's thread owns its mutable fields, except for {@code place}. */
   static final class Item {
     final KeptEvent event;
@@ -62,7 +65,13 @@ final class SendQueue {
   /** Adds a live event, and returns whether there was room for it. */
   synchronized boolean offer(KeptEvent event, long unixMillis) {
     Item item = new Item(event, unixMillis, count++, null);
-    if (isClosed || bytes >= capacity || !memory.tryResize(bytes + item.bytes)) {
+    long needed = bytes + item.bytes;
+    if (isClosed || bytes >= capacity) {
+      return false;
+    }
+    if (needed <= GUARANTEED_BYTES) {
+      memory.resize(needed);
+    } else if (!memory.tryResize(needed)) {
       return false;
     }
     add(item);

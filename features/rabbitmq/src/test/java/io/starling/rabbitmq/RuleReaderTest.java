@@ -42,6 +42,10 @@ class RuleReaderTest {
           {{event.topic}} | {{event.topik}} | event.topik is not known
           durable: true | properties: {reply-to: x} | reply_to
           durable: true | dead_letter: com.dead, on_failure: drop | has no effect with dead_letter
+          durable: true | properties: {priority: high} | expected a number
+          durable: true | declare: {type: topik} | direct, fanout
+          durable: true | enabled: false | pause the rule
+          com.shop.price | wamp.session.on_join | reserved
           durable: true | encoding: xml | json, text, binary
           durable: true}] | durable: true}, {topic: com.shop., match: prefix, exchange: b, durable: true}] | two durable entries
           queue: prices | queue: prices, prefetch: 0 | 1 to 2000

@@ -36,8 +36,8 @@ public interface HistoryReader {
     return false;
   }
 
-  /** Returns whether it still exists after its realm was deleted, as a bridge does. */
-  default boolean outlivesRealm() {
+  /** Returns whether its unread events keep its realm from being deleted without force. */
+  default boolean guardsRealm() {
     return false;
   }
 

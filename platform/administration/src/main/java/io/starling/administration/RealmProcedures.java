@@ -373,10 +373,10 @@ final class RealmProcedures {
       throw AdminException.invalid("the master realm cannot be deleted");
     }
     boolean force = call.flagKeyword("force");
-    List<HistoryReader> survivors =
-        readers.apply(realm.uri()).stream().filter(HistoryReader::outlivesRealm).toList();
+    List<HistoryReader> guards =
+        readers.apply(realm.uri()).stream().filter(HistoryReader::guardsRealm).toList();
     List<HistoryDependents.Effect> effects =
-        new HistoryDependents(realm, survivors).ofDeletingRealm(force);
+        new HistoryDependents(realm, guards).ofDeletingRealm(force);
     context
         .changes()
         .run(

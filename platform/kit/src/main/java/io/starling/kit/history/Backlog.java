@@ -113,8 +113,8 @@ public record Backlog(History history, MatchPolicy match, Uri topic, Start start
    * @param name the reader's kind and name, such as {@code bridge centre}
    * @param deleted counts the events that a forced deletion has discarded
    */
-  public HistoryReader asReader(String name, boolean outlivesRealm, LongConsumer deleted) {
-    return new Reader(name, match, topic, start, history, outlivesRealm, deleted);
+  public HistoryReader asReader(String name, boolean guardsRealm, LongConsumer deleted) {
+    return new Reader(name, match, topic, start, history, guardsRealm, deleted);
   }
 
   private record Reader(
@@ -123,7 +123,7 @@ public record Backlog(History history, MatchPolicy match, Uri topic, Start start
       Uri topic,
       Start start,
       History history,
-      boolean outlivesRealm,
+      boolean guardsRealm,
       LongConsumer deleted)
       implements HistoryReader {
 

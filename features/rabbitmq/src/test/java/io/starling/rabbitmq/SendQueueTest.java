@@ -1,0 +1,47 @@
+package io.starling.rabbitmq;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.starling.router.memory.KeptEvent;
+import io.starling.router.port.MemoryAccount;
+import io.starling.router.port.MemoryBudget;
+import io.starling.router.port.MemoryHolder;
+import io.starling.wamp.message.Payload;
+import io.starling.wamp.message.Receivers;
+import io.starling.wamp.uri.Uri;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class SendQueueTest {
+
+  private static final KeptEvent EVENT =
+      new KeptEvent(
+          1,
+          Uri.of("com.t"),
+          0,
+          false,
+          Receivers.ALL,
+          null,
+          -1,
+          null,
+          Map.of(),
+          Payload.of("x".repeat(5000)),
+          null);
+
+  @Test
+  void aBlockedEntryLeavesRoomForAnother() {
+    MemoryAccount realm =
+        new MemoryBudget(4 << 20, 1 << 20).account(Uri.of("shop"), MemoryHolder.BRIDGES);
+    SendQueue blocked = new SendQueue(1 << 30, realm.open());
+    int taken = 0;
+    while (blocked.offer(EVENT, 0)) {
+      taken++;
+    }
+
+    SendQueue healthy = new SendQueue(1 << 30, realm.open());
+
+    assertThat(taken).isLessThan(1000);
+    assertThat(healthy.offer(EVENT, 0)).isTrue();
+    assertThat(healthy.offer(EVENT, 1)).isTrue();
+  }
+}
