@@ -130,7 +130,7 @@ final class EventLog implements Closeable {
       long sequence = numbers.sequence == 0 ? journal.identity() : numbers.sequence;
       LogStarts starts =
           numbers.sequence == 0
-              ? LogStarts.begin(disk, journal.last() + 1, ThreadLocalRandom.current())
+              ? LogStarts.begin(disk, journal, ThreadLocalRandom.current())
               : LogStarts.UNKNOWN;
       EventLog opened = new EventLog(disk, journal, realm, segment, sequence, starts, bounds);
       opened.note();

@@ -1,7 +1,10 @@
 package io.starling.events;
 
+import io.starling.store.disk.DamagedException;
 import io.starling.store.disk.Disk;
 import io.starling.store.disk.DiskFile;
+import io.starling.store.log.Journal;
+import io.starling.store.log.JournalReader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
@@ -17,8 +20,10 @@ import org.slf4j.LoggerFactory;
  * numbers of the events that it lost, and these records show from which number on, without a clock.
  *
  * <p>Each start draws a random tag. Its <i>lineage</i> is that tag together with the tags of the
- * two starts before it, and readers keep the lineage in their position. The reader and the log
- * agree on all events up to the end of the latest start that both know.
+ * two starts before it, each mixed with the last event of that start. Readers keep the lineage in
+ * their position. The reader and the log agree on all events up to the end of the latest start that
+ * ended with the same event for both. A tag alone proves nothing, because a virtual machine that is
+ * resumed from a memory snapshot continues the same start with other events.
  *
  * <p>The file has a lineage and a first number for each start, and then a CRC-32C.
  *
@@ -45,11 +50,12 @@ final class LogStarts {
     this.starts = starts;
   }
 
-  /** Records a start whose first event will have the number {@code next}. */
-  static LogStarts begin(Disk disk, long next, RandomGenerator random) throws IOException {
+  /** Records a start that continues after the last event of a journal. */
+  static LogStarts begin(Disk disk, Journal journal, RandomGenerator random) throws IOException {
+    long next = journal.last() + 1;
     List<Start> starts = read(disk);
     starts.removeIf(start -> start.first >= next); // Those starts have left no events.
-    long parent = starts.isEmpty() ? 0 : starts.getLast().lineage;
+    long parent = starts.isEmpty() ? 0 : starts.getLast().lineage ^ fingerprint(journal);
     long tag = random.nextLong(1, 1L << TAG_BITS);
     starts.add(new Start((parent << TAG_BITS | tag) & Long.MAX_VALUE, next));
     List<Start> kept = starts.subList(Math.max(0, starts.size() - STARTS_MAX), starts.size());
@@ -64,6 +70,19 @@ final class LogStarts {
     }
   }
 
+  /** Returns as many bits as a tag has, which identify the last event of a journal. */
+  private static long fingerprint(Journal journal) throws IOException {
+    ByteBuffer end = ByteBuffer.allocate(3 * Long.BYTES).putLong(journal.last());
+    if (journal.first() <= journal.last()) {
+      try (JournalReader reader = journal.read(journal.last())) {
+        reader.next(1, 1).forEach(entry -> end.putLong(entry.id()).putLong(entry.millis()));
+      } catch (DamagedException _) {
+        LOG.debug("the last event is damaged, so a restore would repeat more events");
+      }
+    }
+    return checksum(end, end.position()) & ((1L << TAG_BITS) - 1);
+  }
+
   /** Returns the lineage of the current start; 0 if unknown. */
   long lineage() {
     return starts.isEmpty() ? 0 : starts.getLast().lineage;
@@ -74,10 +93,11 @@ final class LogStarts {
    * seen; 0 if any number may.
    */
   long divergence(long lineage) {
-    for (int unknown = 0; unknown < Long.SIZE && lineage >>> unknown != 0; unknown += TAG_BITS) {
-      for (int i = 0; i < starts.size(); i++) {
-        if ((starts.get(i).lineage & Long.MAX_VALUE >>> unknown) == lineage >>> unknown) {
-          return i + 1 < starts.size() ? starts.get(i + 1).first : 0;
+    for (int unknown = TAG_BITS; unknown <= 2 * TAG_BITS; unknown += TAG_BITS) {
+      long ended = lineage >>> unknown;
+      for (Start start : starts) {
+        if (ended != 0 && (start.lineage >>> TAG_BITS & Long.MAX_VALUE >>> unknown) == ended) {
+          return start.first;
         }
       }
     }

@@ -79,13 +79,24 @@ record Searches(EventFiles files, HistorySettings bounds, @Nullable TopicPattern
     if (mark == null || number < log.first() || (mayLag && number > log.latest())) {
       return place;
     }
-    if (log.number(mark.publication()) != 0 || (log.has(number) && mark(log, number) == null)) {
-      return place; // A damaged event proves nothing.
+    if (mayBeMarked(log, number, mark) || mayBeMarked(log, log.number(mark.publication()), mark)) {
+      return place;
     }
     // An older release records no starts, so the time is a second bound.
     long unseen =
         Math.min(log.starts().divergence(mark.lineage()), log.firstSince(mark.unixMillis() + 1));
     return place.with(log.sequence(), Math.min(number, Math.max(unseen, log.first()) - 1));
+  }
+
+  /**
+   * Compares the time too, because a process that is resumed from a memory snapshot draws the same
+   * publication ids again. A damaged event proves nothing.
+   */
+  private static boolean mayBeMarked(EventLog log, long number, Mark mark) throws IOException {
+    Mark found = mark(log, number);
+    return found == null
+        ? log.has(number)
+        : found.publication() == mark.publication() && found.unixMillis() == mark.unixMillis();
   }
 
   /** A position gets its marks from the events it reads, unless it starts or jumps here. */

@@ -1,6 +1,7 @@
 package io.starling.events;
 
 import static io.starling.events.CopiedNode.copy;
+import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.router.history.api.EventPage;
@@ -12,11 +13,15 @@ import io.starling.router.port.HistorySettings;
 import io.starling.router.port.HistorySettings.MissingCopies;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -105,6 +110,56 @@ class RestoredLogTest {
     assertThat(read()).containsExactly(1L, 2L, 3L, 11L, 12L);
   }
 
+  @Test
+  void aResumedMemorySnapshotSkipsNothingAfterARestart() {
+    forkRunningNode(() -> {});
+    publish(11, 11, READ_TIME + 1);
+    node.restart();
+    publish(12, 13, READ_TIME + 3);
+
+    assertThat(read()).containsExactly(4L, 5L, 6L, 7L, 11L, 12L, 13L);
+    assertThat(read()).isEmpty();
+  }
+
+  @Test
+  void aResumedMemorySnapshotSkipsNothingIfBothBranchesWereRestarted() {
+    forkRunningNode(() -> restartAndRead(10));
+    publish(11, 12, SNAPSHOT_TIME + 1);
+    node.restart();
+    publish(13, 14, READ_TIME + 3);
+
+    assertThat(read()).containsExactly(4L, 5L, 6L, 7L, 11L, 12L, 13L, 14L);
+  }
+
+  @Test
+  void aResumedMemorySnapshotThatRepeatsPublicationIdsSkipsNothing() {
+    forkRunningNode(() -> {});
+    publish(8, 10, READ_TIME + 1);
+
+    assertThat(read()).containsExactly(4L, 5L, 6L, 7L, 8L, 9L, 10L);
+    assertThat(read()).isEmpty();
+  }
+
+  /**
+   * Lets the reader read events 8 and 9, and then returns the node to event 7 within the same
+   * start, as a memory snapshot does. The next restart finds the record of starts from the
+   * snapshot.
+   */
+  private void forkRunningNode(Runnable lostBranch) {
+    Path memory = folder.resolve("memory");
+    copy(node.folder(), memory);
+    publish(8, 9, READ_TIME + 2);
+    assertThat(read()).containsExactly(8L, 9L);
+    lostBranch.run();
+    restore(memory);
+    try (Stream<Path> files = Files.walk(memory)) {
+      Path starts = files.filter(file -> file.endsWith("starts")).findAny().orElseThrow();
+      Files.copy(starts, node.folder().resolve(memory.relativize(starts)), REPLACE_EXISTING);
+    } catch (IOException failure) {
+      throw new UncheckedIOException(failure);
+    }
+  }
+
   private void restartAndRead(long id) {
     node.restart();
     publish(id, id, READ_TIME);
@@ -112,10 +167,14 @@ class RestoredLogTest {
   }
 
   private void restore() {
+    restore(folder.resolve("snapshot"));
+  }
+
+  private void restore(Path snapshot) {
     node.restart(
         disk -> {
           HistoryFolders.delete(disk);
-          copy(folder.resolve("snapshot"), disk);
+          copy(snapshot, disk);
         });
   }
 
