@@ -109,6 +109,16 @@ final class Features implements Feature {
   }
 
   @Override
+  public void opened() {
+    all.forEach(Feature::opened);
+  }
+
+  @Override
+  public void historyReadersChanged(Uri realm) {
+    all.forEach(feature -> feature.historyReadersChanged(realm));
+  }
+
+  @Override
   public List<DurableLoss> durableLosses() {
     return all.stream().flatMap(feature -> feature.durableLosses().stream()).toList();
   }

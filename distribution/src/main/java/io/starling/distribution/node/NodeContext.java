@@ -69,7 +69,9 @@ record NodeContext(
   Feature openFeatures() {
     List<Feature> all = new ArrayList<>(List.of(new LossReports(losses, InstantSource.system())));
     configuration.features().providers().forEach(provider -> all.add(open(provider)));
-    return new Features(all);
+    Feature features = new Features(all);
+    features.opened();
+    return features;
   }
 
   @Override
@@ -100,6 +102,11 @@ record NodeContext(
   @Override
   public List<HistoryReader> historyReaders(Uri realm) {
     return new Features(List.copyOf(opened.values())).historyReaders(realm);
+  }
+
+  @Override
+  public void historyReadersChanged(Uri realm) {
+    new Features(List.copyOf(opened.values())).historyReadersChanged(realm);
   }
 
   /** The gateway's limits on users and logins apply to every HTTP endpoint. */

@@ -3,10 +3,12 @@ package io.starling.distribution.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.starling.client.CallRequest;
 import io.starling.client.PublishRequest;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -32,11 +34,15 @@ class RemovedHistoryTest {
   private WampClient client;
 
   private void start(String... histories) throws IOException {
+    start(directory, new String[0], histories);
+  }
+
+  private void start(Path folder, String[] settings, String... histories) throws IOException {
     String realms =
         "realms: [{uri: shop, security_enabled: false, event_history: "
             + List.of(histories)
             + "}]\n";
-    node = TestNode.start(directory, realms);
+    node = TestNode.start(Files.createDirectories(folder), realms, settings);
     root =
         node.join(
             "starling.master", Authentication.wampCra("bootstrap", node.node().bootstrapToken()));
@@ -81,12 +87,56 @@ class RemovedHistoryTest {
         Map.of("consumer billing: history_removed", 3L, "bridge centre: history_removed", 3L));
   }
 
+  @Test
+  void eventsForABridgeThatIsLoadedWithoutAHistoryAreCounted() throws IOException {
+    start();
+    addBridge();
+    publish(TOPIC, 2);
+
+    awaitLosses(Map.of("bridge centre: no_history", 2L));
+  }
+
+  @Test
+  void anOfflineNodeCountsItsBacklogAlthoughTheReaderHasMoved() throws IOException {
+    String wide = "{uri: com.shop., match: prefix, durable: true}";
+    String[] first = TestNode.clustered("a", "cluster.wait=1ms");
+    start(directory.resolve("a"), first, NARROW);
+    try (TestNode online = node) {
+      start(directory.resolve("b"), TestNode.joining("b", online), NARROW);
+      publish(TOPIC, 1);
+      addConsumer();
+      publish(TOPIC, 3);
+      stop();
+    }
+
+    start(directory.resolve("a"), first, wide);
+    try (TestNode online = node) {
+      publish(TOPIC, 1);
+      root.call(
+              CallRequest.to("starling.consumer.seek")
+                  .withArgs("shop", "billing", "now")
+                  .withKwargs(Map.of("force", true)))
+          .join();
+      start(directory.resolve("b"), TestNode.joining("b", online), wide);
+
+      awaitLosses(Map.of("consumer billing: history_removed", 3L));
+    }
+  }
+
   /** Both are paused, so the bridge never connects. */
   private void addReaders() {
+    addConsumer();
+    addBridge();
+  }
+
+  private void addConsumer() {
     admin(
         "consumer.create",
         "shop",
         Map.of("name", "billing", "topic", TOPIC, "procedure", "com.bill", "paused", true));
+  }
+
+  private void addBridge() {
     Map<String, ?> shared =
         Map.of("uri", "shop", "topics", List.of(Map.of("uri", TOPIC, "durable", true)));
     admin(

@@ -156,6 +156,16 @@ public final class EventFeature implements Feature {
   }
 
   @Override
+  public void opened() {
+    losses.rememberPositions();
+  }
+
+  @Override
+  public void historyReadersChanged(Uri realm) {
+    losses.readersChanged(realm);
+  }
+
+  @Override
   public void start(Router router) {
     router.takeUpRetained(System.nanoTime());
     storage.forgetRead();

@@ -51,6 +51,7 @@ final class HistoryLosses {
 
   private final FeatureContext node;
   private final EventStorage storage;
+  private final EarlierReaders earlier;
 
   /** The durable histories of each realm that has some, as of its last change. */
   private final Map<Uri, List<HistorySettings>> durable = new ConcurrentHashMap<>();
@@ -62,16 +63,34 @@ final class HistoryLosses {
   HistoryLosses(FeatureContext node, EventStorage storage) {
     this.node = node;
     this.storage = storage;
+    this.earlier = new EarlierReaders(node);
   }
 
-  /** Takes up the changes made while the node was down, before any reader moves its position. */
-  synchronized void start() {
+  /** Must be called before the node learns of the changes that were made while it was down. */
+  void rememberPositions() {
+    earlier.remember();
+  }
+
+  /** Takes up the changes made while the node was down. */
+  void start() {
+    compareAll();
+    node.followNodes(earlier::nodesChanged);
+  }
+
+  private synchronized void compareAll() {
     hasStarted = true;
     for (Realm realm : node.directory().realms()) {
       List<HistorySettings> present = record(realm.uri());
       List<HistoryReader> readers = node.historyReaders(realm.uri());
       findStranded(realm.uri(), readers);
       countBacklog(realm.uri(), readers, present);
+    }
+  }
+
+  /** A reader that is loaded without any history is stranded from the beginning. */
+  synchronized void readersChanged(Uri realm) {
+    if (hasStarted && node.directory().realm(realm) != null) {
+      findStranded(realm, node.historyReaders(realm));
     }
   }
 
@@ -91,11 +110,15 @@ final class HistoryLosses {
     List<HistorySettings> present = record(realm);
     if (node.directory().realm(realm) == null) {
       stranded.remove(realm);
-    } else if (!names(realm, present).containsAll(names(realm, before))) {
-      List<HistoryReader> readers = node.historyReaders(realm);
-      findStranded(realm, readers);
+      earlier.forget(realm);
+      return;
+    }
+    List<HistoryReader> readers = node.historyReaders(realm);
+    findStranded(realm, readers); // A bridge can be loaded before its realm exists.
+    if (!names(realm, present).containsAll(names(realm, before))) {
       countBacklog(realm, readers, present);
     }
+    earlier.remember(realm);
   }
 
   private static List<Name> names(Uri realm, List<HistorySettings> histories) {
@@ -122,7 +145,7 @@ final class HistoryLosses {
               realm,
               names(realm, left),
               new AbandonedBacklog(
-                  readers,
+                  earlier.beforeMoving(realm, readers, left),
                   reader -> {
                     HistorySettings next = TopicMatch.closest(left, reader.match(), reader.topic());
                     return next == null

@@ -103,7 +103,9 @@ final class Rules implements DocumentHandler<Rule> {
   @Override
   public void changed(List<Change<Rule>> changes) {
     for (Change<Rule> change : changes) {
-      if (change.after() == null && change.before() != null) {
+      if (change.after() != null) {
+        node.historyReadersChanged(change.after().realm());
+      } else if (change.before() != null) {
         counts.remove(subject(change.before()));
       }
     }

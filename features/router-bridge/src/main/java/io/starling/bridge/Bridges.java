@@ -94,6 +94,9 @@ final class Bridges implements DocumentHandler<StoredBridge> {
       if (change.after() != null) {
         String found = String.join("; ", kind.problems(change.after()));
         problems.compute(change.after().id(), (_, _) -> found.isEmpty() ? null : found);
+        change.after().content().bridge().realms().stream()
+            .map(SpanDocument::realm)
+            .forEach(node::historyReadersChanged);
       } else if (change.before() != null) {
         String name = change.before().id();
         problems.remove(name);

@@ -108,6 +108,12 @@ public interface Feature extends AutoCloseable {
     return List.of();
   }
 
+  /** Called when all features are open, before the node learns anything from other nodes. */
+  default void opened() {}
+
+  /** See {@link FeatureContext#historyReadersChanged}. It must not wait for the disk. */
+  default void historyReadersChanged(Uri realm) {}
+
   /** Returns the durable events that were lost, in the whole cluster. */
   default List<DurableLoss> durableLosses() {
     return List.of();

@@ -132,8 +132,11 @@ public interface FeatureContext {
   /** Returns whether the node runs in development mode. */
   boolean isDevelopment();
 
-  /** Returns the readers of a realm's durable histories in all features, once they have started. */
+  /** Returns the readers of a realm's durable histories in all features, once they are open. */
   List<HistoryReader> historyReaders(Uri realm);
+
+  /** Reports a new or edited reader, so that its losses are counted if it has no history. */
+  default void historyReadersChanged(Uri realm) {}
 
   /** Returns another feature of the caller's module. Call it only while the caller is opened. */
   Feature feature(Class<? extends FeatureProvider<?>> provider);
