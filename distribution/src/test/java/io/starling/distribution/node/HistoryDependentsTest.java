@@ -138,6 +138,29 @@ class HistoryDependentsTest {
   }
 
   @Test
+  void clearingUnreadEventsNeedsForce() {
+    addNarrowHistory();
+    addPausedConsumer();
+    addPausedBridge();
+    addWideHistory(100);
+    publish(3);
+
+    assertThatThrownBy(() -> admin("history.clear", "shop", TOPIC))
+        .hasMessageContainingAll(
+            "3 unread events of consumer billing", "3 unread events of bridge centre", "force");
+    assertThat(admin("history.clear", "shop", "com.shop.", "prefix").value()).isEqualTo(3L);
+
+    CallResult forced =
+        root.call(
+                CallRequest.to("starling.history.clear")
+                    .withArgs("shop", TOPIC)
+                    .withKwargs(Map.of("force", true)))
+            .join();
+    assertThat(forced.value()).isEqualTo(3L);
+    assertThat(forced.kwargs().toString()).contains("discarded 3 unread events of consumer");
+  }
+
+  @Test
   void aDeletionThatLosesNothingSucceedsAndNamesTheReaders() {
     addNarrowHistory();
     addWideHistory(100);

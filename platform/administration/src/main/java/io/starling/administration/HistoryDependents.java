@@ -31,14 +31,18 @@ final class HistoryDependents {
       return lost + " of " + reader.name();
     }
 
+    void warnOfLoss(AdminCall call) {
+      if (!lost.isNone()) {
+        call.warn("discarded " + loss());
+      }
+    }
+
     /** Counts the loss and names the reader, once the history is deleted. */
     void report(AdminCall call) {
       if (lost.count() > 0) {
         reader.countDeleted(lost.count());
       }
-      if (!lost.isNone()) {
-        call.warn("discarded " + loss());
-      }
+      warnOfLoss(call);
       call.warn(
           successor == null
               ? reader.name() + " waits until " + reader.topic() + " has a durable history again"
@@ -64,6 +68,27 @@ final class HistoryDependents {
         effectsOfKeeping(durable.stream().filter(one -> !name(one).equals(history)).toList());
     if (!isForced) {
       requireNoLoss(effects, "deleting the history " + history, "set force");
+    }
+    return effects;
+  }
+
+  /**
+   * Returns what clearing a history would do; waits for the disks. Its readers stay in it, so no
+   * other history can supply their events, and they count the gap themselves.
+   *
+   * @throws AdminException if unread events would be lost and the clearing is not forced
+   */
+  List<Effect> ofClearing(String history, boolean isForced) {
+    long deadline = System.nanoTime() + COUNTING_TIME.toNanos();
+    List<Effect> effects = new ArrayList<>();
+    for (HistoryReader reader : readers) {
+      HistorySettings own = position(reader).historyAmong(durable, reader.match(), reader.topic());
+      if (own != null && name(own).equals(history)) {
+        effects.add(new Effect(reader, own, UnreadEvents.of(reader, null, deadline)));
+      }
+    }
+    if (!isForced) {
+      requireNoLoss(effects, "clearing the history " + history, "set force");
     }
     return effects;
   }

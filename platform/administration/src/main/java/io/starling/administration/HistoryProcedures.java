@@ -61,6 +61,7 @@ final class HistoryProcedures {
             .tells("history.deleted")
             .at("DELETE " + history + "?match"),
         ofRealm("history.clear", this::clear, name)
+            .keywords(flag(FORCE))
             .tells("history.cleared")
             .at("DELETE " + history + "/events?match"));
   }
@@ -172,9 +173,11 @@ final class HistoryProcedures {
 
   /** Has all nodes forget the events of a history, and returns how many there were. */
   private Object clear(AdminCall call) {
-    named(call, Histories.byName(call.realm().definition().histories()));
+    String name = named(call, Histories.byName(call.realm().definition().histories()));
+    List<Effect> effects = dependents(call).ofClearing(name, call.flagKeyword(FORCE));
     String match = call.has(1) ? call.text(1) : MatchPolicy.EXACT.wireName();
     Object cleared = ask(call, CLEAR, "stays there", call.text(0), match);
+    effects.forEach(effect -> effect.warnOfLoss(call));
     return cleared == null ? 0L : cleared;
   }
 

@@ -134,8 +134,15 @@ final class HistoryCommand {
   @Command(
       name = "clear",
       description = "Deletes a history's events on all nodes, and prints their number.")
-  int clear(@Mixin AdminOptions admin, @Mixin Said history) {
-    return admin.run("history.clear", history.name());
+  int clear(
+      @Mixin AdminOptions admin,
+      @Mixin Said history,
+      @Option(
+              names = "--force",
+              description = "Clears it even if consumers or bridges lose unread events.")
+          boolean force) {
+    return admin.run(
+        "history.clear", history.name(), AdminOptions.given("force", force ? true : null));
   }
 
   @Command(
