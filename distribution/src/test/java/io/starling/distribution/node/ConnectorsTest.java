@@ -57,7 +57,7 @@ class ConnectorsTest {
             outbound: {allow: [127.0.0.1/32]}
             secrets: {key: {file: "%s", realms: [shop]}}
             """
-                .formatted(Files.writeString(directory.resolve("key"), "hush-hush")));
+                .formatted(Files.writeString(directory.resolve("key"), "hush/hush")));
     admin =
         node.join(
             "starling.master", Authentication.wampCra("bootstrap", node.node().bootstrapToken()));
@@ -114,7 +114,7 @@ class ConnectorsTest {
     Request sent = service.requests("pay").getFirst();
     assertThat(sent.target()).isEqualTo("/pay/..%2Fa%20b%3F?tag=x&tag=y%26z");
     assertThat(sent.body()).isEqualTo("{\"sum\":7}");
-    assertThat(sent.header("Authorization")).isEqualTo("Bearer hush-hush");
+    assertThat(sent.header("Authorization")).isEqualTo("Bearer hush/hush");
   }
 
   @Test
@@ -251,7 +251,7 @@ class ConnectorsTest {
 
     assertThat(issued).hasValue(2);
     assertThat(service.requests("token").getFirst().header("Authorization"))
-        .isEqualTo(HttpApi.basic("app", "hush-hush"));
+        .isEqualTo(HttpApi.basic("app", "hush%2Fhush"));
   }
 
   @Test
@@ -269,6 +269,33 @@ class ConnectorsTest {
     assertThat(call("long", Map.of("n", 1))).isEqualTo(List.of(200L, "x".repeat(200_000)));
     assertThat(error("long", Map.of("n", 2)).uri().toString())
         .isEqualTo("wamp.error.payload_size_exceeded");
+  }
+
+  @Test
+  void anObjectCannotOverrideAParameterThatTheDocumentSets() {
+    load(
+        "owned",
+        "",
+        "query: {owner: me, a: '{{call.kwargs.a}}', b: {value: '{{call.kwargs.b}}', style: form}},"
+            + " cookies: {c: '{{call.kwargs.a}}'}");
+
+    call("owned", Map.of("a", Map.of("owner", "boss"), "b", Map.of("page", 2)));
+
+    Request sent = service.requests("owned").getFirst();
+    assertThat(sent.target()).isEqualTo("/owned?owner=me&a%5Bowner%5D=boss&page=2");
+    assertThat(sent.header("Cookie")).isEqualTo("c%5Bowner%5D=boss");
+    for (String member : List.of("owner", "Owner[]")) {
+      assertThat(error("owned", Map.of("b", Map.of(member, "boss"))).args().toString())
+          .contains("is another parameter");
+    }
+  }
+
+  @Test
+  void anEchoedQueryHidesItsSecret() {
+    service.on("echo", request -> Response.of(401, '"' + request.target() + '"'));
+    load("echo", "", "query: {key: {secret: key}}");
+
+    assertThat(error("echo", Map.of()).kwargs()).containsEntry("body", "/echo?key=(hidden)");
   }
 
   @Test

@@ -5,6 +5,7 @@ import io.starling.connectors.call.Failure.Dispatched;
 import io.starling.connectors.document.Connector;
 import io.starling.connectors.document.Login;
 import io.starling.connectors.document.Procedure;
+import io.starling.connectors.request.Percent;
 import io.starling.kit.FeatureContext;
 import io.starling.kit.document.Document;
 import io.starling.kit.http.TokenSource;
@@ -130,7 +131,10 @@ public final class RunningConnector implements AutoCloseable {
   }
 
   private static String hide(String text, Secret secret) {
-    return text.replace(secret.reveal(), secret.toString());
+    String hidden = secret.toString();
+    return text.replace(secret.reveal(), hidden)
+        .replace(Percent.encode(secret.reveal()), hidden)
+        .replace(secret.reveal().replace("/", "\\/"), hidden); // Some JSON writers escape slashes.
   }
 
   /** Returns the connector's state on this node. */

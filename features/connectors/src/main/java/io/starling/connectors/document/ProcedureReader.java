@@ -47,7 +47,12 @@ final class ProcedureReader {
   private static final List<Style> IN_HEADER = List.of(Style.SIMPLE, Style.JSON);
   private static final List<Style> IN_QUERY =
       List.of(
-          Style.FORM, Style.SPACE_DELIMITED, Style.PIPE_DELIMITED, Style.DEEP_OBJECT, Style.JSON);
+          Style.PLAIN,
+          Style.FORM,
+          Style.SPACE_DELIMITED,
+          Style.PIPE_DELIMITED,
+          Style.DEEP_OBJECT,
+          Style.JSON);
 
   private final URI base;
   private final Compiler ofCall;
@@ -116,7 +121,7 @@ final class ProcedureReader {
             parameters(section.section("query"), IN_QUERY),
             Stream.concat(commonHeaders.stream(), headers(section.section("headers")).stream())
                 .toList(),
-            parameters(section.section("cookies"), List.of(Style.FORM, Style.JSON)),
+            parameters(section.section("cookies"), List.of(Style.PLAIN, Style.FORM, Style.JSON)),
             section.get("body") == null ? null : body(section));
     if (request.body() != null && section.get("method") == null) {
       section.fault("body", "a body needs a method, such as POST");
@@ -177,7 +182,7 @@ final class ProcedureReader {
   private Parameter parameter(Section all, String name, List<Style> styles) {
     Style usual = styles.getFirst();
     if (!(all.get(name) instanceof Map<?, ?> map)) {
-      return new Parameter(name, expression(all, name, ofCall), usual, usual == Style.FORM);
+      return new Parameter(name, expression(all, name, ofCall), usual, usual == Style.PLAIN);
     }
     if (map.containsKey("secret")) {
       return new Parameter(name, new Expression.Constant(all.secret(name).reveal()), usual, false);
@@ -193,7 +198,8 @@ final class ProcedureReader {
   private static FieldStyle style(Section section, List<Style> styles) {
     List<String> labels = styles.stream().map(Style::label).toList();
     Style style = styles.get(labels.indexOf(section.choice("style", labels, labels.getFirst())));
-    FieldStyle how = new FieldStyle(style, section.flag("explode", style == Style.FORM));
+    FieldStyle how =
+        new FieldStyle(style, section.flag("explode", style == Style.PLAIN || style == Style.FORM));
     section.refuseOtherKeys();
     return how;
   }

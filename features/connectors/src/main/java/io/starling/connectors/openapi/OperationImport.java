@@ -147,6 +147,10 @@ final class OperationImport {
     boolean isJson =
         content.keySet().stream().anyMatch(type -> BodyTemplate.isJson(String.valueOf(type)));
     styled.putAll(isJson ? Map.of("style", "json") : style(parameter, in));
+    if (styled.size() == 1 && (in.equals("query") || in.equals("cookie")) && mayBeObject(schema)) {
+      styled.put(
+          "style", "form"); // OpenAPI's default spreads an object's members, and ours does not.
+    }
     if (!in.equals("path") || styled.size() > 1 || !keyword.equals(name)) {
       section(Objects.requireNonNull(SECTIONS.get(in)))
           .put(name, styled.size() > 1 ? styled : Objects.requireNonNull(styled.get("value")));
@@ -193,6 +197,15 @@ final class OperationImport {
       keys.put("explode", explode);
     }
     return keys;
+  }
+
+  private boolean mayBeObject(@Nullable Object schema) {
+    try {
+      Map<?, ?> resolved = references.follow(schema);
+      return "object".equals(resolved.get("type")) || resolved.containsKey("properties");
+    } catch (Inexpressible unresolved) {
+      return false; // Converting the schema reports it.
+    }
   }
 
   private Map<String, Object> section(String key) {

@@ -31,7 +31,7 @@ public record BodyTemplate(
   /** The media type of forms with files. */
   public static final String MULTIPART = "multipart/form-data";
 
-  private static final FieldStyle USUAL = new FieldStyle(Style.FORM, true);
+  private static final FieldStyle USUAL = new FieldStyle(Style.PLAIN, true);
 
   /** How one field of a form is written. */
   public record FieldStyle(Style style, boolean explode) {}
@@ -75,6 +75,7 @@ public record BodyTemplate(
         (name, field) -> {
           FieldStyle how = styles.getOrDefault(name, USUAL);
           if (field != null) {
+            how.style.refuseOverrides(String.valueOf(name), field, how.explode, fields.keySet());
             pairs.addAll(how.style.pairs(String.valueOf(name), field, how.explode));
           }
         });

@@ -18,9 +18,16 @@ public record Parameter(String name, Expression value, Style style, boolean expl
     return given == null ? null : named(() -> style.text(name, given, explode, escape));
   }
 
-  List<String> pairs(Context context) {
+  List<String> pairs(Context context, List<String> siblings) {
     Object given = valueOrNull(value, context);
-    return given == null ? List.of() : named(() -> style.pairs(name, given, explode));
+    if (given == null) {
+      return List.of();
+    }
+    return named(
+        () -> {
+          style.refuseOverrides(name, given, explode, siblings);
+          return style.pairs(name, given, explode);
+        });
   }
 
   private <T> T named(Supplier<T> serialization) {

@@ -4,6 +4,7 @@ import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.QueryStringDecoder;
 import io.starling.documents.expression.Context;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,13 +41,19 @@ public record RequestTemplate(
    */
   public Filled fill(Context context) {
     StringJoiner search = new StringJoiner("&", "?", "").setEmptyValue("");
+    List<String> names = new ArrayList<>(namesOf(query));
     if (!fixedQuery.isEmpty()) {
+      names.addAll(new QueryStringDecoder(fixedQuery, false).parameters().keySet());
       search.add(fixedQuery);
     }
-    query.forEach(parameter -> parameter.pairs(context).forEach(search::add));
+    query.forEach(parameter -> parameter.pairs(context, names).forEach(search::add));
     HttpHeaders sent = headers(context);
     return new Filled(
         path(context) + search, sent, body == null ? new byte[0] : body.encode(context, sent));
+  }
+
+  private static List<String> namesOf(List<Parameter> parameters) {
+    return parameters.stream().map(Parameter::name).toList();
   }
 
   private String path(Context context) {
@@ -79,7 +86,7 @@ public record RequestTemplate(
       }
     }
     List<String> pairs = new ArrayList<>();
-    cookies.forEach(cookie -> pairs.addAll(cookie.pairs(context)));
+    cookies.forEach(cookie -> pairs.addAll(cookie.pairs(context, namesOf(cookies))));
     return pairs.isEmpty() ? sent : sent.set(HttpHeaderNames.COOKIE, String.join("; ", pairs));
   }
 

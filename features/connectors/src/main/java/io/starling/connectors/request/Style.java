@@ -2,6 +2,7 @@ package io.starling.connectors.request;
 
 import io.starling.documents.json.Json;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -14,6 +15,8 @@ public enum Style {
   SIMPLE("simple"),
   LABEL("label"),
   MATRIX("matrix"),
+  /** Like {@link #FORM}, but an object's members stay below the name, in brackets. */
+  PLAIN("plain"),
   FORM("form"),
   SPACE_DELIMITED("spaceDelimited"),
   PIPE_DELIMITED("pipeDelimited"),
@@ -49,7 +52,9 @@ public enum Style {
     List<String> pairs = new ArrayList<>();
     if (this == JSON) {
       pairs.add(pair(name, Json.write(value)));
-    } else if (this == DEEP_OBJECT || isNested(value)) {
+    } else if (this == DEEP_OBJECT
+        || isNested(value)
+        || (this == PLAIN && explode && value instanceof Map)) {
       addDeep(name, value, pairs);
     } else if (explode && value instanceof List<?> list) {
       list.stream().filter(Objects::nonNull).forEach(item -> pairs.add(pair(name, item)));
@@ -60,6 +65,30 @@ public enum Style {
       pairs.add(Percent.encode(name) + "=" + joined(value, separator, separator, Percent::encode));
     }
     return pairs;
+  }
+
+  /**
+   * Refuses an object whose members would become parameters that the document sets itself.
+   *
+   * @param taken the names of all parameters in the same query, form or cookie header
+   */
+  void refuseOverrides(String name, Object value, boolean explode, Collection<?> taken) {
+    boolean spreads =
+        explode && (this == FORM || this == SPACE_DELIMITED || this == PIPE_DELIMITED);
+    if (spreads && value instanceof Map<?, ?> members) {
+      for (Object key : members.keySet()) {
+        String member = baseName(key);
+        if (!member.equalsIgnoreCase(name)
+            && taken.stream().map(Style::baseName).anyMatch(member::equalsIgnoreCase)) {
+          throw new IllegalArgumentException("its member " + member + " is another parameter");
+        }
+      }
+    }
+  }
+
+  /** Many servers read {@code a[b]} as a part of {@code a}. */
+  private static String baseName(Object name) {
+    return name.toString().split("\\[", -1)[0].strip();
   }
 
   /** OpenAPI leaves nested values undefined. Most servers read them with brackets. */

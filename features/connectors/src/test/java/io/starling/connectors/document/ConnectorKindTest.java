@@ -25,7 +25,7 @@ class ConnectorKindTest {
           {uri: a, path_values: {id: 1}}                  | unknown key
           {uri: a, query: {q: call.kwargs.q}}             | double braces
           {uri: a, query: {q: '{{request.body}}'}}        | starts with call.args
-          {uri: a, query: {q: {value: 1, style: matrix}}} | style must be one of form
+          {uri: a, query: {q: {value: 1, style: matrix}}} | style must be one of plain
           {uri: a, headers: {Host: other}}                | not a header that a connector can set
           {uri: a, body: {a: 1}}                          | needs a method
           {uri: a, method: PUT, body: {k: {secret: x}}}   | a secret can be used only in
