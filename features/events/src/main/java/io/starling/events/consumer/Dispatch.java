@@ -318,6 +318,7 @@ final class Dispatch implements Feed.Host, Attempts.Host {
     synchronized (lock) {
       state = state();
       isClosed = true;
+      feed(Origin.TOPIC).countRestored();
       memory.close();
       index.close();
     }

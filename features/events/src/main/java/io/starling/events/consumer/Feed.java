@@ -81,6 +81,9 @@ final class Feed {
   private final Map<Long, Reload> reloads = new HashMap<>();
   private final long openBytesMax;
 
+  /** For each restored log, the last number that still belongs to the event that was read. */
+  private final Map<Long, Long> restored = new HashMap<>();
+
   private @Nullable Acknowledgements progress;
   private @Nullable Reading reading;
   private @Nullable Shortage shortage;
@@ -210,6 +213,7 @@ final class Feed {
       return true;
     }
     if (progress().reusesNumber(stored)) {
+      restored.merge(stored.sequence(), stored.number() - 1, Math::min);
       renumbered();
       return false;
     }
@@ -313,9 +317,11 @@ final class Feed {
     public void moved(Place place) {
       ifCurrent(
           () -> {
+            noteRestoredLogs(progress().received(), place);
             if (hasFed && !window.isEmpty()) {
               renumbered();
             } else if (origin == Origin.TOPIC) {
+              countRestored();
               progress = startingAt(place);
             } else {
               host.lost(origin, Missed.UNREADABLE, progress().now().open().size());
@@ -354,6 +360,34 @@ final class Feed {
   void renumbered() {
     isRenumbered = true;
     stop();
+  }
+
+  /** A position moves backwards in a log only if that log was restored. */
+  void noteRestoredLogs(Place before, Place after) {
+    after
+        .numbers()
+        .forEach(
+            (sequence, number) -> {
+              if (number < before.of(sequence)) {
+                restored.merge(sequence, number, Math::min);
+              }
+            });
+  }
+
+  /** Counts the open events that restored logs may lack, before the progress drops them. */
+  void countRestored() {
+    if (restored.isEmpty()) {
+      return;
+    }
+    EventSet open = progress().now().open().copy();
+    long events = 0;
+    for (Map.Entry<Long, Long> log : restored.entrySet()) {
+      events += open.removeRange(log.getKey(), log.getValue() + 1, Long.MAX_VALUE);
+    }
+    restored.clear();
+    if (events > 0) {
+      host.lost(origin, Missed.HISTORY_RESTORED, events);
+    }
   }
 
   boolean isRenumbered() {

@@ -21,6 +21,13 @@ final class Missed {
           "the history was deleted before the consumer read the events",
           "let consumers catch up before you delete their history");
 
+  static final LossCause HISTORY_RESTORED =
+      LossCause.durable(
+          "history_restored",
+          "a node was restored from an older copy while the events were waiting in the consumer",
+          "publish the events that followed the copy again; the copy's own events are still"
+              + " delivered");
+
   static final LossCause DEAD_LETTER_EXPIRED =
       LossCause.durable(
           "dead_letter_expired",

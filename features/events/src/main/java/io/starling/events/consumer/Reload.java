@@ -161,7 +161,11 @@ final class Reload {
 
     @Override
     public void moved(Place place) {
-      ifCurrent(feed::renumbered);
+      ifCurrent(
+          () -> {
+            feed.noteRestoredLogs(feed.progress().received().with(sequence, position), place);
+            feed.renumbered();
+          });
     }
 
     @Override

@@ -67,6 +67,15 @@ final class FakeHistory implements Surroundings.Source, AutoCloseable {
     loop.execute(() -> expired = last);
   }
 
+  /** Drops the events after a number and rewinds their readers, as a restored log does. */
+  void restore(int last) {
+    loop.execute(
+        () -> {
+          events.subList(last, events.size()).clear();
+          readings.forEach(reading -> reading.rewind(last));
+        });
+  }
+
   int readers() {
     return (int) readings.stream().filter(each -> !(each.reader instanceof Scan)).count();
   }
@@ -110,6 +119,13 @@ final class FakeHistory implements Surroundings.Source, AutoCloseable {
       }
       reader.begins(Place.START.with(SEQUENCE, next));
       goOn();
+    }
+
+    void rewind(int last) {
+      if (next > last) {
+        next = last;
+        reader.moved(Place.START.with(SEQUENCE, last).succeeding(Place.START));
+      }
     }
 
     void goOn() {

@@ -69,6 +69,19 @@ class MissedEventsTest {
   }
 
   @Test
+  void waitingEventsThatARestoredLogLacksAreCounted() {
+    shop.create("delay", "1h");
+    publish(1, 5);
+    await().until(() -> shop.get("billing").get("delayed").equals(5L));
+
+    shop.history.restore(3);
+
+    await().until(() -> !shop.get("billing").get("missed").equals(0L));
+    assertThat(shop.get("billing"))
+        .containsEntry("missed_by_cause", Map.of("history_restored", 2L));
+  }
+
+  @Test
   void eventsThatExpireAfterTheyWereProcessedAreNotCounted() {
     shop.create("window", 10);
     List<Object> processed = new CopyOnWriteArrayList<>();
