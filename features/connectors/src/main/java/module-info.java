@@ -8,6 +8,7 @@ module io.starling.connectors {
   requires transitive io.starling.kit;
   requires transitive io.starling.settings;
   requires info.picocli;
+  requires io.netty.codec;
   requires io.netty.common;
   requires io.netty.transport;
   requires io.starling.cli;
