@@ -241,6 +241,11 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations: {summary: "{{ $labels.instance }} cannot reach Kafka by kafka.clients.{{ $labels.subject }}: events wait on disk"}
+      - alert: StarlingKafkaRealmDeleted
+        expr: starling_alarm{name="kafka_realm_deleted"} == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "The Kafka rules {{ $labels.subject }} name a deleted realm: remove its rules, or run starling kafka resume"}
       - alert: StarlingKafkaEventsLost
         expr: sum by (instance, rules) (increase(starling_kafka_dropped_total[5m]) + increase(starling_kafka_refused_total[5m])) > 0
         labels: {severity: critical}

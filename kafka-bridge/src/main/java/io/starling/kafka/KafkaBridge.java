@@ -22,13 +22,16 @@ import io.starling.kit.document.Document;
 import io.starling.kit.document.DocumentHandler;
 import io.starling.kit.document.DocumentId;
 import io.starling.kit.document.DocumentStore;
+import io.starling.kit.document.Edit;
 import io.starling.kit.document.Reading;
+import io.starling.kit.document.RealmBindings;
 import io.starling.kit.report.Status;
 import io.starling.kit.report.Subject;
 import io.starling.router.Router;
 import io.starling.router.port.Outlet;
 import io.starling.router.port.Services;
 import io.starling.router.port.Tracer;
+import io.starling.security.token.SecretStore;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -66,6 +69,7 @@ final class KafkaBridge implements BrokerBridge, DocumentHandler<RuleDocument> {
   private final Production production;
   private final Calls calls;
   private final DocumentStore<RuleDocument> rules;
+  private final RealmBindings<RuleDocument> bindings;
   private volatile @Nullable Router router;
 
   KafkaBridge(Surroundings surroundings) {
@@ -95,7 +99,9 @@ final class KafkaBridge implements BrokerBridge, DocumentHandler<RuleDocument> {
     this.production = new Production(connections);
     this.calls = new Calls(surroundings.node(), connections, this::trafficOf);
     this.rules = new DocumentStore<>(new RuleKind<>(this::parse), surroundings.documents(), this);
+    this.bindings = new RealmBindings<>("kafka", surroundings.documents(), RuleDocument::realms);
     rules.open();
+    bindings.onChange(this::followRules);
   }
 
   private @Nullable RuleDocument parse(Map<String, @Nullable Object> document, Reading reading) {
@@ -115,7 +121,33 @@ final class KafkaBridge implements BrokerBridge, DocumentHandler<RuleDocument> {
   }
 
   private List<RuleDocument> allRules() {
-    return rules.all().stream().map(Document::content).toList();
+    return rules.all().stream().map(this::servedRules).toList();
+  }
+
+  /** Leaves out the rules of realms that were deleted after the document was loaded. */
+  private RuleDocument servedRules(Document<RuleDocument> document) {
+    return document.content().forRealms(realm -> bindings.serves(document.id(), realm));
+  }
+
+  /** Returns why documents do not serve one of their realms, by their id. */
+  private Map<String, String> deletedRealms() {
+    Map<String, String> refusals = new TreeMap<>();
+    for (Document<RuleDocument> document : rules.all()) {
+      document.content().realms().stream()
+          .filter(realm -> !bindings.serves(document.id(), realm))
+          .forEach(realm -> refusals.put(document.id(), bindings.refusal(document.id(), realm)));
+    }
+    return refusals;
+  }
+
+  @Override
+  public void commit(List<Edit<RuleDocument>> edits, SecretStore.Writing writing) {
+    bindings.commit(edits, writing);
+  }
+
+  @Override
+  public void realmRemoved(Uri realm) {
+    followRules();
   }
 
   @Override
@@ -129,6 +161,10 @@ final class KafkaBridge implements BrokerBridge, DocumentHandler<RuleDocument> {
         surroundings.losses().forget(subject(before.id()));
       }
     }
+    followRules();
+  }
+
+  private synchronized void followRules() {
     outgoing.follow(allRules().stream().map(this::withConnections).toList());
     if (router != null) {
       changes.execute(this::followFromKafka);
@@ -147,6 +183,7 @@ final class KafkaBridge implements BrokerBridge, DocumentHandler<RuleDocument> {
   }
 
   private void followFromKafka() {
+    bindings.adopt(rules.all());
     adjustReaders();
     calls.follow(allRules().stream().flatMap(document -> document.calls().stream()).toList());
   }
@@ -158,7 +195,7 @@ final class KafkaBridge implements BrokerBridge, DocumentHandler<RuleDocument> {
     }
     Map<IncomingRule, Boolean> wanted = new HashMap<>();
     for (Document<RuleDocument> held : rules.all()) {
-      held.content().incoming().forEach(rule -> wanted.put(rule, held.isPaused()));
+      servedRules(held).incoming().forEach(rule -> wanted.put(rule, held.isPaused()));
     }
     closeReaders(rule -> !wanted.containsKey(rule));
     wanted.forEach(
@@ -225,6 +262,8 @@ final class KafkaBridge implements BrokerBridge, DocumentHandler<RuleDocument> {
     status.put("received", counted.get(Traffic.Count.RECEIVED));
     status.put("send_errors", counted.get(Traffic.Count.SEND_ERRORS));
     status.put("unreadable", counted.get(Traffic.Count.UNREADABLE));
+    Optional.ofNullable(deletedRealms().get(document.id()))
+        .ifPresent(refusal -> status.put("problem", refusal));
     status.put("last_error", counted.lastError());
     status.put("consumers", consumers(document.id()));
     status.put("connections", connectionsOf(document.content()));
@@ -320,6 +359,10 @@ final class KafkaBridge implements BrokerBridge, DocumentHandler<RuleDocument> {
             .filter(away::containsKey)
             .map(away::get)
             .findFirst();
+    String refusal = deletedRealms().get(document.id());
+    if (refusal != null) {
+      return new Status(subject, Status.State.BLOCKED, refusal);
+    }
     if (problem.isPresent()) {
       return new Status(subject, Status.State.BLOCKED, problem.get());
     }
@@ -335,7 +378,9 @@ final class KafkaBridge implements BrokerBridge, DocumentHandler<RuleDocument> {
 
   @Override
   public List<Condition> conditions() {
-    return List.of(new Condition("kafka_away", Condition.Severity.WARNING, this::away));
+    return List.of(
+        new Condition("kafka_away", Condition.Severity.WARNING, this::away),
+        new Condition("kafka_realm_deleted", Condition.Severity.WARNING, this::deletedRealms));
   }
 
   private Map<String, String> away() {

@@ -22,6 +22,11 @@ public final class UrlSecrets {
           "(?i)(?<=[?&;#])([\\w.%-]*(?:auth|credentials?|key|pass|passw(?:or)?d|pwd|secret|sig"
               + "|signature|token)=)(?!\\(hidden\\))[^&#\\s]*?(?=['\"),;\\]}]*(?:[&#\\s]|$))");
 
+  private static final Pattern QUERY = Pattern.compile("(?<=\\?)\\S+");
+
+  /** A parameter of a query, with its name if it has one. */
+  private static final Pattern ANY_PARAMETER = Pattern.compile("(?=[^&])([^&=]*=)?[^&]*");
+
   private UrlSecrets() {}
 
   /** Returns a text without the secrets of the URLs in it. */
@@ -32,6 +37,17 @@ public final class UrlSecrets {
     String named = USER.matcher(text).replaceAll(UrlSecrets::nameOnly);
     named = SLASHED.matcher(named).replaceAll(UrlSecrets::nameOnly);
     return PARAMETER.matcher(named).replaceAll("$1(hidden)");
+  }
+
+  /** Like {@link #hiddenIn}, but hides every value of a query, whatever its name. */
+  public static String hiddenWithQueriesIn(String text) {
+    return text.contains(":/")
+        ? QUERY.matcher(hiddenIn(text)).replaceAll(UrlSecrets::parameterNames)
+        : text;
+  }
+
+  private static String parameterNames(MatchResult query) {
+    return Matcher.quoteReplacement(ANY_PARAMETER.matcher(query.group()).replaceAll("$1(hidden)"));
   }
 
   private static String nameOnly(MatchResult user) {

@@ -7,6 +7,7 @@ import io.starling.kit.document.Document;
 import io.starling.kit.document.DocumentHandler;
 import io.starling.kit.document.DocumentStore;
 import io.starling.kit.document.Edit;
+import io.starling.kit.document.RealmBindings;
 import io.starling.kit.history.Backlog;
 import io.starling.kit.history.DurableHistories;
 import io.starling.kit.history.Pending;
@@ -34,6 +35,7 @@ final class Rules implements DocumentHandler<Rule> {
   private final Map<String, Broker> brokers;
   private final JobRunner<Rule, RuleJob> runner;
   private final DocumentStore<Rule> documents;
+  private final RealmBindings<Rule> bindings;
   private final Map<Subject, RuleCounts> counts = new ConcurrentHashMap<>();
   private final CompletableFuture<Router> router = new CompletableFuture<>();
 
@@ -41,6 +43,7 @@ final class Rules implements DocumentHandler<Rule> {
     this.settings = settings;
     this.node = node;
     this.brokers = brokers;
+    this.bindings = new RealmBindings<>(RuleKind.NAME, node.documents(), it -> List.of(it.realm()));
     this.runner = new JobRunner<>(node, RuleKind.NAME, null, this::run);
     this.documents = new DocumentStore<>(new RuleKind(), node.documents(), this);
     documents.open();
@@ -128,6 +131,7 @@ final class Rules implements DocumentHandler<Rule> {
 
   @Override
   public void commit(List<Edit<Rule>> edits, SecretStore.Writing writing) {
+    bindings.commit(edits, writing);
     for (Edit<Rule> edit : edits) {
       if (edit.action() == Edit.Action.DELETE) {
         runner.forget(edit.document(), writing);
@@ -144,6 +148,13 @@ final class Rules implements DocumentHandler<Rule> {
           "rules use the node's RabbitMQ login, so only the master realm can load them");
     }
     Rule rule = edit.document().content();
+    if (call == null && !bindings.serves(rule.name(), rule.realm())) {
+      edit.breaks(
+          "the isolation of the realm "
+              + rule.realm()
+              + ", which was recreated after the rule was loaded (run 'starling rabbitmq load' to"
+              + " give it the rule)");
+    }
     for (Document<Rule> other : documents.all()) {
       if (other.id().equals(rule.name()) && !other.realm().equals(rule.realm())) {
         throw AdminException.invalid(
@@ -180,15 +191,19 @@ final class Rules implements DocumentHandler<Rule> {
     Rule rule = edit.document().content();
     Map<String, String> before =
         edit.before() == null ? Map.of() : edit.before().content().starts();
-    Realm realm = node.directory().realm(rule.realm());
     Map<String, String> starts = new HashMap<>();
     for (Rule.Out entry : rule.durableEntries()) {
       String start = before.get(entry.key());
-      starts.put(
-          entry.key(),
-          start != null ? start : Backlog.end(router.join(), realm, entry.match(), entry.topic()));
+      starts.put(entry.key(), start != null ? start : startOf(entry, edit));
     }
     return rule.withStarts(starts);
+  }
+
+  private String startOf(Rule.Out entry, Edit<Rule> edit) {
+    Realm realm = node.directory().realm(edit.document().realm());
+    return edit.call() == null
+        ? Backlog.declaredStart(router.join(), realm, entry.match(), entry.topic())
+        : Backlog.end(router.join(), realm, entry.match(), entry.topic());
   }
 
   private void warn(Edit<Rule> edit) {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a change of a bridge means for its durable entries: where they start afterwards, and which
@@ -86,13 +87,16 @@ record BridgeEdit(Bridges bridges, FeatureContext node, Edit<StoredBridge> edit)
               .map(this::editOf)
               .findAny()
               .orElse(new SpanEdit(List.of(), Map.of(), DurableEntry.allOf(shared)));
-      starts.put(
-          shared.realm().text(),
-          span.starts(
-              entry -> Backlog.end(bridges.router(), realm, entry.match(), entry.source())));
+      starts.put(shared.realm().text(), span.starts(entry -> startOf(entry, realm)));
     }
     starts.values().removeIf(Map::isEmpty);
     return new StoredBridge(bridge, starts);
+  }
+
+  private String startOf(DurableEntry entry, @Nullable Realm realm) {
+    return edit.call() == null
+        ? Backlog.declaredStart(bridges.router(), realm, entry.match(), entry.source())
+        : Backlog.end(bridges.router(), realm, entry.match(), entry.source());
   }
 
   private void findDiscards() {

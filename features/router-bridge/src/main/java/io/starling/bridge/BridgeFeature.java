@@ -113,7 +113,7 @@ public final class BridgeFeature implements Feature {
     List<HistoryReader> all = new ArrayList<>();
     for (Document<StoredBridge> bridge : bridges.documents().all()) {
       bridge.content().bridge().realms().stream()
-          .filter(shared -> shared.realm().equals(realm))
+          .filter(shared -> shared.realm().equals(realm) && bridges.serves(bridge, realm))
           .forEach(shared -> addReaders(bridge, shared, all));
     }
     return all;

@@ -97,7 +97,8 @@ final class BridgeReader {
   }
 
   private void checkUrl(String url, String at) {
-    String shown = UrlSecrets.hiddenIn(url);
+    // A malformed query can contain spaces, so all of it is hidden.
+    String shown = UrlSecrets.hiddenIn(url).replaceFirst("(?s)\\?.+", "?(hidden)");
     if (!url.matches("(ws|wss|rs|rss)://.+")) {
       findings.fault(at, shown + " is not ws://, wss://, rs:// or rss://");
     } else if (!hasHost(url)) {

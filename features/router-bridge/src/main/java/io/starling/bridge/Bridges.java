@@ -5,11 +5,13 @@ import io.starling.kit.document.Document;
 import io.starling.kit.document.DocumentHandler;
 import io.starling.kit.document.DocumentStore;
 import io.starling.kit.document.Edit;
+import io.starling.kit.document.RealmBindings;
 import io.starling.kit.history.Backlog;
 import io.starling.kit.job.Job;
 import io.starling.kit.job.JobRunner;
 import io.starling.router.Router;
 import io.starling.security.token.SecretStore;
+import io.starling.wamp.uri.Uri;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,7 +62,8 @@ final class Bridges implements DocumentHandler<StoredBridge> {
             new Dialer(settings),
             new RunIds(node),
             new Places(node),
-            new MirroredTopics(node));
+            new MirroredTopics(node),
+            new RealmBindings<>(kind.name(), node.documents(), StoredBridge::realms));
     this.runner = new JobRunner<>(node, kind.name(), LegacyOwners::owner, (each, _) -> run(each));
     this.documents = new DocumentStore<>(kind, node.documents(), this);
     documents.open();
@@ -69,6 +72,7 @@ final class Bridges implements DocumentHandler<StoredBridge> {
   /** Loads the files of the configuration, and runs the bridges that this node owns. */
   void start(Router started, BridgeSettings settings) {
     router.complete(started);
+    services.bindings().adopt(documents.all());
     settings.documentFiles().loadInto(documents);
     runner.start();
   }
@@ -81,6 +85,7 @@ final class Bridges implements DocumentHandler<StoredBridge> {
 
   private Running run(Document<StoredBridge> document) {
     services.runs().register();
+    services.bindings().adopt(List.of(document));
     StoredBridge stored = document.content();
     return new Running(
         stored.bridge().realms().stream()
@@ -113,6 +118,7 @@ final class Bridges implements DocumentHandler<StoredBridge> {
 
   @Override
   public void commit(List<Edit<StoredBridge>> edits, SecretStore.Writing writing) {
+    services.bindings().commit(edits, writing);
     for (Edit<StoredBridge> edit : edits) {
       for (SpanId ended : new BridgeEdit(this, node, edit).endedSpans()) {
         services.places().forget(ended, writing);
@@ -128,6 +134,11 @@ final class Bridges implements DocumentHandler<StoredBridge> {
 
   DocumentStore<StoredBridge> documents() {
     return documents;
+  }
+
+  /** Returns false if the realm was deleted after the bridge was last loaded or resumed. */
+  boolean serves(Document<StoredBridge> bridge, Uri realm) {
+    return services.bindings().serves(bridge.id(), realm);
   }
 
   Router router() {

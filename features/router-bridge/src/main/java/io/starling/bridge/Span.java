@@ -3,6 +3,7 @@ package io.starling.bridge;
 import io.starling.client.SessionListener;
 import io.starling.client.WampClient;
 import io.starling.kit.FeatureContext;
+import io.starling.kit.document.RealmBindings;
 import io.starling.kit.history.DurableHistories;
 import io.starling.kit.report.Status;
 import io.starling.router.port.MemoryHolder;
@@ -50,7 +51,12 @@ final class Span {
 
   /** What all spans of a node use. */
   record Services(
-      FeatureContext node, Dialer dialer, RunIds runs, Places places, MirroredTopics mirrored) {}
+      FeatureContext node,
+      Dialer dialer,
+      RunIds runs,
+      Places places,
+      MirroredTopics mirrored,
+      RealmBindings<StoredBridge> bindings) {}
 
   private final BridgeDocument bridge;
   private final SpanDocument shared;
@@ -134,6 +140,9 @@ final class Span {
   private void run() {
     try {
       while (true) {
+        while (!servesRealm()) {
+          Thread.sleep(RETRY_PERIOD);
+        }
         Instant began = Instant.now();
         try {
           join();
@@ -142,8 +151,10 @@ final class Span {
         } catch (RuntimeException failed) {
           disconnected(String.valueOf(failed.getMessage()));
         }
-        outage.start();
-        Thread.sleep(pause(Duration.between(began, since)));
+        if (servesRealm()) {
+          outage.start();
+          Thread.sleep(pause(Duration.between(began, since)));
+        }
       }
     } catch (InterruptedException _) {
       outageReason = "stopped";
@@ -163,8 +174,12 @@ final class Span {
         WampClient there =
             await(services.dialer().join(bridge, shared, all.listener(ledger.in(), "")));
         WampClient here = await(joinLocally(inner, all.listener(ledger.out(), asLocalUser())))) {
+      if (!servesRealm()) { // It was recreated while the sessions were opening.
+        disconnected("the local realm was deleted");
+        return;
+      }
       String remoteName =
-          UrlSecrets.hiddenIn(bridge.urls().getFirst()) + " " + shared.remoteRealm();
+          UrlSecrets.hiddenWithQueriesIn(bridge.urls().getFirst()) + " " + shared.remoteRealm();
       End.Local local = new End.Local(inner::pace, services.runs(), ledger::cloneSeen);
       End localEnd = End.of(here, shared.realm().text(), Integer.MAX_VALUE, local);
       End remoteEnd = End.of(there, remoteName, bridge.messageSize(), null);
@@ -193,6 +208,10 @@ final class Span {
       InnerConnection inner, SessionListener listener) {
     LocalLogin login = LocalLogin.of(bridge, shared, node.directory().realm(shared.realm()));
     return inner.join(node, shared.realm(), login, services.dialer().limits(), listener);
+  }
+
+  private boolean servesRealm() {
+    return services.bindings().serves(bridge.name(), shared.realm());
   }
 
   private static <T> T await(CompletableFuture<T> future)
@@ -282,7 +301,7 @@ final class Span {
   }
 
   private void disconnected(String failure) {
-    String reason = UrlSecrets.hiddenIn(failure);
+    String reason = UrlSecrets.hiddenWithQueriesIn(failure);
     if (outageReason == null) {
       since = Instant.now();
     }
@@ -331,6 +350,10 @@ final class Span {
     String reason = outageReason;
     Crossings all = crossings;
     Instant second = since.truncatedTo(ChronoUnit.SECONDS);
+    if (!servesRealm()) {
+      String refusal = services.bindings().refusal(bridge.name(), shared.realm());
+      return new SpanState(SpanState.Kind.REALM_DELETED, second, refusal, Map.of(), true);
+    }
     if (reason != null) {
       return new SpanState(SpanState.Kind.DOWN, second, reason, Map.of(), !reason.equals(NOT_YET));
     }

@@ -29,6 +29,7 @@ record SpanState(
           "is blocked and retrying: "
               + problem()
               + ". Fix the cause, or drop a refused event with 'starling bridge skip'";
+      case REALM_DELETED -> "is blocked: " + problem();
       case OPEN ->
           refused().entrySet().stream()
               .map(each -> each.getKey() + ": " + each.getValue())
@@ -41,10 +42,12 @@ record SpanState(
     OPEN,
     /** Connected, but durable events cannot cross. */
     BLOCKED,
+    /** The local realm was deleted, so the span does not connect. */
+    REALM_DELETED,
     DOWN;
 
     String label() {
-      return name().toLowerCase(Locale.ROOT);
+      return (this == REALM_DELETED ? BLOCKED : this).name().toLowerCase(Locale.ROOT);
     }
   }
 }

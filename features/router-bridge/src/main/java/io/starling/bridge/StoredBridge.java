@@ -1,5 +1,7 @@
 package io.starling.bridge;
 
+import io.starling.wamp.uri.Uri;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -10,6 +12,10 @@ import java.util.Map;
  *     the first connection
  */
 record StoredBridge(BridgeDocument bridge, Map<String, Map<String, String>> starts) {
+
+  List<Uri> realms() {
+    return bridge.realms().stream().map(SpanDocument::realm).toList();
+  }
 
   SpanId id(SpanDocument shared) {
     return new SpanId(bridge.name(), shared.realm().text());

@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.starling.gateway.testing.SmallNode;
+import io.starling.router.history.api.Place;
+import io.starling.router.history.api.Start;
 import io.starling.settings.ConfigException;
 import io.starling.settings.Schema;
+import io.starling.wamp.uri.Uri;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,6 +57,18 @@ class BridgeFilesTest {
       node.joinAsRoot().call("starling.bridge.load", Files.readString(write("com.heat"))).join();
 
       assertThat(TwoSites.alarm(node, "bridge_misconfigured")).isEmpty();
+    }
+  }
+
+  @Test
+  void anEmptyNodeDeclaresAStartThatSkipsNoBacklogOfItsCluster() throws IOException {
+    Path file = write("com.heat");
+    Files.writeString(file, Files.readString(file).replace("heat\"", "heat\", \"durable\": true"));
+    String configuration = TwoSites.OPEN + "\nbridges: {files: ['" + file + "']}";
+
+    try (SmallNode node = SmallNode.start(configuration, BridgeTest::feature)) {
+      assertThat(node.historyReaders(Uri.of("shop")).getFirst().start())
+          .isEqualTo(new Start.After(Place.START));
     }
   }
 }

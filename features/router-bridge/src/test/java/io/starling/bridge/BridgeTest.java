@@ -411,4 +411,25 @@ class BridgeTest {
     assertThat(root.call("starling.bridge.list").join().value().toString())
         .doesNotContain("secret");
   }
+
+  @Test
+  void noQueryValueOfAUrlIsShown() {
+    String query = "?site=sesame&sesame";
+    share(plant, url(centre) + query, "\"topics\": [{\"uri\": \"com.t\"}]");
+    WampClient root = plant.joinAsRoot();
+    Object shown = root.call("starling.bridge.get", "b").join().value();
+    assertThat(shown.toString()).contains("?site=(hidden)&(hidden)").doesNotContain("sesame");
+    root.call("starling.bridge.load", shown).join();
+
+    String document = TwoSites.document("'topics': [{'uri': 'com.t'}]").replace("shop", "com.shop");
+    String malformed = document.replace("wss://x", "hub/ws?site=open sesame");
+    assertThat(SmallNode.outcome(root, "starling.bridge.load", malformed))
+        .contains("is not ws://")
+        .doesNotContain("sesame");
+
+    String unserved = document.replace("wss://x", url(centre) + "/missing" + query);
+    root.call("starling.bridge.load", unserved).join();
+    await().until(() -> !TwoSites.alarm(plant, "bridge_down").isEmpty());
+    assertThat(status(root) + " " + TwoSites.alarm(plant, "bridge_down")).doesNotContain("sesame");
+  }
 }

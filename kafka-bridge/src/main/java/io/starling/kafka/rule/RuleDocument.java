@@ -1,8 +1,11 @@
 package io.starling.kafka.rule;
 
 import io.starling.kafka.feature.RuleKind;
+import io.starling.wamp.uri.Uri;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,4 +24,28 @@ public record RuleDocument(
     List<IncomingRule> incoming,
     List<CallRule> calls,
     List<ProducerRule> producers)
-    implements RuleKind.Rules {}
+    implements RuleKind.Rules {
+
+  /** Returns the realms that the rules name. */
+  public List<Uri> realms() {
+    return Stream.of(
+            outgoing.stream().map(OutgoingRule::realm),
+            incoming.stream().map(IncomingRule::realm),
+            calls.stream().map(CallRule::realm),
+            producers.stream().map(ProducerRule::realm))
+        .flatMap(realms -> realms)
+        .distinct()
+        .toList();
+  }
+
+  /** Returns only the rules of some realms. */
+  public RuleDocument forRealms(Predicate<Uri> realms) {
+    return new RuleDocument(
+        id,
+        document,
+        outgoing.stream().filter(rule -> realms.test(rule.realm())).toList(),
+        incoming.stream().filter(rule -> realms.test(rule.realm())).toList(),
+        calls.stream().filter(rule -> realms.test(rule.realm())).toList(),
+        producers.stream().filter(rule -> realms.test(rule.realm())).toList());
+  }
+}

@@ -19,6 +19,7 @@ import io.starling.router.Router;
 import io.starling.router.port.Outlet;
 import io.starling.router.port.Services;
 import io.starling.router.port.Tracer;
+import io.starling.wamp.uri.Uri;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -135,6 +136,11 @@ public final class KafkaFeature implements Feature {
       new DocumentFiles("kafka.rules", settings.rules()).loadInto(bridge.rules());
     }
     bridge.start(router);
+  }
+
+  @Override
+  public void realmRemoved(Uri realm) {
+    bridge.realmRemoved(realm);
   }
 
   @Override

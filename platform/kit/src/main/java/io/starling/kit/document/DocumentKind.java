@@ -2,6 +2,7 @@ package io.starling.kit.document;
 
 import io.starling.documents.DocumentText;
 import io.starling.documents.Packed;
+import io.starling.settings.UrlSecrets;
 import io.starling.wamp.uri.Uri;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -137,6 +138,11 @@ public interface DocumentKind<T> {
   /** Returns the keys, at any depth, whose strings are inline secrets. URLs are always redacted. */
   default Set<String> secretKeys() {
     return Set.of();
+  }
+
+  /** Returns a string of a document without the secrets in its URLs. */
+  default String redactUrls(String text) {
+    return UrlSecrets.hiddenIn(text);
   }
 
   // ---------------------------------------------------------------------------- storage

@@ -239,7 +239,7 @@ final class DocumentSection<T> implements RealmSection {
   private String changes(Document<T> before, Document<T> after) {
     Map<?, ?> old = plain(export(before, true));
     Map<?, ?> next = plain(export(after, true));
-    Redaction redaction = new Redaction(kind.secretKeys());
+    Redaction redaction = new Redaction(kind);
     Map<?, ?> oldShown = redaction.hide(old);
     Map<?, ?> nextShown = redaction.hide(next);
     Set<Object> keys = new LinkedHashSet<>(old.keySet());

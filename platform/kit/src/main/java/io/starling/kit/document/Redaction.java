@@ -2,24 +2,20 @@ package io.starling.kit.document;
 
 import io.starling.documents.expression.Compiler;
 import io.starling.settings.Secret;
-import io.starling.settings.UrlSecrets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Hides the inline secrets of a document, and puts them back when the redacted document is loaded.
- *
- * @param keys in lower case, whose strings are secrets, at any depth
  */
-record Redaction(Set<String> keys) {
+record Redaction(DocumentKind<?> kind) {
 
   private static final String HIDDEN = Secret.of("").toString();
 
@@ -39,13 +35,13 @@ record Redaction(Set<String> keys) {
       case List<?> list -> list.stream().map(item -> hide(key, item)).toList();
       case String text when FROM_REQUEST.matcher(text).matches() -> text;
       case Object _ when isSecret(key) -> HIDDEN;
-      case String text -> UrlSecrets.hiddenIn(text);
+      case String text -> kind.redactUrls(text);
       default -> value;
     };
   }
 
   private boolean isSecret(Object key) {
-    return keys.contains(String.valueOf(key).toLowerCase(Locale.ROOT));
+    return kind.secretKeys().contains(String.valueOf(key).toLowerCase(Locale.ROOT));
   }
 
   /** Replaces hidden values with the stored ones, and reports those that have none. */

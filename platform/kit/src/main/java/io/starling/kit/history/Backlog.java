@@ -91,6 +91,21 @@ public record Backlog(History history, MatchPolicy match, Uri topic, Start start
     }
   }
 
+  /**
+   * Returns the start of a reader that a file declares; blocks. An empty node that cannot reach its
+   * cluster declares its readers again, and that start can win when the stores merge. So it is the
+   * earliest position unless the node has events of the topic.
+   */
+  public static String declaredStart(
+      Router router, @Nullable Realm realm, MatchPolicy match, Uri topic) {
+    String earliest = Place.START.text();
+    boolean hasEvents =
+        ifStored(() -> router, realm, match, topic, earliest)
+            .map(all -> all.count().join().events() > 0)
+            .orElse(false);
+    return hasEvents ? end(router, realm, match, topic) : earliest;
+  }
+
   /** Counts the events whose topics pass a filter, by reading them. */
   public CompletableFuture<Pending> count(Predicate<Uri> topics, Duration patience) {
     Search search = new Search(topics);
