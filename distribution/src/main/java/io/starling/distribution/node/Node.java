@@ -3,6 +3,7 @@ package io.starling.distribution.node;
 import io.netty.channel.EventLoop;
 import io.starling.administration.AdminProcedures;
 import io.starling.cluster.ClusterNode;
+import io.starling.cluster.port.ClusterMember;
 import io.starling.distribution.config.Configuration;
 import io.starling.distribution.config.EffectiveConfiguration;
 import io.starling.distribution.config.ListenerSettings;
@@ -124,7 +125,8 @@ public final class Node {
         new NodeReports(
             name,
             administration.masterRealm(),
-            administration.procedures().ofAllNodes(administration::ask));
+            administration.procedures().ofAllNodes(administration::ask),
+            this::members);
     NodeContext context =
         new NodeContext(
             configuration,
@@ -497,6 +499,10 @@ public final class Node {
   /** Runs something when this node has left the cluster, or cannot stay in it. */
   public void whenExcluded(Runnable stop) {
     CompletableFuture<?> _ = news.excluded().thenRun(stop);
+  }
+
+  private List<ClusterMember> members() {
+    return cluster == null ? List.of() : cluster.members();
   }
 
   /** Returns whether any client may join a realm without restrictions. */

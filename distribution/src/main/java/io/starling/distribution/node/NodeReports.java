@@ -1,6 +1,7 @@
 package io.starling.distribution.node;
 
 import io.starling.administration.MetaApi;
+import io.starling.cluster.port.ClusterMember;
 import io.starling.kit.report.NodeAnswers;
 import io.starling.router.port.CallOutcome;
 import io.starling.router.port.Reporter;
@@ -27,12 +28,15 @@ final class NodeReports implements Reporter {
   private final String node;
   private final Uri masterRealm;
   private final MetaApi allNodes;
+  private final Supplier<List<ClusterMember>> members;
   private final Map<String, Supplier<Object>> reports = new ConcurrentHashMap<>();
 
-  NodeReports(String node, Uri masterRealm, MetaApi allNodes) {
+  NodeReports(
+      String node, Uri masterRealm, MetaApi allNodes, Supplier<List<ClusterMember>> members) {
     this.node = node;
     this.masterRealm = masterRealm;
     this.allNodes = allNodes;
+    this.members = members;
   }
 
   void add(Map<String, Supplier<Object>> added) {
@@ -59,7 +63,18 @@ final class NodeReports implements Reporter {
     byNode.put(node, Objects.requireNonNull(reports.get(name), name).get());
     List<String> silent =
         names(outcome, "unreachable").stream().filter(other -> !byNode.containsKey(other)).toList();
-    return new NodeAnswers(byNode, silent, names(outcome, "outdated"));
+    List<String> outdated = names(outcome, "outdated");
+    List<String> offline =
+        members.get().stream()
+            .map(ClusterMember::name)
+            .filter(
+                member ->
+                    !byNode.containsKey(member)
+                        && !silent.contains(member)
+                        && !outdated.contains(member))
+            .sorted()
+            .toList();
+    return new NodeAnswers(byNode, silent, outdated, offline);
   }
 
   private static List<String> names(CallOutcome outcome, String keyword) {

@@ -21,6 +21,7 @@ import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -159,7 +160,8 @@ public final class EraseProcedure {
   private static Object outcome(AdminCall call, Erasure erasure, NodeAnswers answers) {
     List<Map<String, @Nullable Object>> rows = new ArrayList<>();
     answers.byNode().forEach((name, report) -> rows.add(row(name, count(report, erasure))));
-    for (String name : answers.silent()) {
+    for (String name :
+        Stream.concat(answers.silent().stream(), answers.offline().stream()).toList()) {
       rows.add(row(name, null));
       call.warn("node " + name + " is unreachable, and erases the events when it returns");
     }

@@ -8,17 +8,19 @@ import java.util.stream.Stream;
  * One report from all nodes of the cluster.
  *
  * @param byNode each node's report, sorted by node name
- * @param silent the nodes that are down, unreachable or did not answer in time
+ * @param silent the nodes that were asked, but did not answer in time
  * @param outdated the nodes whose version does not have this report
+ * @param offline the members that were not asked, because this node has no link to them
  */
-public record NodeAnswers(Map<String, Object> byNode, List<String> silent, List<String> outdated) {
+public record NodeAnswers(
+    Map<String, Object> byNode, List<String> silent, List<String> outdated, List<String> offline) {
 
   /** Returns the answer of a node that is alone. */
   public static NodeAnswers of(String node, Object report) {
-    return new NodeAnswers(Map.of(node, report), List.of(), List.of());
+    return new NodeAnswers(Map.of(node, report), List.of(), List.of(), List.of());
   }
 
-  /** Returns one warning for each missing node, for {@code AdminCall.warn}. */
+  /** Returns one warning for each silent or outdated node, for {@code AdminCall.warn}. */
   public List<String> warnings() {
     return Stream.concat(
             silent.stream().map(node -> "node " + node + " did not answer, so it is not included"),
