@@ -49,7 +49,7 @@ class ConfigurationErrorsTest {
           {listeners: {raw-unix: {enabled: true}}}   | c:1:24: listeners.raw-unix.bind: missing; write the path of the socket
           {listeners: {raw-unix: {bind: ./x, socket-mode: 999}}} | c:1:49: listeners.raw-unix.socket-mode: '999' is not a file mode; write it in octal like 0660
           {listeners: {raw-tcp: {origins: ["*"]}}}   | c:1:33: listeners.raw-tcp.origins: has no meaning for type raw-tcp; only for http, admin-http
-          {listeners: {raw-unix: {tls: {development-certificate: true}}}} | c:1:30: listeners.raw-unix.tls: has no meaning for type raw-unix; only for http, admin-http, raw-tcp
+          {listeners: {raw-unix: {tls: {development-certificate: true}}}} | c:1:30: listeners.raw-unix.tls: has no meaning for type raw-unix; only for http, admin-http, raw-tcp, mqtt
           {listeners: {http: {path: ws}}}            | c:1:27: listeners.http.path: 'ws' is not allowed; write it like /ws
           {listeners: {http: {realms: [a, b..c]}}}   | c:1:33: listeners.http.realms[1]: 'b..c' is not a realm URI; write it like com.example.realm
           {listeners: {http: {origins: [example.com]}}} | c:1:31: listeners.http.origins[0]: 'example.com' is not an origin; write it like https://example.com
@@ -64,7 +64,7 @@ class ConfigurationErrorsTest {
           {listeners: {http: {tls: {certificate: c, development-certificate: true}}}} | c:1:68: listeners.http.tls.development-certificate: true is not allowed together with certificate
           {listeners: {http: {tls: {development-certificate: true, client-auth: required}}}} | c:1:26: listeners.http.tls.trust: missing; client-auth needs the authorities to trust
           {listeners: {http: {tls: {development-certificate: true, versions: [TLSv1.1]}}}} | c:1:69: listeners.http.tls.versions[0]: 'TLSv1.1' is not allowed; did you mean 'TLSv1.2'?
-          {listeners: {my: {bind: "h:1"}}}           | c:1:18: listeners.my.type: missing; Protocol: HTTP with WebSocket, HTTP administration, raw sockets, or cluster links.
+          {listeners: {my: {bind: "h:1"}}}           | c:1:18: listeners.my.type: missing; Protocol: HTTP with WebSocket, HTTP administration, raw sockets, MQTT, or cluster links.
           {listeners: {my: {type: http}}}            | c:1:18: listeners.my.bind: missing; write host:port
           {listeners: {My: {type: http, bind: "h:1"}}} | c:1:18: listeners.My: is not a name; allowed: lower-case letters, digits and dashes
           {listeners: {raw-tcp: {bind: "127.0.0.1:18080"}}} | c:1:30: listeners.raw-tcp.bind[0]: 127.0.0.1:18080 is already used by the listener http
@@ -247,11 +247,11 @@ class ConfigurationErrorsTest {
             + ":2:37: realms[0].oidc: unknown key; known here: uri, conformance, request_ids,"
             + " role_check, uri_strictness, disclosure, relay_custom_attributes,"
             + " call_timeout_maximum, trust_levels_by_authid, trust_levels_by_authrole,"
-            + " event_history, deduplicate_by_transaction_hash, circuit_breakers,"
-            + " description, is_prototype, prototype_uri, is_sso_realm,"
-            + " sso_realm_uri, allow_connections, security_enabled, authmethods, oauth2_issuers,"
-            + " oauth2_close_on_expiry, ticket_close_on_expiry, dynamic_authenticator,"
-            + " dynamic_authorizer, limits, users, groups, sources, grants, unresolved";
+            + " event_history, deduplicate_by_transaction_hash, circuit_breakers, description,"
+            + " is_prototype, prototype_uri, is_sso_realm, sso_realm_uri, allow_connections,"
+            + " security_enabled, authmethods, oauth2_issuers, oauth2_close_on_expiry,"
+            + " ticket_close_on_expiry, dynamic_authenticator, dynamic_authorizer, limits, users,"
+            + " groups, sources, grants, consumers, apis, tools, unresolved";
 
     assertThat(load(file).warnings()).extracting(ConfigProblem::toString).containsExactly(message);
     assertThatThrownBy(
