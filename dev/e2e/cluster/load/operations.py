@@ -50,6 +50,7 @@ def recreate_realm(on: Deployment) -> Steps:
     on.ledger.deleted_with_realm |= on.ledger.acknowledged
     on.site.change('realm.delete', REALM)
     on.create_realm()
+    on.site.change('bridge.resume', BRIDGE)
     yield
 
 

@@ -1,10 +1,16 @@
 package io.starling.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.starling.client.PublishRequest;
 import io.starling.client.WampClient;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -30,6 +36,30 @@ class BackupLoadTest extends NodeCommands {
     try (WampClient client = WampClient.connect(url(), "realm1").join()) {
       assertThat(client.call("starling.retained.list", TOPIC).join().args())
           .containsExactly(List.of(TOPIC));
+    }
+  }
+
+  @Test
+  void aRestoredRealmKeepsItsBridge() throws IOException {
+    try (ServerSocket silent = new ServerSocket(0, 8, InetAddress.getLoopbackAddress())) {
+      String url = "ws://127.0.0.1:" + silent.getLocalPort() + "/ws";
+      String bridge =
+          "{name: b, urls: ['" + url + "'], realms: [{uri: realm1, topics: [{uri: t}]}]}";
+      done("bridge", "load", Files.writeString(directory.resolve("b.yaml"), bridge).toString());
+      done("backup", "create", "bridged");
+      stop();
+
+      Path data = directory.resolve("data");
+      CommandRun.of("backup", "load", data + "/backups/bridged", "--force", "--data-dir=" + data);
+
+      start();
+      String status =
+          await()
+              .atMost(Duration.ofMinutes(1))
+              .until(
+                  () -> String.valueOf(done("bridge", "status")), it -> !it.contains("starting"));
+      assertThat(status).contains("down").doesNotContain("blocked");
+      done("bridge", "delete", "b");
     }
   }
 }

@@ -146,11 +146,6 @@ final class KafkaBridge implements BrokerBridge, DocumentHandler<RuleDocument> {
   }
 
   @Override
-  public void realmRemoved(Uri realm) {
-    followRules();
-  }
-
-  @Override
   public void changed(List<Change<RuleDocument>> changed) {
     for (Change<RuleDocument> change : changed) {
       Document<RuleDocument> before = change.before();

@@ -5,15 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.starling.kit.report.Status;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.token.MemorySecrets;
-import io.starling.security.token.SecretStore;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
-import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,30 +27,27 @@ class RecreatedRealmTest {
 
   private static final Map<String, ?> EVENT = Map.of("realm", "realm1", "topic", "com.shop.sold");
 
-  private final AtomicInteger deletions = new AtomicInteger();
+  private final MemorySecrets store = new MemorySecrets(new SecurityDirectory());
 
-  private SecretStore store() {
-    SecretStore memory = new MemorySecrets(new SecurityDirectory());
-    return (SecretStore)
-        Proxy.newProxyInstance(
-            SecretStore.class.getClassLoader(),
-            new Class<?>[] {SecretStore.class},
-            (_, method, args) ->
-                method.getName().equals("incarnation")
-                    ? deletions.get()
-                    : method.invoke(memory, args));
+  /** Removes the realm's entries, as its deletion does. */
+  private void deleteRealm() {
+    store.change(
+        writing -> {
+          store.all("kafka-realm").stream()
+              .filter(entry -> entry.realm().equals(Uri.of("realm1")))
+              .forEach(entry -> writing.remove(entry.realm(), entry.kind(), entry.id()));
+          return true;
+        });
   }
 
   @Test
   void rulesAreBlockedUntilTheyAreResumed(@TempDir Path spool) throws IOException {
     try (ServerSocket silent = new ServerSocket(0, 8, InetAddress.getLoopbackAddress());
         BridgedRouter router =
-            new BridgedRouter(
-                "127.0.0.1:" + silent.getLocalPort(), store(), spool, 1 << 20, false)) {
+            new BridgedRouter("127.0.0.1:" + silent.getLocalPort(), store, spool, 1 << 20, false)) {
       router.load(RULES);
 
-      deletions.incrementAndGet();
-      router.bridge().realmRemoved(Uri.of("realm1"));
+      deleteRealm();
       router.bridge().rules().editor().loadFile(RULES, "a file");
 
       assertThat(router.bridge().test(EVENT)).isEmpty();

@@ -57,6 +57,7 @@ enum Operation {
       on.ledger.deleteRealm();
       on.site.change("realm.delete", REALM);
       on.createRealm();
+      on.site.change("bridge.resume", BRIDGE);
       return End.NOTHING;
     }
   },

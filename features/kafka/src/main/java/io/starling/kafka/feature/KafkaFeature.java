@@ -19,7 +19,6 @@ import io.starling.router.Router;
 import io.starling.router.port.Outlet;
 import io.starling.router.port.Services;
 import io.starling.router.port.Tracer;
-import io.starling.wamp.uri.Uri;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -136,11 +135,6 @@ public final class KafkaFeature implements Feature {
       new DocumentFiles("kafka.rules", settings.rules()).loadInto(bridge.rules());
     }
     bridge.start(router);
-  }
-
-  @Override
-  public void realmRemoved(Uri realm) {
-    bridge.realmRemoved(realm);
   }
 
   @Override

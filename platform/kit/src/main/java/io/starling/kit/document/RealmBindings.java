@@ -10,16 +10,17 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Binds documents to the {@linkplain SecretStore#incarnation incarnations} of the realms that they
- * name. A realm that is created under the name of a deleted one is not served until an
- * administrator loads or resumes the document. Loading a file at a restart does not count.
+ * Binds documents to the realms that they name. A realm that is created under the name of a deleted
+ * one is not served until an administrator loads or resumes the document. Loading a file at a
+ * restart does not count.
  *
- * <p>Each binding is a store entry whose id contains the incarnation, so neither an earlier release
- * nor a node with a stale store overwrites it.
+ * <p>A binding has two store entries. The one in the master realm records that the document was
+ * bound. The one in the bound realm is deleted, backed up and restored with that realm.
  *
  * <p>Threads: safe for all.
  */
@@ -27,15 +28,21 @@ public final class RealmBindings<T> {
 
   private static final Logger LOG = LoggerFactory.getLogger(RealmBindings.class);
 
-  private record Binding(Uri realm, int incarnation, String document) {
+  /** Where an entry of a binding is stored. */
+  private enum Side {
+    MASTER,
+    REALM
+  }
+
+  private record Binding(Side side, Uri realm, String document) {
 
     static Binding parse(String id) {
       String[] parts = id.split(" ", 3);
-      return new Binding(Uri.of(parts[0]), Integer.parseInt(parts[1]), parts[2]);
+      return new Binding(Side.valueOf(parts[0]), Uri.of(parts[1]), parts[2]);
     }
 
     String id() {
-      return realm + " " + incarnation + " " + document;
+      return side + " " + realm + " " + document;
     }
   }
 
@@ -78,7 +85,7 @@ public final class RealmBindings<T> {
 
   /** Returns whether a document may serve the realm that now has this name. */
   public boolean serves(String document, Uri realm) {
-    return bindings.contains(current(document, realm)) || !isBound(document, realm);
+    return bindings.contains(new Binding(Side.REALM, realm, document)) || !isBound(document, realm);
   }
 
   /** Explains why a document does not serve a realm, and how to change that. */
@@ -103,15 +110,16 @@ public final class RealmBindings<T> {
               || (edit.action() == Edit.Action.LOAD && edit.call() != null);
       for (Binding old : bindings) {
         if (old.document().equals(document) && !named.contains(old.realm())) {
-          writing.remove(context.masterRealm(), storeType, old.id());
+          writing.remove(home(old), storeType, old.id());
         }
       }
       for (Uri realm : named) {
-        Binding binding = current(document, realm);
         boolean isFirst = edit.action() == Edit.Action.LOAD && !isBound(document, realm);
-        if (!bindings.contains(binding)
-            && (isFirst || (isConsent && context.hasRealm().test(realm)))) {
-          writing.put(entry(binding));
+        if (isFirst || (isConsent && context.hasRealm().test(realm))) {
+          Stream.of(Side.values())
+              .map(side -> new Binding(side, realm, document))
+              .filter(binding -> !bindings.contains(binding))
+              .forEach(binding -> writing.put(entry(binding)));
         }
       }
     }
@@ -123,9 +131,10 @@ public final class RealmBindings<T> {
     for (Document<T> document : documents) {
       for (Uri realm : realms.apply(document.content())) {
         if (!isBound(document.id(), realm)) {
-          int now = context.store().incarnation(realm);
-          int incarnation = context.hasRealm().test(realm) ? now : Math.max(0, now - 1);
-          missing.add(entry(new Binding(realm, incarnation, document.id())));
+          missing.add(entry(new Binding(Side.MASTER, realm, document.id())));
+          if (context.hasRealm().test(realm) || context.store().incarnation(realm) == 0) {
+            missing.add(entry(new Binding(Side.REALM, realm, document.id())));
+          }
         }
       }
     }
@@ -146,15 +155,14 @@ public final class RealmBindings<T> {
   }
 
   private boolean isBound(String document, Uri realm) {
-    return bindings.stream()
-        .anyMatch(each -> each.document().equals(document) && each.realm().equals(realm));
+    return bindings.contains(new Binding(Side.MASTER, realm, document));
   }
 
-  private Binding current(String document, Uri realm) {
-    return new Binding(realm, context.store().incarnation(realm), document);
+  private Uri home(Binding binding) {
+    return binding.side() == Side.MASTER ? context.masterRealm() : binding.realm();
   }
 
   private Entry entry(Binding binding) {
-    return new Entry(context.masterRealm(), storeType, binding.id(), "true", null);
+    return new Entry(home(binding), storeType, binding.id(), "true", null);
   }
 }
