@@ -244,7 +244,8 @@ def configuration(snippet):
     return text
 
 
-CONFIGURATIONS = [each for each in all_snippets() if each.language == 'yaml']
+RABBITMQ_RULE = find('docs/rabbitmq.md', 'yaml', 'name: orders')  # not a configuration; the suite rabbitmq loads it
+CONFIGURATIONS = [each for each in all_snippets() if each.language == 'yaml' and each != RABBITMQ_RULE]
 
 
 @pytest.mark.parametrize('snippet', CONFIGURATIONS, ids=str)
