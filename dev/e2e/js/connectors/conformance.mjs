@@ -1,5 +1,6 @@
 // Imports OpenAPI files, calls each procedure with arguments sampled from its own schema, and lets Prism judge the requests.
-// Started by dev/scripts/connector-conformance.
+// Started by dev/scripts/connector-conformance. ALL_ARGUMENTS=1 also sends the optional arguments.
+// Read each refusal: the sampler cannot satisfy patterns, exclusive alternatives or endless recursion.
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { once } from 'node:events';
@@ -31,7 +32,8 @@ const token = readFileSync(`${work}/data/bootstrap-token`, 'utf8').trim();
 
 function join(url, name, login = {}) {
   const connection = new autobahn.Connection({ url, realm: name, max_retries: 0, ...login });
-  return new Promise(resolve => {
+  return new Promise((resolve, reject) => {
+    connection.onclose = (_reason, details) => reject(new Error(`${name}: ${details.reason}`));
     connection.onopen = resolve;
     connection.open();
   });
@@ -40,7 +42,9 @@ function join(url, name, login = {}) {
 const client = await join(webSocketUrl, realm);
 const adminSocket = `${adminUrl.replace('http', 'ws')}/ws`;
 const admin = await join(adminSocket, 'starling.master', {
-  authid: 'bootstrap', authmethods: ['wampcra'], onchallenge: (_session, _method, extra) => autobahn.auth_cra.sign(token, extra.challenge),
+  authid: 'bootstrap', authmethods: ['wampcra'],
+  onchallenge: (_session, _method, { salt, iterations, keylen, challenge }) =>
+    autobahn.auth_cra.sign(salt ? autobahn.auth_cra.derive_key(token, salt, iterations, keylen) : token, challenge),
 });
 
 async function starling(...line) {
@@ -48,12 +52,21 @@ async function starling(...line) {
   return (await promisify(execFile)(`${process.env.STARLING_HOME}/bin/starling`, line, { env, maxBuffer: 1 << 28 })).stdout;
 }
 
+// Prism throws on some styled parameters, outside any request handler.
+let onCrash = error => {
+  console.error(error);
+  process.exit(1);
+};
+process.on('uncaughtException', error => onCrash(error));
+
 /** Returns why Prism refuses a call's request, or nothing. Its mocked error responses are not refusals. */
 async function refusal(procedure, verdicts) {
   const schema = procedure.description.arguments;
   const kwargs = sample(schema, { skipNonRequired: !process.env.ALL_ARGUMENTS, quiet: true, maxSampleDepth: 8 }, schema);
   verdicts.length = 0;
-  const error = await client.call(procedure.uri, [], kwargs).then(() => null, failure => failure);
+  const crashed = new Promise(resolve => { onCrash = resolve; });
+  const error = await Promise.race([client.call(procedure.uri, [], kwargs).then(() => null, failure => failure), crashed]);
+  if (error instanceof Error) return `Prism crashed: ${error.message}`;
   if (error && error.kwargs.dispatched !== 'yes') return `${error.error} ${error.args}`;
   const problem = error?.kwargs.body?.type ?? '';
   if (verdicts.length) return verdicts.join('; ');
@@ -87,7 +100,7 @@ async function examples() {
   const total = { calls: 0, refused: 0 };
   for (const version of ['3.0', '3.1']) {
     const folder = `${packages}/@readme/oas-examples/${version}/json`;
-    for (const name of readdirSync(folder).filter(each => each.endsWith('.json') && each.match(process.env.ONLY ?? ''))) {
+    for (const name of readdirSync(folder).filter(each => each.endsWith('.json'))) {
       const file = `${folder}/${name}`;
       const { calls, refused } = await judge(`${version}/${name}`, file, JSON.parse(readFileSync(file, 'utf8')));
       total.calls += calls;
@@ -95,6 +108,18 @@ async function examples() {
     }
   }
   return total;
+}
+
+/** Returns the components that a value refers to, directly or not. */
+function reachable(value, components, found = {}) {
+  for (const [, kind, name] of JSON.stringify(value).matchAll(/"#\/components\/(\w+)\/([^"/]+)/g)) {
+    found[kind] ??= {};
+    if (!found[kind][name]) {
+      found[kind][name] = components[kind][name];
+      reachable(found[kind][name], components, found);
+    }
+  }
+  return found;
 }
 
 /** Judges evenly spaced operations. Prism gets only their paths, because it is slow on a whole large file. */
@@ -106,7 +131,7 @@ function largeApi(label, file) {
   for (const { path, method, item } of chosen) {
     paths[path] = { parameters: item.parameters ?? [], ...paths[path], [method]: { ...item[method], responses: { 204: { description: 'accepted' } } } };
   }
-  return judge(label, file, { ...description, paths, 'x-webhooks': {} }, chosen.flatMap(({ method, item }) => ['--operation', item[method].operationId]));
+  return judge(label, file, { openapi: description.openapi, info: description.info, paths, components: reachable(paths, description.components) }, chosen.flatMap(({ method, item }) => ['--operation', item[method].operationId]));
 }
 
 async function webhooks() {
