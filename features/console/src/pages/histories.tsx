@@ -135,8 +135,8 @@ function Acts({ realm, history, reload }: { realm: string; history: History; rel
         onDone={reload}
       >
         <p>
-          All nodes delete the events, unless a consumer or bridge has not read
-          them yet. This cannot be undone.
+          All nodes delete the events, unless a consumer or bridge has not read them yet. This cannot be
+          undone.
         </p>
       </Act>
       <Act
