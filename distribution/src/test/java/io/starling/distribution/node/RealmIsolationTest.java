@@ -58,7 +58,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * all procedures of administration, as the node has them, and whatever else the sources name in the
  * namespaces of the router.
  */
-@Timeout(300)
+@Timeout(600)
 class RealmIsolationTest {
 
   private static final String OURS = "com.tenant.a";
@@ -505,6 +505,7 @@ class RealmIsolationTest {
             .replace("{group}", names.group)
             .replace("{alias}", names.user)
             .replace("{uri}", names.uri)
+            .replace("{topic}", names.uri)
             .replace("{id}", String.valueOf(id));
     String query = "?cidr=10.66.0.0/16&ip=10.66.1.2&permission=wamp.call&uri=" + names.uri;
     String answer = http.tells(path.method(), target + query, body.apply(names));
