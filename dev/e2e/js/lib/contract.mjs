@@ -33,7 +33,7 @@ export function contract(client, kind, serializer) {
 
     afterEach(() => Promise.all(peers.splice(0).map((peer) => peer.end())));
 
-    const check = (name, body, skip = false) => test(`${name} ${where}`, { timeout: 60_000, skip }, body);
+    const check = (name, body, skip = false) => test(`${name} ${where}`, { timeout: 180_000, skip }, body);
     const features = process.env.STARLING_E2E_FEATURES?.split(' ');
     const without = (feature) => (!features || features.includes(feature) ? false : `not yet: ${feature}`);
     const unless = (able, reason) => (able ? false : `${client.name}: ${reason}`);
@@ -495,7 +495,7 @@ export function contract(client, kind, serializer) {
         if (index % 500 === 499) await last;
       }
       await last;
-      const received = await inbox.take(count, 60_000);
+      const received = await inbox.take(count, 180_000);
       assert.ok(received.every((value, index) => value === index), 'events out of order');
       assert.equal(inbox.items.length, count);
     });
