@@ -347,7 +347,7 @@ final class Tenants {
   private void largeGrants() throws Exception {
     String uri = "com." + "x".repeat(300_000);
     fillStore(
-        "starling.grant.add",
+        "starling.grant.create",
         i -> Map.of("permissions", List.of("wamp.call"), "roles", List.of("eve"), "uri", uri + i));
   }
 
