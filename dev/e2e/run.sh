@@ -26,8 +26,8 @@ python=/usr/bin/python3 # the one that sees Debian's packages
 # The suites mostly wait, so two lanes run at once. Where possible, suites run in a network namespace of their own,
 # in which no other process can take the port of a node that restarts.
 clients=(js python wire network restart rabbitmq mqtt)
-nodes=(pages cluster agents gateway)
-on_host=(java containers pressure packages) # these download libraries or start containers
+nodes=(pages cluster gateway)
+on_host=(java agents containers pressure packages) # these download libraries or start containers
 engines=(docker kubernetes)
 lane=${STARLING_E2E_LANE:-}
 
