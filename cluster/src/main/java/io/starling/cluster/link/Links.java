@@ -120,7 +120,7 @@ final class Links implements NodeLink.Home {
     NodeLink link =
         new NodeLink(
             this,
-            new NodeLink.Terms(
+            new LinkTerms(
                 peer,
                 guest.side(),
                 agreement.number(),

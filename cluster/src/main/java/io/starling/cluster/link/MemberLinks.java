@@ -189,7 +189,7 @@ final class MemberLinks implements Effects<MemberMessage> {
   }
 
   private static boolean isKnown(@Nullable NodeLink link) {
-    return link != null && link.hasToldRoutes();
+    return link != null && link.routes().isComplete();
   }
 
   private static UUID idOf(NodeLink link) {

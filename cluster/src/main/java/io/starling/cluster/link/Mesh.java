@@ -305,14 +305,14 @@ public final class Mesh implements AutoCloseable {
 
   /** There is something new for the other nodes. */
   public void tellRoutes() {
-    eventLoop.execute(() -> links.all().forEach(NodeLink::feed));
+    eventLoop.execute(() -> links.all().forEach(link -> link.routes().feed()));
   }
 
   /**
    * Called when this node has begun to use a realm, or has given it up with the routes of others.
    */
   public void changed(Uri realm, boolean opened) {
-    eventLoop.execute(() -> links.all().forEach(link -> link.changed(realm, opened)));
+    eventLoop.execute(() -> links.all().forEach(link -> link.routes().realmChanged(realm, opened)));
   }
 
   // Time.

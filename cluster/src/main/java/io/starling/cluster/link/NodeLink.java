@@ -1,10 +1,7 @@
 package io.starling.cluster.link;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.EventLoop;
-import io.starling.cluster.link.Greeting.LaneOpened;
-import io.starling.cluster.link.Greeting.Ready;
 import io.starling.cluster.link.Handshake.Side;
 import io.starling.cluster.port.ClusterCounter;
 import io.starling.cluster.port.ClusterSettings.Limits;
@@ -12,8 +9,6 @@ import io.starling.cluster.port.ClusterStatus.State;
 import io.starling.cluster.port.Core;
 import io.starling.cluster.port.Endpoint;
 import io.starling.cluster.routes.OwnRoutes;
-import io.starling.cluster.routes.RouteFeed;
-import io.starling.cluster.routes.RouteIntake;
 import io.starling.cluster.wire.ControlCodec;
 import io.starling.cluster.wire.ControlMessage;
 import io.starling.cluster.wire.ControlMessage.Durable;
@@ -26,19 +21,10 @@ import io.starling.cluster.wire.ControlMessage.Peers;
 import io.starling.cluster.wire.ControlMessage.RealmWanted;
 import io.starling.cluster.wire.ControlMessage.Routes;
 import io.starling.cluster.wire.ControlMessage.RoutesTold;
-import io.starling.cluster.wire.Octets;
 import io.starling.cluster.wire.WireViolation;
 import io.starling.transport.link.NettyLoop;
-import io.starling.wamp.uri.Uri;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -60,7 +46,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Threads: confined to the cluster's event loop.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // What fails closes the channel, and that is seen.
-final class NodeLink implements FrameChannel.Owner, Lane.Owner, Admission.Present {
+final class NodeLink implements FrameChannel.Owner, DataConnections.Owner, Admission.Present {
 
   /** What a link needs to know of the node that it belongs to. */
   interface Home {
@@ -95,61 +81,17 @@ final class NodeLink implements FrameChannel.Owner, Lane.Owner, Admission.Presen
     void ended(NodeLink link, String reason);
   }
 
-  /**
-   * What the two ends have agreed upon.
-   *
-   * @param side which end this is
-   * @param number the link's number, the same at both ends
-   * @param ticket what data connections show
-   * @param lanes the number of data connections
-   * @param address where the other node is reached
-   * @param way how this node has connected to it, or seen its connection come
-   * @param carrier the name of the node that carries the link; null when there is none in between
-   */
-  record Terms(
-      Hello peer,
-      Side side,
-      long number,
-      Octets ticket,
-      int lanes,
-      Endpoint address,
-      NodePath way,
-      @Nullable String carrier) {
-
-    /**
-     * Returns what shows the other node that a connection to a third one is asked for by this one.
-     */
-    Octets pass() {
-      try {
-        return Octets.of(MessageDigest.getInstance("SHA-256").digest(ticket.bytes()));
-      } catch (NoSuchAlgorithmException impossible) {
-        throw new IllegalStateException(impossible);
-      }
-    }
-  }
-
   /** Why a link ends when its node is closed. */
   static final String STOPS = "this node stops";
 
-  private static final byte[] READY = GreetingCodec.write(new Ready());
-
   private final Home home;
-  private final Terms terms;
+  private final LinkTerms terms;
   private final ControlLine control;
   private final LinkedNode node;
   private final HeartbeatMonitor heartbeatMonitor;
-  private final RouteIntake intake;
+  private final RouteExchange routes;
   private final StateTransfer stateTransfer;
-  private final Lane[] lanes;
-  private final Shortcut shortcut;
-
-  /** Data connections that this end has dialled, and that the other end has not answered yet. */
-  private final Map<Integer, FrameChannel> greeting = new HashMap<>();
-
-  /** Data connections that have gone to their loops, and those that have arrived there. */
-  private final Set<Lane> moved = new HashSet<>();
-
-  private final Set<Lane> begun = new HashSet<>();
+  private final DataConnections lanes;
   private long began;
   private final long sentBefore;
   private final long receivedBefore;
@@ -159,21 +101,17 @@ final class NodeLink implements FrameChannel.Owner, Lane.Owner, Admission.Presen
   private boolean ending;
   private boolean ended;
   private String reason = "";
-  private boolean complete;
-  private long routesTaken;
-  private @Nullable RouteFeed feed;
   private long sessions;
   private @Nullable Ids ids;
 
   /** Makes a link whose data connections are missing yet; {@link #begin} follows. */
-  NodeLink(Home home, Terms terms, FrameChannel control, LinkedNode node, long now) {
+  NodeLink(Home home, LinkTerms terms, FrameChannel control, LinkedNode node, long now) {
     this.home = home;
     this.terms = terms;
     this.node = node;
-    this.lanes = new Lane[terms.lanes()];
     this.control = new ControlLine(control, this, this::controlMoved);
-    this.shortcut = new Shortcut(home, terms, this.control, lanes);
-    this.intake = new RouteIntake(home.core(), node);
+    this.lanes = new DataConnections(home, terms, this.control, node, this);
+    this.routes = new RouteExchange(home.routes(), home.core(), node, this.control);
     this.stateTransfer = new StateTransfer(home.core(), node, home.eventLoop());
     this.heartbeatMonitor = new HeartbeatMonitor(home.limits().silence(), now);
     this.began = now;
@@ -185,127 +123,34 @@ final class NodeLink implements FrameChannel.Owner, Lane.Owner, Admission.Presen
   void begin() {
     control.begin();
     if (terms.side() == Side.DIALER) {
-      for (int i = 0; i < lanes.length; i++) {
-        greeting.put(i, home.dial(terms.way(), new LaneDialled(i)));
-      }
-    }
-  }
-
-  // The data connections.
-
-  /** A data connection that this end has dialled, until the other end is ready. */
-  private final class LaneDialled implements FrameChannel.Owner {
-
-    private final int number;
-
-    LaneDialled(int number) {
-      this.number = number;
-    }
-
-    /**
-     * The node that answers has to be the one of the control connection; only that one gets the
-     * ticket.
-     */
-    @Override
-    public void opened() {
-      FrameChannel connection = connection();
-      if (ControlLine.acceptorOf(connection).equals(control.acceptor())) {
-        connection.send(GreetingCodec.write(new LaneOpened(terms.ticket(), number)));
-      } else {
-        end(
-            "several nodes answer at "
-                + connection.remote()
-                + "; each needs an address of its own");
-      }
-    }
-
-    @Override
-    public void frame(ByteBuf in, int index, int length) {
-      expectReady(in, index, length);
-      FrameChannel connection = connection();
-      greeting.remove(number);
-      move(number, connection);
-    }
-
-    private FrameChannel connection() {
-      return Objects.requireNonNull(greeting.get(number), "a connection that greets");
-    }
-
-    @Override
-    public void closed(@Nullable Throwable cause) {
-      end("a data connection failed" + because(cause));
-    }
-  }
-
-  private static void expectReady(ByteBuf in, int index, int length) {
-    if (!(GreetingCodec.read(ByteBufUtil.getBytes(in, index, length)) instanceof Ready)) {
-      throw new WireViolation("expected a ready message from the peer, found something else");
+      lanes.dial();
     }
   }
 
   /** Called when the other end has opened a data connection and shown the ticket. */
   void laneOpened(int number, FrameChannel connection) {
-    if (isUp()) {
-      shortcut.accept(number, connection);
-      return;
-    }
-    if (ending || number >= lanes.length || lanes[number] != null) {
-      throw new WireViolation("expected a data connection that is missing, found " + number);
-    }
-    move(number, connection);
-  }
-
-  private void move(int number, FrameChannel connection) {
-    int loopNumber = number % home.loops().size();
-    NettyLoop loop = home.loops().get(loopNumber);
-    Lane lane = new Lane(loop, loopNumber, connection.channel(), node, home.core(), this);
-    lanes[number] = lane;
-    moved.add(lane);
-    connection.moveTo(loop.eventLoop(), lane, lane::begin);
-  }
-
-  @Override
-  public void begun(Lane lane) {
-    home.eventLoop().execute(() -> laneBegun(lane));
-  }
-
-  @Override
-  public void ended(Lane lane) {
-    home.eventLoop().execute(() -> laneEnded(lane));
-  }
-
-  @Override
-  public void moved(Lane lane) {
-    home.eventLoop().execute(() -> shortcut.moved(lane));
+    lanes.accept(number, connection, isUp());
   }
 
   private void controlMoved() {
-    shortcut.controlMoved();
+    lanes.shortcut().controlMoved();
   }
 
-  private void laneBegun(Lane lane) {
-    if (ending) {
-      lane.close();
-      return;
-    }
-    begun.add(lane);
-    if (begun.size() < lanes.length) {
-      return;
-    }
-    node.open(home.loops(), List.of(lanes));
+  @Override
+  public void lanesOpen() {
     node.setReachable(true);
     if (terms.side() == Side.DIALER) {
-      control.send(READY);
+      control.send(DataConnections.READY);
       goUp();
     } else {
       // Calls may come before the control connection says that this node can be called as well.
-      begun.forEach(each -> each.greet(READY));
+      lanes.greet();
     }
   }
 
-  private void laneEnded(Lane lane) {
-    moved.remove(lane);
-    end("a data connection broke");
+  @Override
+  public void laneFailed(String why) {
+    end(why);
     endWhenQuiet();
   }
 
@@ -315,8 +160,9 @@ final class NodeLink implements FrameChannel.Owner, Lane.Owner, Admission.Presen
     beat();
     home.up(this);
     stateTransfer.begin();
-    feed = node.knowsFilters() ? home.routes().feed() : home.routes().feed().withoutFilters();
-    feed();
+    if (!ending) {
+      routes.begin();
+    }
   }
 
   // The control connection.
@@ -337,8 +183,8 @@ final class NodeLink implements FrameChannel.Owner, Lane.Owner, Admission.Presen
       if (message != null) {
         take(message);
       }
-    } else if (terms.side() == Side.ACCEPTOR && begun.size() == lanes.length) {
-      expectReady(in, index, length);
+    } else if (terms.side() == Side.ACCEPTOR && lanes.areOpen()) {
+      DataConnections.expectReady(in, index, length);
       goUp();
     } else {
       throw new WireViolation("expected data connections first, found something else");
@@ -357,23 +203,12 @@ final class NodeLink implements FrameChannel.Owner, Lane.Owner, Admission.Presen
         node.setTakesCalls(false);
       }
       case Parting _ -> part();
-      case Routes routes -> {
-        routesTaken += complete ? 0 : routes.come().size();
-        intake.take(routes);
-      }
+      case Routes batch -> routes.install(batch);
       case RoutesTold _ -> {
-        complete = true;
+        routes.completed();
         home.told(this, message);
       }
-      case RealmWanted wanted -> {
-        if (feed != null) {
-          feed.wanted(wanted.realm());
-          if (!node.knowsRealmIncarnations()) {
-            home.routes().namesOf(wanted.realm()).forEach(feed::wanted);
-          }
-          feed();
-        }
-      }
+      case RealmWanted wanted -> routes.resend(wanted.realm());
       case Ids _, Peers _, Members _, Durable _ -> home.told(this, message);
     }
   }
@@ -405,11 +240,7 @@ final class NodeLink implements FrameChannel.Owner, Lane.Owner, Admission.Presen
     if (isUp()) {
       stateTransfer.repeat();
     }
-    List<RealmWanted> wanted = intake.again();
-    if (isUp() && !wanted.isEmpty()) {
-      complete = false;
-      wanted.forEach(control::send);
-    }
+    routes.requestRefused();
   }
 
   /** Lets this node remember what the other one does. */
@@ -422,32 +253,13 @@ final class NodeLink implements FrameChannel.Owner, Lane.Owner, Admission.Presen
     return control.isWritable();
   }
 
-  /** Tells the other node what it does not know yet of this one's routes. */
-  void feed() {
-    RouteFeed present = feed;
-    while (present != null && !ending && control.isWritable()) {
-      ControlMessage next = present.next();
-      if (next == null) {
-        return;
-      }
-      control.send(next instanceof Routes routes ? routes.in(node.nameOf(routes.realm())) : next);
-    }
+  RouteExchange routes() {
+    return routes;
   }
 
   @Override
   public void writable() {
-    feed();
-  }
-
-  /**
-   * Called when this node has begun to use a realm, or has given it up with the routes of others.
-   */
-  void changed(Uri realm, boolean opened) {
-    Uri name = node.nameOf(realm);
-    RealmWanted wanted = opened ? intake.opened(name) : intake.closed(name);
-    if (wanted != null && isUp()) {
-      control.send(wanted);
-    }
+    routes.feed();
   }
 
   @Override
@@ -455,7 +267,7 @@ final class NodeLink implements FrameChannel.Owner, Lane.Owner, Admission.Presen
     end("the control connection broke" + because(cause));
   }
 
-  private static String because(@Nullable Throwable cause) {
+  static String because(@Nullable Throwable cause) {
     return switch (cause) {
       case null -> "";
       case WireViolation violation -> ": " + violation.text();
@@ -533,14 +345,13 @@ final class NodeLink implements FrameChannel.Owner, Lane.Owner, Admission.Presen
     reason = why;
     node.setReachable(false);
     control.close();
-    shortcut.close();
-    greeting.values().forEach(FrameChannel::close);
-    begun.forEach(Lane::close);
+    routes.close();
+    lanes.close();
     endWhenQuiet();
   }
 
   private void endWhenQuiet() {
-    if (ending && !ended && moved.isEmpty()) {
+    if (ending && !ended && lanes.areClosed()) {
       ended = true;
       home.core().nodes().lost(node);
       home.ended(this, reason);
@@ -576,18 +387,18 @@ final class NodeLink implements FrameChannel.Owner, Lane.Owner, Admission.Presen
     return heartbeatMonitor;
   }
 
-  Terms terms() {
+  LinkTerms terms() {
     return terms;
   }
 
   /** Returns the name of the node that carries the link; null when there is none in between. */
   @Nullable String carrier() {
-    return shortcut.isDone() ? null : terms.carrier();
+    return shortcut().isDone() ? null : terms.carrier();
   }
 
   /** Returns what takes a link that is carried to the straight way. */
   Shortcut shortcut() {
-    return shortcut;
+    return lanes.shortcut();
   }
 
   /** Returns this node's host, as the other one sees it. */
@@ -604,19 +415,14 @@ final class NodeLink implements FrameChannel.Owner, Lane.Owner, Admission.Presen
     return up;
   }
 
-  /** Returns whether the other node has told all its routes. */
-  boolean hasToldRoutes() {
-    return complete;
-  }
-
   /** Returns whether the other node has told all its routes, and what it remembers. */
   boolean isComplete() {
-    return complete && stateTransfer.isDone();
+    return routes.isComplete() && stateTransfer.isDone();
   }
 
   /** Grows while the other node tells what it has. */
   long taught() {
-    return routesTaken + (up ? 1 : 0) + (complete ? 1 : 0) + (stateTransfer.isDone() ? 1 : 0);
+    return routes.progress() + (up ? 1 : 0) + (stateTransfer.isDone() ? 1 : 0);
   }
 
   /** Returns what the other node makes its ids with; null when it has not told yet. */

@@ -42,7 +42,7 @@ final class Shortcut {
   private static final byte[] READY = GreetingCodec.write(new Ready());
 
   private final NodeLink.Home home;
-  private final NodeLink.Terms terms;
+  private final LinkTerms terms;
   private final ControlLine control;
   private final Lane[] lanes;
 
@@ -56,7 +56,7 @@ final class Shortcut {
   private long next = System.nanoTime();
   private int tries;
 
-  Shortcut(NodeLink.Home home, NodeLink.Terms terms, ControlLine control, Lane[] lanes) {
+  Shortcut(NodeLink.Home home, LinkTerms terms, ControlLine control, Lane[] lanes) {
     this.home = home;
     this.terms = terms;
     this.control = control;

@@ -47,8 +47,8 @@ class ShortcutTest {
   private final Shortcut shortcut = shortcut();
 
   private Shortcut shortcut() {
-    NodeLink.Terms terms =
-        new NodeLink.Terms(
+    LinkTerms terms =
+        new LinkTerms(
             Hellos.of("b", 2),
             Side.DIALER,
             1,

@@ -1,0 +1,108 @@
+package io.starling.cluster.link;
+
+import io.starling.cluster.port.Core;
+import io.starling.cluster.routes.OwnRoutes;
+import io.starling.cluster.routes.RouteFeed;
+import io.starling.cluster.routes.RouteIntake;
+import io.starling.cluster.wire.ControlMessage;
+import io.starling.cluster.wire.ControlMessage.RealmWanted;
+import io.starling.cluster.wire.ControlMessage.Routes;
+import io.starling.wamp.uri.Uri;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends this node's routes over one link, and installs the routes of the node at its other end.
+ *
+ * <p>Threads: confined to the cluster's event loop.
+ */
+final class RouteExchange {
+
+  private final OwnRoutes own;
+  private final LinkedNode node;
+  private final ControlLine control;
+  private final RouteIntake intake;
+
+  /** Null unless the link is up. */
+  private @Nullable RouteFeed feed;
+
+  private boolean isComplete;
+  private long received;
+
+  RouteExchange(OwnRoutes own, Core core, LinkedNode node, ControlLine control) {
+    this.own = own;
+    this.node = node;
+    this.control = control;
+    this.intake = new RouteIntake(core, node);
+  }
+
+  /** Starts with a snapshot of this node's routes. */
+  void begin() {
+    feed = node.knowsFilters() ? own.feed() : own.feed().withoutFilters();
+    feed();
+  }
+
+  void close() {
+    feed = null;
+  }
+
+  /** Sends pending routes for as long as the connection accepts them. */
+  void feed() {
+    while (feed != null && control.isWritable()) {
+      ControlMessage next = feed.next();
+      if (next == null) {
+        return;
+      }
+      control.send(next instanceof Routes routes ? routes.in(node.nameOf(routes.realm())) : next);
+    }
+  }
+
+  void install(Routes routes) {
+    received += isComplete ? 0 : routes.come().size();
+    intake.take(routes);
+  }
+
+  /** Called when the other node has sent its whole snapshot. */
+  void completed() {
+    isComplete = true;
+  }
+
+  /** Sends all routes of a realm again. */
+  void resend(Uri realm) {
+    if (feed != null) {
+      feed.wanted(realm);
+      if (!node.knowsRealmIncarnations()) {
+        own.namesOf(realm).forEach(feed::wanted);
+      }
+      feed();
+    }
+  }
+
+  /** Requests the routes of realms that this node did not have when they arrived. */
+  void requestRefused() {
+    List<RealmWanted> wanted = intake.again();
+    if (feed != null && !wanted.isEmpty()) {
+      isComplete = false;
+      wanted.forEach(control::send);
+    }
+  }
+
+  /** Called when this node has opened a realm, or has closed it and dropped its remote routes. */
+  void realmChanged(Uri realm, boolean opened) {
+    Uri name = node.nameOf(realm);
+    RealmWanted wanted = opened ? intake.opened(name) : intake.closed(name);
+    if (wanted != null && feed != null) {
+      control.send(wanted);
+    }
+  }
+
+  /** Returns whether all routes of the other node have arrived. */
+  boolean isComplete() {
+    return isComplete;
+  }
+
+  /** Returns a number that grows while the snapshot arrives. */
+  long progress() {
+    return received + (isComplete ? 1 : 0);
+  }
+}
