@@ -2,9 +2,7 @@ package io.starling.mqtt.session;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.starling.mqtt.packet.MessageProperties;
 import io.starling.mqtt.packet.Packet;
-import io.starling.mqtt.packet.PacketEncoder;
 import io.starling.mqtt.packet.PacketException;
 import io.starling.mqtt.packet.ReasonCode;
 import io.starling.mqtt.packet.Version;
@@ -27,7 +25,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.regex.Pattern;
 
-/** The way from CONNECT to CONNACK: authentication, the will, and the takeover of the client id. */
+/** Authenticates a client and checks its will. {@link Arrival} continues from there. */
 final class Login {
 
   private static final int CLIENT_ID_CHARS_MAX = 1024;
@@ -116,12 +114,7 @@ final class Login {
     if (!session.hasJoined() || !setWill()) {
       return;
     }
-    MqttSession previous = session.realm().claim(session);
-    if (previous == null) {
-      accept();
-    } else {
-      previous.link().execute(() -> takeOver(previous));
-    }
+    new Arrival(session, connect).begin();
   }
 
   private boolean setWill() {
@@ -141,41 +134,5 @@ final class Login {
       session.close(refusal.reason(), refusal.text());
     }
     return error == null;
-  }
-
-  /**
-   * Runs on the loop of the previous session. Its will reaches every loop before this client is
-   * accepted, so that it cannot arrive after anything that this client publishes.
-   */
-  private void takeOver(MqttSession previous) {
-    try {
-      previous.takenOver(!connect.cleanStart());
-    } finally {
-      previous.router().afterMail(() -> session.link().execute(this::accept));
-    }
-  }
-
-  private void accept() {
-    if (!session.isConnected()) {
-      return;
-    }
-    MqttSettings settings = session.settings();
-    int longest = (int) settings.maxKeepAlive().toSeconds();
-    int asked = connect.keepAlive();
-    boolean isCapped =
-        connect.version() == Version.V5 && longest > 0 && (asked == 0 || asked > longest);
-    PacketEncoder.Terms terms =
-        new PacketEncoder.Terms(
-            settings.receiveMaximum(),
-            session.link().receiveSizeMax(),
-            settings.topicAliases(),
-            connect.clientId().isEmpty() ? session.clientId() : null,
-            isCapped ? longest : MessageProperties.ABSENT);
-    Packet.Will will = connect.will();
-    if (will != null) {
-      long delay = Math.min(will.delaySeconds(), connect.properties().sessionExpirySeconds());
-      session.delayWill(delay, will.message().memory());
-    }
-    session.accept(terms, isCapped ? longest : asked);
   }
 }

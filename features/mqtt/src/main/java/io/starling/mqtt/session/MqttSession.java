@@ -3,20 +3,16 @@ package io.starling.mqtt.session;
 import io.netty.buffer.ByteBuf;
 import io.starling.mqtt.packet.MessageProperties;
 import io.starling.mqtt.packet.Packet;
-import io.starling.mqtt.packet.PacketDecoder;
 import io.starling.mqtt.packet.PacketEncoder;
 import io.starling.mqtt.packet.PacketException;
 import io.starling.mqtt.packet.PacketType;
 import io.starling.mqtt.packet.ReasonCode;
-import io.starling.mqtt.packet.Version;
-import io.starling.router.RouterLoop;
 import io.starling.router.loop.LongMap;
 import io.starling.router.port.CloseCause;
 import io.starling.router.port.SendResult;
 import io.starling.router.port.SharedFrames;
 import io.starling.router.session.Connection;
 import io.starling.router.session.SessionHandle;
-import io.starling.transport.link.StreamHandler;
 import io.starling.transport.link.StreamLink;
 import io.starling.wamp.message.Abort;
 import io.starling.wamp.message.Challenge;
@@ -33,12 +29,8 @@ import io.starling.wamp.message.Subscribed;
 import io.starling.wamp.message.Unregistered;
 import io.starling.wamp.message.Unsubscribed;
 import io.starling.wamp.message.Welcome;
-import java.time.Duration;
-import java.util.Arrays;
-import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,14 +48,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Threads: confined to its loop.
  */
-final class MqttSession implements StreamHandler {
+final class MqttSession extends PacketConnection {
 
   private static final Logger LOG = LoggerFactory.getLogger(MqttSession.class);
-  private static final Map<Version, PacketEncoder> USUAL_ENCODERS =
-      Arrays.stream(Version.values()).collect(Collectors.toMap(v -> v, PacketEncoder::of));
-
-  /** The usual size of a packet other than PUBLISH. */
-  private static final int CONTROL_BYTES = 4;
 
   private enum State {
     CONNECTING,
@@ -73,20 +60,15 @@ final class MqttSession implements StreamHandler {
     ENDED
   }
 
-  private final StreamLink link;
   private final MqttRealm realm;
   private final LoopState loop;
   private final Outbound outbound = new Outbound(this);
   private final Subscriptions subscriptions = new Subscriptions(this);
 
   private State state = State.CONNECTING;
-  private PacketEncoder encoder = PacketEncoder.of(Version.V3_1_1);
   private String clientId = "";
   private boolean isBridge;
   private boolean askedForSession;
-  private int keepAliveSeconds;
-  private int holds;
-  private long heardAt;
   private long lastRequest;
 
   private @Nullable Connection connection;
@@ -100,7 +82,7 @@ final class MqttSession implements StreamHandler {
   private @Nullable LongMap<Consumer<Message>> awaited;
 
   MqttSession(StreamLink link, MqttRealm realm, LoopState loop) {
-    this.link = link;
+    super(link);
     this.realm = realm;
     this.loop = loop;
   }
@@ -113,23 +95,13 @@ final class MqttSession implements StreamHandler {
   }
 
   @Override
-  public int packetSize(ByteBuf in) {
-    try {
-      return PacketDecoder.packetSize(in);
-    } catch (PacketException violation) {
-      close(violation.reason(), violation.text());
-      return 0;
-    }
-  }
-
-  @Override
   public void packet(ByteBuf in, int size) {
-    heardAt = now();
+    heard();
     try {
       if (state == State.CONNECTING) {
-        encoder = PacketEncoder.of(loop.decoder.versionOf(in, size));
+        useVersion(loop.decoder.versionOf(in, size));
       }
-      dispatch(loop.decoder.decode(in, size, encoder.version()));
+      dispatch(loop.decoder.decode(in, size, encoder().version()));
     } catch (PacketException violation) {
       close(violation.reason(), violation.text());
     }
@@ -142,7 +114,7 @@ final class MqttSession implements StreamHandler {
       case Packet.Ack ack -> outbound.acknowledged(ack);
       case Packet.Subscribe subscribe -> FilterRequest.subscribe(this, subscribe);
       case Packet.Unsubscribe unsubscribe -> FilterRequest.unsubscribe(this, unsubscribe);
-      case Packet.PingRequest _ -> write(encoder::pingResponse);
+      case Packet.PingRequest _ -> write(encoder()::pingResponse);
       case Packet.Connect connect -> connect(connect);
       case Packet.Disconnect disconnect -> disconnect(disconnect);
     }
@@ -153,11 +125,7 @@ final class MqttSession implements StreamHandler {
       throw PacketException.protocolError("a connection has only one CONNECT");
     }
     Packet.ConnectProperties asked = connect.properties();
-    PacketEncoder own =
-        new PacketEncoder(
-            connect.version(), asked.maximumPacketSize(), asked.wantsProblemInformation());
-    PacketEncoder usual = Objects.requireNonNull(USUAL_ENCODERS.get(connect.version()));
-    encoder = own.equals(usual) ? usual : own;
+    useLimitsOf(connect);
     isBridge = connect.isBridge();
     askedForSession = asked.sessionExpirySeconds() > 0;
     outbound.limit(asked.receiveMaximum(), asked.topicAliasMaximum());
@@ -185,10 +153,8 @@ final class MqttSession implements StreamHandler {
     login = null;
     state = State.OPEN;
     realm.statistics().clients().increment();
-    write(out -> encoder.accept(out, terms));
-    keepAliveSeconds = keepAlive;
-    heardAt = now();
-    timeout(heardAt);
+    write(out -> encoder().accept(out, terms));
+    keepAlive(keepAlive);
     releaseInput();
   }
 
@@ -204,7 +170,7 @@ final class MqttSession implements StreamHandler {
       departure().limitDelay(disconnect.sessionExpirySeconds());
     }
     packetsEnded();
-    link.close(CloseCause.GOODBYE);
+    link().close(CloseCause.GOODBYE);
     disconnected();
   }
 
@@ -212,46 +178,6 @@ final class MqttSession implements StreamHandler {
   public void packetsEnded() {
     if (inbound != null) {
       inbound.endBatch();
-    }
-  }
-
-  @Override
-  public void oversized(int size, int limit) {
-    close(
-        ReasonCode.PACKET_TOO_LARGE,
-        "the packet has " + size + " bytes, and the limit is " + limit);
-  }
-
-  @Override
-  public void timeout(long now) {
-    if (keepAliveSeconds == 0) {
-      return;
-    }
-    if (!link.isListening()) {
-      heardAt = now;
-    }
-    Duration left = Duration.ofMillis(1500L * keepAliveSeconds).minusNanos(now - heardAt);
-    if (left.isPositive()) {
-      link.setTimer(left, now);
-    } else {
-      close(ReasonCode.KEEP_ALIVE_TIMEOUT, "no packet arrived within the keep-alive interval");
-    }
-  }
-
-  /** Handles no further packet until each hold has had its {@link #releaseInput}. */
-  void holdInput() {
-    holds++;
-    link.holdInput();
-  }
-
-  void releaseInput() {
-    if (--holds == 0) {
-      link.execute(
-          () -> {
-            if (holds == 0) {
-              link.continueInput();
-            }
-          });
     }
   }
 
@@ -280,9 +206,9 @@ final class MqttSession implements StreamHandler {
 
   @Override
   public SendResult send(Message message, @Nullable SharedFrames frames) {
-    if (!link.isConnected()) {
+    if (!link().isConnected()) {
       if (message instanceof Goodbye || message instanceof Abort) {
-        link.execute(this::end);
+        link().execute(this::end);
       }
       return SendResult.CLOSED;
     }
@@ -310,8 +236,8 @@ final class MqttSession implements StreamHandler {
       // MQTT cannot end one subscription. The client finds out which when it subscribes again.
       case Unsubscribed _, Unregistered _ ->
           close(ReasonCode.NOT_AUTHORIZED, "a subscription was revoked");
-      case Challenge _ -> link.execute(Objects.requireNonNull(login)::authenticate);
-      case Welcome _ -> link.execute(Objects.requireNonNull(login)::welcomed);
+      case Challenge _ -> link().execute(Objects.requireNonNull(login)::authenticate);
+      case Welcome _ -> link().execute(Objects.requireNonNull(login)::welcomed);
       case Abort abort -> dismiss(Outcome.of(abort.reason(), abort.details().get("message")));
       case Goodbye goodbye -> dismiss(Outcome.of(goodbye));
       default -> throw new IllegalStateException("an MQTT client cannot get " + message.type());
@@ -330,19 +256,6 @@ final class MqttSession implements StreamHandler {
   }
 
   // Output.
-
-  /** Appends a packet other than PUBLISH, unless the connection is closing. */
-  void write(Consumer<ByteBuf> packet) {
-    if (link.isConnected()) {
-      ByteBuf out = link.beginPacket(CONTROL_BYTES);
-      packet.accept(out);
-      link.endPacket(out);
-    }
-  }
-
-  void acknowledge(PacketType type, int packetId, ReasonCode reason, String text) {
-    write(out -> encoder.ack(out, type, packetId, reason, text));
-  }
 
   @Override
   public void writable() {
@@ -372,26 +285,6 @@ final class MqttSession implements StreamHandler {
     return outbound.queuedBytes();
   }
 
-  @Override
-  public long queuedBytes() {
-    return link.queuedBytes();
-  }
-
-  @Override
-  public boolean isAbove(long queued) {
-    return link.isAbove(queued);
-  }
-
-  @Override
-  public void pauseReading() {
-    link.pauseReading();
-  }
-
-  @Override
-  public void resumeReading() {
-    link.resumeReading();
-  }
-
   // The end.
 
   @Override
@@ -405,12 +298,13 @@ final class MqttSession implements StreamHandler {
   /** The router has ended the session, and has published the will. */
   private void dismiss(Outcome refusal) {
     close(refusal.reason(), refusal.text());
-    link.execute(this::end);
+    link().execute(this::end);
   }
 
   /** Tells the client why, if its version can say so, and closes the connection. */
+  @Override
   void close(ReasonCode reason, String text) {
-    if (!link.isConnected()) {
+    if (!link().isConnected()) {
       return;
     }
     LOG.atDebug()
@@ -421,12 +315,12 @@ final class MqttSession implements StreamHandler {
         .log("an MQTT connection is closed");
     realm.statistics().disconnected(reason);
     if (state == State.OPEN) {
-      write(out -> encoder.disconnect(out, reason, text));
+      write(out -> encoder().disconnect(out, reason, text));
     } else if (state == State.JOINING || reason != ReasonCode.UNSPECIFIED_ERROR) {
-      write(out -> encoder.refuse(out, reason, text));
+      write(out -> encoder().refuse(out, reason, text));
     }
-    link.close(CloseCause.REFUSED);
-    link.execute(this::disconnected);
+    link().close(CloseCause.REFUSED);
+    link().execute(this::disconnected);
   }
 
   @Override
@@ -483,24 +377,8 @@ final class MqttSession implements StreamHandler {
     return clientId;
   }
 
-  boolean isConnected() {
-    return link.isConnected();
-  }
-
   boolean isBridge() {
     return isBridge;
-  }
-
-  long now() {
-    return link.loop().now();
-  }
-
-  StreamLink link() {
-    return link;
-  }
-
-  RouterLoop router() {
-    return link.loop().core();
   }
 
   SessionHandle handle() {
@@ -522,10 +400,6 @@ final class MqttSession implements StreamHandler {
 
   LoopState loop() {
     return loop;
-  }
-
-  PacketEncoder encoder() {
-    return encoder;
   }
 
   Outbound outbound() {
