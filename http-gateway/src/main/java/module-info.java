@@ -7,6 +7,7 @@ module io.starling.gateway {
   requires transitive io.starling.router;
   requires transitive io.starling.transport;
   requires transitive io.starling.wamp;
+  requires com.github.benmanes.caffeine;
   requires io.netty.buffer;
   requires io.netty.codec;
   requires io.netty.codec.http;

@@ -9,8 +9,10 @@ import io.starling.settings.Origin;
 import io.starling.settings.binding.Bound;
 import io.starling.transport.ProxySettings.Header;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A loaded configuration, which knows where each of its values was written. */
@@ -149,6 +151,22 @@ public final class EffectiveConfiguration {
    */
   public String render() {
     return bound.render();
+  }
+
+  /**
+   * Returns a supplier of the {@linkplain #render YAML} of each top-level section except {@code
+   * realms}. Realms can be large, and their documents can contain secrets under any key.
+   */
+  public Supplier<Map<String, String>> sections() {
+    Bound<Configuration> reduced = bound.without("realms", configuration().withoutRealms());
+    return () -> {
+      Map<String, String> sections = new LinkedHashMap<>();
+      for (String yaml : reduced.render().split("(?m)^(?=[a-z])", -1)) {
+        sections.put(yaml.substring(0, yaml.indexOf(':')), yaml);
+      }
+      sections.remove("realms");
+      return sections;
+    };
   }
 
   /** Realms whose security is on, as it is by default, and that no source lets anybody into. */

@@ -4,6 +4,7 @@ import io.starling.administration.ActEvents;
 import io.starling.administration.AdminAct;
 import io.starling.administration.AdminContext;
 import io.starling.administration.AdminProcedures;
+import io.starling.administration.InspectionProcedures;
 import io.starling.administration.Uploads;
 import io.starling.administration.audit.AuditLog;
 import io.starling.administration.audit.AuditSettings;
@@ -68,6 +69,8 @@ import org.slf4j.LoggerFactory;
 final class Administration implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Administration.class);
+
+  static final String AUDIT_FOLDER = "audit";
 
   private static final Duration META_TIMEOUT = Duration.ofSeconds(10);
 
@@ -152,6 +155,7 @@ final class Administration implements AutoCloseable {
                 configuration.limits().traces(),
                 Wiring.limits(configuration.limits()).quotas(),
                 values.budget())
+            .with(new InspectionProcedures(this::ask, configuration.node().name()).all())
             .with(tickets);
     executor.execute(() -> Resealing.run(store, configuration.store().keyRing()));
     this.bootstrap =
@@ -182,7 +186,7 @@ final class Administration implements AutoCloseable {
       if (auditing.enabled()) {
         audit =
             AuditLog.open(
-                folder(data.resolve("audit")),
+                folder(data.resolve(AUDIT_FOLDER)),
                 auditing.fileSize(),
                 auditing.keep(),
                 InstantSource.system());

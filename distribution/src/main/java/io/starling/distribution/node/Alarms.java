@@ -1,15 +1,19 @@
 package io.starling.distribution.node;
 
 import io.starling.kit.Condition;
+import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,8 +21,8 @@ import org.slf4j.LoggerFactory;
  * What is wrong with the node now. Each condition is looked at every second. One that comes and
  * goes is raised once: it is cleared when it has not held for half a minute.
  *
- * <p>Threads: {@link #now} and {@link #uncleared} are safe for all; the rest belongs to the thread
- * that {@link #start} makes, or to who looks without one.
+ * <p>Threads: {@link #now}, {@link #uncleared} and {@link #past} are safe for all; the rest belongs
+ * to the thread that {@link #start} makes, or to who looks without one.
  */
 final class Alarms implements AutoCloseable {
 
@@ -29,6 +33,9 @@ final class Alarms implements AutoCloseable {
 
   /** So many that are wrong in the same way say enough. */
   static final int SUBJECTS_MAX = 100;
+
+  /** The number of cleared alarms that a node remembers. */
+  static final int PAST_MAX = 100;
 
   /** Hears of alarms. */
   interface Listener {
@@ -44,11 +51,19 @@ final class Alarms implements AutoCloseable {
 
   private static final class Raised {
     private Alarm alarm;
+    private Instant lastHeld;
     private int calm;
     private boolean isTold;
 
     Raised(Alarm alarm) {
       this.alarm = alarm;
+      this.lastHeld = alarm.raisedAt();
+    }
+
+    Map<String, Object> pastView() {
+      Map<String, Object> view = alarm.view();
+      view.put("cleared_at", lastHeld.getEpochSecond());
+      return view;
     }
   }
 
@@ -59,6 +74,8 @@ final class Alarms implements AutoCloseable {
   private final CountDownLatch closed = new CountDownLatch(1);
   private volatile List<Alarm> now = List.of();
   private volatile List<Alarm> uncleared = List.of();
+  private final Deque<Map<String, Object>> cleared = new ArrayDeque<>();
+  private volatile List<Map<String, Object>> past = List.of();
 
   /** Makes a list in which nothing is wrong. */
   Alarms(List<Condition> conditions, InstantSource clock, Listener listener) {
@@ -100,6 +117,11 @@ final class Alarms implements AutoCloseable {
     return uncleared;
   }
 
+  /** Returns the latest alarms whose cause is gone, including those that are about to clear. */
+  List<Map<String, Object>> past() {
+    return past;
+  }
+
   /** Looks at each condition; to be called every second. */
   void look() {
     raised.values().forEach(each -> each.calm++);
@@ -114,6 +136,8 @@ final class Alarms implements AutoCloseable {
     now = List.copyOf(holding);
     List<Alarm> over = takeOver();
     uncleared = raised.values().stream().map(each -> each.alarm).toList();
+    Stream<Raised> calming = raised.values().stream().filter(each -> each.calm > 0);
+    past = Stream.concat(calming.map(Raised::pastView), cleared.stream()).limit(PAST_MAX).toList();
     // Who is told may ask at once.
     tellNew();
     over.forEach(listener::cleared);
@@ -138,6 +162,7 @@ final class Alarms implements AutoCloseable {
       return alarm;
     }
     before.calm = 0;
+    before.lastHeld = clock.instant();
     before.alarm = new Alarm(condition, subject, before.alarm.raisedAt(), text);
     return before.alarm;
   }
@@ -150,6 +175,10 @@ final class Alarms implements AutoCloseable {
       if (each.calm >= CALM) {
         all.remove();
         over.add(each.alarm);
+        cleared.addFirst(each.pastView());
+        if (cleared.size() > PAST_MAX) {
+          cleared.removeLast();
+        }
       }
     }
     return over;

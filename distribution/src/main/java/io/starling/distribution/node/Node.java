@@ -1,6 +1,7 @@
 package io.starling.distribution.node;
 
 import io.netty.channel.EventLoop;
+import io.starling.administration.AdminProcedure;
 import io.starling.administration.AdminProcedures;
 import io.starling.cluster.ClusterNode;
 import io.starling.cluster.port.ClusterMember;
@@ -8,6 +9,7 @@ import io.starling.distribution.config.Configuration;
 import io.starling.distribution.config.EffectiveConfiguration;
 import io.starling.distribution.config.ListenerSettings;
 import io.starling.gateway.admin.AdminApi;
+import io.starling.gateway.admin.ConsoleLogins;
 import io.starling.gateway.files.ConsoleFiles;
 import io.starling.kit.Condition;
 import io.starling.kit.Feature;
@@ -170,8 +172,7 @@ public final class Node {
     router.tellRefusedLogins(authenticator.refused()::views);
     administration.follow(router);
     router.logSlowCalls(configuration.log().slowCalls());
-    this.reload =
-        new Reload(configuration, effective.mistakes(), this::reloadCertificates, this::takeUp);
+    this.reload = new Reload(configuration, effective, this::reloadCertificates, this::takeUp);
     Enforcement enforcement = new Enforcement(directory, router);
     directory.onChange(enforcement);
     enforcement.follow(administration.tickets());
@@ -201,7 +202,8 @@ public final class Node {
         .procedures()
         .with(new ClusterProcedures(cluster, features.histories()).all())
         .with(new ListenerProcedures(listeners).all())
-        .with(new NodeProcedures(view, lastHour, health, reload).all());
+        .with(new NodeProcedures(view, lastHour, health, reload).all())
+        .with(consoleProcedures(reports, view));
     try {
       AdminApi api = adminApi();
       HttpRoutes.Handler metricsPage =
@@ -300,6 +302,24 @@ public final class Node {
     return shown;
   }
 
+  private List<AdminProcedure> consoleProcedures(
+      NodeReports reports, Supplier<Map<String, Object>> status) {
+    List<AdminProcedure> all =
+        new ArrayList<>(
+            new ClusterOverview(reports)
+                .withStatus(status, lastHour)
+                .withAlarms(alarms)
+                .withListeners(listeners)
+                .withConfiguration(reload)
+                .procedures());
+    Path audit = data.path().resolve(Administration.AUDIT_FOLDER);
+    all.add(
+        new AuditProcedure(reports, configuration.security().audit().enabled() ? audit : null)
+            .declaration());
+    all.addAll(new TryProcedures(administration, this::connect, logins.origin()).all());
+    return all;
+  }
+
   private AdminApi adminApi() {
     AdminApi api =
         new AdminApi(
@@ -307,6 +327,7 @@ public final class Node {
             // The listener's restriction to the master realm is for its WebSockets.
             (origin, receiver) -> transport.connect(origin.inAllRealms(), receiver),
             AdminApi.Settings.of(administration.masterRealm()),
+            new ConsoleLogins(administration.loginSecret(), InstantSource.system()),
             values,
             readiness::isOpen);
     administration.onOtherCredentials(api::forget);

@@ -2,6 +2,7 @@ package io.starling.distribution.node;
 
 import io.starling.administration.MetaApi;
 import io.starling.cluster.port.ClusterMember;
+import io.starling.documents.json.Json;
 import io.starling.kit.report.NodeAnswers;
 import io.starling.router.port.CallOutcome;
 import io.starling.router.port.Reporter;
@@ -13,6 +14,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +31,7 @@ final class NodeReports implements Reporter {
   private final Uri masterRealm;
   private final MetaApi allNodes;
   private final Supplier<List<ClusterMember>> members;
-  private final Map<String, Supplier<Object>> reports = new ConcurrentHashMap<>();
+  private final Map<String, Function<Map<?, ?>, Object>> reports = new ConcurrentHashMap<>();
 
   NodeReports(
       String node, Uri masterRealm, MetaApi allNodes, Supplier<List<ClusterMember>> members) {
@@ -40,15 +42,38 @@ final class NodeReports implements Reporter {
   }
 
   void add(Map<String, Supplier<Object>> added) {
-    reports.putAll(added);
+    added.forEach((name, report) -> addQuery(name, _ -> report.get()));
+  }
+
+  /** Adds a report that takes parameters; see {@link #ask(String, Map)}. */
+  void addQuery(String name, Function<Map<?, ?>, Object> report) {
+    reports.put(name, report);
+  }
+
+  /** A request is a report's name, optionally followed by a space and a JSON object. */
+  private @Nullable Supplier<Object> find(String request) {
+    String[] parts = request.split(" ", 2);
+    Function<Map<?, ?>, Object> report = reports.get(parts[0]);
+    return report == null
+        ? null
+        : () ->
+            report.apply(
+                parts.length > 1 && Json.read(parts[1]) instanceof Map<?, ?> query
+                    ? query
+                    : Map.of());
   }
 
   @Override
   public @Nullable CompletionStage<Object> report(String name) {
-    Supplier<Object> report = reports.get(name);
+    Supplier<Object> report = find(name);
     return report == null
         ? null
         : CompletableFuture.supplyAsync(report, Thread::startVirtualThread);
+  }
+
+  /** Collects a report with parameters, which must be JSON values. */
+  NodeAnswers ask(String name, Map<String, Object> query) {
+    return ask(name + " " + Json.write(query));
   }
 
   /** Collects a report from all nodes, including this one. It blocks. */
@@ -60,7 +85,7 @@ final class NodeReports implements Reporter {
     }
     Map<String, Object> byNode = new TreeMap<>();
     others.forEach((other, report) -> byNode.put(String.valueOf(other), report));
-    byNode.put(node, Objects.requireNonNull(reports.get(name), name).get());
+    byNode.put(node, Objects.requireNonNull(find(name), name).get());
     List<String> silent =
         names(outcome, "unreachable").stream().filter(other -> !byNode.containsKey(other)).toList();
     List<String> outdated = names(outcome, "outdated");

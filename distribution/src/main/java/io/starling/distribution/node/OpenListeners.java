@@ -16,6 +16,7 @@ import java.net.SocketAddress;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -167,6 +168,28 @@ final class OpenListeners {
         .filter(name -> addresses.containsKey(name) || suspended.containsKey(name))
         .filter(name -> isForClients(type(name)))
         .toList();
+  }
+
+  /** Describes each listener that is open or suspended, in order of configuration. */
+  List<Map<String, Object>> describe() {
+    List<Map<String, Object>> views = new ArrayList<>();
+    configuration
+        .listeners()
+        .forEach(
+            (name, settings) -> {
+              List<String> open = addresses.getOrDefault(name, List.of());
+              if (!open.isEmpty() || suspended.containsKey(name)) {
+                Map<String, Object> view = new LinkedHashMap<>();
+                view.put("name", name);
+                view.put("type", settings.type().toString());
+                view.put("state", open.isEmpty() ? "suspended" : "open");
+                view.put(
+                    "urls", open.stream().map(address -> Banner.url(settings, address)).toList());
+                view.put("for_clients", isForClients(settings.type()));
+                views.add(view);
+              }
+            });
+    return views;
   }
 
   /** Returns when those that take no new clients were suspended, by their names. */

@@ -30,22 +30,27 @@ final class Reload {
   private final Consumer<Configuration> changes;
   private Supplier<@Nullable EffectiveConfiguration> source = () -> null;
   private volatile List<ConfigProblem> mistakes;
+  private final Supplier<Map<String, String>> startedSections;
+  private Supplier<Map<String, String>> latestSections;
+  private List<String> restart = List.of();
 
   /**
    * Makes one.
    *
    * @param running without the realms
-   * @param mistakes in the configuration that the node started with
+   * @param started the configuration that the node started with
    * @param certificates reads those of all listeners again
    * @param changes takes up what else may change while the node runs
    */
   Reload(
       Configuration running,
-      List<ConfigProblem> mistakes,
+      EffectiveConfiguration started,
       Runnable certificates,
       Consumer<Configuration> changes) {
     this.running = running;
-    this.mistakes = mistakes;
+    this.mistakes = started.mistakes();
+    this.startedSections = started.sections();
+    this.latestSections = startedSections;
     this.certificates = certificates;
     this.changes = changes;
   }
@@ -58,6 +63,13 @@ final class Reload {
         () ->
             mistakes.stream()
                 .collect(Collectors.toMap(ConfigProblem::key, ConfigProblem::toString)));
+  }
+
+  /** Returns the sections that are in effect, and the changed keys that need a restart. */
+  synchronized Map<String, Object> describe() {
+    Map<String, String> sections = startedSections.get();
+    sections.put(LOG_SECTION, latestSections.get().get(LOG_SECTION));
+    return Map.of("yaml", String.join("", sections.values()), "restart", restart);
   }
 
   /** Says where the configuration is read again; before that only certificates are. */
@@ -81,7 +93,8 @@ final class Reload {
     Logging.apply(written.log());
     changes.accept(written);
     mistakes = loaded.mistakes();
-    List<String> restart =
+    latestSections = loaded.sections();
+    restart =
         Differences.between(running, written.withoutRealms()).stream()
             .filter(key -> !key.startsWith(LOG_SECTION + "."))
             .toList();

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class AlarmsTest {
@@ -44,6 +45,35 @@ class AlarmsTest {
               told.add("cleared " + alarm.subject());
             }
           });
+
+  @Test
+  void anAlarmIsInTheHistoryAsSoonAsItsCauseIsGone() {
+    nodesDown.put("b", "start b");
+    look(3);
+    assertThat(alarms.past()).isEmpty();
+
+    nodesDown.clear();
+    look(1);
+    List<Map<String, Object>> beforeItClears = alarms.past();
+    look(Alarms.CALM);
+
+    assertThat(alarms.past()).isEqualTo(beforeItClears).hasSize(1);
+    assertThat(alarms.past().getFirst())
+        .containsEntry("raised_at", 1_000L)
+        .containsEntry("cleared_at", 1_002L);
+  }
+
+  @Test
+  void theHistoryKeepsTheLatestAlarms() {
+    for (String batch : List.of("old", "new")) {
+      IntStream.range(0, Alarms.PAST_MAX).forEach(i -> nodesDown.put(batch + i, batch));
+      look(1);
+      nodesDown.clear();
+      look(Alarms.CALM);
+    }
+
+    assertThat(alarms.past()).hasSize(Alarms.PAST_MAX).allMatch(it -> "new".equals(it.get("text")));
+  }
 
   @Test
   void whatIsWrongIsListedOnceForEachSubjectTheMostSevereFirst() {

@@ -44,7 +44,7 @@ import org.slf4j.LoggerFactory;
  *
  * <pre>{@code
  * AdminApi api =
- *     new AdminApi(procedures, transport::connect, Settings.of(masterRealm), values, () -> true);
+ *     new AdminApi(procedures, transport::connect, settings, logins, values, () -> true);
  * api.addTo(routes);
  * }</pre>
  *
@@ -56,6 +56,9 @@ public final class AdminApi {
 
   /** Calls the procedure that the body names. */
   public static final HttpPath CALL = HttpPath.of("POST /services/call", null, "");
+
+  /** POST sets the console's login cookie, and DELETE removes it. */
+  private static final List<String> CONSOLE_LOGIN = List.of("services", "console_login");
 
   private static final String VERSION = "v1.0";
 
@@ -102,6 +105,7 @@ public final class AdminApi {
   private final Settings settings;
   private final BooleanSupplier isOpen;
   private final Door door;
+  private final ConsoleLogins logins;
   private final RequestSlots requests;
 
   /** For requests that last as long as their clients like. */
@@ -118,6 +122,7 @@ public final class AdminApi {
       AdminProcedures procedures,
       ActingSession.Connector connector,
       Settings settings,
+      ConsoleLogins logins,
       ValueMemory values,
       BooleanSupplier isOpen) {
     routes.add(new Route(CALL, null));
@@ -125,6 +130,7 @@ public final class AdminApi {
       procedure.paths().forEach(path -> routes.add(new Route(path, procedure)));
     }
     this.settings = settings;
+    this.logins = logins;
     this.isOpen = isOpen;
     this.requests = new RequestSlots(settings.masterRealm(), settings.requestsMax());
     this.followers = new RequestSlots(settings.masterRealm(), settings.requestsMax());
@@ -214,7 +220,11 @@ public final class AdminApi {
     try {
       return served(request, events);
     } catch (RuntimeException failure) {
-      return failed(request, failure);
+      Answer refusal = failed(request, failure);
+      // A challenge would make the browser show its own password dialog over the console.
+      return request.browser() != null && refusal.status() == 401
+          ? new Answer(401, refusal.value(), Map.of())
+          : refusal;
     }
   }
 
@@ -241,8 +251,24 @@ public final class AdminApi {
   }
 
   private ActingSession logIn(Request request) {
-    Credential credential = Credential.of(realm(request), request.authorization());
+    ConsoleLogins.Browser browser = request.browser();
+    Credential credential =
+        browser == null
+            ? Credential.of(realm(request), request.authorization())
+            : logins.credential(browser);
     return door.sessions().session(credential, request.origin()).join();
+  }
+
+  private Answer consoleLogin(Request request, ConsoleLogins.Browser browser) {
+    if (request.method().equals(HttpMethod.DELETE)) {
+      return logins.logOut(browser);
+    }
+    if (!request.method().equals(HttpMethod.POST)) {
+      throw ApiError.otherMethods(request.method().name(), Set.of("DELETE", "POST"));
+    }
+    Credential credential = Credential.of(realm(request), request.authorization());
+    ActingSession session = door.sessions().session(credential, request.origin()).join();
+    return logins.logIn(browser, session.realm(), String.valueOf(request.authorization()));
   }
 
   private void requirePermission(Request request, Uri procedure) {
@@ -257,6 +283,9 @@ public final class AdminApi {
 
   private Answer served(Request request, ProgressEvents events) {
     requireOpen();
+    if (request.browser() != null && request.segments().equals(CONSOLE_LOGIN)) {
+      return consoleLogin(request, request.browser());
+    }
     Match match = match(request);
     ActingSession session = logIn(request);
     request.body().waitsNoMore(request.memory());
@@ -267,7 +296,8 @@ public final class AdminApi {
     try {
       Route.Asked asked =
           request.body().isLarge()
-              ? door.sessions().inTurn(realm(request), () -> match.route.asked(request, match.path))
+              ? door.sessions()
+                  .inTurn(session.realm(), () -> match.route.asked(request, match.path))
               : match.route.asked(request, match.path);
       return told(match.route, request, outcome(session, asked, request, events));
     } finally {

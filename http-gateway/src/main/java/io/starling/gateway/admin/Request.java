@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param query the first value of each query parameter
  * @param authorization the header, or null
  * @param realm what the header {@value #REALM_HEADER} says, or null
+ * @param browser the page key and cookies of the console, or null for other clients
  * @param mediaType the type of the body without parameters, in lower case; empty for none
  * @param body may be empty
  * @param origin where it comes from
@@ -39,6 +40,7 @@ record Request(
     Map<String, String> query,
     @Nullable String authorization,
     @Nullable String realm,
+    ConsoleLogins.@Nullable Browser browser,
     String mediaType,
     Body body,
     Origin origin,
@@ -62,6 +64,7 @@ record Request(
           query,
           exchange.headers().get(HttpHeaderNames.AUTHORIZATION),
           exchange.headers().get(REALM_HEADER),
+          ConsoleLogins.Browser.of(exchange),
           (parameters < 0 ? type : type.substring(0, parameters)).strip().toLowerCase(Locale.ROOT),
           Body.of(exchange),
           exchange.origin(),

@@ -12,6 +12,7 @@ import io.starling.client.WampClient;
 import io.starling.client.WampException;
 import io.starling.client.auth.Authentication;
 import io.starling.gateway.admin.AdminApi;
+import io.starling.gateway.admin.ConsoleLogins;
 import io.starling.gateway.api.GatewayFeature;
 import io.starling.gateway.api.GatewaySettings;
 import io.starling.kit.Feature;
@@ -242,6 +243,8 @@ public final class SmallNode implements FeatureContext, AutoCloseable {
                     procedures,
                     transport::connect,
                     AdminApi.Settings.of(MASTER),
+                    new ConsoleLogins(
+                        LoginSecret.of(new byte[LoginSecret.BYTES]), Clock.systemUTC()),
                     values,
                     () -> true)
                 .addTo(new HttpRoutes()),

@@ -21,6 +21,7 @@ final class Acting {
   private Uri realm;
   private @Nullable AdminCall admitted;
   private String object = "";
+  private boolean isAudited;
   private @Nullable Map<String, ? extends @Nullable Object> before;
   private @Nullable Map<String, ? extends @Nullable Object> document;
 
@@ -44,7 +45,15 @@ final class Acting {
       this.admitted = admitted;
       document = admitted.document();
       before = view(false);
+      admitted.auditWith(this::auditNow);
     }
+  }
+
+  private void auditNow() {
+    if (!ended(null)) {
+      throw new AdminException(AdminException.AUDIT_FAILED, "the audit log cannot be written");
+    }
+    isAudited = true;
   }
 
   /**
@@ -54,7 +63,7 @@ final class Acting {
    * @return whether that is on record, as far as it has to be
    */
   boolean ended(@Nullable String error) {
-    if (procedure.changes()) {
+    if (procedure.changes() && (error != null || !isAudited)) {
       boolean isDone = error == null;
       String about = admitted == null ? null : admitted.about();
       object = about == null ? object : about;
@@ -67,11 +76,18 @@ final class Acting {
                   realm,
                   object,
                   before,
-                  isDone ? view(true) : before,
+                  after(isDone),
                   isDone ? procedure.topic() : null,
                   error));
     }
     return true;
+  }
+
+  private @Nullable Map<String, ? extends @Nullable Object> after(boolean isDone) {
+    if (admitted != null && !admitted.recorded().isEmpty()) {
+      return admitted.recorded();
+    }
+    return isDone ? view(true) : before;
   }
 
   private @Nullable Map<String, ? extends @Nullable Object> view(boolean isDone) {

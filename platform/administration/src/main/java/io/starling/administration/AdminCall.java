@@ -26,6 +26,8 @@ public final class AdminCall {
   private final Realm realm;
   private final List<@Nullable Object> args;
   private final Set<String> remarks = new LinkedHashSet<>();
+  private final Map<String, Object> recorded = new LinkedHashMap<>();
+  private Runnable audit = () -> {};
   private @Nullable String object;
 
   /**
@@ -67,6 +69,28 @@ public final class AdminCall {
   /** Returns the object that was named by {@link #about}, or null. */
   @Nullable String about() {
     return object;
+  }
+
+  /** Adds a value to {@code after} in the call's audit entry. It must not be a secret. */
+  public void record(String key, Object value) {
+    recorded.put(key, value);
+  }
+
+  Map<String, Object> recorded() {
+    return recorded;
+  }
+
+  /**
+   * Writes the audit entry now instead of when the call ends, for a call that runs for long.
+   *
+   * @throws AdminException if the entry is required and cannot be written
+   */
+  public void auditNow() {
+    audit.run();
+  }
+
+  void auditWith(Runnable writer) {
+    audit = writer;
   }
 
   /** Adds a remark to the answer about the documents of the call, once. */

@@ -63,6 +63,7 @@ public final class AdminProcedure {
   private final List<String> oldNames = new ArrayList<>();
   private @Nullable String topic;
   private boolean showsPayloads;
+  private boolean actsAsUsers;
 
   private AdminProcedure(String name, Scope scope, Work work, Argument... arguments) {
     this.name = name;
@@ -145,6 +146,19 @@ public final class AdminProcedure {
   public AdminProcedure showsPayloads() {
     showsPayloads = true;
     return this;
+  }
+
+  /**
+   * Says that it acts with any user's permissions. Callers also need the grants to see payloads and
+   * to update users, with which they could obtain those permissions anyway.
+   */
+  public AdminProcedure actsAsUsers() {
+    actsAsUsers = true;
+    return showsPayloads();
+  }
+
+  boolean needsUserUpdateGrant() {
+    return actsAsUsers;
   }
 
   boolean needsPayloadGrant() {

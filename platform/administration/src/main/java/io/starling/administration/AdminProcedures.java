@@ -357,6 +357,16 @@ public final class AdminProcedures implements Services {
     return remarks;
   }
 
+  /**
+   * Checks a long-running call against its caller's current permissions.
+   *
+   * @throws AdminException if the call would be refused now
+   */
+  public void checkAdmitted(AdminCall call) {
+    admitted(
+        Objects.requireNonNull(procedures.get(call.call().procedure())).procedure, call.call());
+  }
+
   /** Finds the realm that a call is about, and whether the caller may administer it. */
   private AdminCall admitted(AdminProcedure procedure, ServiceCall call) {
     boolean isMaster = call.realm().equals(masterRealm);
@@ -389,6 +399,11 @@ public final class AdminProcedures implements Services {
     if (procedure.needsPayloadGrant()
         && !context.isAdministrator(own, call.principal(), TraceProcedures.PAYLOADS)) {
       throw TraceProcedures.withoutPayloadGrant();
+    }
+    if (procedure.needsUserUpdateGrant() && !context.mayForOthers(call)) {
+      throw new AdminException(
+          AdminException.NOT_AUTHORIZED,
+          "acting as a user needs a grant of wamp.call on starling.user.update by name");
     }
     if (procedure.scope() == Scope.MASTER) {
       if (!isMaster) {

@@ -6,6 +6,7 @@ import io.starling.wamp.message.Event;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +43,17 @@ public final class Subscriber {
   /** Returns the number of subscriptions. */
   public int count() {
     return memberships == null ? 0 : memberships.size();
+  }
+
+  /** Returns the {@code id}, {@code uri} and {@code match} of each subscription. */
+  public List<Map<String, Object>> describeSubscriptions() {
+    return memberships().stream()
+        .map(membership -> membership.members)
+        .map(
+            it ->
+                Map.<String, Object>of(
+                    "id", it.id, "uri", it.uri.text(), "match", it.match.wireName()))
+        .toList();
   }
 
   void put(Members.Membership membership) {

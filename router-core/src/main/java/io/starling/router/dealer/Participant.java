@@ -7,6 +7,7 @@ import io.starling.wamp.message.Ids;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -151,6 +152,21 @@ public final class Participant {
   /** Returns the number of registrations. */
   public int registrationCount() {
     return registrations == null ? 0 : registrations.size();
+  }
+
+  /** Returns the {@code id}, {@code uri} and {@code match} of each registration. */
+  public List<Map<String, Object>> describeRegistrations() {
+    return registrations().stream()
+        .map(
+            it ->
+                Map.<String, Object>of(
+                    "id",
+                    it.registration,
+                    "uri",
+                    it.uri.text(),
+                    "match",
+                    it.options.match().wireName()))
+        .toList();
   }
 
   void addRegistration(LocalCallee callee) {

@@ -105,6 +105,7 @@ public final class LocalRealm {
     new TraceMeta(loop.observers()).addTo(meta);
     broker.addTo(meta, ports.descriptions());
     new SessionMeta(realm, rules).addTo(meta);
+    new SessionInspection(realm).addTo(meta);
     new TrafficMeta(sessions).addTo(meta);
     new EventProspects(realm, rules).addTo(meta);
     this.dealer =

@@ -76,6 +76,7 @@ public final class Session extends Peer {
   private final LocalRealm realm;
   private final Subscriber subscriber;
   private final Participant participant;
+  private final long joinedMillis;
   private long lastRequest;
   private long endAt;
   private boolean ends;
@@ -119,6 +120,7 @@ public final class Session extends Peer {
     this.realm = realm;
     this.subscriber = new Subscriber(this);
     this.participant = new Participant(this);
+    this.joinedMillis = loop.unixMillis();
     this.allowance = new Allowance(this, realm, loop);
   }
 
@@ -555,6 +557,14 @@ public final class Session extends Peer {
   /** Returns what others are told about this session. */
   Map<String, @Nullable Object> details() {
     return details.of(this);
+  }
+
+  long joinedMillis() {
+    return joinedMillis;
+  }
+
+  Subscriber subscriber() {
+    return subscriber;
   }
 
   /** Adds to the details, or takes out what is null; false when that would be too much. */

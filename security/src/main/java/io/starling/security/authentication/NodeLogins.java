@@ -10,6 +10,7 @@ import io.starling.security.model.User;
 import io.starling.wamp.auth.ChannelBinding;
 import io.starling.wamp.message.HelloDetails;
 import io.starling.wamp.uri.Uri;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -29,6 +30,8 @@ public final class NodeLogins {
   private static final String AS_BRIDGE = "as_bridge";
 
   private static final String AS_USER_WITH_ROLE = "as_user_with_role";
+
+  private static final String USER_CREATED = "user_created";
 
   /** Equal to nothing but itself, and so is the origin that has it. */
   private static final class Own implements ChannelBindings {
@@ -65,6 +68,16 @@ public final class NodeLogins {
     return Map.of(AS_USER_WITH_ROLE, roles == null ? NAME : roles.name());
   }
 
+  /**
+   * Like {@link #asUser(Realm, String)}, for a session that must not get stored events that were
+   * addressed to an earlier user of that name.
+   */
+  public static Map<String, Object> asUser(Realm realm, String username, long createdMillis) {
+    Map<String, Object> extra = new HashMap<>(asUser(realm, username));
+    extra.put(USER_CREATED, createdMillis);
+    return extra;
+  }
+
   /** Lets an authenticator judge all others. */
   public Authenticator guard(Authenticator others) {
     return new Authenticator() {
@@ -87,7 +100,9 @@ public final class NodeLogins {
   private static Principal principal(HelloDetails hello) {
     String authid = hello.authid() == null ? NAME : hello.authid();
     if (hello.authExtra().get(AS_USER_WITH_ROLE) instanceof String role) {
-      return new Principal(authid, role, NAME, NAME, Map.of(), new Rights(authid, Set.of("all")));
+      long created = hello.authExtra().get(USER_CREATED) instanceof Long millis ? millis : 0;
+      Rights rights = new Rights(authid, Set.of("all"));
+      return new Principal(authid, role, NAME, NAME, Map.of(), rights, null, created);
     }
     Rights rights = hello.authExtra().containsKey(AS_BRIDGE) ? Rights.BRIDGE : Rights.ROUTER;
     return new Principal(authid, NAME, NAME, NAME, Map.of(), rights);

@@ -2,7 +2,9 @@ package io.starling.settings.binding;
 
 import io.starling.settings.ConfigProblem;
 import io.starling.settings.Origin;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * A record that was bound, and where each of its values was written.
@@ -45,6 +47,17 @@ public final class Bound<T extends Record> {
   public Origin origin(String key) {
     Value written = tree.find(KeyPath.parse(key));
     return written == null ? new Origin.Default() : written.origin();
+  }
+
+  /**
+   * Returns a copy that does not refer to what was written for a top-level key, to free memory.
+   *
+   * @param reduced the record without that key's content
+   */
+  public Bound<T> without(String key, T reduced) {
+    Map<String, Value.Entry> entries = new LinkedHashMap<>(tree.entries());
+    entries.remove(key);
+    return new Bound<>(reduced, new Value.Mapping(entries, tree.origin()), warnings, mistakes);
   }
 
   /**

@@ -1,0 +1,100 @@
+package io.starling.administration;
+
+import static io.starling.administration.AdminProcedure.ofRealm;
+import static io.starling.administration.Argument.number;
+import static io.starling.administration.Argument.text;
+
+import io.starling.router.memory.ValueSize;
+import io.starling.router.port.CallOutcome;
+import io.starling.wamp.uri.Uri;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The procedures that show one session in detail, and retained events.
+ *
+ * @param node the name of this node
+ */
+public record InspectionProcedures(MetaApi meta, String node) {
+
+  private static final int RETAINED_PER_PAGE = 100;
+
+  /** A list omits larger payloads, so that one of them does not hide the other topics. */
+  private static final long LISTED_PAYLOAD_MAX = 16 << 10;
+
+  /** Returns their declarations. */
+  public List<AdminProcedure> all() {
+    return List.of(
+        ofRealm("session.inspect", this::inspect, number("id"))
+            .at("GET /realms/{realm}/sessions/{id}/inspection"),
+        ofRealm("retained.read", this::readRetained, text("topic").optional())
+            .keywords(text("match"), number("limit"), text("after"), text("search"))
+            .showsPayloads()
+            .tells("retained.read")
+            .at("GET /realms/{realm}/retained?topic&match&limit&after&search"));
+  }
+
+  private Object inspect(AdminCall call) {
+    if (!(call.value(0) instanceof Long id)) {
+      throw AdminException.invalid("id: expected an integer");
+    }
+    Map<String, @Nullable Object> view = new TreeMap<>(Map.of("node", node));
+    if (ask(call, "starling.nodes.session", id) instanceof Map<?, ?> found) {
+      found.forEach((key, value) -> view.put(String.valueOf(key), value));
+    }
+    return view;
+  }
+
+  private Object readRetained(AdminCall call) {
+    String topic = call.has(0) ? call.text(0) : "";
+    String match =
+        Objects.requireNonNullElse(call.textKeyword("match"), topic.isEmpty() ? "prefix" : "exact");
+    List<?> topics =
+        (List<?>)
+            Objects.requireNonNull(
+                ask(call, "starling.retained.list", topic, Map.of("match", match)));
+    long payloadMax = match.equals("exact") ? Long.MAX_VALUE : LISTED_PAYLOAD_MAX;
+    return Pages.of(
+            call, topics.stream().map(String::valueOf), name -> name, name -> Map.of("topic", name))
+        .stream()
+        .limit(RETAINED_PER_PAGE)
+        .map(row -> retained(call, Objects.requireNonNull(row.get("topic")), payloadMax))
+        .toList();
+  }
+
+  private Map<?, ?> retained(AdminCall call, String topic, long payloadMax) {
+    CallOutcome outcome = call(call, "starling.topic.get", topic);
+    if (outcome instanceof CallOutcome.Failure failure) {
+      return omitted(topic, failure.text());
+    }
+    if (outcome.args().isEmpty() || !(outcome.args().getFirst() instanceof Map<?, ?> event)) {
+      return omitted(
+          topic, "the event is opaque, is addressed to certain receivers, or has expired");
+    }
+    return ValueSize.of(event) > payloadMax
+        ? omitted(topic, "the payload is too large for a list; read this topic alone")
+        : event;
+  }
+
+  private static Map<String, String> omitted(String topic, String reason) {
+    Map<String, String> row = new LinkedHashMap<>();
+    row.put("topic", topic);
+    row.put("omitted", reason);
+    return row;
+  }
+
+  private @Nullable Object ask(AdminCall call, String procedure, Object... args) {
+    return switch (call(call, procedure, args)) {
+      case CallOutcome.Result result -> result.args().getFirst();
+      case CallOutcome.Failure failure -> throw AdminException.of(failure);
+    };
+  }
+
+  private CallOutcome call(AdminCall call, String procedure, Object... args) {
+    return meta.call(call.realm().uri(), Uri.of(procedure), List.of(args), Map.of());
+  }
+}

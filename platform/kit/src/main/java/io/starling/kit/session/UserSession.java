@@ -1,0 +1,204 @@
+package io.starling.kit.session;
+
+import io.starling.client.session.ClientSession;
+import io.starling.client.session.InvocationListener;
+import io.starling.client.session.OpenInvocation;
+import io.starling.client.session.RequestListener;
+import io.starling.client.session.SessionEnd;
+import io.starling.client.session.SessionObserver;
+import io.starling.router.port.CallOutcome;
+import io.starling.router.port.Origin;
+import io.starling.security.authentication.NodeLogins;
+import io.starling.security.directory.Realm;
+import io.starling.wamp.message.CallOptions;
+import io.starling.wamp.message.Challenge;
+import io.starling.wamp.message.Error;
+import io.starling.wamp.message.Event;
+import io.starling.wamp.message.Invocation;
+import io.starling.wamp.message.Payload;
+import io.starling.wamp.message.PublishOptions;
+import io.starling.wamp.message.Revocation;
+import io.starling.wamp.message.SubscribeOptions;
+import io.starling.wamp.message.Subscribed;
+import io.starling.wamp.message.WampUris;
+import io.starling.wamp.message.Welcome;
+import io.starling.wamp.uri.Uri;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+
+/**
+ * A session that the node opens in a user's name, without the user's credentials. The router checks
+ * its requests like the user's own. Requests fail with {@link SessionEnded} once it has ended.
+ *
+ * <p>Threads: safe for all.
+ */
+public final class UserSession implements AutoCloseable {
+
+  /** A user, and when that user was created. */
+  public record Identity(Realm realm, String username, long createdMillis) {}
+
+  private final LocalSession local = new LocalSession(new Observer());
+  private final ClientSession session = local.session();
+  private final CompletableFuture<UserSession> opened = new CompletableFuture<>();
+  private final CompletableFuture<String> interrupted = new CompletableFuture<>();
+  private final LongConsumer memory;
+  private volatile Consumer<Event> subscriber = _ -> {};
+
+  private UserSession(LongConsumer memory) {
+    this.memory = memory;
+  }
+
+  /**
+   * Joins a realm as one of its users.
+   *
+   * @param origin the node's own origin, which needs no credentials
+   * @param memory is charged with parsed results
+   */
+  public static CompletableFuture<UserSession> open(
+      ActingSession.Connector connector, Origin origin, Identity identity, LongConsumer memory) {
+    UserSession user = new UserSession(memory);
+    user.local.open(
+        connector,
+        origin,
+        identity.realm.uri(),
+        LocalSession.introduction("starling", List.of("anonymous"), identity.username)
+            .withAuthExtra(
+                NodeLogins.asUser(identity.realm, identity.username, identity.createdMillis)));
+    return user.opened;
+  }
+
+  /** Calls a procedure. */
+  public CompletableFuture<CallOutcome> call(Uri procedure, Payload payload, CallOptions options) {
+    return request(
+        pending -> session.call(options, procedure, payload, pending, System.nanoTime()));
+  }
+
+  /** Publishes an event. The result's keyword {@code publication_id} identifies it. */
+  public CompletableFuture<CallOutcome> publish(
+      Uri topic, Payload payload, PublishOptions options) {
+    return request(
+        pending ->
+            session.publish(
+                options.withAcknowledge(true), topic, payload, pending.ofPublication()));
+  }
+
+  /**
+   * Subscribes to a topic. A session can have one subscription.
+   *
+   * @param events runs on the session's loop, and must copy a payload to keep it
+   */
+  public CompletableFuture<CallOutcome> subscribe(
+      Uri topic, SubscribeOptions options, Consumer<Event> events) {
+    subscriber = events;
+    return request(pending -> session.subscribe(options, topic, new Subscribing(pending)));
+  }
+
+  /** Completes with the reason when the session ends or loses its subscription. */
+  public CompletableFuture<String> interrupted() {
+    return interrupted;
+  }
+
+  private CompletableFuture<CallOutcome> request(Consumer<PendingOutcome> sending) {
+    CompletableFuture<CallOutcome> outcome = new CompletableFuture<>();
+    PendingOutcome pending =
+        new PendingOutcome(
+            outcome, () -> {}, _ -> {}, memory, (work, _) -> Thread.startVirtualThread(work));
+    boolean isAccepted =
+        execute(
+            () -> {
+              try {
+                sending.accept(pending);
+              } catch (IllegalStateException ended) {
+                outcome.completeExceptionally(new SessionEnded("the session has ended"));
+              } catch (RuntimeException unsendable) {
+                outcome.completeExceptionally(unsendable);
+              }
+            });
+    if (!isAccepted) {
+      outcome.completeExceptionally(new SessionEnded("the node has stopped"));
+    }
+    return outcome;
+  }
+
+  private boolean execute(Runnable work) {
+    try {
+      local.client().execute(work);
+      return true;
+    } catch (RejectedExecutionException stopped) {
+      return false;
+    }
+  }
+
+  /** Leaves the realm, which cancels an open call. */
+  @Override
+  public void close() {
+    execute(() -> session.leave(WampUris.CLOSE_REALM));
+  }
+
+  private record Subscribing(PendingOutcome pending) implements RequestListener<Subscribed> {
+
+    @Override
+    public void answered(Subscribed reply) {
+      pending.outcome().complete(new CallOutcome.Result(List.of(), Map.of()));
+    }
+
+    @Override
+    public void refused(Error error) {
+      pending.refused(error);
+    }
+
+    @Override
+    public void lost(SessionEnd end) {
+      pending.lost(end);
+    }
+  }
+
+  private final class Observer implements SessionObserver {
+
+    @Override
+    public void challenged(Challenge challenge) {
+      session.refuse(WampUris.AUTHENTICATION_FAILED, "the node does not have the user's secret");
+    }
+
+    @Override
+    public void joined(Welcome welcome) {
+      opened.complete(UserSession.this);
+    }
+
+    @Override
+    public void received(Event event) {
+      subscriber.accept(event);
+    }
+
+    @Override
+    public InvocationListener invoked(OpenInvocation open, Invocation invocation) {
+      throw new IllegalStateException("nothing was registered");
+    }
+
+    @Override
+    public void subscriptionRevoked(Revocation revocation) {
+      interrupted.complete("the router has revoked the subscription");
+    }
+
+    @Override
+    public void registrationRevoked(Revocation revocation) {}
+
+    @Override
+    public void ended(SessionEnd end) {
+      String reason =
+          switch (end) {
+            case SessionEnd.Aborted aborted -> aborted.reason() + " " + aborted.message();
+            case SessionEnd.ClosedByRouter closed -> closed.reason().text();
+            default -> "the connection was closed";
+          };
+      String text = "the session has ended: " + reason.strip();
+      opened.completeExceptionally(new SessionEnded(text));
+      interrupted.complete(text);
+      local.client().disconnect();
+    }
+  }
+}

@@ -1,0 +1,124 @@
+package io.starling.router.session;
+
+import io.starling.router.loop.SessionIds;
+import io.starling.router.meta.Argument;
+import io.starling.router.meta.LoopPoll;
+import io.starling.router.meta.LoopPoll.Question;
+import io.starling.router.meta.MetaCall;
+import io.starling.router.meta.MetaProcedures;
+import io.starling.router.meta.NodeQuestions.Reply;
+import io.starling.router.meta.Refusal;
+import io.starling.router.meta.Signature;
+import io.starling.wamp.message.Payload;
+import io.starling.wamp.message.WampUris;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+
+/**
+ * Finds a session on any node, and reports its age, registrations and subscriptions. Only the
+ * router can call this.
+ *
+ * <p>Threads: belongs to one loop.
+ */
+final class SessionInspection {
+
+  private static final String INSPECT = "starling.nodes.session";
+  private static final Signature ID = Signature.of(Argument.ID);
+
+  /** Each list is cut at about this size, so that it fits in a message between nodes. */
+  private static final int LIST_BYTES_MAX = 256 << 10;
+
+  private static final int ROUTE_BYTES = 32;
+
+  private final Realm realm;
+
+  SessionInspection(Realm realm) {
+    this.realm = realm;
+  }
+
+  void addTo(MetaProcedures meta) {
+    meta.addPart(INSPECT, ID, call -> findHere(call, call::result));
+    meta.addInside(
+        INSPECT,
+        ID,
+        call ->
+            findHere(
+                call,
+                here -> {
+                  if (here.isEmpty()) {
+                    findElsewhere(meta, call);
+                  } else {
+                    call.result(here);
+                  }
+                }));
+  }
+
+  /** The result has the key {@code node} only if the session is on another node. */
+  private static void findElsewhere(MetaProcedures meta, MetaCall call) {
+    meta.<Map<?, ?>>askOthers(
+        call,
+        INSPECT,
+        Payload.of(call.id(0)),
+        result -> (Map<?, ?>) Objects.requireNonNull(result.getFirst()),
+        replies -> {
+          for (Reply<Map<?, ?>> reply : replies) {
+            Map<?, ?> found = reply.result();
+            if (found != null && !found.isEmpty()) {
+              Map<Object, Object> named = new HashMap<>(found);
+              named.put("node", reply.node());
+              call.result(named);
+              return;
+            }
+          }
+          throw new Refusal(WampUris.NO_SUCH_SESSION, "no node reports the session " + call.id(0));
+        });
+  }
+
+  /** Passes an empty map if this node does not have the session. */
+  private void findHere(MetaCall call, Consumer<Map<String, Object>> then) {
+    long id = call.id(0);
+    LocalRealm home = id <= 0 ? null : realm.local(SessionIds.loopOf(id));
+    if (home == null) {
+      then.accept(Map.of());
+      return;
+    }
+    Question<Map<String, Object>> question =
+        new Question<>(
+            home.loop(),
+            () -> {
+              Session session = home.session(id);
+              return session == null ? Map.of() : view(session);
+            });
+    LoopPoll.ask(call, List.of(question), parts -> then.accept(parts.getFirst()));
+  }
+
+  private static Map<String, Object> view(Session session) {
+    List<Map<String, Object>> registrations = session.participant().describeRegistrations();
+    List<Map<String, Object>> subscriptions = session.subscriber().describeSubscriptions();
+    return Map.of(
+        "joined_at", session.joinedMillis() / 1_000,
+        "listener", session.origin().listener(),
+        "queued_bytes", session.link().queuedBytes(),
+        "registration_count", registrations.size(),
+        "registrations", bounded(registrations),
+        "subscription_count", subscriptions.size(),
+        "subscriptions", bounded(subscriptions));
+  }
+
+  private static List<Map<String, Object>> bounded(List<Map<String, Object>> routes) {
+    List<Map<String, Object>> kept = new ArrayList<>();
+    long bytes = 0;
+    for (Map<String, Object> route : routes) {
+      bytes += ROUTE_BYTES + String.valueOf(route.get("uri")).length();
+      if (bytes > LIST_BYTES_MAX) {
+        break;
+      }
+      kept.add(route);
+    }
+    return kept;
+  }
+}
