@@ -1,8 +1,10 @@
 """Messages get lost in each way between two nodes, and somebody who may only look asks a third one why."""
 
+import base64
 import contextlib
 import json
 import threading
+import urllib.request
 
 import pytest
 
@@ -10,6 +12,7 @@ from operated import PASSWORD, ask, cluster, comes_true, until
 from wire import CALL, ERROR, INVOCATION, MSGPACK, PUBLISH, REGISTER, RESULT, SUBSCRIBE, YIELD, Closed
 
 MASTER, SHOP, QUIET, TIGHT, ASKING = 'starling.master', 'com.shop', 'com.quiet', 'com.tight', 'com.asking'
+GUARDED, SITE = 'com.guarded', 'com.site'
 LONG = ['x' * 2_000]
 SHORT_MESSAGES = {'length_exponent': 0}  # 512 bytes
 EVERYTHING = ['wamp.call', 'wamp.register', 'wamp.publish', 'wamp.subscribe']
@@ -22,6 +25,7 @@ def realm(uri, **more):
         'sources': [{'usernames': 'all', 'authmethod': method} for method in ('password', 'wampcra')],
         'grants': [
             {'roles': 'all', 'permissions': EVERYTHING, 'uri': 'com.', 'match': 'prefix'},
+            {'roles': 'ann', 'permissions': ['wamp.call', 'wamp.publish'], 'uri': 'net.', 'match': 'prefix'},
             {'roles': 'keeper', 'permissions': ['wamp.call'], 'uri': 'starling.', 'match': 'prefix'}],
         **more}
 
@@ -29,6 +33,9 @@ def realm(uri, **more):
 REALMS = [
     realm(SHOP),
     realm(QUIET),
+    realm(SITE),
+    realm(GUARDED, sources=[{'usernames': ['ann'], 'authmethod': 'password'},
+                            {'usernames': ['bob'], 'authmethod': 'password', 'cidr': '192.0.2.0/24'}]),
     realm(TIGHT, disclosure='never', limits={'message_rate_per_session': 2, 'flood_factor': 0, 'payload_size': 1024, 'pending_calls': 1}),
     realm(ASKING, dynamic_authorizer={'procedure': 'com.nobody.authorizes'})]
 
@@ -36,10 +43,12 @@ REALMS = [
 @pytest.fixture(scope='module')
 def three():
     quick_passwords = {'security__scram_kdf': 'pbkdf2', 'security__pbkdf_iterations': 4096}
-    with cluster('abc', realms=json.dumps(REALMS), limits__outbound_soft='1MiB', limits__trace_rate=10_000, **quick_passwords) as nodes:
+    limits = {'limits__outbound_soft': '1MiB', 'limits__outbound_hard': '2MiB', 'limits__message_size': '256KiB', 'bridges__backlog': '64KiB'}
+    with cluster('abc', realms=json.dumps(REALMS), limits__trace_rate=10_000, **limits, **quick_passwords) as nodes:
         token = (nodes['a'].data / 'bootstrap-token').read_text(encoding='utf-8').strip()
         with nodes['a'].join(MASTER, 'bootstrap', token) as first:
             ask(first, 'starling.user.add', {'username': 'olga', 'password': PASSWORD, 'groups': ['observers']})
+            ask(first, 'starling.user.add', {'username': 'root', 'password': PASSWORD, 'groups': ['administrators']})
         until(lambda: nodes['c'].run('olga', MASTER, 'why', 'dropped').returncode == 0)
         with nodes['c'].join(MASTER, 'olga') as olga:
             until(lambda: not ask(olga, 'starling.top')['unreachable'])
@@ -275,6 +284,208 @@ def test_the_cause_is_named(three, trace, plant, cause, remembered):
         until(lambda: is_among(ask(olga, 'starling.why.dropped'), scene.uri, cause) == remembered)
 
 
+class Tools:
+    """What `why`, `trace` and `top` report on the third node, and an administrator on the first."""
+
+    def __init__(self, olga, root, trace):
+        self.olga, self.root, self.trace = olga, root, trace
+
+    def why_event(self, uri, realm=SHOP, to='bob'):
+        return ask(self.olga, 'starling.why.event', realm, uri, 'ann', to)
+
+    def why_call(self, uri, realm=SHOP):
+        return ask(self.olga, 'starling.why.call', realm, uri, 'ann')
+
+    def await_loss(self, **fields):
+        """Waits until both the trace and `why dropped` have a message with these fields."""
+        until(lambda: find(ask(self.olga, 'starling.why.dropped'), **fields))
+        until(lambda: find(self.trace, **fields))
+
+    def top(self, table, **fields):
+        return find(self.olga.expect(RESULT, self.olga.call('starling.top', [], {'limit': 50}))[3][0][table], **fields)
+
+    def await_top(self, table, column, **fields):
+        until(lambda: self.top(table, **fields).get(column))
+
+    @contextlib.contextmanager
+    def bridge(self, name, url, remote, **shared):
+        ask(self.root, 'starling.bridge.load', {'name': name, 'urls': [url], 'realms': [
+            {'uri': SITE, 'remote_uri': remote, 'authid': 'keeper', 'password': PASSWORD, **shared}]})
+        yield
+        self.root.expect(RESULT, self.root.call('starling.bridge.delete', [name]))
+
+
+def find(rows, **fields):
+    return next((row for row in rows if fields.items() <= row.items()), {})
+
+
+@pytest.fixture
+def tools(three, trace):
+    with three['c'].join(MASTER, 'olga') as olga, three['a'].join(MASTER, 'root') as root:
+        yield Tools(olga, root, trace)
+
+
+@pytest.fixture
+def scene(three, request):
+    with Scene(three, request.function.__name__) as scene:
+        yield scene
+
+
+def test_agree_that_the_subscriber_lacks_permission(scene, tools):
+    scene.uri = 'net.forbidden'
+    scene.send(scene.bob(), SUBSCRIBE)
+
+    tools.await_loss(uri=scene.uri, cause='not_authorized')
+    why = tools.why_event(scene.uri)
+    assert why['verdict'].endswith('bob may not subscribe: no grant allows it')
+    assert why['cause'] == 'not_authorized'
+
+
+def test_agree_that_no_source_admits_the_subscriber(scene, tools):
+    assert tools.why_event(scene.uri, GUARDED, to='keeper')['verdict'].endswith('no source of com.guarded admits keeper')
+
+    with pytest.raises((AssertionError, Closed)):
+        scene.bob(GUARDED)
+
+    refusal = find(ask(tools.olga, 'starling.why.login', GUARDED), authid='bob')
+    assert 'no source' in refusal['text']
+    assert tools.why_event(scene.uri, GUARDED)['verdict'].endswith(refusal['text'])
+
+
+def test_agree_that_the_subscriber_is_in_another_realm(three, scene, tools):
+    scene.bob(SITE).subscribe(scene.uri)
+    scene.send(scene.ann(QUIET), PUBLISH)
+
+    until(lambda: find(tools.trace, realm=QUIET, uri=scene.uri, cause='no_subscription'))
+    assert tools.why_event(scene.uri, QUIET)['verdict'].endswith('bob has joined com.site, not com.quiet')
+    with three['c'].join(QUIET, 'keeper') as tenant:
+        assert SITE not in str(ask(tenant, 'starling.why.event', scene.uri, 'ann', 'bob'))
+
+
+def test_agree_that_the_bridge_is_down(three, scene, tools):
+    refusing = three['b'].url.replace('/ws', '/nothing')
+    with tools.bridge('down', refusing, SHOP, procedures=[{'uri': scene.uri, 'direction': 'in'}]):
+        scene.send(scene.ann(SITE), CALL)
+
+        tools.await_loss(uri=scene.uri, cause='no_such_procedure')
+        until(lambda: 'bridge down, which is down' in tools.why_call(scene.uri, SITE)['verdict'])
+        assert 'start the service' not in str(tools.why_call(scene.uri, SITE))
+        assert 'bridge status' in find(ask(tools.olga, 'starling.why.dropped'), uri=scene.uri)['remedy']
+
+
+def test_agree_that_a_site_has_disconnected(three, scene, tools):
+    with tools.bridge('gone', three['b'].url, SHOP, procedures=[{'uri': scene.uri}]):
+        until(lambda: tools.why_call(scene.uri)['arrives'])
+
+    tools.await_loss(realm=SHOP, uri=scene.uri, cause='bridge_disconnected')
+    until(lambda: tools.why_call(scene.uri)['cause'] == 'bridge_disconnected')
+
+
+def test_agree_that_no_callee_is_behind_the_bridge(three, scene, tools):
+    with tools.bridge('empty', three['b'].url, SHOP, procedures=[{'uri': scene.uri}]):
+        until(lambda: tools.why_call(scene.uri)['arrives'])
+        assert 'goes to a bridge' in tools.why_call(scene.uri)['verdict']
+        ann = scene.ann()
+        until(lambda: ann.expect(ERROR, CALL, ann.call(scene.uri)) and tools.top('procedures', uri=scene.uri).get('errors'))
+
+        tools.await_loss(realm=SITE, uri=scene.uri, cause='no_such_procedure')
+        why = tools.why_call(scene.uri)
+        assert (why['arrives'], why['cause']) == (False, 'no_such_procedure')
+        assert 'the other side of the bridge' in why['verdict']
+
+        callee = scene.callee(SITE)
+        until(lambda: tools.why_call(scene.uri, SITE)['arrives'])
+        request = ann.call(scene.uri)
+        callee.send(YIELD, callee.expect(INVOCATION)[1], {})
+        ann.expect(RESULT, request)
+        assert tools.why_call(scene.uri)['arrives']
+
+
+def test_agree_that_the_callee_hangs(scene, tools):
+    callee = scene.callee()
+    scene.send(scene.ann(), CALL)
+    callee.expect(INVOCATION)
+
+    until(lambda: tools.top('procedures', uri=scene.uri).get('time_ms', 0) >= 2_000)
+    assert tools.top('sessions', session=callee.id)['time_ms'] >= 2_000
+    assert f'session {callee.id} on node b, which has not answered 1 call' in tools.why_call(scene.uri)['verdict']
+    assert find(tools.trace, uri=scene.uri, type='INVOCATION') and not find(tools.trace, uri=scene.uri, type='RESULT')
+
+
+def test_agree_that_the_callee_returned_an_error(scene, tools):
+    callee = scene.callee()
+    scene.send(scene.ann(), CALL)
+    callee.send(ERROR, INVOCATION, callee.expect(INVOCATION)[1], {}, 'com.shop.sold_out')
+
+    until(lambda: find(tools.trace, uri=scene.uri, node='a', type='ERROR'))
+    assert find(tools.trace, uri=scene.uri, outcome='error', error='com.shop.sold_out')
+    assert not find(tools.trace, uri=scene.uri, type='ERROR', outcome='delivered')
+    tools.await_top('procedures', 'errors', uri=scene.uri)
+    assert tools.why_call(scene.uri)['arrives']
+
+
+def await_closed(scene, tools, bob, cause):
+    tools.await_loss(type='ABORT', to=f'{bob.id} (bob)', cause=cause)
+    tools.await_top('sessions', 'drops', session=bob.id)
+    until(lambda: tools.why_event(scene.uri, to=str(bob.id))['cause'] == cause)
+    assert tools.why_event(scene.uri)['cause'] == cause
+    until(lambda: f'session="{bob.id}"' in scene.nodes['b'].log())
+
+
+def test_agree_that_a_message_was_oversized(scene, tools):
+    bob = scene.bob()
+    scene.send(bob, PUBLISH, ['x' * 270_000])
+
+    await_closed(scene, tools, bob, 'oversized')
+
+
+def test_agree_that_the_outbound_queue_was_full(three, scene, tools):
+    bob, callee = scene.bob(), scene.enter_context(three['b'].join(SHOP, 'ann'))
+    callee.register(scene.uri)
+    scene.send(bob, CALL, times=80)
+    for _ in range(80):
+        callee.send(YIELD, callee.expect(INVOCATION)[1], {}, ['x' * 250_000])
+
+    await_closed(scene, tools, bob, 'queue_full')
+
+
+@pytest.mark.parametrize('action', ['subscribe', 'register'])
+def test_agree_that_a_grant_was_revoked(scene, tools, action):
+    scene.uri = f'net.revoked.{action}'
+    grant = {'roles': ['bob'], 'permissions': [f'wamp.{action}'], 'uri': scene.uri, 'match': 'exact'}
+    tools.root.expect(RESULT, tools.root.call('starling.grant.create', [SHOP, grant]))
+    bob = scene.enter_context(scene.nodes['a'].join(SHOP, 'bob'))
+    getattr(bob, action)(scene.uri)
+    tools.root.expect(RESULT, tools.root.call('starling.grant.revoke', [SHOP, grant]))
+
+    tools.await_loss(uri=scene.uri, type=action.upper(), cause='revoked')
+    until(lambda: (tools.why_event if action == 'subscribe' else tools.why_call)(scene.uri)['cause'] == 'revoked')
+    until(lambda: f'uri="{scene.uri}"' in scene.nodes['a'].log())
+
+
+def test_agree_that_a_bridge_overflows(three, scene, tools):
+    with tools.bridge('narrow', three['b'].url, TIGHT, topics=[{'uri': scene.uri}]):
+        until(lambda: find(ask(tools.root, 'starling.bridge.status'), state='open'))
+        ann = scene.ann(SITE)
+        until(lambda: scene.send(ann, PUBLISH, ['x' * 900], times=300) or find(ask(tools.olga, 'starling.why.dropped'), cause='backlog_full'))
+
+        tools.await_loss(uri=scene.uri, to='bridge narrow', cause='backlog_full')
+        tools.await_top('losses', 'number', to='bridge narrow', cause='backlog_full')
+        assert any('cause="backlog_full"' in node.log() for node in three.values())
+
+
+def test_payloads_are_values_over_http(three, scene):
+    host, port = three['a'].address('admin-http')
+    credentials = base64.b64encode(f'root:{PASSWORD}'.encode()).decode()
+    request = urllib.request.Request(f'http://{host}:{port}/trace?payload=true&uri={scene.uri}',
+                                     headers={'Authorization': f'Basic {credentials}', 'Accept': 'text/event-stream'})
+    with urllib.request.urlopen(request, timeout=60) as events:
+        scene.send(scene.ann(), PUBLISH, [1, 'two'], {'three': 3})
+        line = json.loads(next(line for line in events if line.startswith(b'data:'))[5:])
+
+    assert (line['args'], line['kwargs']) == ([1, 'two'], {'three': 3})
+
+
 def test_top_names_who_floods_and_who_is_slow(three):
     with Scene(three, 'slow') as scene:
         callee = scene.callee(QUIET)
@@ -290,7 +501,7 @@ def test_top_names_who_floods_and_who_is_slow(three):
         top = next(top for top in tops if not top['unreachable'])
 
         assert {each['uri']: each['queue'] for each in top['procedures']}['com.slow'] == 3
-        assert [topic['uri'] for topic in top['topics']] == ['com.flood']
+        assert top['topics'][0]['uri'] == 'com.flood'
         assert top['sessions'][0]['session'] == flood.id
 
 

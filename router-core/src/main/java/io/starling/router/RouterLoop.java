@@ -282,6 +282,12 @@ public final class RouterLoop {
     attempt(connection, connection::overflow);
   }
 
+  /** Records that the transport is closing a connection because of an oversized message. */
+  public void oversized(Connection connection, long now) {
+    loop.setNow(now);
+    attempt(connection, connection::oversized);
+  }
+
   /** Handles the end of a transport. */
   public void disconnected(Connection connection, long now) {
     loop.setNow(now);

@@ -2,6 +2,7 @@ package io.starling.distribution.node;
 
 import io.starling.administration.AdminProcedure;
 import io.starling.administration.DurableLoss;
+import io.starling.administration.Explainer;
 import io.starling.administration.HistoryReader;
 import io.starling.administration.ProtectedProcedures;
 import io.starling.administration.backup.EventArchive;
@@ -92,6 +93,11 @@ final class Features implements Feature {
     return all.stream()
         .map(Feature::protectedProcedures)
         .reduce(ProtectedProcedures.NONE, ProtectedProcedures::and);
+  }
+
+  @Override
+  public Explainer explainer() {
+    return all.stream().map(Feature::explainer).reduce(Explainer.NONE, Explainer::and);
   }
 
   @Override

@@ -70,7 +70,7 @@ record LossReports(Losses losses, InstantSource clock) implements Feature {
   private static DurableLoss total(Count count) {
     return new DurableLoss(
         count.subject().realm(),
-        null,
+        count.latestTopic() == null ? null : Uri.of(count.latestTopic()),
         count.node(),
         count.subject().kind() + " " + count.subject().name(),
         count.cause().label(),

@@ -151,6 +151,7 @@ public final class Node {
     this.documents = new NodeDocuments(features.documents());
     documents.addTo(administration);
     administration.procedures().explain(features.protectedProcedures());
+    administration.procedures().explain(features.explainer());
     administration.procedures().consult(features::historyReaders, features::durableLosses);
     administration.procedures().backUp(features.eventArchive());
     administration.onOtherCredentials(features::credentialsChanged);

@@ -103,7 +103,7 @@ class WhyTest {
     assertThat(verdictOnCall("com.shop.order", "joe"))
         .endsWith("fails: there is no user joe in com.shop");
     assertThat(verdictOnCall("com.shop.order", "anonymous"))
-        .endsWith("fails: com.shop lets in nobody who does not log in");
+        .endsWith("fails: com.shop does not admit anonymous clients");
     assertThat(verdictOnCall("wamp.session.count", "ann")).endsWith("fails: no grant allows it");
   }
 

@@ -6,6 +6,7 @@ import static io.starling.administration.Argument.text;
 import io.starling.administration.AdminCall;
 import io.starling.administration.AdminException;
 import io.starling.administration.AdminProcedure;
+import io.starling.administration.Explainer;
 import io.starling.administration.HistoryReader;
 import io.starling.kit.Condition;
 import io.starling.kit.Feature;
@@ -82,6 +83,11 @@ public final class BridgeFeature implements Feature {
   @Override
   public void start(Router router) {
     bridges.start(router, settings);
+  }
+
+  @Override
+  public Explainer explainer() {
+    return new BridgeExplainer(bridges, node);
   }
 
   @Override

@@ -47,7 +47,7 @@ final class Traffic {
   void lost(LossCause cause, String topic, long number, String reason) {
     lastLoss = topic + ": " + reason;
     lost.add(number);
-    losses.count(subject, cause, number);
+    losses.count(subject, cause, number, topic);
   }
 
   long events() {

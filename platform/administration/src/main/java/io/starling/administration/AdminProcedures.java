@@ -81,6 +81,7 @@ public final class AdminProcedures implements Services {
   private volatile ProtectedProcedures protection = ProtectedProcedures.NONE;
   private volatile Function<Uri, List<HistoryReader>> historyReaders = _ -> List.of();
   private volatile Supplier<List<DurableLoss>> durableLosses = List::of;
+  private volatile Explainer explainer = Explainer.NONE;
   private volatile EventArchive eventArchive = EventArchive.NONE;
   private volatile BooleanSupplier awaitHolders = () -> true;
   private volatile Supplier<List<String>> absentNodes = List::of;
@@ -121,6 +122,11 @@ public final class AdminProcedures implements Services {
     protection = protectedProcedures;
   }
 
+  /** Makes {@code why.call} and {@code why.event} include the checks of features. */
+  public void explain(Explainer features) {
+    explainer = features;
+  }
+
   /** Makes {@code history.*} and {@code why.dropped} include these readers and losses. */
   public void consult(
       Function<Uri, List<HistoryReader>> readers, Supplier<List<DurableLoss>> losses) {
@@ -145,7 +151,9 @@ public final class AdminProcedures implements Services {
 
   /** Adds the procedures of sessions, registrations, subscriptions and histories. */
   public AdminProcedures with(MetaApi meta) {
-    return with(new MetaApiProcedures(context, ofAllNodes(meta), masterRealm).all())
+    return with(new MetaApiProcedures(
+                context, ofAllNodes(meta), masterRealm, () -> durableLosses.get())
+            .all())
         .with(new HistoryProcedures(context, meta, this::readersIn).all());
   }
 
@@ -164,7 +172,8 @@ public final class AdminProcedures implements Services {
         new TraceProcedures(
             context, all, masterRealm, node, settings, budget, () -> durableLosses.get());
     traces = added;
-    return with(new WhyProcedures(all, rights, quotas).all()).with(added.all());
+    return with(new WhyProcedures(all, rights, masterRealm, quotas, () -> explainer).all())
+        .with(added.all());
   }
 
   /** Returns a meta API whose results also name the unlinked nodes as {@code unreachable}. */

@@ -13,6 +13,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -40,8 +42,14 @@ final class MetaApiProcedures {
   private final AdminContext context;
   private final MetaApi meta;
   private final Uri masterRealm;
+  private final Supplier<List<DurableLoss>> featureLosses;
 
-  MetaApiProcedures(AdminContext context, MetaApi meta, Uri masterRealm) {
+  MetaApiProcedures(
+      AdminContext context,
+      MetaApi meta,
+      Uri masterRealm,
+      Supplier<List<DurableLoss>> featureLosses) {
+    this.featureLosses = featureLosses;
     this.context = context;
     this.meta = meta;
     this.masterRealm = masterRealm;
@@ -112,8 +120,18 @@ final class MetaApiProcedures {
     Map<String, @Nullable Object> top = new LinkedHashMap<>();
     ((Map<?, ?>) outcome.args().getFirst())
         .forEach((key, value) -> top.put(String.valueOf(key), value));
+    top.put("losses", lossesInLastMinute(realm));
     top.put("unreachable", outcome.kwargs().getOrDefault("unreachable", List.of()));
     return top;
+  }
+
+  private List<?> lossesInLastMinute(Uri realm) {
+    long since = System.currentTimeMillis() - TimeUnit.MINUTES.toMillis(1);
+    return featureLosses.get().stream()
+        .filter(loss -> realm.equals(masterRealm) || realm.equals(loss.realm()))
+        .filter(loss -> loss.unixMillis() > since)
+        .map(DurableLoss::view)
+        .toList();
   }
 
   /** Declares one that asks the meta API about an id. */

@@ -13,6 +13,9 @@ import io.starling.router.port.Reservation;
 import io.starling.router.port.ServiceCall;
 import io.starling.security.directory.Realm;
 import io.starling.security.model.DynamicAuthenticator;
+import io.starling.wamp.message.EncodedValue;
+import io.starling.wamp.message.ProtocolViolation;
+import io.starling.wamp.serializer.ValueCodec;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -40,8 +43,8 @@ import org.jspecify.annotations.Nullable;
 final class TraceProcedures {
 
   private static final Uri PASSAGES = Uri.of("starling.nodes.trace");
-  private static final Uri LOSSES = Uri.of("starling.nodes.losses");
-  private static final Uri LOGINS = Uri.of("starling.nodes.refused_logins");
+  static final Uri LOSSES = Uri.of("starling.nodes.losses");
+  static final Uri LOGINS = Uri.of("starling.nodes.refused_logins");
 
   /** Is granted to those who may see payloads. */
   static final Uri PAYLOADS = Uri.of("starling.trace.payload");
@@ -56,9 +59,6 @@ final class TraceProcedures {
   private static final long SECONDS_UNSEEN = 1;
 
   private static final int PASSAGES_UNSEEN = 10_000;
-
-  /** What the encoded payload of a traced message takes at most, in bytes. */
-  private static final int PAYLOAD_BYTES = 2 << 10;
 
   private final AdminContext context;
   private final MetaApi meta;
@@ -156,10 +156,12 @@ final class TraceProcedures {
     long turns = TURNS_PER_SECOND * Math.min(call.numberKeyword("seconds", usual), longest);
     CountDownLatch end = sessions.computeIfAbsent(caller.session(), _ -> new CountDownLatch(1));
     Publishers publishers = new Publishers();
+    TracedLosses ofFeatures = new TracedLosses(durableLosses, wanted);
     List<Object> all = new ArrayList<>();
     boolean goesOn = true;
     for (long turn = 0; goesOn && turn <= turns; turn++) {
       List<Map<String, @Nullable Object>> passages = publishers.name(passages(call, wanted));
+      passages.addAll(ofFeatures.poll());
       if (turn == turns) {
         passages.addAll(publishers.name(List.of())); // Nothing more comes that could name them.
       }
@@ -182,9 +184,7 @@ final class TraceProcedures {
   }
 
   private static long size(List<Map<String, @Nullable Object>> passages) {
-    return passages.stream()
-        .mapToLong(line -> ValueSize.of(line) + (line.containsKey("args") ? PAYLOAD_BYTES : 0))
-        .sum();
+    return passages.stream().mapToLong(ValueSize::of).sum();
   }
 
   private static boolean hasEnded(CountDownLatch end) {
@@ -261,9 +261,24 @@ final class TraceProcedures {
     }
     if (wanted.containsKey("payload")) {
       hideLogins(passages);
+      passages.forEach(TraceProcedures::decodePayload);
     }
     passages.sort(Comparator.comparingLong(TraceProcedures::time));
     return passages;
+  }
+
+  /** This node's lines have encoded payloads, which only a WAMP serializer could write. */
+  private static void decodePayload(Map<String, @Nullable Object> line) {
+    for (String part : List.of("args", "kwargs")) {
+      if (line.get(part) instanceof EncodedValue encoded) {
+        ValueCodec codec = new ValueCodec(encoded.payload().format());
+        try {
+          line.put(part, codec.read(codec.write(encoded), _ -> {}));
+        } catch (ProtocolViolation _) {
+          line.put(part, null);
+        }
+      }
+    }
   }
 
   /** Procedures that decide on logins are told passwords. */

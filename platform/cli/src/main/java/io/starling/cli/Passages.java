@@ -17,8 +17,6 @@ final class Passages {
     if (passage.containsKey("left_out")) {
       return begin + " " + passage.get("left_out") + " more messages";
     }
-    String outcome =
-        passage.containsKey("cause") ? text(passage, "text") : text(passage, "outcome");
     return String.join(
         " ",
         begin,
@@ -29,7 +27,14 @@ final class Passages {
         text(passage, "from"),
         "to",
         text(passage, "to") + ":",
-        outcome + payload(passage));
+        outcome(passage) + payload(passage));
+  }
+
+  private static String outcome(Map<?, ?> passage) {
+    if (passage.containsKey("error")) {
+      return "failed with " + text(passage, "error");
+    }
+    return text(passage, passage.containsKey("cause") ? "text" : "outcome");
   }
 
   /** Returns who has tried to log in from where, and why that failed. */

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 record TopScreen(Map<?, ?> answer, @Nullable TopMeasure by) {
 
   private static final String REALM = "realm";
+  private static final int LOSSES_MAX = 3;
   private static final List<TopMeasure> OF_CLIENTS =
       List.of(CALLS, EVENTS, QUEUE, DROPS, ERRORS, TIME, BYTES);
 
@@ -100,13 +101,25 @@ record TopScreen(Map<?, ?> answer, @Nullable TopMeasure by) {
             > 1;
     List<String> lines = new ArrayList<>();
     lines.add(title(shown.isEmpty()));
-    // But for this line, the headings and the cursor.
-    int[] heights = heights(shown, height - 2 - shown.size());
+    lines.addAll(losses(width));
+    // Leave room for these lines, the headings and the cursor.
+    int[] heights = heights(shown, height - lines.size() - 1 - shown.size());
     for (int i = 0; i < shown.size(); i++) {
       Kind kind = shown.get(i);
       lines.addAll(table(kind, notable(rows(kind), heights[i]), hasRealms, width));
     }
     return lines;
+  }
+
+  /** Returns a line for each of the first features that are losing messages. */
+  private List<String> losses(int width) {
+    List<?> losses = answer.get("losses") instanceof List<?> all ? all : List.of();
+    return losses.stream()
+        .limit(LOSSES_MAX)
+        .map(loss -> (Map<?, ?>) loss)
+        .map(loss -> Table.text(loss.get("to") + " is losing messages: " + loss.get("text")))
+        .map(line -> line.substring(0, Math.min(width, line.length())))
+        .toList();
   }
 
   /** Gives each table a row, and more in turn while there is room. */

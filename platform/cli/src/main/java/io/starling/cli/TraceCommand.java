@@ -94,7 +94,8 @@ final class TraceCommand implements Callable<Integer> {
     if (admin.isJson()) {
       terminal.print(Json.write(passage));
     } else if (passage instanceof Map<?, ?> message) {
-      terminal.print(Passages.line(message));
+      Object number = message.get("number");
+      terminal.print(Passages.line(message) + (number == null ? "" : " (" + number + " lost)"));
     }
   }
 }

@@ -2,6 +2,7 @@ package io.starling.kit;
 
 import io.starling.administration.AdminProcedure;
 import io.starling.administration.DurableLoss;
+import io.starling.administration.Explainer;
 import io.starling.administration.HistoryReader;
 import io.starling.administration.ProtectedProcedures;
 import io.starling.administration.backup.EventArchive;
@@ -101,6 +102,11 @@ public interface Feature extends AutoCloseable {
   /** Returns the procedures for which {@link #authorizer} demands an exact grant. */
   default ProtectedProcedures protectedProcedures() {
     return ProtectedProcedures.NONE;
+  }
+
+  /** Returns the feature's own checks for {@code starling why}. */
+  default Explainer explainer() {
+    return Explainer.NONE;
   }
 
   /** Returns what reads a realm's durable histories from a saved position. */

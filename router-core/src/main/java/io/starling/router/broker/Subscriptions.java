@@ -11,7 +11,10 @@ import io.starling.router.meta.MemberNotices;
 import io.starling.router.meta.MetaEvents;
 import io.starling.router.port.Authorizer.Action;
 import io.starling.router.port.Counter;
+import io.starling.router.port.Fate;
 import io.starling.router.port.LimitExceeded;
+import io.starling.router.port.Passage;
+import io.starling.router.port.Passage.Party;
 import io.starling.router.port.Principal.Rights;
 import io.starling.router.port.Resource;
 import io.starling.router.realm.Errors;
@@ -22,6 +25,7 @@ import io.starling.wamp.message.MessageType;
 import io.starling.wamp.message.Revocation;
 import io.starling.wamp.message.Role;
 import io.starling.wamp.message.Subscribe;
+import io.starling.wamp.message.SubscribeOptions;
 import io.starling.wamp.message.Subscribed;
 import io.starling.wamp.message.Unsubscribe;
 import io.starling.wamp.message.Unsubscribed;
@@ -263,6 +267,10 @@ final class Subscriptions {
       Members group = membership.members;
       if (rules.forbids(peer, Action.SUBSCRIBE, group.uri, group.match)) {
         loop.count(Counter.SUBSCRIPTIONS_REVOKED);
+        Subscribe request =
+            new Subscribe(1, SubscribeOptions.DEFAULT.withMatch(group.match), group.uri);
+        Uri realm = rules.settings().uri();
+        loop.lost(new Passage(realm, group.uri, request, Party.ROUTER, peer.party(), Fate.REVOKED));
         revoke(membership, "no longer authorized");
       }
     }

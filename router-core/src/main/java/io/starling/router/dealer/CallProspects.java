@@ -13,11 +13,14 @@ import io.starling.router.realm.ReservedUris;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -68,21 +71,33 @@ final class CallProspects {
   /** Answers with the callees of this node, each with its session and why it takes no call. */
   private void ofThisNode(MetaCall call, Consumer<List<List<@Nullable Object>>> then) {
     Registration registration = match(call);
+    Uri procedure = Uri.of(call.text(0));
     List<Question<List<@Nullable Object>>> questions = new ArrayList<>();
     for (int i = 0; registration != null && i < registration.size(); i++) {
       if (registration.callee(i) instanceof LocalCallee callee) {
         Loop home = callee.home.loop();
-        questions.add(new Question<>(home, () -> told(callee)));
+        questions.add(new Question<>(home, () -> told(callee, procedure)));
       }
     }
     LoopPoll.ask(call, questions, then);
   }
 
-  private static List<@Nullable Object> told(LocalCallee callee) {
-    List<@Nullable Object> told = new ArrayList<>();
-    told.add(callee.session());
-    told.add(label(callee.home.refusal(callee)));
-    return told;
+  /** The state is in the middle, because nodes of protocol 4 read only the first and last value. */
+  private static List<@Nullable Object> told(LocalCallee callee, Uri procedure) {
+    return Arrays.asList(
+        callee.session(), state(callee, procedure), label(callee.home.refusal(callee)));
+  }
+
+  private static Map<String, Object> state(LocalCallee callee, Uri procedure) {
+    LongSummaryStatistics ages =
+        callee.participant.invocations().stream()
+            .filter(call -> call.procedure.equals(procedure))
+            .mapToLong(callee.participant::ageOf)
+            .summaryStatistics();
+    return Map.of(
+        "open", ages.getCount(),
+        "oldest_ms", TimeUnit.NANOSECONDS.toMillis(Math.max(0, ages.getMax())),
+        "is_unserved", procedure.equals(callee.unserved));
   }
 
   private static @Nullable String label(@Nullable Rejection rejection) {
@@ -92,11 +107,10 @@ final class CallProspects {
   /** A callee of which its node says nothing cannot be reached. */
   private static Map<String, Object> told(
       Registration registration, List<? extends List<?>> here, List<Reply<List<?>>> replies) {
-    Map<Object, @Nullable Object> refusals = new LinkedHashMap<>();
-    here.forEach(callee -> refusals.put(callee.getFirst(), callee.getLast()));
+    Map<Object, List<?>> reports = new LinkedHashMap<>();
+    here.forEach(callee -> reports.put(callee.getFirst(), callee));
     for (List<?> node : Reply.results(replies)) {
-      node.forEach(
-          callee -> refusals.put(((List<?>) callee).getFirst(), ((List<?>) callee).getLast()));
+      node.forEach(callee -> reports.put(((List<?>) callee).getFirst(), (List<?>) callee));
     }
     List<Map<String, @Nullable Object>> callees = new ArrayList<>();
     for (int i = 0; i < registration.size(); i++) {
@@ -104,11 +118,12 @@ final class CallProspects {
       Map<String, @Nullable Object> told = new LinkedHashMap<>();
       told.put("session", callee.session());
       told.put("node", callee instanceof RemoteCallee remote ? remote.node.name() : null);
-      told.put(
-          "refusal",
-          refusals.containsKey(callee.session())
-              ? refusals.get(callee.session())
-              : label(Rejection.UNREACHABLE));
+      told.put("is_bridge", callee.options.isLastResort());
+      List<?> report = reports.get(callee.session());
+      told.put("refusal", report == null ? label(Rejection.UNREACHABLE) : report.getLast());
+      if (report != null && report.get(1) instanceof Map<?, ?> state) {
+        state.forEach((key, value) -> told.put(String.valueOf(key), value));
+      }
       callees.add(told);
     }
     Map<String, Object> all = RegistrationMeta.details(registration);

@@ -249,6 +249,9 @@ final class Invocations {
     if (!answer.progress() && callee != null) {
       call.ofCallee = time(call);
       end(call, callee, call.ofCallee, answer instanceof Answer.Success);
+      if (callee.isBridge) {
+        callee.bridged(call.procedure, answer);
+      }
     }
     callers.answer(call, answer);
   }

@@ -22,8 +22,17 @@ final class LocalCallee extends Callee {
   /** Where invocations of this callee are handled. */
   final Invocations home;
 
+  /** Whether the callee is of last resort, which is how a bridge registers. */
+  final boolean isBridge;
+
   /** Whether the callee still takes part in the registration. */
   boolean active = true;
+
+  /**
+   * For a bridge: the procedure for which its other side most recently had no callee. It is cleared
+   * by any other answer for that procedure.
+   */
+  @Nullable Uri unserved;
 
   private @Nullable Traffic traffic;
   private int open;
@@ -38,6 +47,7 @@ final class LocalCallee extends Callee {
     super(registration, order, uri, options);
     this.participant = participant;
     this.home = home;
+    this.isBridge = options.isLastResort();
   }
 
   @Override
@@ -62,9 +72,7 @@ final class LocalCallee extends Callee {
   /** Takes a call with its arguments, of so many octets. */
   void invoked(int bytes, long now) {
     open++;
-    Traffic counted = traffic();
-    counted.addMessage(Measure.CALLS, bytes, now);
-    counted.setQueue(open);
+    traffic().addMessage(Measure.CALLS, bytes, now);
   }
 
   /** A call has ended after so many nanoseconds. */
@@ -73,9 +81,17 @@ final class LocalCallee extends Callee {
     unburdened();
     Traffic counted = traffic();
     counted.add(Measure.TIME, time, now);
-    counted.setQueue(open);
     if (!isAnswered) {
       counted.add(Measure.ERRORS, 1, now);
+    }
+  }
+
+  /** Updates {@link #unserved} with the final answer to a call. */
+  void bridged(Uri procedure, Answer answer) {
+    if (answer.unknown()) {
+      unserved = procedure;
+    } else if (procedure.equals(unserved)) {
+      unserved = null;
     }
   }
 

@@ -4,10 +4,12 @@ import io.starling.router.loop.LongMap;
 import io.starling.router.loop.Peer;
 import io.starling.wamp.message.CallOptions;
 import io.starling.wamp.message.Ids;
+import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -137,6 +139,22 @@ public final class Participant {
     if (invocations != null) {
       invocations.remove(id);
     }
+  }
+
+  /** Passes each open invocation's registered URI and its age in nanoseconds to an action. */
+  public void forEachInvocation(ObjLongConsumer<Uri> action) {
+    for (OfferedCall call : invocations()) {
+      action.accept(call.taker == null ? call.procedure : call.taker.uri, ageOf(call));
+    }
+  }
+
+  List<OfferedCall> invocations() {
+    return values(invocations);
+  }
+
+  /** Returns how long this session has had an invocation, in nanoseconds. */
+  long ageOf(OfferedCall call) {
+    return Math.max(0, peer.loop().now() - call.invokedAt);
   }
 
   List<OfferedCall> takeInvocations() {

@@ -7,7 +7,10 @@ import io.starling.router.meta.Refusal;
 import io.starling.router.port.Authorizer.Action;
 import io.starling.router.port.Counter;
 import io.starling.router.port.Descriptions;
+import io.starling.router.port.Fate;
 import io.starling.router.port.LimitExceeded;
+import io.starling.router.port.Passage;
+import io.starling.router.port.Passage.Party;
 import io.starling.router.port.Resource;
 import io.starling.router.realm.Errors;
 import io.starling.router.realm.Rules;
@@ -175,6 +178,7 @@ final class Registrations {
     for (LocalCallee callee : callees) {
       if (rules.forbids(peer, Action.REGISTER, callee.uri, callee.options.match())) {
         loop.count(Counter.REGISTRATIONS_REVOKED);
+        recordEnd(callee, Fate.REVOKED);
         revoke(callee, "no longer authorized");
       }
     }
@@ -202,7 +206,16 @@ final class Registrations {
   /** Withdraws what a leaving session had registered. */
   void withdraw(Participant participant) {
     for (LocalCallee callee : participant.registrations()) {
+      if (callee.isBridge) {
+        recordEnd(callee, Fate.BRIDGE_DISCONNECTED);
+      }
       remove(participant, callee);
     }
+  }
+
+  private void recordEnd(LocalCallee callee, Fate cause) {
+    Register request = new Register(1, callee.options, callee.uri);
+    Uri realm = rules.settings().uri();
+    loop.lost(new Passage(realm, callee.uri, request, Party.ROUTER, callee.party(), cause));
   }
 }

@@ -3,6 +3,7 @@ package io.starling.router.diagnostics;
 import io.starling.router.meta.MetaCall;
 import io.starling.router.port.Passage;
 import io.starling.router.port.Passage.Party;
+import io.starling.router.port.UriPatterns;
 import io.starling.router.realm.ReservedUris;
 import io.starling.wamp.uri.Uri;
 import java.util.function.Predicate;
@@ -41,7 +42,8 @@ record TraceFilter(
   /** Returns whether a message is wanted, or may be. */
   boolean mayFit(Passage passage) {
     return (realm == null || realm.equals(passage.realm().text()))
-        && (uri == null || (passage.uri() != null && fits(uri, passage.uri().text())))
+        && (uri == null
+            || (passage.uri() != null && UriPatterns.matchesGlob(uri, passage.uri().text())))
         && (passage.from().equals(Party.UNKNOWN) || isOfParty(passage))
         && !isOfTrace(passage);
   }
@@ -63,31 +65,5 @@ record TraceFilter(
 
   private static boolean isOf(Passage passage, Predicate<Party> whose) {
     return whose.test(passage.from()) || whose.test(passage.to());
-  }
-
-  /** Finds the texts between the stars one behind the other, the first and the last at the ends. */
-  static boolean fits(String pattern, String text) {
-    int star = pattern.indexOf('*');
-    if (star < 0) {
-      return pattern.equals(text);
-    }
-    int last = pattern.lastIndexOf('*');
-    int end = pattern.length() - last - 1;
-    if (!text.regionMatches(0, pattern, 0, star)
-        || !text.regionMatches(text.length() - end, pattern, last + 1, end)) {
-      return false;
-    }
-    int at = star;
-    for (int next = pattern.indexOf('*', star + 1); next >= 0; ) {
-      String part = pattern.substring(star + 1, next);
-      int found = text.indexOf(part, at);
-      if (found < 0) {
-        return false;
-      }
-      at = found + part.length();
-      star = next;
-      next = pattern.indexOf('*', star + 1);
-    }
-    return at <= text.length() - end;
   }
 }

@@ -4,8 +4,10 @@ import io.starling.router.loop.Losses.Loss;
 import io.starling.router.port.Fate;
 import io.starling.router.port.Passage;
 import io.starling.router.port.Passage.Party;
+import io.starling.wamp.message.Error;
 import io.starling.wamp.message.Event;
 import io.starling.wamp.message.MessageType;
+import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -27,9 +29,14 @@ final class Views {
             passage.from(),
             passage.to());
     Fate fate = passage.fate();
-    view.put("outcome", fate.isLoss() ? "lost" : fate.label());
     if (fate.isLoss()) {
+      view.put("outcome", "lost");
       explain(view, fate, passage.detail());
+    } else if (passage.message() instanceof Error error) {
+      view.put("outcome", "error");
+      view.put("error", error.error().text());
+    } else {
+      view.put("outcome", fate.label());
     }
     if (passage.message() instanceof Event event) {
       view.put("publication", event.publication());
@@ -44,6 +51,13 @@ final class Views {
     explain(view, loss.fate(), loss.detail());
     view.put("remedy", loss.fate().remedy());
     view.put("number", loss.number());
+    if (loss.match() != MatchPolicy.EXACT) {
+      view.put("match", loss.match().wireName());
+    }
+    if (loss.to().session() != 0) {
+      view.put("to_session", loss.to().session());
+      view.put("to_authid", loss.to().authid());
+    }
     return view;
   }
 

@@ -4,6 +4,7 @@ import io.starling.router.port.Fate;
 import io.starling.router.port.Passage;
 import io.starling.router.port.Passage.Party;
 import io.starling.wamp.message.MessageType;
+import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -14,11 +15,13 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.spi.LoggingEventBuilder;
 
 /**
  * Remembers the messages that did not reach whom they were for. Those that a session loses in the
  * same way are one entry, so that one client does not have the others forgotten. A session that
- * misses events or exceeds a rate leaves a line in the log for each minute of it.
+ * misses events or exceeds a rate leaves a line in the log for each minute of it. A closed
+ * connection and a revocation are logged immediately.
  *
  * <p>Threads: belongs to one loop, but for {@link #all}.
  */
@@ -32,6 +35,7 @@ public final class Losses extends Timer {
   static final int LINES_MAX = 20;
 
   private static final Logger LOG = LoggerFactory.getLogger(Losses.class);
+  private static final String REVOKED = "a subscription or registration lost its permission";
   private static final long MINUTE = TimeUnit.MINUTES.toNanos(1);
 
   private record Kind(Uri realm, @Nullable Uri uri, MessageType type, Fate fate, long session) {}
@@ -39,6 +43,7 @@ public final class Losses extends Timer {
   /**
    * Messages that were lost in the same way.
    *
+   * @param match how a subscription or registration matches its URI; exact for other messages
    * @param from who has sent the last of them
    * @param to who did not get it
    * @param detail as in {@link Passage}
@@ -48,6 +53,7 @@ public final class Losses extends Timer {
   public record Loss(
       Uri realm,
       @Nullable Uri uri,
+      MatchPolicy match,
       MessageType type,
       Fate fate,
       Party from,
@@ -61,6 +67,10 @@ public final class Losses extends Timer {
       return to.session() == 0 ? from : to;
     }
 
+    private boolean isEnding() {
+      return fate == Fate.OVERSIZED || fate == Fate.QUEUE_FULL || fate == Fate.REVOKED;
+    }
+
     private boolean isLogged() {
       return loser().session() != 0 && (type == MessageType.EVENT || fate == Fate.RATE_LIMITED);
     }
@@ -68,7 +78,8 @@ public final class Losses extends Timer {
     private Loss after(@Nullable Loss before) {
       return before == null
           ? this
-          : new Loss(realm, uri, type, fate, from, to, detail, unixMillis, before.number + 1);
+          : new Loss(
+              realm, uri, match, type, fate, from, to, detail, unixMillis, before.number + 1);
     }
   }
 
@@ -83,6 +94,9 @@ public final class Losses extends Timer {
 
   private final Map<Long, Missed> unlogged = new HashMap<>();
 
+  /** The closed connections and revocations in the current minute. */
+  private long endings;
+
   Losses(TimerWheel timers) {
     this.timers = timers;
   }
@@ -93,6 +107,7 @@ public final class Losses extends Timer {
         new Loss(
             passage.realm(),
             passage.uri(),
+            passage.match(),
             passage.message().type(),
             passage.fate(),
             passage.from(),
@@ -112,12 +127,21 @@ public final class Losses extends Timer {
       kept.remove(oldest);
       kinds.computeIfPresent(oldest.session, (_, number) -> number == 1 ? null : number - 1);
     }
-    if (added.isLogged() && (unlogged.size() < KEPT_MAX || unlogged.containsKey(loser))) {
+    if (added.isEnding()) {
+      if (++endings <= LINES_MAX) {
+        describe(added).log(added.fate == Fate.REVOKED ? REVOKED : added.fate.text());
+      }
+      awaitMinute(now);
+    } else if (added.isLogged() && (unlogged.size() < KEPT_MAX || unlogged.containsKey(loser))) {
       unlogged.merge(
           loser, new Missed(added, 1), (before, last) -> new Missed(last.last, before.number + 1));
-      if (!isScheduled()) {
-        timers.schedule(this, now + MINUTE);
-      }
+      awaitMinute(now);
+    }
+  }
+
+  private void awaitMinute(long now) {
+    if (!isScheduled()) {
+      timers.schedule(this, now + MINUTE);
     }
   }
 
@@ -143,22 +167,33 @@ public final class Losses extends Timer {
           .log("more sessions are losing messages");
     }
     unlogged.clear();
+    if (endings > LINES_MAX) {
+      LOG.atWarn()
+          .addKeyValue("number", endings - LINES_MAX)
+          .log("more connections were closed, or more subscriptions or registrations revoked");
+    }
+    endings = 0;
   }
 
   private static void log(Missed missed) {
     Loss last = missed.last;
-    LOG.atWarn()
-        .addKeyValue("realm", last.realm)
-        .addKeyValue("session", last.loser().session())
-        .addKeyValue("authid", last.loser().authid())
-        .addKeyValue("uri", last.uri)
+    describe(last)
         .addKeyValue("number", missed.number)
-        .addKeyValue("cause", last.fate.label())
         .log(
             last.type != MessageType.EVENT
                 ? "a session exceeds its sending limits"
                 : last.to.session() == 0
                     ? "a session's events are not being delivered"
                     : "a session misses events");
+  }
+
+  private static LoggingEventBuilder describe(Loss loss) {
+    LoggingEventBuilder line =
+        LOG.atWarn()
+            .addKeyValue("realm", loss.realm)
+            .addKeyValue("session", loss.loser().session())
+            .addKeyValue("authid", loss.loser().authid());
+    return (loss.uri == null ? line : line.addKeyValue("uri", loss.uri))
+        .addKeyValue("cause", loss.fate.label());
   }
 }

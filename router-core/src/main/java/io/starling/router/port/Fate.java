@@ -59,6 +59,23 @@ public enum Fate {
       "the link to another node cannot keep up with the events",
       "check `queued_bytes` in `starling cluster status`, and check the network"),
 
+  /** The router closed the sender's connection, because a message exceeded the size limit. */
+  OVERSIZED(
+      "the connection was closed because the client sent an oversized message",
+      "send smaller messages, or raise `limits.message-size`"),
+  /** The router closed the receiver's connection, and discarded its outbound queue. */
+  QUEUE_FULL(
+      "the connection was closed because its outbound queue was full",
+      "make the client read faster or request less at a time, or raise `limits.outbound-hard`"),
+  /** The router ended a subscription or registration after a change of permissions. */
+  REVOKED(
+      "it was ended because the user no longer has permission",
+      "restore the grant, then make the client subscribe or register again"),
+  /** A registration ended with the session of the bridge that had made it. */
+  BRIDGE_DISCONNECTED(
+      "the bridge that offered the procedure has disconnected",
+      "run `starling bridge status` on the side that has the bridge's document"),
+
   /** The sender lacks the right. */
   NOT_AUTHORIZED(
       "the user lacks permission",
@@ -87,7 +104,8 @@ public enum Fate {
   /** No callee has registered the procedure. */
   NO_SUCH_PROCEDURE(
       "no callee has registered the procedure",
-      "start the service, and check the URI against `starling registration list`"),
+      "check the URI against `starling registration list`, and start the service; if it is across a"
+          + " bridge, check `starling bridge status`"),
   /** Another callee has the procedure. */
   PROCEDURE_ALREADY_EXISTS(
       "another callee has registered the procedure",

@@ -7,6 +7,7 @@ import io.starling.wamp.message.Publish;
 import io.starling.wamp.message.Register;
 import io.starling.wamp.message.Subscribe;
 import io.starling.wamp.message.ValuePayload;
+import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import org.jspecify.annotations.Nullable;
 
@@ -74,6 +75,15 @@ public record Passage(
         Party.ROUTER,
         Fate.of(refusal.error()),
         textOf(refusal));
+  }
+
+  /** Returns the match policy of a subscription or registration; exact for other messages. */
+  public MatchPolicy match() {
+    return switch (message) {
+      case Register register -> register.options().match();
+      case Subscribe subscribe -> subscribe.options().match();
+      default -> MatchPolicy.EXACT;
+    };
   }
 
   private static @Nullable Uri uriOf(Message request) {

@@ -62,4 +62,30 @@ public final class UriPatterns {
             .collect(Collectors.joining("."));
     return "write '" + wildcard + "' with match: wildcard";
   }
+
+  /** Returns whether a URI matches a filter in which {@code *} stands for any characters. */
+  public static boolean matchesGlob(String pattern, String text) {
+    int star = pattern.indexOf('*');
+    if (star < 0) {
+      return pattern.equals(text);
+    }
+    int last = pattern.lastIndexOf('*');
+    int end = pattern.length() - last - 1;
+    if (!text.regionMatches(0, pattern, 0, star)
+        || !text.regionMatches(text.length() - end, pattern, last + 1, end)) {
+      return false;
+    }
+    int at = star;
+    for (int next = pattern.indexOf('*', star + 1); next >= 0; ) {
+      String part = pattern.substring(star + 1, next);
+      int found = text.indexOf(part, at);
+      if (found < 0) {
+        return false;
+      }
+      at = found + part.length();
+      star = next;
+      next = pattern.indexOf('*', star + 1);
+    }
+    return at <= text.length() - end;
+  }
 }

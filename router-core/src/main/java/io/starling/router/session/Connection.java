@@ -5,9 +5,12 @@ import io.starling.router.loop.Timer;
 import io.starling.router.port.CloseCause;
 import io.starling.router.port.Counter;
 import io.starling.router.port.DisconnectMode;
+import io.starling.router.port.Fate;
 import io.starling.router.port.LimitExceeded;
 import io.starling.router.port.Link;
 import io.starling.router.port.Origin;
+import io.starling.router.port.Passage;
+import io.starling.router.port.Passage.Party;
 import io.starling.router.port.Principal;
 import io.starling.router.port.RealmSettings;
 import io.starling.router.port.RemoteNode;
@@ -281,7 +284,23 @@ public final class Connection extends Timer {
   /** Ends the connection because its outbound queue passed a limit. */
   public void overflow() {
     if (!isClosed()) {
+      recordClosing(WampUris.LIMIT_EXCEEDED, Fate.QUEUE_FULL);
       phase.overflow();
+    }
+  }
+
+  /** Records that the transport is closing the connection because of an oversized message. */
+  public void oversized() {
+    recordClosing(WampUris.PAYLOAD_SIZE_EXCEEDED, Fate.OVERSIZED);
+  }
+
+  private void recordClosing(Uri reason, Fate cause) {
+    Session closed = session();
+    if (closed != null) {
+      closed.missed(1);
+      Abort abort = new Abort(Map.of(), reason, Payload.EMPTY);
+      Uri realm = closed.realm().settings().uri();
+      loop.lost(new Passage(realm, null, abort, Party.ROUTER, closed.party(), cause));
     }
   }
 

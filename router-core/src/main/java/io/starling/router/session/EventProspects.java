@@ -87,7 +87,7 @@ final class EventProspects {
         call, questions, parts -> then.accept(parts.stream().flatMap(List::stream).toList()));
   }
 
-  private static boolean isMeant(Peer session, String whom) {
+  static boolean isMeant(Peer session, String whom) {
     return session.principal().authid().equals(whom) || whom.equals("" + session.id());
   }
 

@@ -107,6 +107,7 @@ public final class LocalRealm {
     new SessionMeta(realm, rules).addTo(meta);
     new SessionInspection(realm).addTo(meta);
     new TrafficMeta(sessions).addTo(meta);
+    new UserRealmsMeta(sessions).addTo(meta);
     new EventProspects(realm, rules).addTo(meta);
     this.dealer =
         new Dealer(

@@ -165,6 +165,11 @@ public final class Sessions {
     return found[0];
   }
 
+  /** Passes each open session to a visitor, which must not open or end sessions. */
+  void forEachSession(Consumer<Session> visitor) {
+    open.forEach((_, session) -> visitor.accept(session));
+  }
+
   /** Returns the open session of an id, or null. */
   public @Nullable Session find(long id) {
     return open.get(id);

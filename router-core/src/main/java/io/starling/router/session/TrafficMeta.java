@@ -2,6 +2,7 @@ package io.starling.router.session;
 
 import io.starling.router.diagnostics.traffic.Busiest;
 import io.starling.router.diagnostics.traffic.Busiest.Kind;
+import io.starling.router.diagnostics.traffic.Traffic;
 import io.starling.router.diagnostics.traffic.Traffic.Measure;
 import io.starling.router.diagnostics.traffic.Traffic.Subject;
 import io.starling.router.loop.Loop;
@@ -12,10 +13,12 @@ import io.starling.router.meta.MetaCall;
 import io.starling.router.meta.MetaProcedures;
 import io.starling.router.meta.NodeQuestions.Reply;
 import io.starling.router.meta.Signature;
+import io.starling.router.port.Passage.Party;
 import io.starling.wamp.uri.Uri;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -82,16 +85,29 @@ final class TrafficMeta {
     Loop loop = sessions.loop();
     Busiest busiest = new Busiest();
     Map<Long, Client> clients = new HashMap<>();
-    loop.traffic()
-        .forEach(
-            loop.now(),
-            (subject, sums) -> {
-              if (realm == null || realm.equals(subject.realm())) {
-                add(busiest, clients, subject, sums);
-              }
-            });
+    BiConsumer<Subject, long[]> counted =
+        (subject, sums) -> {
+          if (realm == null || realm.equals(subject.realm())) {
+            add(busiest, clients, subject, sums);
+          }
+        };
+    loop.traffic().forEach(loop.now(), counted);
+    sessions.forEachSession(session -> addOpenCalls(session, counted));
     clients.forEach((id, client) -> client.addTo(busiest, sessions.find(id)));
     return busiest.first(TOLD);
+  }
+
+  /** A callee that never answers has no finished calls, so its open calls are added on request. */
+  private static void addOpenCalls(Session callee, BiConsumer<Subject, long[]> counted) {
+    if (callee.isInCall()) {
+      Uri realm = callee.realm().settings().uri();
+      Party party = callee.party();
+      callee
+          .participant()
+          .forEachInvocation(
+              (uri, age) ->
+                  counted.accept(new Subject(realm, party, uri), Traffic.ofOpenCall(age)));
+    }
   }
 
   private static void add(

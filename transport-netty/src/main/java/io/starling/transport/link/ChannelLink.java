@@ -260,6 +260,15 @@ abstract class ChannelLink extends ChannelInboundHandlerAdapter
     return true;
   }
 
+  /** Counts an oversized message and reports it to the router. The caller closes the link. */
+  final void recordOversized() {
+    loop.counters().add(TransportCounter.MESSAGES_TOO_LONG);
+    Connection client = openConnection();
+    if (client != null) {
+      loop.core().oversized(client, System.nanoTime());
+    }
+  }
+
   /**
    * More has come of a message that is not whole.
    *

@@ -99,7 +99,11 @@ public final class RawSocketLink extends ClientLink {
     if (length <= Math.min(receiveMax(), announcedMax())) {
       return length;
     }
-    return refusesHello() ? -1 : fail(TransportCounter.MESSAGES_TOO_LONG);
+    if (!refusesHello()) {
+      recordOversized();
+      end();
+    }
+    return -1;
   }
 
   /** Returns what the handshake announces, which holds from the login on. */

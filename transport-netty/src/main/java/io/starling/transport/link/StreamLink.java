@@ -142,7 +142,7 @@ public final class StreamLink extends ChannelLink {
     if (size <= receiveMax()) {
       return size;
     }
-    loop.counters().add(TransportCounter.MESSAGES_TOO_LONG);
+    recordOversized();
     handler.oversized(size, receiveMax());
     return 0;
   }

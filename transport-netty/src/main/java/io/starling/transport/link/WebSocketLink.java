@@ -247,11 +247,11 @@ public class WebSocketLink extends ClientLink implements WebSocketDecoder.Events
 
   @Override
   public void failed(int code, String reason) {
-    loop.counters()
-        .add(
-            code == WebSocketCodes.TOO_BIG
-                ? TransportCounter.MESSAGES_TOO_LONG
-                : TransportCounter.FRAMING_VIOLATIONS);
+    if (code == WebSocketCodes.TOO_BIG) {
+      recordOversized();
+    } else {
+      loop.counters().add(TransportCounter.FRAMING_VIOLATIONS);
+    }
     appendClose(code, reason);
     end();
   }

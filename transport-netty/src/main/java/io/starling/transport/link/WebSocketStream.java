@@ -106,7 +106,7 @@ final class WebSocketStream extends ChannelDuplexHandler implements WebSocketDec
 
   @Override
   public void tooLong() {
-    link.loop.counters().add(TransportCounter.MESSAGES_TOO_LONG);
+    link.recordOversized();
     end(WebSocketCodes.TOO_BIG);
   }
 

@@ -47,7 +47,6 @@ public final class Switches extends URLClassLoader {
           new Switch("isTrafficOff", "io.starling.router.diagnostics.traffic.Traffic", "add"),
           new Switch(
               "isTrafficOff", "io.starling.router.diagnostics.traffic.Traffic", "addMessage"),
-          new Switch("isTrafficOff", "io.starling.router.diagnostics.traffic.Traffic", "setQueue"),
           new Switch("areTimesOff", "io.starling.router.port.CallTimes", "add"),
           new Switch("areTimesOff", "io.starling.router.loop.Rounds", "end"));
 

@@ -6,6 +6,7 @@ import io.starling.security.token.SecretStore.Entry;
 import io.starling.wamp.uri.Uri;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -17,6 +18,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,13 +37,25 @@ public final class Losses implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Losses.class);
   private static final String KIND = "losses";
 
+  /** Each subject and cause is logged once in this interval. */
+  private static final long LOG_MILLIS = 60_000;
+
+  /** Longer topics are not saved with a count. */
+  private static final int TOPIC_MAX = 256;
+
   /**
    * What one node has counted for one subject and cause.
    *
    * @param latestMillis the Unix time of the latest loss
+   * @param latestTopic the topic or pattern of the latest loss; null if unknown
    */
   public record Count(
-      Subject subject, LossCause cause, String node, long messages, long latestMillis) {
+      Subject subject,
+      LossCause cause,
+      String node,
+      long messages,
+      long latestMillis,
+      @Nullable String latestTopic) {
 
     private Key key() {
       return new Key(node, cause.label());
@@ -53,7 +67,8 @@ public final class Losses implements AutoCloseable {
 
     private Entry toEntry() {
       List<?> value =
-          List.of(messages, latestMillis, cause.isDurable(), cause.text(), cause.remedy());
+          Arrays.asList(
+              messages, latestMillis, cause.isDurable(), cause.text(), cause.remedy(), latestTopic);
       return new Entry(subject.realm(), KIND, id(), Json.write(value), null);
     }
 
@@ -69,7 +84,8 @@ public final class Losses implements AutoCloseable {
               (String) value.get(4)),
           (String) id.get(3),
           (Long) value.get(0),
-          (Long) value.get(1));
+          (Long) value.get(1),
+          value.size() > 5 ? (String) value.get(5) : null);
     }
   }
 
@@ -117,7 +133,13 @@ public final class Losses implements AutoCloseable {
   }
 
   /** Counts lost messages. */
-  public synchronized void count(Subject subject, LossCause cause, long messages) {
+  public void count(Subject subject, LossCause cause, long messages) {
+    count(subject, cause, messages, null);
+  }
+
+  /** Counts lost messages of a known topic or pattern. */
+  public synchronized void count(
+      Subject subject, LossCause cause, long messages, @Nullable String topic) {
     if (messages <= 0) {
       return;
     }
@@ -125,11 +147,28 @@ public final class Losses implements AutoCloseable {
     Key key = new Key(node, cause.label());
     Count before = ofSubject.get(key);
     long total = messages + (before == null ? 0 : before.messages);
-    ofSubject.put(key, new Count(subject, cause, node, total, clock.millis()));
+    Count after = new Count(subject, cause, node, total, clock.millis(), ifShort(topic));
+    ofSubject.put(key, after);
+    if (before == null || before.latestMillis / LOG_MILLIS != after.latestMillis / LOG_MILLIS) {
+      log(after);
+    }
     sinceStart.merge(
         new Series(subject.realm(), subject.kind(), cause.label()), messages, Long::sum);
     unsaved.add(subject);
     schedule();
+  }
+
+  private static @Nullable String ifShort(@Nullable String topic) {
+    return topic == null || topic.length() <= TOPIC_MAX ? topic : null;
+  }
+
+  private static void log(Count count) {
+    LOG.atWarn()
+        .addKeyValue("realm", count.subject.realm())
+        .addKeyValue(count.subject.kind(), count.subject.name())
+        .addKeyValue("cause", count.cause.label())
+        .addKeyValue("total", count.messages)
+        .log("messages are being lost: " + count.cause.text());
   }
 
   /** Deletes a subject's counts on all nodes. Call it when the subject is deleted. */

@@ -29,7 +29,7 @@ public final class RecentTraffic {
    */
   private static final int ASKING = 17;
 
-  private static final long MINUTE = TimeUnit.MINUTES.toNanos(1);
+  static final long MINUTE = TimeUnit.MINUTES.toNanos(1);
 
   private final @Nullable Traffic[] topics = new Traffic[TOPICS_MAX];
   private List<Traffic> present = new ArrayList<>();

@@ -63,12 +63,18 @@ public final class Traffic {
   /** How often others wanted its place since the minute began. */
   private int challenges;
 
-  private long queue;
-
   /** Makes one without traffic; it is known to nobody until something is counted. */
   public Traffic(RecentTraffic recent, Subject subject) {
     this.recent = recent;
     this.subject = subject;
+  }
+
+  /** Returns the measures of one open call. Only its time within the last minute counts. */
+  public static long[] ofOpenCall(long ageNanos) {
+    long[] sums = new long[MEASURES];
+    sums[Measure.TIME.ordinal()] = Math.min(ageNanos, RecentTraffic.MINUTE);
+    sums[Measure.QUEUE.ordinal()] = 1;
+    return sums;
   }
 
   /** Adds to a measure, at a time in nanoseconds. */
@@ -85,11 +91,6 @@ public final class Traffic {
       counts[place + one.ordinal()]++;
       counts[place + Measure.BYTES.ordinal()] += bytes;
     }
-  }
-
-  /** Says how much waits now. */
-  public void setQueue(long waiting) {
-    queue = waiting;
   }
 
   private boolean isCounted(long now) {
@@ -155,7 +156,6 @@ public final class Traffic {
           Math.round(counts[placeOf(present - 1) + i] * rest)
               + (minute == present ? counts[placeOf(present) + i] : 0);
     }
-    sums[Measure.QUEUE.ordinal()] = queue;
     return sums;
   }
 }

@@ -1,0 +1,129 @@
+package io.starling.administration;
+
+import io.starling.administration.WhyEvidence.Ending;
+import io.starling.router.port.Fate;
+import io.starling.router.port.Rejection;
+import io.starling.wamp.message.MessageType;
+import io.starling.wamp.uri.Uri;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/** Finds the callee that would receive a call, or the reason why there is none. */
+record WhyCall(Uri realm, Uri procedure, WhyEvidence evidence, WhyReport report) {
+
+  /** A callee's open calls are mentioned when the oldest has reached this age. */
+  private static final Duration OVERDUE = Duration.ofSeconds(2);
+
+  private static final String NO_RECEIVER = "nobody";
+
+  /** Adds the checks to the report, and returns a description of the receiver. */
+  String findReceiver(Explainer features) {
+    Map<?, ?> route = evidence.route(procedure);
+    if (route.get("callees") instanceof List<?> callees) {
+      String policy = String.valueOf(route.get("invoke"));
+      String registration = route.get("uri") + " (" + route.get("match") + ", " + policy + ")";
+      report.require(
+          Check.passes(
+              "registration",
+              "the registration " + registration + " has it; callees: " + callees.size()));
+      return choose(callees, policy);
+    }
+    if (Boolean.TRUE.equals(route.get("is_of_router"))) {
+      report.require(Check.passes("registration", "the router answers it itself"));
+      return "the router";
+    }
+    List<Check> explanations = features.onMissingCallee(realm, procedure);
+    explanations.forEach(report::require);
+    if (explanations.stream().allMatch(Check::holds)) {
+      report.require(missingCallee());
+    }
+    return NO_RECEIVER;
+  }
+
+  private Check missingCallee() {
+    String missing = report.notFound(Fate.NO_SUCH_PROCEDURE.text());
+    return evidence
+        .ended(MessageType.REGISTER, procedure)
+        .findFirst()
+        .map(ending -> Check.fails("registration", missing + "; " + text(ending), ending.cause()))
+        .orElse(Check.fails("registration", missing, Fate.NO_SUCH_PROCEDURE));
+  }
+
+  private static String text(Ending ending) {
+    return ending.cause() == Fate.REVOKED
+        ? ending.authid() + " lost the permission to register it at " + ending.time()
+        : "the bridge that offered it, as "
+            + ending.authid()
+            + ", disconnected at "
+            + ending.time();
+  }
+
+  private String choose(List<?> callees, String policy) {
+    List<String> ready = new ArrayList<>();
+    Check obstacle = refusal("callees", "", Rejection.GONE);
+    for (Object each : callees) {
+      Map<?, ?> callee = (Map<?, ?>) each;
+      String name = name(callee);
+      if (callee.get("refusal") instanceof String label) {
+        Rejection rejection = Rejection.valueOf(label.toUpperCase(Locale.ROOT));
+        report.note(refusal("callee", name + " takes no call: ", rejection));
+        obstacle = refusal("callees", "", rejection);
+      } else if (Boolean.TRUE.equals(callee.get("is_unserved"))) {
+        obstacle = unserved(name);
+        report.note(obstacle);
+      } else {
+        ready.add(name + remark(callee));
+        report.note(Check.passes("callee", "calls are accepted by " + ready.getLast()));
+      }
+    }
+    if (ready.isEmpty()) {
+      report.concludeWith(obstacle);
+      return NO_RECEIVER;
+    }
+    return ready.size() == 1
+        ? ready.getFirst()
+        : "one of " + ready.size() + " sessions, by " + policy;
+  }
+
+  private static String name(Map<?, ?> callee) {
+    String session =
+        "session "
+            + callee.get("session")
+            + (callee.get("node") == null ? "" : " on node " + callee.get("node"));
+    return isBridge(callee) ? "a bridge (" + session + ")" : session;
+  }
+
+  private static boolean isBridge(Map<?, ?> callee) {
+    return Boolean.TRUE.equals(callee.get("is_bridge"));
+  }
+
+  private static String remark(Map<?, ?> callee) {
+    Duration oldest = Duration.ofMillis(WhyEvidence.number(callee, "oldest_ms"));
+    long open = WhyEvidence.number(callee, "open");
+    if (oldest.compareTo(OVERDUE) >= 0) {
+      return ", which has not answered "
+          + (open == 1 ? "1 call for " : open + " calls for up to ")
+          + oldest.toSeconds()
+          + " s";
+    }
+    return isBridge(callee) ? ", which needs a callee on its other side" : "";
+  }
+
+  private static Check unserved(String bridge) {
+    return Check.fails(
+            "callee",
+            "it goes to "
+                + bridge
+                + ", and the last call found no callee on the other side of the bridge",
+            "run `starling why call` on the other side, and start the service there")
+        .causedBy(Fate.NO_SUCH_PROCEDURE);
+  }
+
+  private static Check refusal(String rule, String prefix, Rejection why) {
+    Fate cause = why == Rejection.UNREACHABLE ? Fate.NETWORK_FAILURE : Fate.of(why.error());
+    return Check.fails(rule, prefix + why.text(), cause);
+  }
+}

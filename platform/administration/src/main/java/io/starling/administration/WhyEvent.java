@@ -1,0 +1,212 @@
+package io.starling.administration;
+
+import io.starling.administration.WhyEvidence.Ending;
+import io.starling.router.memory.TopicMatch;
+import io.starling.router.port.Fate;
+import io.starling.security.directory.Realm;
+import io.starling.security.model.Permission;
+import io.starling.wamp.message.MessageType;
+import io.starling.wamp.message.Receivers;
+import io.starling.wamp.uri.Uri;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the sessions of one subscriber that would receive an event, or the reason why none would.
+ *
+ * @param subscriber a user name or a session id
+ */
+record WhyEvent(
+    Uri topic, String subscriber, WhyAccess access, WhyEvidence evidence, WhyReport report) {
+
+  /**
+   * Adds the checks to the report, and returns the number of sessions that would get the event.
+   *
+   * @param options the options of PUBLISH
+   */
+  int countReceivers(String publisher, Map<?, ?> options) {
+    Receivers receivers = receivers(options);
+    Map<?, ?> found = evidence.subscribers(topic, subscriber);
+    if (!Boolean.TRUE.equals(found.get("is_open"))) {
+      report.require(Check.fails("topic", Fate.INVALID_URI.text(), Fate.INVALID_URI));
+    }
+    List<?> sessions = found.get("sessions") instanceof List<?> all ? all : List.of();
+    List<Fate> fates = sessions.stream().map(each -> check((Map<?, ?>) each, receivers)).toList();
+    int served = (int) fates.stream().filter(Fate.DELIVERED::equals).count();
+    Optional<Fate> dropped = fates.stream().filter(it -> it != Fate.NO_SUBSCRIPTION).findFirst();
+    if (sessions.isEmpty()) {
+      explainAbsence();
+    } else if (dropped.isEmpty()) {
+      explainMissingSubscription(String.valueOf(((Map<?, ?>) sessions.getFirst()).get("authid")));
+    } else if (served == 0) {
+      report.concludeWith(Check.fails("session", dropped.get().text(), dropped.get()));
+    } else if (excludesPublisher(options, publisher, sessions)) {
+      report.note(
+          Check.fails("publisher", Fate.PUBLISHER_EXCLUDED.text(), Fate.PUBLISHER_EXCLUDED));
+    }
+    noteHistory();
+    return served;
+  }
+
+  private Realm realm() {
+    return access.realm();
+  }
+
+  private void explainAbsence() {
+    boolean isSession = subscriber.matches("[0-9]+") && !access.knows(subscriber);
+    List<String> elsewhere = evidence.otherRealms(subscriber);
+    if (!isSession) {
+      report.require(access.login(subscriber));
+      checkPermission(subscriber);
+    }
+    String absent =
+        report.notFound(
+            isSession ? "there is no session " + subscriber : subscriber + " has no open session");
+    Optional<Check> failure = latestFailure(absent);
+    failure.ifPresent(report::require);
+    if (!elsewhere.isEmpty()) {
+      report.require(
+          Check.fails(
+              "realm",
+              subscriber + " has joined " + String.join(" and ", elsewhere) + ", not " + realm(),
+              "make the publisher and the subscriber join the same realm"));
+    } else if (failure.isEmpty()) {
+      report.require(
+          Check.fails(
+              "session",
+              absent,
+              isSession
+                  ? "a client gets a new session id when it reconnects: name its user instead"
+                  : "start the client, and check that it joins " + realm()));
+    }
+  }
+
+  /** Returns the subscriber's last closed connection or refused login, whichever is more recent. */
+  private Optional<Check> latestFailure(String absent) {
+    Ending closed =
+        evidence.closedConnections().filter(it -> it.isOf(subscriber)).findFirst().orElse(null);
+    Map<?, ?> login = evidence.refusedLogin(subscriber).orElse(null);
+    if (login != null && (closed == null || WhyEvidence.timeOf(login).isAfter(closed.time()))) {
+      String refusal = WhyEvidence.timeOf(login) + " a login was refused: " + login.get("text");
+      return Optional.of(
+          Check.fails(
+              "session", absent + "; at " + refusal, "see `starling why login " + realm() + "`"));
+    }
+    return Optional.ofNullable(closed)
+        .map(
+            it ->
+                Check.fails(
+                    "session", absent + "; at " + it.time() + " " + it.cause().text(), it.cause()));
+  }
+
+  private void explainMissingSubscription(String user) {
+    evidence
+        .ended(MessageType.SUBSCRIBE, topic)
+        .filter(ending -> ending.isOf(subscriber))
+        .findFirst()
+        .map(
+            ending ->
+                Check.fails(
+                    "subscription",
+                    user + " lost the permission and the subscription at " + ending.time(),
+                    ending.cause()))
+        .ifPresent(report::require);
+    checkPermission(user);
+    report.concludeWith(
+        Check.fails(
+            "subscription",
+            report.notFound(subscriber + " has not subscribed to the topic"),
+            Fate.NO_SUBSCRIPTION));
+  }
+
+  private void checkPermission(String user) {
+    if (realm().isSecurityEnabled() && access.knows(user)) {
+      Check check = access.permission(user, Permission.SUBSCRIBE, topic);
+      String text = user + (check.holds() ? " may subscribe: " : " may not subscribe: ");
+      report.require(
+          new Check(
+              check.rule(), check.holds(), text + check.text(), check.remedy(), check.cause()));
+    }
+  }
+
+  /** Returns what would happen to the event for one session. */
+  private Fate check(Map<?, ?> session, Receivers receivers) {
+    String name = "session " + session.get("session");
+    List<String> others = new ArrayList<>();
+    String matching = null;
+    for (Object each : (List<?>) Objects.requireNonNull(session.get("subscriptions"))) {
+      List<?> subscription = (List<?>) each;
+      String text = subscription.get(0) + " (" + subscription.get(1) + ")";
+      if (Boolean.TRUE.equals(subscription.get(2))) {
+        matching = text;
+      } else {
+        others.add(text);
+      }
+    }
+    if (matching == null) {
+      String has = others.isEmpty() ? "nothing" : String.join(", ", others);
+      return misses("subscription", name + " has subscribed to " + has, Fate.NO_SUBSCRIPTION);
+    }
+    report.note(Check.passes("subscription", name + " has subscribed to " + matching));
+    if (!receivers.include(
+        WhyEvidence.number(session, "session"),
+        String.valueOf(session.get("authid")),
+        String.valueOf(session.get("authrole")))) {
+      return misses("lists", name + " is excluded by the options", Fate.NOT_LISTED);
+    }
+    return Boolean.TRUE.equals(session.get("is_slow"))
+        ? misses("queue", "too much waits for " + name, Fate.SLOW_READER)
+        : Fate.DELIVERED;
+  }
+
+  private Fate misses(String rule, String text, Fate cause) {
+    report.note(Check.fails(rule, text, cause));
+    return cause;
+  }
+
+  /** It is unknown which of the user's sessions would publish, but that one would get nothing. */
+  private static boolean excludesPublisher(Map<?, ?> options, String publisher, List<?> sessions) {
+    return !Boolean.FALSE.equals(options.get("exclude_me"))
+        && sessions.stream()
+            .anyMatch(session -> publisher.equals(((Map<?, ?>) session).get("authid")));
+  }
+
+  private void noteHistory() {
+    realm().definition().histories().stream()
+        .filter(history -> TopicMatch.matches(history.match(), history.uri(), topic))
+        .findFirst()
+        .ifPresent(
+            history ->
+                report.note(
+                    Check.passes(
+                        "history",
+                        "events of the topic are stored, so offline subscribers can read them"
+                            + " later: "
+                            + history.uri())));
+  }
+
+  private static Receivers receivers(Map<?, ?> options) {
+    return new Receivers(
+        list(options, "exclude", Long.class),
+        list(options, "exclude_authid", String.class),
+        list(options, "exclude_authrole", String.class),
+        list(options, "eligible", Long.class),
+        list(options, "eligible_authid", String.class),
+        list(options, "eligible_authrole", String.class));
+  }
+
+  private static <T> @Nullable Set<T> list(Map<?, ?> options, String key, Class<T> type) {
+    return switch (options.get(key)) {
+      case null -> null;
+      case List<?> items when items.stream().allMatch(type::isInstance) ->
+          items.stream().map(type::cast).collect(Collectors.toSet());
+      default -> throw AdminException.invalid(key + ": expected a list as in PUBLISH.Options");
+    };
+  }
+}
