@@ -97,7 +97,7 @@ final class CallProspects {
     return Map.of(
         "open", ages.getCount(),
         "oldest_ms", TimeUnit.NANOSECONDS.toMillis(Math.max(0, ages.getMax())),
-        "is_unserved", procedure.equals(callee.unserved));
+        "is_unserved", callee.unserved != null && callee.unserved.equals(procedure));
   }
 
   private static @Nullable String label(@Nullable Rejection rejection) {

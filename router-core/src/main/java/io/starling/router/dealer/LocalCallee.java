@@ -90,7 +90,7 @@ final class LocalCallee extends Callee {
   void bridged(Uri procedure, Answer answer) {
     if (answer.unknown()) {
       unserved = procedure;
-    } else if (procedure.equals(unserved)) {
+    } else if (unserved != null && unserved.equals(procedure)) {
       unserved = null;
     }
   }

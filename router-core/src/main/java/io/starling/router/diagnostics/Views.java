@@ -4,9 +4,13 @@ import io.starling.router.loop.Losses.Loss;
 import io.starling.router.port.Fate;
 import io.starling.router.port.Passage;
 import io.starling.router.port.Passage.Party;
+import io.starling.wamp.message.Call;
 import io.starling.wamp.message.Error;
 import io.starling.wamp.message.Event;
+import io.starling.wamp.message.Invocation;
 import io.starling.wamp.message.MessageType;
+import io.starling.wamp.message.Result;
+import io.starling.wamp.message.Yield;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.util.LinkedHashMap;
@@ -38,8 +42,14 @@ final class Views {
     } else {
       view.put("outcome", fate.label());
     }
-    if (passage.message() instanceof Event event) {
-      view.put("publication", event.publication());
+    switch (passage.message()) {
+      case Event event -> view.put("publication", event.publication());
+      case Call call -> view.put("request", call.request());
+      case Invocation invocation -> view.put("request", invocation.request());
+      case Yield answer -> view.put("request", answer.request());
+      case Result result -> view.put("request", result.request());
+      case Error error -> view.put("request", error.request());
+      default -> {}
     }
     return view;
   }
