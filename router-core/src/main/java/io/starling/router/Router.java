@@ -339,6 +339,14 @@ public final class Router {
         && (present.isRegistered(procedure) || services.find(realm, procedure) != null);
   }
 
+  /**
+   * Returns whether a procedure is an {@linkplain Services.Service#isInternal internal service}.
+   */
+  public boolean isInternalService(Uri realm, Uri procedure) {
+    Services.Service service = services.find(realm, procedure);
+    return service != null && service.isInternal();
+  }
+
   /** Visits the realms that have been used, with their tables; for metrics. */
   public void forEachRealm(BiConsumer<Uri, RealmTables> visitor) {
     realms.forEach(

@@ -288,11 +288,19 @@ final class Calls {
 
     @Override
     public void error(Uri error, Payload payload) {
+      fail(new Error(MessageType.CALL, call.request, ErrorDetails.DEFAULT, error, payload));
+    }
+
+    @Override
+    public void decline(Uri error, String text) {
+      fail(Errors.notDispatched(call.request, error, text));
+    }
+
+    private void fail(Error error) {
       if (!call.done) {
         end(call);
-        ended.addError(call, error);
-        deliver(
-            call, new Error(MessageType.CALL, call.request, ErrorDetails.DEFAULT, error, payload));
+        ended.addError(call, error.error());
+        deliver(call, error);
       }
     }
   }

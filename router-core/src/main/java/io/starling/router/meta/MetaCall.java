@@ -42,6 +42,11 @@ public final class MetaCall {
     /** Runs an action when the call ends, whether or not it was answered. */
     default void onEnd(Runnable action) {}
 
+    /** Refuses a call that was not started, so that the caller can repeat it. */
+    default void decline(Uri error, String text) {
+      error(error, text);
+    }
+
     /** Answers with ERROR and a text for people. */
     default void error(Uri error, String text) {
       error(error, Payload.of(text));

@@ -138,6 +138,11 @@ final class ServiceRequest implements ServiceCall {
     answer(() -> answers.error(error, payload));
   }
 
+  @Override
+  public void decline(Uri error, String text) {
+    answer(() -> answers.decline(error, text));
+  }
+
   private void answer(Runnable answer) {
     if (!answered.getAndSet(true)) {
       arguments.forget();

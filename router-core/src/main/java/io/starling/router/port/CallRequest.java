@@ -5,6 +5,7 @@ import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A call that the router makes itself.
@@ -17,6 +18,7 @@ import java.time.Duration;
  * @param payload values, or a payload that needs no release
  * @param grace how long the call stays open after its timeout
  * @param onGrace runs when the grace period starts, on an event loop that it must not block
+ * @param trustedKeyword see {@link ServiceCall#trustedKeyword}
  */
 public record CallRequest(
     Uri procedure,
@@ -24,7 +26,11 @@ public record CallRequest(
     Payload payload,
     Duration timeout,
     Duration grace,
-    Runnable onGrace) {
+    Runnable onGrace,
+    @Nullable String trustedKeyword) {
+
+  /** The key under which the caller's {@link Principal#authextra} holds the trusted keyword. */
+  public static final String TRUSTED_KEYWORD = "trusted_keyword";
 
   /** The outcome of a call that was not answered in time. */
   public static final CallOutcome.Failure TIMED_OUT =
@@ -33,6 +39,6 @@ public record CallRequest(
   /** Returns a call without options that ends at its timeout. */
   public static CallRequest of(Uri procedure, Payload payload, Duration timeout) {
     return new CallRequest(
-        procedure, CallOptions.DEFAULT, payload, timeout, Duration.ZERO, () -> {});
+        procedure, CallOptions.DEFAULT, payload, timeout, Duration.ZERO, () -> {}, null);
   }
 }

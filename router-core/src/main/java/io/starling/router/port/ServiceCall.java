@@ -26,6 +26,18 @@ public interface ServiceCall {
   /** Returns who the caller is. */
   Principal principal();
 
+  /**
+   * Returns the keyword argument that the router has written itself, for an administrator of the
+   * realm; null if there is none. All other arguments can come from any client, even if the router
+   * is the caller, because consumers pass on the arguments of events.
+   */
+  default @Nullable String trustedKeyword() {
+    return principal().rights().equals(Principal.Rights.ROUTER)
+            && principal().authextra().get(CallRequest.TRUSTED_KEYWORD) instanceof String keyword
+        ? keyword
+        : null;
+  }
+
   /** Returns where the caller's connection comes from. */
   Origin origin();
 
@@ -84,6 +96,11 @@ public interface ServiceCall {
       Uri error,
       List<? extends @Nullable Object> args,
       Map<String, ? extends @Nullable Object> kwargs);
+
+  /** Refuses a call that was not started. A consumer repeats it without counting an attempt. */
+  default void decline(Uri error, String text) {
+    error(error, List.of(text), Map.of("dispatched", "no"));
+  }
 
   /** Answers with a RESULT of positional values. */
   default void result(List<? extends @Nullable Object> args) {

@@ -55,7 +55,7 @@ final class RouterCall extends Timer implements Link {
     this.realm = realm;
     this.loop = loop;
     this.then = then;
-    this.caller = new Participant(new RouterPeer(loop, this));
+    this.caller = new Participant(new RouterPeer(loop, this, request.trustedKeyword()));
     this.timeout = request.timeout();
     this.grace = request.grace();
     this.onGrace = request.onGrace();

@@ -2,6 +2,7 @@ package io.starling.router.session;
 
 import io.starling.router.loop.Loop;
 import io.starling.router.loop.Peer;
+import io.starling.router.port.CallRequest;
 import io.starling.router.port.Link;
 import io.starling.router.port.Origin;
 import io.starling.router.port.Principal;
@@ -10,6 +11,7 @@ import io.starling.wamp.message.Message;
 import io.starling.wamp.message.PeerRoles;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The router itself as a peer, with the id of a session that nobody can ask about.
@@ -32,7 +34,20 @@ public final class RouterPeer extends Peer {
    * @param link takes what the peer is sent
    */
   RouterPeer(Loop loop, Link link) {
-    super(loop.drawSessionId(), loop, link, ITSELF, PeerRoles.NONE);
+    this(loop, link, null);
+  }
+
+  /** Creates the caller of a {@link CallRequest}. */
+  RouterPeer(Loop loop, Link link, @Nullable String trustedKeyword) {
+    super(loop.drawSessionId(), loop, link, principal(trustedKeyword), PeerRoles.NONE);
+  }
+
+  private static Principal principal(@Nullable String trustedKeyword) {
+    if (trustedKeyword == null) {
+      return ITSELF;
+    }
+    Map<String, Object> extra = Map.of(CallRequest.TRUSTED_KEYWORD, trustedKeyword);
+    return new Principal(NAME, NAME, NAME, NAME, extra, Principal.Rights.ROUTER);
   }
 
   /** Makes a peer that is sent nothing. */

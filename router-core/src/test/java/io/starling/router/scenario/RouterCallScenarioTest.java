@@ -171,7 +171,8 @@ class RouterCallScenarioTest extends ScenarioTest {
             Payload.EMPTY,
             Duration.ofSeconds(5),
             Duration.ofSeconds(60),
-            () -> timeouts.add("com.p"));
+            () -> timeouts.add("com.p"),
+            null);
     scenario().cluster().router(0).router().call(Uri.of("realm1"), request, outcomes::add);
     scenario().cluster().run();
     play(

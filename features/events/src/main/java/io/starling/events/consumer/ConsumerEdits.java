@@ -185,6 +185,9 @@ final class ConsumerEdits implements DocumentHandler<Definition> {
 
   private void warnAboutProtection(Edit<Definition> edit, Definition saved) {
     Uri procedure = saved.document().procedure();
+    if (edit.call() != null && consumers.router().isInternalService(saved.realm(), procedure)) {
+      return; // Such a service checks its callers itself.
+    }
     String rival = consumers.definitions().rivalOf(saved);
     if (saved.protects() && rival != null) {
       edit.warn(

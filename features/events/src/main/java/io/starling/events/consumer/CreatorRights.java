@@ -59,6 +59,15 @@ final class CreatorRights {
     return decision().refusal;
   }
 
+  /** Returns whether the creator is an administrator of the realm now. */
+  boolean isAdministrator() {
+    return switch (definition.creator().kind()) {
+      case ADMINISTRATOR -> true;
+      case REMOVED -> false;
+      case USER -> grants.isAdministrator(rights);
+    };
+  }
+
   /** Returns why the creator may not read the dead-letter topic; null if they may. */
   @Nullable String deadLetterRefusal() {
     Uri topic = definition.document().deadLetter();

@@ -39,10 +39,12 @@ final class Handler {
 
   private final Definition definition;
   private final Router router;
+  private final CreatorRights rights;
 
-  Handler(Definition definition, Router router) {
+  Handler(Definition definition, Router router, CreatorRights rights) {
     this.definition = definition;
     this.router = router;
+    this.rights = rights;
   }
 
   /**
@@ -63,7 +65,13 @@ final class Handler {
     router.call(
         definition.realm(),
         new CallRequest(
-            document.procedure(), options, payload, document.timeout(), grace(delivery), onOverdue),
+            document.procedure(),
+            options,
+            payload,
+            document.timeout(),
+            grace(delivery),
+            onOverdue,
+            rights.isAdministrator() ? keyword : null),
         then);
   }
 
