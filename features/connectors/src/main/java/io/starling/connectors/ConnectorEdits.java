@@ -9,6 +9,7 @@ import io.starling.kit.document.Document;
 import io.starling.kit.document.Edit;
 import io.starling.router.port.Authorizer;
 import io.starling.security.authorization.DirectoryAuthorizer;
+import io.starling.security.token.SecretStore;
 import io.starling.settings.ByteSize;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 
 /** Decides whether an edit of connectors is allowed. Thread-safe. */
 final class ConnectorEdits {
@@ -23,11 +25,13 @@ final class ConnectorEdits {
   private final ConnectorSettings settings;
   private final Uri masterRealm;
   private final Authorizer grants;
+  private final SecretStore store;
 
   ConnectorEdits(ConnectorSettings settings, FeatureContext node) {
     this.settings = settings;
     this.masterRealm = node.masterRealm();
     this.grants = new DirectoryAuthorizer(node.directory());
+    this.store = node.secrets();
   }
 
   /**
@@ -49,16 +53,23 @@ final class ConnectorEdits {
       requireAdministrator(call);
     }
     Connector connector = edit.document().content();
-    if (connector.procedures().stream().noneMatch(Procedure::isWebhook)) {
-      return;
-    }
-    if (edit.action() == Edit.Action.DELETE) {
+    if (edit.action() == Edit.Action.LOAD) {
+      edit.store(edit.document().with(connector.withKeySalt(keySalt(edit))));
+    } else if (edit.action() == Edit.Action.DELETE
+        && connector.procedures().stream().anyMatch(Procedure::isWebhook)) {
       edit.breaks("the consumer of this webhook; starling webhook remove deletes both");
-    } else if (edit.action() == Edit.Action.PAUSE) {
-      edit.warn(
-          "each delivery now fails and uses up an attempt; to keep the events waiting, pause the"
-              + " consumer instead");
     }
+  }
+
+  /** Each node loads the configuration's files by itself, and all must choose the same salt. */
+  private String keySalt(Edit<Connector> edit) {
+    Document<Connector> before = edit.before();
+    if (before != null) {
+      return before.content().keySalt();
+    }
+    return edit.call() == null
+        ? Integer.toString(store.incarnation(edit.document().realm()))
+        : UUID.randomUUID().toString();
   }
 
   /** Checks what involves other connectors: the limits, and that each URI has one connector. */

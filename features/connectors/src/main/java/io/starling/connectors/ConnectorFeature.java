@@ -106,8 +106,7 @@ final class ConnectorFeature implements Feature, DocumentHandler<Connector> {
       for (SigningKey key : procedure.signingKeys()) {
         if (key instanceof SigningKey.Generated) {
           keys.add(
-              WebhookSignature.formatKey(
-                  key.bytes(node.loginSecret(), document.realm(), procedure.uri())));
+              WebhookSignature.formatKey(key.bytes(node.loginSecret(), document, procedure.uri())));
         }
       }
     }

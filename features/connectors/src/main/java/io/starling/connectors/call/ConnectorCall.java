@@ -11,6 +11,7 @@ import io.starling.connectors.request.RequestTemplate.Filled;
 import io.starling.kit.http.TokenSource;
 import io.starling.kit.http.Upstreams;
 import io.starling.kit.http.Upstreams.Response;
+import io.starling.router.port.MemoryRefusal;
 import io.starling.router.port.Reservation;
 import io.starling.router.port.ServiceCall;
 import io.starling.wamp.message.TraceContext;
@@ -188,7 +189,11 @@ final class ConnectorCall {
             : Failure.of(unwrap(cause), dispatched);
     memory.close();
     connector.ended(failure);
-    connector.answer(call, failure);
+    if (cause instanceof MemoryRefusal full && full.isFull() && dispatched == Dispatched.NO) {
+      call.decline(full.error(), full.text());
+    } else {
+      connector.answer(call, failure);
+    }
   }
 
   private static Throwable unwrap(Throwable failure) {

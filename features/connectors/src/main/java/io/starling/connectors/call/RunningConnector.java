@@ -1,7 +1,6 @@
 package io.starling.connectors.call;
 
 import io.netty.channel.EventLoop;
-import io.starling.connectors.call.Failure.Dispatched;
 import io.starling.connectors.document.Connector;
 import io.starling.connectors.document.Login;
 import io.starling.connectors.document.Procedure;
@@ -71,12 +70,12 @@ public final class RunningConnector implements AutoCloseable {
   public Service service(Procedure procedure) {
     Binding binding =
         procedure.isWebhook()
-            ? new WebhookBinding(procedure, node.loginSecret())
+            ? new WebhookBinding(document, procedure, node.loginSecret())
             : new OperationBinding(procedure, this::redact);
     return new Service() {
       @Override
       public void handle(ServiceCall call) {
-        if (admit(call)) {
+        if (admit(call, procedure)) {
           new ConnectorCall(RunningConnector.this, binding, procedure.request().method(), call)
               .start();
         }
@@ -89,13 +88,15 @@ public final class RunningConnector implements AutoCloseable {
     };
   }
 
-  private boolean admit(ServiceCall call) {
+  private boolean admit(ServiceCall call, Procedure procedure) {
     if (!document.isPaused() && counts.begin(document().limits().concurrency())) {
       return true;
     }
     LossCause cause = document.isPaused() ? PAUSED : BUSY;
-    node.losses().count(subject(), cause, 1);
-    answer(call, new Failure(WampUris.UNAVAILABLE, cause.text(), Dispatched.NO));
+    if (!procedure.isWebhook()) { // A webhook's event waits in its history.
+      node.losses().count(subject(), cause, 1);
+    }
+    call.decline(WampUris.UNAVAILABLE, cause.text());
     return false;
   }
 

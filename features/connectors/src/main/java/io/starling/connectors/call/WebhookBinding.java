@@ -4,11 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
+import io.starling.connectors.document.Connector;
 import io.starling.connectors.document.Procedure;
 import io.starling.connectors.document.Webhooks;
 import io.starling.connectors.request.RequestTemplate.Filled;
 import io.starling.documents.expression.Context;
 import io.starling.documents.json.Json;
+import io.starling.kit.document.Document;
 import io.starling.kit.http.Upstreams.Response;
 import io.starling.kit.http.WebhookSignature;
 import io.starling.router.port.Principal;
@@ -30,7 +32,8 @@ import org.jspecify.annotations.Nullable;
  * Delivers a consumer's events as the Standard Webhooks specification describes. The consumer owns
  * the order, the retries and the dead letters, so each call is exactly one signed attempt.
  */
-record WebhookBinding(Procedure procedure, LoginSecret clusterSecret) implements Binding {
+record WebhookBinding(Document<Connector> connector, Procedure procedure, LoginSecret clusterSecret)
+    implements Binding {
 
   private static final Uri PAUSE = Uri.of("starling.error.pause");
   private static final Uri RETRY = Uri.of("starling.error.retry");
@@ -55,7 +58,7 @@ record WebhookBinding(Procedure procedure, LoginSecret clusterSecret) implements
     String now = Long.toString(Instant.now().getEpochSecond());
     String signatures =
         procedure.signingKeys().stream()
-            .map(key -> key.bytes(clusterSecret, call.realm(), procedure.uri()))
+            .map(key -> key.bytes(clusterSecret, connector, procedure.uri()))
             .map(key -> WebhookSignature.standard(key, id, now, body))
             .collect(Collectors.joining(" "));
     Filled unsigned = procedure.request().fill(context);
@@ -68,7 +71,7 @@ record WebhookBinding(Procedure procedure, LoginSecret clusterSecret) implements
     return new Filled(unsigned.target(), unsigned.headers(), body);
   }
 
-  /** A client that could call the procedure could make the node sign anything. */
+  /** Any other caller could choose the id, the topic and the data that the node signs. */
   private static Map<?, ?> event(ServiceCall call) {
     if (!call.principal().rights().equals(Principal.Rights.ROUTER)) {
       throw new Failure(
@@ -76,12 +79,15 @@ record WebhookBinding(Procedure procedure, LoginSecret clusterSecret) implements
           "only a consumer can call a webhook; publish to its topic",
           Failure.Dispatched.NO);
     }
-    if (call.kwargs().get(Webhooks.DETAILS_ARG) instanceof Map<?, ?> event
-        && event.get("publication") instanceof Number) {
+    if (Webhooks.DETAILS_ARG.equals(call.trustedKeyword())
+        && call.kwargs().get(Webhooks.DETAILS_ARG) instanceof Map<?, ?> event) {
       return event;
     }
-    throw new IllegalArgumentException(
-        "a webhook's consumer needs details_arg: " + Webhooks.DETAILS_ARG);
+    throw new Failure(
+        PAUSE,
+        "a webhook's consumer must belong to an administrator, and have details_arg: "
+            + Webhooks.DETAILS_ARG,
+        Failure.Dispatched.NO);
   }
 
   @Override

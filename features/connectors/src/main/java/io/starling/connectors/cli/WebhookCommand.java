@@ -4,9 +4,7 @@ import io.starling.cli.AdminOptions;
 import io.starling.cli.CommandFailure;
 import io.starling.cli.Terminal;
 import io.starling.connectors.document.Webhooks;
-import io.starling.router.memory.TopicMatch;
 import io.starling.wamp.uri.MatchPolicy;
-import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -93,43 +91,42 @@ public final class WebhookCommand {
         setKeys(connector, webhook, List.of(newKey(secret)));
       }
       Map<String, Object> present = named(session, "consumer", webhook);
+      if (present != null && !webhook.procedure().equals(present.get("procedure"))) {
+        throw new CommandFailure(
+            "starling: the consumer "
+                + webhook.document()
+                + " exists and calls "
+                + present.get("procedure")
+                + "; choose another name");
+      }
       Map<String, Object> consumer =
           new LinkedHashMap<>(
-              present == null ? newConsumer(webhook) : Map.of("name", webhook.document()));
+              before == null || present == null
+                  ? newConsumer(webhook)
+                  : Map.of("name", webhook.document()));
       consumer.putAll(AdminOptions.given("topic", topic, "match", match, "key", key));
-      session.call("connector.check", List.of(webhook.realm, connector), Map.of());
       MatchPolicy policy =
           policy(match != null ? match : present == null ? null : present.get("match"));
-      requireHistory(session, webhook.realm, topic, policy);
-      requireHistory(session, webhook.realm, deadLetters(webhook), MatchPolicy.EXACT);
-      // The consumer comes first, because it protects the procedure from other users' consumers.
-      session.call("consumer.create", List.of(webhook.realm, consumer), Map.of());
-      session.call("connector.load", List.of(webhook.realm, connector), Map.of());
+      session.call("connector.check", List.of(webhook.realm, connector), Map.of());
+      try (WebhookSetup setup = new WebhookSetup(session, terminal, webhook.realm)) {
+        setup.requireHistory(topic, policy);
+        setup.requireHistory(deadLetters(webhook), MatchPolicy.EXACT);
+        if (before == null) {
+          setup.create(connector, consumer);
+        } else {
+          setup.update(connector, consumer);
+        }
+      }
       return printKeys(admin, session, webhook);
     }
   }
 
-  private static MatchPolicy policy(@Nullable Object name) {
+  static MatchPolicy policy(@Nullable Object name) {
     MatchPolicy policy = MatchPolicy.of(Objects.toString(name, "exact"));
     if (policy == null) {
       throw new CommandFailure("starling: --match must be exact, prefix or wildcard");
     }
     return policy;
-  }
-
-  /** Creates a durable history for a topic, unless one covers it already. */
-  private void requireHistory(
-      AdminOptions.Session session, String realm, String topic, MatchPolicy match) {
-    for (Map<String, Object> history : rows(session, "history.list", realm)) {
-      Uri pattern = Uri.of(String.valueOf(history.get("uri")));
-      if (Boolean.TRUE.equals(history.get("durable"))
-          && TopicMatch.covers(policy(history.get("match")), pattern, match, Uri.of(topic))) {
-        return;
-      }
-    }
-    Map<String, Object> history = Map.of("uri", topic, "match", match.wireName(), "durable", true);
-    session.call("history.set", List.of(realm, history), Map.of());
-    terminal.complain("created a durable history for " + topic);
   }
 
   private static Map<String, Object> newConnector(Target webhook) {
@@ -282,7 +279,7 @@ public final class WebhookCommand {
     }
   }
 
-  private static List<Map<String, Object>> rows(
+  static List<Map<String, Object>> rows(
       AdminOptions.Session session, String procedure, String realm) {
     return session.call(procedure, List.of(realm), Map.of()) instanceof List<?> rows
         ? rows.stream().map(WebhookCommand::row).toList()

@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param secrets all that the document uses, so that errors can be redacted
  * @param source the document as it was written
  * @param size the memory that the document takes, in bytes
+ * @param keySalt makes the generated signing keys differ from those of a deleted connector with the
+ *     same document; it is stored and backed up, but not exported
  */
 public record Connector(
     String name,
@@ -27,7 +29,13 @@ public record Connector(
     List<Procedure> procedures,
     List<Secret> secrets,
     Map<String, @Nullable Object> source,
-    long size) {
+    long size,
+    String keySalt) {
+
+  /** Returns this connector with another salt. */
+  public Connector withKeySalt(String salt) {
+    return new Connector(name, origin, login, tls, limits, procedures, secrets, source, size, salt);
+  }
 
   /**
    * The bounds of a connector's calls.

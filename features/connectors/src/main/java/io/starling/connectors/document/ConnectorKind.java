@@ -1,7 +1,9 @@
 package io.starling.connectors.document;
 
+import io.starling.documents.Packed;
 import io.starling.documents.expression.MemoryLimit;
 import io.starling.documents.expression.Sizes;
+import io.starling.kit.document.Document;
 import io.starling.kit.document.DocumentKind;
 import io.starling.kit.document.Reading;
 import io.starling.kit.http.OutboundPolicy;
@@ -15,6 +17,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +26,8 @@ public final class ConnectorKind implements DocumentKind<Connector> {
 
   /** An estimate of what a parsed procedure takes in addition to its source. */
   private static final long PROCEDURE_BYTES = 2 << 10;
+
+  private static final String KEY_SALT = "key_salt";
 
   /** Creates the declaration. */
   public ConnectorKind() {}
@@ -66,7 +71,8 @@ public final class ConnectorKind implements DocumentKind<Connector> {
         procedures,
         root.secrets(),
         document,
-        size);
+        size,
+        "");
   }
 
   private static List<Procedure> procedures(
@@ -121,6 +127,23 @@ public final class ConnectorKind implements DocumentKind<Connector> {
   @Override
   public Map<String, @Nullable Object> write(Connector connector) {
     return connector.source();
+  }
+
+  @Override
+  public String encode(Document<Connector> stored) {
+    Map<String, Object> value = new TreeMap<>();
+    value.put("document", write(stored.content()));
+    value.put("paused", stored.isPaused());
+    value.put(KEY_SALT, stored.content().keySalt());
+    return Packed.write(value);
+  }
+
+  @Override
+  public Document<Connector> decode(String id, String value, Reading reading) {
+    Document<Connector> stored = DocumentKind.super.decode(id, value, reading);
+    return Packed.read(value) instanceof Map<?, ?> all && all.get(KEY_SALT) instanceof String salt
+        ? stored.with(stored.content().withKeySalt(salt))
+        : stored;
   }
 
   @Override
