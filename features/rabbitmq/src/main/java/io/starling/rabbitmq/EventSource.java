@@ -5,14 +5,13 @@ import org.jspecify.annotations.Nullable;
 /** Fills the {@link SendQueue} of one entry, whether or not RabbitMQ is reachable. */
 interface EventSource {
 
-  /** Starts reading, or starts again if the router has ended the reading. */
-  void open();
-
   /** Returns why no events can be read; null if they can. */
   @Nullable String problem();
 
   /** Returns whether events that are published now will be read. */
-  boolean isReading();
+  default boolean isReading() {
+    return problem() == null;
+  }
 
   void close();
 }

@@ -7,6 +7,7 @@ import io.starling.router.history.api.Place;
 import io.starling.router.history.api.PlacedEvent;
 import io.starling.router.memory.KeptEvent;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,29 +21,28 @@ final class HistorySource implements EventSource, EventReader {
   private final Backlog backlog;
   private final SendQueue queue;
   private final Runnable wake;
-  private @Nullable Following following;
+  private final String authid;
+  private volatile @Nullable Following following;
   private Place read = Place.START;
   private volatile @Nullable String problem;
 
-  HistorySource(RuleContext rule, Backlog backlog, SendQueue queue, Runnable wake) {
+  private HistorySource(RuleContext rule, Backlog backlog, SendQueue queue, Runnable wake) {
     this.rule = rule;
     this.backlog = backlog;
     this.queue = queue;
     this.wake = wake;
+    this.authid = RuleKind.authid(rule.subject());
+  }
+
+  static EventSource open(RuleContext rule, Backlog backlog, SendQueue queue, Runnable wake) {
+    HistorySource source = new HistorySource(rule, backlog, queue, wake);
+    source.following = backlog.history().follow(backlog.start(), source);
+    return source;
   }
 
   @Override
-  public synchronized void open() {
-    if (following == null) {
-      following = backlog.history().follow(backlog.start(), this);
-    }
-  }
-
-  @Override
-  public synchronized void close() {
-    if (following != null) {
-      following.close();
-    }
+  public void close() {
+    Objects.requireNonNull(following).close();
   }
 
   @Override
@@ -51,17 +51,15 @@ final class HistorySource implements EventSource, EventReader {
   }
 
   @Override
-  public boolean isReading() {
-    return problem == null;
-  }
-
-  @Override
   public void take(List<PlacedEvent> events, Runnable proceed) {
+    if (rule.isDeleted()) {
+      return;
+    }
     problem = null;
     for (PlacedEvent placed : events) {
       KeptEvent event = placed.event();
       read = read.after(placed);
-      if (event.receivers().include(0, rule.authid(), RuleKind.NAME)
+      if (event.receivers().include(0, authid, RuleKind.NAME)
           && !rule.mark().isIn(event.attributes().get(RealmMark.OPTION))) {
         queue.add(event, placed.unixMillis(), read);
       }

@@ -52,13 +52,10 @@ abstract sealed class Link permits Sender, Receiver {
   /** Returns how many messages have been sent or received, and are not acknowledged yet. */
   abstract int inFlight();
 
-  /** Runs after each connection attempt. */
-  void maintain() {}
-
   /** Runs last. */
   void finish() {}
 
-  void start() {
+  final void start() {
     thread.start();
   }
 
@@ -128,7 +125,7 @@ abstract sealed class Link permits Sender, Receiver {
   }
 
   /** Waits for a time, unless the link is stopping. */
-  final void pause(Duration time) throws InterruptedException {
+  private void pause(Duration time) throws InterruptedException {
     long end = System.nanoTime() + time.toNanos();
     while (!isStopping && end - System.nanoTime() > 0) {
       park(end - System.nanoTime());
@@ -143,7 +140,6 @@ abstract sealed class Link permits Sender, Receiver {
         serveOnce();
         Duration healthy = Duration.ofNanos(isConnected ? System.nanoTime() - began : 0);
         isConnected = false;
-        maintain();
         pause(retries.next(healthy));
       }
     } catch (InterruptedException _) {

@@ -88,17 +88,11 @@ final class RabbitFeature implements Feature {
     rules.start(router);
   }
 
-  private List<Document<Rule>> owned() {
-    return rules.documents().all().stream()
-        .filter(rule -> rules.runner().owner(rule).equals(node.name()))
-        .toList();
-  }
-
   @Override
   public List<Status> statuses() {
     List<Status> all = new ArrayList<>();
     rules.runner().jobs().forEach(job -> all.add(job.status()));
-    owned().stream()
+    rules.owned().stream()
         .filter(Document::isPaused)
         .forEach(rule -> all.add(new Status(Rules.subject(rule), Status.State.PAUSED, "")));
     return all;
@@ -107,7 +101,7 @@ final class RabbitFeature implements Feature {
   @Override
   public List<Measure> measures() {
     List<Measure> all = new ArrayList<>();
-    for (Document<Rule> rule : owned()) {
+    for (Document<Rule> rule : rules.owned()) {
       String[] labels = {rule.id(), rule.realm().text()};
       RuleCounts counts = rules.counts(rule);
       Pending pending =
@@ -170,7 +164,7 @@ final class RabbitFeature implements Feature {
 
   @Override
   public void stop() {
-    rules.runner().stop();
+    rules.stop();
   }
 
   @Override

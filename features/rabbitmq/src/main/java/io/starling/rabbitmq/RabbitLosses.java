@@ -16,7 +16,8 @@ final class RabbitLosses {
           "more events waited than rabbitmq.buffer or the realm's memory budget allows",
           USE_DURABLE);
   static final LossCause STOPPED =
-      LossCause.live("stopped", "the rule stopped before RabbitMQ had confirmed them", USE_DURABLE);
+      LossCause.live("stopped", "the rule was stopping, restarting or moving", USE_DURABLE);
+  static final LossCause PAUSED = LossCause.live("paused", "the rule was paused", USE_DURABLE);
   static final LossCause UNDELIVERABLE = LossCause.live("undeliverable", FAILED, SEE_STATUS);
   static final LossCause DROPPED =
       LossCause.durable("dropped", FAILED, SEE_STATUS + ", and set dead_letter");

@@ -1,6 +1,7 @@
 package io.starling.rabbitmq;
 
 import io.starling.kit.FeatureContext;
+import io.starling.kit.document.DocumentStore;
 import io.starling.kit.report.LossCause;
 import io.starling.kit.report.Subject;
 import io.starling.router.Router;
@@ -9,8 +10,10 @@ import io.starling.router.port.MemoryAccount;
 import io.starling.router.port.MemoryHolder;
 import io.starling.router.port.Span;
 import io.starling.wamp.message.TraceContext;
+import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
@@ -24,6 +27,8 @@ import org.jspecify.annotations.Nullable;
 record RuleContext(
     FeatureContext node,
     Router router,
+    DocumentStore<Rule> documents,
+    LiveEvents liveEvents,
     Subject subject,
     RealmMark mark,
     RuleCounts counts,
@@ -36,9 +41,12 @@ record RuleContext(
     return subject.realm();
   }
 
-  /** Returns the name under which the rule receives events. */
-  String authid() {
-    return RuleKind.NAME + "." + subject.name();
+  /**
+   * Returns whether the rule is deleted. Its job stops only later, and must not use the realm until
+   * then, because the name may already belong to a new realm.
+   */
+  boolean isDeleted() {
+    return documents.find(realm(), subject.name()) == null;
   }
 
   MemoryAccount memory() {
@@ -56,6 +64,9 @@ record RuleContext(
    * @return for each event, why it was refused, or null
    */
   List<@Nullable Uri> publish(int lane, List<IngressEvent> events) throws InterruptedException {
+    if (isDeleted()) {
+      return Collections.nCopies(events.size(), WampUris.NO_SUCH_REALM);
+    }
     BlockingQueue<List<@Nullable Uri>> answer = new ArrayBlockingQueue<>(1);
     router.publish(realm(), lane, events, SUBSCRIBER_PATIENCE, answer::add);
     return answer.take();

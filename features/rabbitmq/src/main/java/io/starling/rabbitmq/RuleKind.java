@@ -4,6 +4,7 @@ import io.starling.documents.Packed;
 import io.starling.kit.document.Document;
 import io.starling.kit.document.DocumentKind;
 import io.starling.kit.document.Reading;
+import io.starling.kit.report.Subject;
 import io.starling.wamp.uri.Uri;
 import java.util.HashMap;
 import java.util.List;
@@ -15,6 +16,11 @@ import org.jspecify.annotations.Nullable;
 final class RuleKind implements DocumentKind<Rule> {
 
   static final String NAME = "rabbitmq";
+
+  /** Returns the name under which a rule receives events. */
+  static String authid(Subject rule) {
+    return NAME + "." + rule.name();
+  }
 
   @Override
   public String name() {

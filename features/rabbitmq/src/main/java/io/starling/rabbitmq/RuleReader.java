@@ -78,6 +78,12 @@ final class RuleReader {
     if (entries == 0 || entries > ENTRIES_MAX) {
       findings.fault("", "out and in need 1 to " + ENTRIES_MAX + " entries together");
     }
+    List<String> queues = rule.in().stream().map(Rule.In::queue).toList();
+    for (int i = 0; i < queues.size(); i++) {
+      if (!queues.get(i).isEmpty() && queues.indexOf(queues.get(i)) < i) {
+        findings.fault("/in/" + i + "/queue", "another entry already consumes this queue");
+      }
+    }
     List<Rule.Out> durable = rule.durableEntries();
     if (durable.stream().map(Rule.Out::key).distinct().count() < durable.size()) {
       findings.fault("/out", "has two durable entries for one topic; put one into a second rule");

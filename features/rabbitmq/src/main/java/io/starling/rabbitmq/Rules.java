@@ -36,14 +36,17 @@ final class Rules implements DocumentHandler<Rule> {
   private final JobRunner<Rule, RuleJob> runner;
   private final DocumentStore<Rule> documents;
   private final RealmBindings<Rule> bindings;
+  private final LiveEvents liveEvents;
   private final Map<Subject, RuleCounts> counts = new ConcurrentHashMap<>();
   private final CompletableFuture<Router> router = new CompletableFuture<>();
+  private boolean isRunning; // Guarded by this.
 
   Rules(RabbitSettings settings, FeatureContext node, Map<String, Broker> brokers) {
     this.settings = settings;
     this.node = node;
     this.brokers = brokers;
     this.bindings = new RealmBindings<>(RuleKind.NAME, node.documents(), it -> List.of(it.realm()));
+    this.liveEvents = new LiveEvents(node);
     this.runner = new JobRunner<>(node, RuleKind.NAME, null, this::run);
     this.documents = new DocumentStore<>(new RuleKind(), node.documents(), this);
     documents.open();
@@ -56,7 +59,28 @@ final class Rules implements DocumentHandler<Rule> {
   void start(Router started) {
     router.complete(started);
     settings.files().loadInto(documents);
+    setRunning(true);
+    node.followNodes(_ -> updateSubscriptions());
     runner.start();
+  }
+
+  void stop() {
+    runner.stop();
+    setRunning(false);
+  }
+
+  private synchronized void setRunning(boolean running) {
+    isRunning = running;
+    updateSubscriptions();
+  }
+
+  private synchronized void updateSubscriptions() {
+    liveEvents.own(isRunning ? owned() : List.of());
+  }
+
+  /** Returns the rules that this node runs, or would run if they were not paused. */
+  List<Document<Rule>> owned() {
+    return documents.all().stream().filter(it -> runner.owner(it).equals(node.name())).toList();
   }
 
   private RuleJob run(Document<Rule> document, Map<String, String> checkpoint) {
@@ -65,6 +89,8 @@ final class Rules implements DocumentHandler<Rule> {
         new RuleContext(
             node,
             router.join(),
+            documents,
+            liveEvents,
             subject(document),
             RealmMark.of(node, rule.realm()),
             counts(document),
@@ -113,6 +139,7 @@ final class Rules implements DocumentHandler<Rule> {
       }
     }
     runner.changed(changes);
+    updateSubscriptions();
   }
 
   @Override
@@ -131,6 +158,7 @@ final class Rules implements DocumentHandler<Rule> {
 
   @Override
   public void commit(List<Edit<Rule>> edits, SecretStore.Writing writing) {
+    QueueConflicts.refuse(edits, documents.all(), settings);
     bindings.commit(edits, writing);
     for (Edit<Rule> edit : edits) {
       if (edit.action() == Edit.Action.DELETE) {
@@ -154,6 +182,10 @@ final class Rules implements DocumentHandler<Rule> {
               + rule.realm()
               + ", which was recreated after the rule was loaded (run 'starling rabbitmq load' to"
               + " give it the rule)");
+    }
+    String conflict = QueueConflicts.of(rule, documents.all(), settings);
+    if (call == null && conflict != null) { // A file must not keep the node from starting.
+      edit.breaks("the order of messages, because " + conflict);
     }
     for (Document<Rule> other : documents.all()) {
       if (other.id().equals(rule.name()) && !other.realm().equals(rule.realm())) {

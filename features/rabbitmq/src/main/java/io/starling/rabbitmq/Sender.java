@@ -30,7 +30,6 @@ import org.jspecify.annotations.Nullable;
 final class Sender extends Link {
 
   private static final int WINDOW_MAX = 1000;
-  private static final long IDLE_NANOS = Duration.ofSeconds(2).toNanos();
   private static final long SILENCE_NANOS = Duration.ofSeconds(30).toNanos();
 
   private record Sent(Item item, AmqpMessage message, boolean isReturned) {}
@@ -54,7 +53,7 @@ final class Sender extends Link {
   private volatile long silentSince;
 
   /**
-   * Creates a sender.
+   * Creates a sender, which begins to read events at once.
    *
    * @param backlog the events to send; null for a live entry
    */
@@ -66,8 +65,21 @@ final class Sender extends Link {
     this.queue = new SendQueue(rule.buffer(), rule.memory().open());
     this.source =
         backlog == null
-            ? new LiveSource(rule, entry, queue, this::wake)
-            : new HistorySource(rule, backlog, queue, this::wake);
+            ? rule.liveEvents()
+                .read(
+                    new LiveSubscription.RuleTopic(rule.subject(), entry.match(), entry.topic()),
+                    this::addLive)
+            : HistorySource.open(rule, backlog, queue, this::wake);
+  }
+
+  private void addLive(KeptEvent event) {
+    if (queue.offer(event, System.currentTimeMillis())) {
+      wake();
+    } else if (isStopping()) {
+      rule.lost(RabbitLosses.STOPPED, 1, event.topic() + ": the rule was stopping");
+    } else {
+      rule.lost(RabbitLosses.BUFFER_FULL, 1, event.topic() + ": the buffer is full");
+    }
   }
 
   Rule.Out entry() {
@@ -80,20 +92,9 @@ final class Sender extends Link {
   }
 
   @Override
-  void start() {
-    source.open();
-    super.start();
-  }
-
-  @Override
   void stop() {
     source.close();
     super.stop();
-  }
-
-  @Override
-  void maintain() {
-    source.open();
   }
 
   @Override
@@ -181,11 +182,7 @@ final class Sender extends Link {
       if (next != null) {
         send(channel, next);
       } else if (answers.isEmpty()) {
-        park(pause > 0 ? pause : IDLE_NANOS);
-        if (source.problem() != null) {
-          pause(Duration.ofMillis(100));
-          source.open();
-        }
+        park(pause > 0 ? pause : Long.MAX_VALUE);
       }
     }
   }

@@ -1,6 +1,5 @@
 package io.starling.rabbitmq;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -8,13 +7,11 @@ import io.starling.client.PublishRequest;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.gateway.testing.SmallNode;
-import io.starling.settings.ByteSize;
+import io.starling.rabbitmq.ScriptedBroker.Got;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -24,70 +21,15 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(120)
 class SenderTest {
 
-  /** A message that the broker has got. */
-  private record Got(long tag, AmqpMessage message, Consumer<AmqpEvent> answers) {
-    String body() {
-      return new String(message.body(), UTF_8);
-    }
-
-    void confirm(boolean isAccepted) {
-      answers.accept(new AmqpEvent.Confirmed(tag, false, isAccepted));
-    }
-  }
-
-  private final class ScriptedChannel implements AmqpChannel {
-    private final Consumer<AmqpEvent> answers;
-    private long tag;
-
-    ScriptedChannel(Consumer<AmqpEvent> answers) {
-      this.answers = answers;
-    }
-
-    @Override
-    public void publish(AmqpMessage message) {
-      got.add(new Got(++tag, message, answers));
-    }
-
-    @Override
-    public void declareExchange(String name, String type) {}
-
-    @Override
-    public void declareQueue(String name, Map<String, Object> arguments) {}
-
-    @Override
-    public void bind(String queue, String exchange, String routingKey) {}
-
-    @Override
-    public void beginPublishing(String exchange) {}
-
-    @Override
-    public void consume(String queue, int prefetch) {}
-
-    @Override
-    public void acknowledge(long delivery) {}
-
-    @Override
-    public void reject(long delivery) {}
-
-    @Override
-    public void close() {}
-  }
-
-  private final BlockingQueue<Got> got = new LinkedBlockingQueue<>();
+  private final ScriptedBroker broker = new ScriptedBroker();
+  private final BlockingQueue<Got> got = broker.got;
   private SmallNode node;
   private WampClient root;
   private WampClient publisher;
 
   @BeforeEach
   void start() {
-    ConnectionSettings connection = new ConnectionSettings(List.of("amqp://scripted"), null, null);
-    RabbitSettings settings =
-        new RabbitSettings(Map.of("default", connection), List.of(), new ByteSize(64 << 10));
-    AmqpClient client = (_, answers) -> new ScriptedChannel(answers);
-    node =
-        SmallNode.start(
-            "realms: [{uri: shop, security_enabled: false}]",
-            (_, context) -> new RabbitFeature(settings, context, () -> client));
+    node = broker.startNode();
     root = node.joinAsRoot();
     publisher = node.join("shop", Authentication.anonymous());
     root.call(
@@ -159,5 +101,32 @@ class SenderTest {
     root.call("starling.rabbitmq.pause", "r").join();
 
     awaitStatus("lost_by_cause", "{buffer_full=3, stopped=2}");
+  }
+
+  @Test
+  void eventsThatArePublishedDuringAPauseAreCounted() {
+    root.call("starling.rabbitmq.pause", "r").join();
+    awaitStatus("state", "paused");
+
+    publish(1, 2, 3);
+
+    awaitStatus("lost_by_cause", "{paused=3}");
+  }
+
+  @Test
+  void everyEventIsSentOrCountedWhileTheRuleIsEdited() {
+    int events = 0;
+    for (int edit = 0; edit < 3; edit++) {
+      root.call(
+              "starling.rabbitmq.load",
+              "{name: r, realm: shop, out: [{topic: com.t, exchange: x" + edit + "}]}")
+          .join();
+      for (int i = 0; i < 10; i++) {
+        publish(events++);
+      }
+    }
+    root.call("starling.rabbitmq.pause", "r").join();
+
+    awaitStatus("lost", String.valueOf(events)); // The broker confirms nothing.
   }
 }
