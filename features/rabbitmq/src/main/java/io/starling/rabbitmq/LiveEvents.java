@@ -1,6 +1,5 @@
 package io.starling.rabbitmq;
 
-import java.util.Objects;
 import io.starling.kit.FeatureContext;
 import io.starling.kit.document.Document;
 import io.starling.kit.report.LossCause;
@@ -10,6 +9,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
