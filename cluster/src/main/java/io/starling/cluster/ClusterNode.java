@@ -305,6 +305,16 @@ public final class ClusterNode implements AutoCloseable {
     }
 
     @Override
+    public void whenInstalled(Uri realm, Runnable then) {
+      Mesh present = mesh;
+      if (present == null || isClosed) {
+        then.run();
+      } else {
+        present.whenInstalled(then);
+      }
+    }
+
+    @Override
     public List<RemoteNode> nodes() {
       Mesh present = mesh;
       return present == null ? List.of() : present.nodes();

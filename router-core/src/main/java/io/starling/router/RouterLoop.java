@@ -226,6 +226,21 @@ public final class RouterLoop {
     return router.takesEvents();
   }
 
+  /**
+   * Waits until the subscriptions and registrations that a realm has on this node are active on all
+   * linked nodes. A node that does not respond delays this until its link is closed.
+   *
+   * @param then is called on this loop: at once if no node is linked, otherwise later, while the
+   *     router is running
+   */
+  public void whenRoutesActive(Uri realm, Runnable then) {
+    if (loop.nodes().nodes().isEmpty()) {
+      then.run();
+    } else {
+      loop.nodes().whenInstalled(realm, () -> Loop.postFromOutside(loop, then::run, 0));
+    }
+  }
+
   /** Runs an action on any loop, once every loop has handled the mail that is waiting now. */
   public void afterMail(Runnable action) {
     AtomicInteger left = new AtomicInteger(router.loops());

@@ -97,6 +97,11 @@ final class LinkedNode implements RemoteNode {
     return versions.knowMqtt();
   }
 
+  /** Returns whether the node responds to a request to confirm routes. */
+  boolean confirmsRoutes() {
+    return versions.knowMqtt();
+  }
+
   // For the router.
 
   @Override

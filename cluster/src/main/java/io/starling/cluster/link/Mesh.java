@@ -33,6 +33,7 @@ import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -306,6 +307,23 @@ public final class Mesh implements AutoCloseable {
   /** There is something new for the other nodes. */
   public void tellRoutes() {
     eventLoop.execute(() -> links.all().forEach(link -> link.routes().feed()));
+  }
+
+  /** Calls back when all linked nodes have installed the routes that this node has now. */
+  public void whenInstalled(Runnable then) {
+    eventLoop.execute(
+        () -> {
+          List<NodeLink> all = links.all();
+          AtomicInteger left = new AtomicInteger(all.size() + 1);
+          Runnable installed =
+              () -> {
+                if (left.decrementAndGet() == 0) {
+                  then.run();
+                }
+              };
+          all.forEach(link -> link.routes().whenInstalled(installed));
+          installed.run();
+        });
   }
 
   /**

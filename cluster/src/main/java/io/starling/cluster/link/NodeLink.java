@@ -1,5 +1,7 @@
 package io.starling.cluster.link;
 
+import io.starling.cluster.wire.ControlMessage.RoutesConfirmed;
+import io.starling.cluster.wire.ControlMessage.ConfirmRoutes;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.EventLoop;
 import io.starling.cluster.link.Handshake.Side;
@@ -208,6 +210,8 @@ final class NodeLink implements FrameChannel.Owner, DataConnections.Owner, Admis
         routes.completed();
         home.told(this, message);
       }
+      case ConfirmRoutes _ -> send(new RoutesConfirmed());
+      case RoutesConfirmed _ -> routes.confirmed();
       case RealmWanted wanted -> routes.resend(wanted.realm());
       case Ids _, Peers _, Members _, Durable _ -> home.told(this, message);
     }

@@ -1,5 +1,7 @@
 package io.starling.cluster.link;
 
+import io.starling.cluster.wire.ControlMessage.ConfirmRoutes;
+import io.starling.cluster.routes.RouteConfirmations;
 import io.starling.cluster.port.Core;
 import io.starling.cluster.routes.OwnRoutes;
 import io.starling.cluster.routes.RouteFeed;
@@ -22,6 +24,7 @@ final class RouteExchange {
   private final LinkedNode node;
   private final ControlLine control;
   private final RouteIntake intake;
+  private final RouteConfirmations confirmations = new RouteConfirmations();
 
   /** Null unless the link is up. */
   private @Nullable RouteFeed feed;
@@ -44,6 +47,7 @@ final class RouteExchange {
 
   void close() {
     feed = null;
+    confirmations.ended();
   }
 
   /** Sends pending routes for as long as the connection accepts them. */
@@ -51,10 +55,28 @@ final class RouteExchange {
     while (feed != null && control.isWritable()) {
       ControlMessage next = feed.next();
       if (next == null) {
+        if (confirmations.beginRequest()) {
+          control.send(new ConfirmRoutes());
+        }
         return;
       }
       control.send(next instanceof Routes routes ? routes.in(node.nameOf(routes.realm())) : next);
     }
+  }
+
+  /** Calls back when the other node has installed the present routes, or cannot confirm that. */
+  void whenInstalled(Runnable then) {
+    if (feed != null && node.confirmsRoutes()) {
+      confirmations.add(then);
+      feed();
+    } else {
+      then.run();
+    }
+  }
+
+  void confirmed() {
+    confirmations.confirmed();
+    feed();
   }
 
   void install(Routes routes) {

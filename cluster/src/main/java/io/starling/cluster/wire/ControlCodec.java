@@ -2,6 +2,7 @@ package io.starling.cluster.wire;
 
 import io.netty.buffer.ByteBuf;
 import io.starling.cluster.members.MemberMessage;
+import io.starling.cluster.wire.ControlMessage.ConfirmRoutes;
 import io.starling.cluster.wire.ControlMessage.Durable;
 import io.starling.cluster.wire.ControlMessage.Heartbeat;
 import io.starling.cluster.wire.ControlMessage.Ids;
@@ -12,6 +13,7 @@ import io.starling.cluster.wire.ControlMessage.Peer;
 import io.starling.cluster.wire.ControlMessage.Peers;
 import io.starling.cluster.wire.ControlMessage.RealmWanted;
 import io.starling.cluster.wire.ControlMessage.Routes;
+import io.starling.cluster.wire.ControlMessage.RoutesConfirmed;
 import io.starling.cluster.wire.ControlMessage.RoutesTold;
 import io.starling.router.port.RemoteRoutes;
 import io.starling.router.port.Route;
@@ -44,6 +46,8 @@ public final class ControlCodec {
   private static final int IDS = 7;
   private static final int MEMBERS = 0x81;
   private static final int PARTING = 0x82;
+  private static final int CONFIRM_ROUTES = 0x83;
+  private static final int ROUTES_CONFIRMED = 0x84;
   private static final int DURABLE = 0x90;
 
   private ControlCodec() {}
@@ -88,7 +92,7 @@ public final class ControlCodec {
       }
       case Members m -> fields.fields(1, f -> MemberFields.write(m.message(), f));
       case Durable m -> fields.bytes(1, m.content().bytes());
-      case Leaving _, Parting _, RoutesTold _ -> {}
+      case Leaving _, Parting _, RoutesTold _, ConfirmRoutes _, RoutesConfirmed _ -> {}
     }
     int length = out.writerIndex() - start - Integer.BYTES;
     if (length > LENGTH_MAX) {
@@ -118,6 +122,8 @@ public final class ControlCodec {
       case PEERS -> peers(fields);
       case ROUTES -> routes(fields);
       case ROUTES_TOLD -> new RoutesTold();
+      case CONFIRM_ROUTES -> new ConfirmRoutes();
+      case ROUTES_CONFIRMED -> new RoutesConfirmed();
       case REALM_WANTED -> realmWanted(fields);
       case IDS -> ids(fields);
       case MEMBERS -> members(fields);
@@ -139,6 +145,8 @@ public final class ControlCodec {
       case Peers _ -> PEERS;
       case Routes _ -> ROUTES;
       case RoutesTold _ -> ROUTES_TOLD;
+      case ConfirmRoutes _ -> CONFIRM_ROUTES;
+      case RoutesConfirmed _ -> ROUTES_CONFIRMED;
       case RealmWanted _ -> REALM_WANTED;
       case Ids _ -> IDS;
       case Members _ -> MEMBERS;

@@ -84,6 +84,12 @@ public sealed interface ControlMessage {
   /** The receiver knows all routes of the sender; what comes later are changes. */
   record RoutesTold() implements ControlMessage {}
 
+  /** Asks for {@link RoutesConfirmed}. */
+  record ConfirmRoutes() implements ControlMessage {}
+
+  /** The sender has installed all routes that it received before {@link ConfirmRoutes}. */
+  record RoutesConfirmed() implements ControlMessage {}
+
   /** Asks for all routes of a realm once more, since the sender has just begun to use it. */
   record RealmWanted(Uri realm) implements ControlMessage {}
 

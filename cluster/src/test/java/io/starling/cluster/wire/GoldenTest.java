@@ -9,6 +9,7 @@ import io.starling.cluster.members.Member;
 import io.starling.cluster.members.Member.Life;
 import io.starling.cluster.members.MemberMessage;
 import io.starling.cluster.members.MemberTable;
+import io.starling.cluster.wire.ControlMessage.ConfirmRoutes;
 import io.starling.cluster.wire.ControlMessage.Durable;
 import io.starling.cluster.wire.ControlMessage.Heartbeat;
 import io.starling.cluster.wire.ControlMessage.Ids;
@@ -19,6 +20,7 @@ import io.starling.cluster.wire.ControlMessage.Peer;
 import io.starling.cluster.wire.ControlMessage.Peers;
 import io.starling.cluster.wire.ControlMessage.RealmWanted;
 import io.starling.cluster.wire.ControlMessage.Routes;
+import io.starling.cluster.wire.ControlMessage.RoutesConfirmed;
 import io.starling.cluster.wire.ControlMessage.RoutesTold;
 import io.starling.router.port.IngressWait;
 import io.starling.router.port.NodeMessage;
@@ -226,6 +228,17 @@ class GoldenTest {
         .containsExactlyElementsOf(lane().stream().map(Parts::of).toList());
     assertThat(frames(lines, "control").map(in -> ControlCodec.read(in, 4, in.getInt(0))))
         .containsExactlyElementsOf(control());
+  }
+
+  @Test
+  void routeConfirmationsHaveTypesThatOlderNodesIgnore() {
+    ByteBuf out = Unpooled.buffer();
+    ControlCodec.write(new ConfirmRoutes(), out);
+    ControlCodec.write(new RoutesConfirmed(), out);
+
+    assertThat(ByteBufUtil.hexDump(out)).isEqualTo("00000001830000000184");
+    assertThat(ControlCodec.read(out, 4, 1)).isEqualTo(new ConfirmRoutes());
+    assertThat(ControlCodec.read(out, 9, 1)).isEqualTo(new RoutesConfirmed());
   }
 
   @Test

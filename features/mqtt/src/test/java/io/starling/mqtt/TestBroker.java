@@ -23,6 +23,7 @@ import io.starling.router.port.Principal;
 import io.starling.router.port.RealmDirectory;
 import io.starling.router.port.RealmRights;
 import io.starling.router.port.RealmSettings;
+import io.starling.router.port.RemoteRoutes;
 import io.starling.router.port.Services;
 import io.starling.router.session.Connection;
 import io.starling.transport.limits.MessageLimits;
@@ -82,8 +83,13 @@ final class TestBroker implements AutoCloseable {
   }
 
   TestBroker(Limits limits, MqttSettings settings) {
+    this(limits, settings, RemoteRoutes.NONE);
+  }
+
+  TestBroker(Limits limits, MqttSettings settings, RemoteRoutes nodes) {
     RealmDirectory realms = RealmDirectory.of(List.of(RealmSettings.lenient(REALM)));
-    Ports ports = new Ports(realms, TestBroker::authenticate, _ -> new Rights(), Services.NONE);
+    Ports ports =
+        new Ports(realms, TestBroker::authenticate, _ -> new Rights(), Services.NONE, nodes);
     router = new Router(limits, ports, Router.Randomness.ofSeed(1), 2, now());
     service = new MqttService(settings, "1.2.3", (_, messages) -> discarded += messages);
     LinkSettings links =
@@ -176,6 +182,10 @@ final class TestBroker implements AutoCloseable {
   void forgetClosed() {
     channels.forEach(EmbeddedChannel::releaseOutbound);
     channels.removeIf(channel -> !channel.isOpen());
+  }
+
+  Router router() {
+    return router;
   }
 
   long now() {

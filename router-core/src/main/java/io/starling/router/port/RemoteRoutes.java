@@ -79,6 +79,16 @@ public interface RemoteRoutes {
   /** Called when a realm is gone, with all routes of others. */
   void closed(Uri realm);
 
+  /**
+   * Waits until every linked node has installed the changes of a realm that were made so far. It
+   * does not wait for a node whose link ends, or whose version cannot confirm routes.
+   *
+   * @param then is called once, on any thread
+   */
+  default void whenInstalled(Uri realm, Runnable then) {
+    then.run();
+  }
+
   /** Returns the nodes that can be reached now. */
   List<RemoteNode> nodes();
 

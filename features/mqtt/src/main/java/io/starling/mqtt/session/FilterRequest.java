@@ -11,6 +11,7 @@ import java.util.function.Consumer;
 /**
  * One SUBSCRIBE or UNSUBSCRIBE packet. Its filters are handled one after the other, because each
  * may wait for a dynamic authorizer. Other packets and messages wait until it is acknowledged.
+ * SUBACK is sent when the subscriptions are active on all linked nodes.
  */
 final class FilterRequest {
 
@@ -33,6 +34,7 @@ final class FilterRequest {
   private String firstProblem = "";
   private boolean isHolding;
   private boolean isWaiting;
+  private boolean areRoutesActive;
 
   private FilterRequest(MqttSession session, PacketType ack, int packetId, int count, Step step) {
     this.session = session;
@@ -85,6 +87,14 @@ final class FilterRequest {
         return;
       }
     }
+    if (ack == PacketType.SUBACK && !areRoutesActive && session.isConnected()) {
+      session.router().whenRoutesActive(session.realm().uri(), this::routesActive);
+      if (!areRoutesActive) {
+        isWaiting = true;
+        hold();
+        return;
+      }
+    }
     session.write(out -> session.encoder().filterAck(out, ack, packetId, reasons, firstProblem));
     session.outbound().resume();
     if (isHolding) {
@@ -105,6 +115,15 @@ final class FilterRequest {
     if (firstProblem.isEmpty()) {
       firstProblem = outcome.text();
     }
+    continueIfWaiting();
+  }
+
+  private void routesActive() {
+    areRoutesActive = true;
+    continueIfWaiting();
+  }
+
+  private void continueIfWaiting() {
     if (isWaiting) {
       isWaiting = false;
       session.link().executeAfterIo(this::proceed);
