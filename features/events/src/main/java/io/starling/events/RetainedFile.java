@@ -3,6 +3,7 @@ package io.starling.events;
 import io.starling.router.memory.RetainedEvents;
 import io.starling.router.memory.RetainedEvents.Change;
 import io.starling.router.memory.RetainedEvents.Part;
+import io.starling.router.port.Outlet.Failure;
 import io.starling.store.disk.DamagedException;
 import io.starling.store.disk.Disk;
 import io.starling.store.disk.FileDisk;
@@ -11,6 +12,7 @@ import io.starling.store.log.JournalEntry;
 import io.starling.store.log.JournalKeys;
 import io.starling.store.log.JournalReader;
 import io.starling.store.log.JournalSettings;
+import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,6 +28,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -56,6 +59,11 @@ final class RetainedFile {
 
   private static final long[] KNOWS_NOTHING = {};
 
+  private static final Failure NOT_WRITTEN =
+      new Failure(
+          WampUris.UNAVAILABLE,
+          "the message was delivered, but retained messages cannot be written to disk");
+
   private final Path folder;
   private final Uri realm;
   private final int incarnation;
@@ -65,6 +73,10 @@ final class RetainedFile {
   private final EventWriter writer;
 
   private final Set<Uri> changed = ConcurrentHashMap.newKeySet();
+
+  /** The publishers that wait for the next write. It has its own lock, which no write holds. */
+  private final List<Consumer<@Nullable Failure>> waiters = new ArrayList<>();
+
   private volatile @Nullable RetainedEvents events;
   private volatile @Nullable String trouble;
 
@@ -112,6 +124,29 @@ final class RetainedFile {
   /** Returns why what has changed cannot be written, or null. */
   @Nullable String trouble() {
     return trouble;
+  }
+
+  /** Returns true for the first waiter, whose caller must schedule {@link #writeForWaiters}. */
+  boolean addWaiter(Consumer<@Nullable Failure> then) {
+    synchronized (waiters) {
+      waiters.add(then);
+      return waiters.size() == 1;
+    }
+  }
+
+  /** Writes the topics that have changed, and reports the outcome to the waiters. */
+  void writeForWaiters() {
+    List<Consumer<@Nullable Failure>> served;
+    synchronized (waiters) {
+      served = List.copyOf(waiters);
+      waiters.clear();
+    }
+    Failure failure = isWritten() ? null : NOT_WRITTEN;
+    served.forEach(waiter -> waiter.accept(failure));
+  }
+
+  private synchronized boolean isWritten() {
+    return !hasEnded && write();
   }
 
   /** Writes the topics that have changed; false when that has to be tried again. */

@@ -2,6 +2,7 @@ package io.starling.events;
 
 import io.starling.router.memory.RetainedEvents;
 import io.starling.router.memory.RetainedStorage;
+import io.starling.router.port.Outlet.Failure;
 import io.starling.store.log.JournalKeys;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
@@ -20,6 +21,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,6 +32,9 @@ import org.slf4j.LoggerFactory;
  * <pre>
  *   a loop changes a topic -> RetainedFile.changed -> a thread, a second later: RetainedFile.write
  * </pre>
+ *
+ * <p>A publisher that waits for the disk starts the write at once. Publishers that arrive during a
+ * write share the next one.
  *
  * <p>Threads: safe for all. {@link #open} and what it returns never wait for the disk.
  */
@@ -131,6 +136,15 @@ final class RetainedOnDisk implements RetainedStorage, AutoCloseable {
       file.changed(topic, events);
       writeLater();
     };
+  }
+
+  @Override
+  public boolean whenStored(Uri realm, Consumer<@Nullable Failure> then) {
+    RetainedFile file = files.get(realm);
+    if (file != null && file.addWaiter(then)) {
+      thread.execute(file::writeForWaiters);
+    }
+    return file != null;
   }
 
   private void writeLater() {

@@ -8,6 +8,7 @@ import io.starling.router.memory.RetainedEvents;
 import io.starling.router.memory.RetainedEvents.Change;
 import io.starling.router.memory.RetainedInMemory;
 import io.starling.router.port.EventLimits;
+import io.starling.router.port.Outlet.Failure;
 import io.starling.router.port.RemoteRoutes;
 import io.starling.store.disk.FileDisk;
 import io.starling.store.log.Journal;
@@ -16,6 +17,7 @@ import io.starling.store.log.JournalSettings;
 import io.starling.wamp.message.Discloser;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.Receivers;
+import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
@@ -27,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -310,5 +313,41 @@ class RetainedOnDiskTest {
     restart();
 
     assertThat(ids()).containsExactly(2L);
+  }
+
+  private Failure awaitStored() {
+    CompletableFuture<Failure> stored = new CompletableFuture<>();
+    assertThat(storage.whenStored(REALM, stored::complete)).isTrue();
+    return stored.join();
+  }
+
+  @Test
+  void awaitedChangesSurviveACrash(@TempDir Path afterCrash) throws IOException {
+    put(1, "kept");
+    put(2, "deleted");
+    assertThat(awaitStored()).isNull();
+    events.clear(
+        MatchPolicy.EXACT, Uri.of("deleted"), events.stamp(time.toEpochMilli()), System.nanoTime());
+    assertThat(awaitStored()).isNull();
+
+    try (var files = Files.walk(folder)) {
+      for (Path file : files.skip(1).toList()) {
+        Files.copy(file, afterCrash.resolve(folder.relativize(file)));
+      }
+    }
+    stop();
+    start(afterCrash, EventLimits.DEFAULT);
+
+    assertThat(found("staff")).extracting(KeptEvent::topic).containsExactly(Uri.of("kept"));
+  }
+
+  @Test
+  void waiterLearnsThatTheDiskFails() throws IOException {
+    Path obstacle = Files.createFile(new HistoryFolders(folder).retained(REALM).getParent());
+    put(1, "a");
+    assertThat(awaitStored().error()).isEqualTo(WampUris.UNAVAILABLE);
+
+    Files.delete(obstacle);
+    assertThat(awaitStored()).isNull();
   }
 }

@@ -54,6 +54,7 @@ final class Publications implements MetaEvents {
   private final Rules rules;
   private final Topics topics;
   private final RetainedEvents retained;
+  private final Histories histories;
   private final Repetitions repetitions;
   private final Recorder recorder;
   private final Limits limits;
@@ -75,6 +76,7 @@ final class Publications implements MetaEvents {
     this.rules = rules;
     this.topics = topics;
     this.retained = retained;
+    this.histories = histories;
     this.repetitions = new Repetitions(loop, named);
     this.recorder = new Recorder(loop, histories);
     this.limits = loop.limits();
@@ -300,16 +302,26 @@ final class Publications implements MetaEvents {
     long position = retain(event, how, how.millis());
     if (position != 0) {
       loop.count(Counter.EVENTS_RETAINED);
-    } else if (confirmation != null
-        && attributes.containsKey(Told.MQTT)
-        && !event.payload().isEmpty()) {
-      // MQTT promises the retention with the acknowledgement.
+    }
+    if (confirmation != null && attributes.containsKey(Told.MQTT)) {
+      awaitRetained(position != 0 || event.payload().isEmpty(), confirmation);
+    }
+    return position;
+  }
+
+  /** An MQTT acknowledgement promises that the retained message, or its deletion, is on disk. */
+  private void awaitRetained(boolean hadRoom, Confirmation confirmation) {
+    if (!hadRoom) {
       confirmation.fail(
           new Failure(
               WampUris.LIMIT_EXCEEDED,
               "the message was delivered, but the realm has no room to retain it"));
+    } else if (histories
+        .storage()
+        .retained()
+        .whenStored(rules.settings().uri(), confirmation.later())) {
+      confirmation.await(1);
     }
-    return position;
   }
 
   /**

@@ -1,9 +1,11 @@
 package io.starling.router.memory;
 
+import io.starling.router.port.Outlet.Failure;
 import io.starling.wamp.uri.Uri;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps retained events for the next start of the node.
@@ -42,4 +44,14 @@ public interface RetainedStorage {
    * @return is told each topic that has changed
    */
   Consumer<Uri> open(Uri realm, RetainedEvents events, long now);
+
+  /**
+   * Writes the changes of a realm that were made so far, without the usual delay.
+   *
+   * @param then gets null when they are on disk, or the reason why they are not; on any thread
+   * @return false if this storage has no disk for the realm; {@code then} is not called
+   */
+  default boolean whenStored(Uri realm, Consumer<@Nullable Failure> then) {
+    return false;
+  }
 }
