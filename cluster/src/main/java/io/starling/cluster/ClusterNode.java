@@ -305,7 +305,7 @@ public final class ClusterNode implements AutoCloseable {
     }
 
     @Override
-    public void whenInstalled(Uri realm, Runnable then) {
+    public void whenInstalled(Runnable then) {
       Mesh present = mesh;
       if (present == null || isClosed) {
         then.run();

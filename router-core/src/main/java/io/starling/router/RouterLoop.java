@@ -227,17 +227,17 @@ public final class RouterLoop {
   }
 
   /**
-   * Waits until the subscriptions and registrations that a realm has on this node are active on all
-   * linked nodes. A node that does not respond delays this until its link is closed.
+   * Waits until the subscriptions and registrations of this node are active on all linked nodes. A
+   * node that does not respond delays this until its link is closed.
    *
    * @param then is called on this loop: at once if no node is linked, otherwise later, while the
    *     router is running
    */
-  public void whenRoutesActive(Uri realm, Runnable then) {
+  public void whenRoutesActive(Runnable then) {
     if (loop.nodes().nodes().isEmpty()) {
       then.run();
     } else {
-      loop.nodes().whenInstalled(realm, () -> Loop.postFromOutside(loop, then::run, 0));
+      loop.nodes().whenInstalled(() -> Loop.postFromOutside(loop, then::run, 0));
     }
   }
 

@@ -1,7 +1,5 @@
 package io.starling.cluster.link;
 
-import io.starling.cluster.wire.ControlMessage.RoutesConfirmed;
-import io.starling.cluster.wire.ControlMessage.ConfirmRoutes;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.EventLoop;
 import io.starling.cluster.link.Handshake.Side;
@@ -13,6 +11,7 @@ import io.starling.cluster.port.Endpoint;
 import io.starling.cluster.routes.OwnRoutes;
 import io.starling.cluster.wire.ControlCodec;
 import io.starling.cluster.wire.ControlMessage;
+import io.starling.cluster.wire.ControlMessage.ConfirmRoutes;
 import io.starling.cluster.wire.ControlMessage.Durable;
 import io.starling.cluster.wire.ControlMessage.Heartbeat;
 import io.starling.cluster.wire.ControlMessage.Ids;
@@ -22,6 +21,7 @@ import io.starling.cluster.wire.ControlMessage.Parting;
 import io.starling.cluster.wire.ControlMessage.Peers;
 import io.starling.cluster.wire.ControlMessage.RealmWanted;
 import io.starling.cluster.wire.ControlMessage.Routes;
+import io.starling.cluster.wire.ControlMessage.RoutesConfirmed;
 import io.starling.cluster.wire.ControlMessage.RoutesTold;
 import io.starling.cluster.wire.WireViolation;
 import io.starling.transport.link.NettyLoop;

@@ -1,12 +1,12 @@
 package io.starling.cluster.link;
 
-import io.starling.cluster.wire.ControlMessage.ConfirmRoutes;
-import io.starling.cluster.routes.RouteConfirmations;
 import io.starling.cluster.port.Core;
 import io.starling.cluster.routes.OwnRoutes;
+import io.starling.cluster.routes.RouteConfirmations;
 import io.starling.cluster.routes.RouteFeed;
 import io.starling.cluster.routes.RouteIntake;
 import io.starling.cluster.wire.ControlMessage;
+import io.starling.cluster.wire.ControlMessage.ConfirmRoutes;
 import io.starling.cluster.wire.ControlMessage.RealmWanted;
 import io.starling.cluster.wire.ControlMessage.Routes;
 import io.starling.wamp.uri.Uri;

@@ -1,7 +1,9 @@
 package io.starling.mqtt;
 
+import static io.starling.mqtt.Wire.RETAIN;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.starling.router.port.Counter;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -22,5 +24,61 @@ class ClusterTest {
     publisher.publish("t", "first");
     nodes.settle();
     assertThat(subscriber.reply().text()).isEqualTo("first");
+  }
+
+  @BothVersions
+  void subscriberThatMissedAMessageInTransitIsDisconnected(int level) {
+    TestClient subscriber = subscriber(level, "plant/+/temp", 1);
+
+    assertThat(publisher.publish(2, 1, "plant/7/temp", "21").received()).isEmpty();
+    nodes.cut();
+    assertThat(publisher.received()).containsExactly("PUBACK 1");
+    nodes.link();
+
+    subscriber.expectClosed("DISCONNECT 0x80");
+    assertThat(nodes.b().count(Counter.EVENTS_DROPPED_LINK)).isOne();
+  }
+
+  @Test
+  void outageDisconnectsOnlySubscribersThatMissedAPromisedMessage() {
+    TestClient affected = subscriber(5, "state", 2);
+    TestClient atQos0 = subscriber(5, "state", 0);
+    TestClient unaffected = subscriber(5, "other", 1);
+
+    nodes.cut();
+    publisher.publish(2, 1, "state", "off").publish(2 | RETAIN, 2, "state", "on");
+    publisher.publish("other", "at QoS 0");
+    nodes.link();
+
+    affected.expectClosed("DISCONNECT 0x80");
+    assertThat(atQos0.isOpen()).isTrue();
+    assertThat(unaffected.isOpen()).isTrue();
+    assertThat(nodes.b().count(Counter.EVENTS_DROPPED_LINK)).isEqualTo(2);
+  }
+
+  @Test
+  void eachGapIsReportedOnceEvenIfTheyNeedSeveralReplies() {
+    TestClient subscriber = nodes.b().client(5);
+    for (int i = 1; i <= 600; i++) {
+      subscriber.request("t/" + i, 0);
+      nodes.settle();
+    }
+
+    nodes.cut();
+    for (int i = 1; i <= 600; i++) {
+      publisher.publish(2, i, "t/" + i, "x");
+    }
+    nodes.link();
+    nodes.cut();
+    nodes.link();
+
+    assertThat(nodes.b().count(Counter.EVENTS_DROPPED_LINK)).isEqualTo(600);
+  }
+
+  private TestClient subscriber(int level, String filter, int qos) {
+    TestClient client = nodes.b().client(level).request(filter, qos);
+    nodes.settle();
+    assertThat(client.received()).containsExactly("SUBACK 1 0" + qos);
+    return client;
   }
 }

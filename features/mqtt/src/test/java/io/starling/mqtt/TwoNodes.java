@@ -134,7 +134,7 @@ final class TwoNodes implements AutoCloseable {
     }
 
     @Override
-    public void whenInstalled(Uri realm, Runnable then) {
+    public void whenInstalled(Runnable then) {
       inTransit.add(then);
     }
 

@@ -14,10 +14,13 @@ import io.starling.router.memory.NamedPublications;
 import io.starling.router.memory.RetainedEvents;
 import io.starling.router.meta.MetaEvents;
 import io.starling.router.meta.MetaProcedures;
+import io.starling.router.port.Counter;
 import io.starling.router.port.Descriptions;
 import io.starling.router.port.IngressEvent;
 import io.starling.router.port.NodeMessage;
 import io.starling.router.port.Outlet;
+import io.starling.router.port.Passage.Party;
+import io.starling.router.port.RemoteNode;
 import io.starling.router.realm.Rules;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.Publish;
@@ -48,6 +51,7 @@ public final class Broker implements MetaEvents {
   private final Deliveries deliveries;
   private final HistoryTails tails;
   private final Follows follows;
+  private final MissedEvents missed;
 
   /**
    * Makes the broker of a realm on a loop.
@@ -77,6 +81,7 @@ public final class Broker implements MetaEvents {
     this.subscriptions = new Subscriptions(loop, rules, topics, retained, members, publications);
     this.tails = new HistoryTails(loop, histories);
     this.follows = new Follows(loop, rules, subscriptions, tails);
+    this.missed = new MissedEvents(loop, rules.settings().uri(), members);
   }
 
   /**
@@ -201,6 +206,18 @@ public final class Broker implements MetaEvents {
    */
   public void receive(NodeMessage.Published message, @Nullable IngressBatch ingressBatch) {
     publications.receive(Publication.of(message, ingressBatch));
+  }
+
+  /** Counts events that another node could not send here, and informs their subscribers. */
+  public void missed(RemoteNode from, Outages.Gap gap) {
+    Subscription subscription = topics.find(gap.match(), gap.uri());
+    long loops = subscription == null ? 0 : subscription.loops();
+    loop.counters().add(Counter.EVENTS_DROPPED_LINK, gap.events());
+    for (; subscription != null && loops != 0; loops &= loops - 1) {
+      Broker home = siblings[Long.numberOfTrailingZeros(loops)];
+      loop.post(
+          home.loop, () -> home.missed.report(subscription.id(), Party.of(from), gap.events()), 0);
+    }
   }
 
   @Override

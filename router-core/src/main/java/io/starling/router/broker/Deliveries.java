@@ -155,6 +155,13 @@ final class Deliveries {
         send(node, message, publication, bytes);
       }
     }
+    IngressBatch batch = publication.intake();
+    if (batch != null) {
+      topics.outages().published(publication.topic(), matching);
+      if (message != null) {
+        batch.forwarded(publication.topic(), topics.outages());
+      }
+    }
     if (publication.retained() != null) {
       sendToKeepers(publication, sent, bytes);
     }

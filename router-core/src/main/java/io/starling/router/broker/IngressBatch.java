@@ -2,11 +2,13 @@ package io.starling.router.broker;
 
 import io.starling.router.port.IngressWait;
 import io.starling.router.port.RemoteNode;
+import io.starling.wamp.uri.Uri;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Events that another system has brought in together. Whoever did so is told when the subscribers
@@ -25,6 +27,11 @@ public final class IngressBatch {
   private final IngressWait ingressWait;
   private final AtomicInteger left = new AtomicInteger(1);
   private final List<RemoteNode> nodes = new ArrayList<>(0);
+
+  /** The topics of the events that were sent to other nodes. */
+  private final List<Uri> forwarded = new ArrayList<>(0);
+
+  private @Nullable Outages outages;
   private Runnable then = () -> {};
 
   /** Makes a batch whose events are still to be routed; {@link #end(Runnable)} says they are. */
@@ -54,6 +61,18 @@ public final class IngressBatch {
   void sentTo(RemoteNode node) {
     if (!nodes.contains(node)) {
       nodes.add(node);
+    }
+  }
+
+  void forwarded(Uri topic, Outages ofRealm) {
+    forwarded.add(topic);
+    outages = ofRealm;
+  }
+
+  /** The link to a node ended before the node confirmed this batch. Call it on the routing loop. */
+  public void lostWith(RemoteNode node) {
+    if (outages != null) {
+      outages.unconfirmed(node, forwarded);
     }
   }
 

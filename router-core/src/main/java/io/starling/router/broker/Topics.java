@@ -45,6 +45,7 @@ public final class Topics {
   private final RoutingIds ids;
   private final RemoteRoutes nodes;
   private final Histories histories;
+  private final Outages outages = new Outages(this);
   private volatile Snapshot snapshot = new Snapshot(PatternTable.empty(), PersistentMap.empty());
 
   /**
@@ -104,6 +105,11 @@ public final class Topics {
   /** Hands all subscriptions to a consumer, in no particular order. */
   void forEach(Consumer<Subscription> consumer) {
     snapshot.byId.forEach((id, subscription) -> consumer.accept(subscription));
+  }
+
+  /** Returns what the subscriptions of unreachable nodes have missed. */
+  public Outages outages() {
+    return outages;
   }
 
   /** Returns the number of subscriptions. */
@@ -199,6 +205,7 @@ public final class Topics {
 
   /** Takes out the interest of a node that cannot be reached any more. */
   public void forget(RemoteNode owner) {
+    outages.begin(owner);
     forEach(
         subscription -> {
           if (subscription.nodes().contains(owner)) {

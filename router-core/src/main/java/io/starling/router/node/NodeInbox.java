@@ -56,6 +56,7 @@ public final class NodeInbox {
   final GuardedSessions guarded;
   final OrphanedSessions orphanedSessions;
   final HistoryCopies copies;
+  final GapExchange gaps;
 
   /**
    * Makes the inbox of a loop.
@@ -75,6 +76,7 @@ public final class NodeInbox {
     this.guarded = new GuardedSessions(loop, sessions, questions);
     this.orphanedSessions = new OrphanedSessions(loop, nodes.guardian(), questions, realms);
     this.copies = new HistoryCopies(loop, questions, realms, nodes::histories);
+    this.gaps = new GapExchange(loop, questions, nodes, this::realm);
     sessions.observe(guarded::changed);
   }
 
@@ -169,6 +171,7 @@ public final class NodeInbox {
     if (exchange.answer(from, asked)
         || orphanedSessions.answer(from, asked)
         || intakes.answer(from, asked)
+        || gaps.answer(from, asked)
         || copies.answer(from, asked)) {
       return;
     }

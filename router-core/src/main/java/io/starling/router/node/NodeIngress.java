@@ -3,6 +3,7 @@ package io.starling.router.node;
 import io.starling.router.broker.IngressBatch;
 import io.starling.router.loop.Loop;
 import io.starling.router.meta.NodeQuestions;
+import io.starling.router.meta.NodeQuestions.Reply;
 import io.starling.router.port.IngressWait;
 import io.starling.router.port.NodeMessage.Asked;
 import io.starling.router.port.NodeMessage.Published;
@@ -11,6 +12,7 @@ import io.starling.router.port.RemoteNode;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.uri.Uri;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -57,9 +59,18 @@ final class NodeIngress {
           Payload.of(ingressBatch.awaited().intake()),
           ingressBatch.patience(),
           _ -> true,
-          _ -> ingressBatch.end());
+          replies -> {
+            ingressBatch.nodes().stream()
+                .filter(node -> !node.isReachable() && isSilent(node, replies))
+                .forEach(ingressBatch::lostWith);
+            ingressBatch.end();
+          });
     }
     ingressBatch.end(then);
+  }
+
+  private static boolean isSilent(RemoteNode node, List<Reply<Boolean>> replies) {
+    return replies.stream().anyMatch(reply -> reply.isSilent() && reply.node().equals(node.name()));
   }
 
   /** Returns the batch that an event of another node belongs to, or null. */

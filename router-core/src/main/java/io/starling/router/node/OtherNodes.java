@@ -104,6 +104,7 @@ public final class OtherNodes implements NodeListener {
   public void linked(RemoteNode node, Consumer<Boolean> then) {
     inboxes.forEach(each -> each.post(inbox -> inbox.guarded.linked(node)));
     inboxes.getFirst().post(inbox -> inbox.exchange.meet(node, then));
+    inboxes.getFirst().post(inbox -> inbox.gaps.linked(node));
   }
 
   @Override
@@ -123,6 +124,7 @@ public final class OtherNodes implements NodeListener {
   public void lost(RemoteNode node) {
     inboxes.forEach(each -> each.post(inbox -> inbox.forget(node)));
     realms.get().forEach(realm -> realm.forget(node));
+    inboxes.getFirst().post(inbox -> inbox.gaps.lost(node));
   }
 
   @Override
@@ -133,5 +135,6 @@ public final class OtherNodes implements NodeListener {
   @Override
   public void left(UUID process) {
     guardian.forget(process);
+    inboxes.getFirst().post(inbox -> inbox.gaps.discard(process));
   }
 }

@@ -52,6 +52,9 @@ public interface Link {
     return false;
   }
 
+  /** Reports that a subscription missed events while another node was unreachable. */
+  default void missedEvents(long subscription) {}
+
   /**
    * Returns whether a new subscription gets all retained events, however many there are, each with
    * its remaining lifetime in {@link Told#RETAINED_TTL}.

@@ -80,12 +80,12 @@ public interface RemoteRoutes {
   void closed(Uri realm);
 
   /**
-   * Waits until every linked node has installed the changes of a realm that were made so far. It
-   * does not wait for a node whose link ends, or whose version cannot confirm routes.
+   * Waits until every linked node has installed the route changes that were made so far. It does
+   * not wait for a node whose link ends, or whose version cannot confirm routes.
    *
    * @param then is called once, on any thread
    */
-  default void whenInstalled(Uri realm, Runnable then) {
+  default void whenInstalled(Runnable then) {
     then.run();
   }
 

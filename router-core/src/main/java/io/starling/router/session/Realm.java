@@ -1,6 +1,7 @@
 package io.starling.router.session;
 
 import io.starling.router.broker.Broker;
+import io.starling.router.broker.Outages;
 import io.starling.router.broker.Topics;
 import io.starling.router.dealer.Dealer;
 import io.starling.router.dealer.Procedures;
@@ -197,6 +198,12 @@ public final class Realm {
   @SuppressWarnings("exports") // Only the core asks.
   public RetainedEvents retained() {
     return retained;
+  }
+
+  /** Returns what the subscriptions of unreachable nodes have missed. */
+  @SuppressWarnings("exports") // Only the core asks.
+  public Outages outages() {
+    return topics.outages();
   }
 
   Topics topics() {

@@ -88,7 +88,7 @@ final class FilterRequest {
       }
     }
     if (ack == PacketType.SUBACK && !areRoutesActive && session.isConnected()) {
-      session.router().whenRoutesActive(session.realm().uri(), this::routesActive);
+      session.router().whenRoutesActive(this::routesActive);
       if (!areRoutesActive) {
         isWaiting = true;
         hold();

@@ -276,6 +276,13 @@ final class MqttSession extends PacketConnection {
   }
 
   @Override
+  public void missedEvents(long subscription) {
+    if (subscriptions.promisesDelivery(subscription)) {
+      close(ReasonCode.UNSPECIFIED_ERROR, "messages were lost while another node was unreachable");
+    }
+  }
+
+  @Override
   public boolean replaysAll() {
     return true;
   }

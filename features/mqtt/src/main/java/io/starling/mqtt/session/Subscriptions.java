@@ -170,6 +170,12 @@ final class Subscriptions {
     return !matching.isEmpty() && matching.stream().allMatch(filter -> filter.options().noLocal());
   }
 
+  /** Returns whether a subscription has QoS 1 or 2. */
+  boolean promisesDelivery(long subscription) {
+    Filter filter = filters.get(subscription);
+    return filter != null && filter.options().qos() > 0;
+  }
+
   /** Returns the QoS at which an event is delivered. */
   int qosOf(Event event) {
     Filter via = filters.get(event.subscription());

@@ -1,0 +1,38 @@
+package io.starling.router.broker;
+
+import io.starling.router.loop.LongMap;
+import io.starling.router.loop.Loop;
+import io.starling.router.loop.Peer;
+import io.starling.router.port.Fate;
+import io.starling.router.port.Passage;
+import io.starling.router.port.Passage.Party;
+import io.starling.wamp.message.Event;
+import io.starling.wamp.message.EventDetails;
+import io.starling.wamp.message.Ids;
+import io.starling.wamp.message.Payload;
+import io.starling.wamp.uri.Uri;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * Informs the subscribers on one loop that they missed events while another node was unreachable.
+ *
+ * <p>Threads: belongs to one loop.
+ */
+record MissedEvents(Loop loop, Uri realm, LongMap<Members> members) {
+
+  void report(long subscription, Party from, long events) {
+    Members group = members.get(subscription);
+    if (group == null) {
+      return;
+    }
+    Event event = new Event(subscription, Ids.MAX, EventDetails.DEFAULT, Payload.EMPTY);
+    String detail = "events missed while " + from + " was unreachable: " + events;
+    List<Peer> peers = IntStream.range(0, group.size()).mapToObj(i -> group.get(i).peer).toList();
+    for (Peer peer : peers) {
+      loop.lost(
+          new Passage(realm, group.uri, event, from, peer.party(), Fate.NETWORK_FAILURE, detail));
+      peer.link().missedEvents(subscription);
+    }
+  }
+}
