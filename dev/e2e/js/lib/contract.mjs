@@ -33,7 +33,7 @@ export function contract(client, kind, serializer) {
 
     afterEach(() => Promise.all(peers.splice(0).map((peer) => peer.end())));
 
-    const check = (name, body, skip = false) => test(`${name} ${where}`, { timeout: 180_000, skip }, body);
+    const check = (name, body, skip = false) => test(`${name} ${where}`, { timeout: 60_000, skip }, body);
     const features = process.env.STARLING_E2E_FEATURES?.split(' ');
     const without = (feature) => (!features || features.includes(feature) ? false : `not yet: ${feature}`);
     const unless = (able, reason) => (able ? false : `${client.name}: ${reason}`);
@@ -481,13 +481,15 @@ export function contract(client, kind, serializer) {
 
     // --- volume
 
-    check('volume: 10,000 events in order', async () => {
+    // On the other transports, each message costs the client an HTTP request or a zlib call, which takes up to 2 ms.
+    const count = /^raw-|-h2$/.test(kind) ? 10_000 : 1_500;
+
+    check('volume: events in order', async () => {
       const [publisher, subscriber] = await connectAll(2);
       const base = uri('flood');
       const inbox = new Inbox();
       await subscriber.subscribe(`${base}.even`, (event) => inbox.put(event.args[0]));
       await subscriber.subscribe(`${base}.odd`, (event) => inbox.put(event.args[0]));
-      const count = 10_000;
       let last;
       for (let index = 0; index < count; index += 1) {
         last = publisher.publish(`${base}.${index % 2 ? 'odd' : 'even'}`, { args: [index] });
@@ -495,12 +497,12 @@ export function contract(client, kind, serializer) {
         if (index % 500 === 499) await last;
       }
       await last;
-      const received = await inbox.take(count, 180_000);
+      const received = await inbox.take(count, 50_000);
       assert.ok(received.every((value, index) => value === index), 'events out of order');
       assert.equal(inbox.items.length, count);
     });
 
-    check('volume: 10,000 calls in order', async () => {
+    check('volume: calls in order', async () => {
       const [callee, caller] = await connectAll(2);
       const procedure = uri('count');
       const invoked = [];
@@ -508,7 +510,6 @@ export function contract(client, kind, serializer) {
         invoked.push(index);
         return { args: [index] };
       });
-      const count = 10_000;
       for (let start = 0; start < count; start += 500) {
         const replies = await Promise.all(
           Array.from({ length: 500 }, (_, offset) => caller.call(procedure, { args: [start + offset] })));
