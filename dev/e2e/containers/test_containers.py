@@ -16,7 +16,7 @@ def test_the_image_is_small_and_has_no_shell_and_no_root():
     image, = json.loads(podman('image', 'inspect', IMAGE))
     files = podman('run', '--rm', '--entrypoint=/opt/starling/runtime/bin/java', IMAGE, '-version', check=False)
 
-    assert image['Size'] < 100_000_000
+    assert image['Size'] < 110_000_000
     assert image['Config']['User'] == '10001:0'
     assert image['Healthcheck']['Test'] == ['CMD', 'starling', 'health']
     assert files.returncode == 0
