@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # Installs what the linters and the end-to-end suites need: Debian packages (as root, where apt is), tools from conda-forge, and the npm packages of js/ and of the console.
+# `setup.sh programs` omits what a build that runs at the same time would also download: Maven libraries and the console's npm packages.
 # `setup.sh engines` brings Docker and Kubernetes, too. Safe to run again. What cannot be installed is said here, and the suites that need it say so again when they run.
 set -euo pipefail
 cd "$(dirname "$0")"
@@ -93,20 +94,20 @@ if [[ ${1:-} == engines ]]; then
   fi
 fi
 
+npm_packages() { # FOLDER
+  if ! command -v npm >/dev/null; then
+    echo "no npm: the packages of $1 are not installed" >&2
+  elif [[ ! $1/node_modules/.package-lock.json -nt $1/package-lock.json ]]; then # npm leaves a copy of the lock file
+    (cd "$1" && npm ci --no-audit --no-fund)
+  fi
+}
+npm_packages js
+[[ ${1:-} != programs ]] || exit 0
+npm_packages ../../features/console
+
 # The official SDK for agents in Java, HiveMQ's MQTT client, and Testcontainers.
 for project in java-agent mqtt testcontainers; do
   if [[ ! $project/pom.xml -ot target/$project ]]; then
     ../../mvnw -B -q -ntp -f "$project/pom.xml" dependency:copy-dependencies </dev/null && touch "target/$project"
   fi
 done
-
-if command -v npm >/dev/null; then
-  # npm leaves a copy of the lock file behind: nothing to do while it matches
-  for folder in js ../../features/console; do
-    if [[ ! $folder/node_modules/.package-lock.json -nt $folder/package-lock.json ]]; then
-      (cd "$folder" && npm ci --no-audit --no-fund)
-    fi
-  done
-else
-  echo "no npm: the JavaScript suite cannot run" >&2
-fi
