@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""Measures durable events on packaged nodes, with NATS JetStream beside them, and prints the ratios of one run.
+"""Measures durable events on packaged nodes, compared with NATS JetStream, and prints the ratios of one run.
 
 One publisher keeps 64 publications of 256 bytes in flight. All figures are medians of the rounds after a warm-up, and CPU time is the
 sum for all servers. The data is in TMPDIR. The nodes come from STARLING_HOME or ./mvnw package, and nats-server from NATS_SERVER or the PATH.

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Measures MQTT: CPU time per delivered message beside Mosquitto, and heap per idle connection.
+"""Measures MQTT: CPU time per delivered message compared with Mosquitto, and heap per idle connection.
 
     dev/run mqtt [SECONDS]
 

@@ -22,7 +22,8 @@ public final class DocumentText {
   private DocumentText() {}
 
   /**
-   * Returns the maps, lists and scalars of a text. Several YAML documents become a list.
+   * Returns the maps, lists and scalars of a JSON or YAML string. Several YAML documents become a
+   * list.
    *
    * @throws IllegalArgumentException if the text is malformed, or would take a quarter of the heap
    */

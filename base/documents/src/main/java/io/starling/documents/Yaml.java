@@ -61,7 +61,7 @@ final class Yaml {
   private int deepest;
 
   /**
-   * Prepares to read a text.
+   * Creates a reader for the YAML source.
    *
    * @param pointers the JSON pointers whose {@link #lines} are wanted
    * @param memory is charged with the size of each value, and may throw

@@ -197,7 +197,7 @@ final class RemovedHistories {
       open.computeIfPresent(
           name,
           (_, history) -> {
-            if (settings.get().contains(name)) { // Since just now: somebody else may use it.
+            if (settings.get().contains(name)) { // Just configured again, so it may be in use.
               return history;
             }
             history.recording().end();

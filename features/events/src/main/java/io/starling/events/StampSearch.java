@@ -25,7 +25,7 @@ final class StampSearch {
 
   private final EventLog log;
 
-  /** Where the latest search has stopped: the next one most often goes on there. */
+  /** Where the latest search stopped. The next search usually continues there. */
   private volatile Stop stop = new Stop(0, 0);
 
   StampSearch(EventLog log) {
@@ -50,8 +50,7 @@ final class StampSearch {
             ? log.read(from, wanted)
             : new Page(decode(indexed), indexed.getLast().number() + 1);
     if (found.events().isEmpty() && log.first() > from) {
-      return after(
-          position, wanted, topics); // They were forgotten just now, and later ones are there.
+      return after(position, wanted, topics); // These events just expired, and later ones exist.
     }
     if (!found.events().isEmpty()) {
       stop = new Stop(found.events().getLast().position(), found.next());

@@ -129,7 +129,7 @@ final class PatternIndex {
     return all;
   }
 
-  /** Returns whether a text starts with one of the prefixes. */
+  /** Returns whether the string starts with one of the prefixes. */
   boolean hasBeginningOf(String text) {
     String candidate = prefixes.floor(text);
     return candidate != null && text.startsWith(candidate);

@@ -182,7 +182,7 @@ abstract class ChannelLink extends ChannelInboundHandlerAdapter
     setReading();
   }
 
-  /** Goes on with what {@link #decode} has held of a message. */
+  /** Resumes decoding the part of a message that {@link #decode} held back. */
   void decodeHeld() {}
 
   private void decode(Backlog waiting) {
@@ -299,7 +299,7 @@ abstract class ChannelLink extends ChannelInboundHandlerAdapter
   /** Returns where the next octets of a long frame belong, or null when there is none. */
   abstract @Nullable ByteBuf frameRoom();
 
-  /** The message is whole, or nobody waits for the rest. */
+  /** Called when the message is complete or abandoned. */
   final void keepsNothing() {
     UnfinishedMessage present = unfinished;
     if (present != null) {

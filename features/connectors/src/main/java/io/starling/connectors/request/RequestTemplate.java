@@ -90,7 +90,7 @@ public record RequestTemplate(
     return pairs.isEmpty() ? sent : sent.set(HttpHeaderNames.COOKIE, String.join("; ", pairs));
   }
 
-  /** Returns whether a text can be the value of a header. */
+  /** Returns whether the string is a valid header value. */
   public static boolean isHeaderValue(String text) {
     return text.chars().allMatch(c -> c >= ' ' && c <= '~');
   }

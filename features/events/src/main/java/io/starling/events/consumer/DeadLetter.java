@@ -34,7 +34,7 @@ record DeadLetter(
   private static final long SHOWN_BYTES_MAX = 4 << 10;
   private static final String TOO_LARGE = "(larger than 4 KiB; use starling history read)";
 
-  /** Returns null if the event is not a dead letter, which anybody can publish to the topic. */
+  /** Returns null if the event is not a dead letter; any client may publish to the topic. */
   static @Nullable DeadLetter read(PlacedEvent stored) {
     if (LastKeyword.value(stored.event().payload(), KEYWORD) instanceof Map<?, ?> reason
         && reason.get("publication") instanceof Long publication

@@ -58,7 +58,7 @@ final class Dispatch implements Feed.Host, Attempts.Host {
   }
 
   /**
-   * Where a dispatch starts or has got to.
+   * The starting or current position of a dispatch.
    *
    * @param done the progress in the topic; null if it is not known where the consumer starts
    * @param replay the progress in the dead letters that are replayed; null if there are none

@@ -46,8 +46,8 @@ final class LastKeyword {
   private LastKeyword() {}
 
   /**
-   * Returns the payload with one more keyword argument, which overrides any of the same name.
-   * Nobody needs to release the result.
+   * Returns the payload with one more keyword argument, which overrides any of the same name. The
+   * result does not need to be released.
    */
   static Payload append(Payload payload, String keyword, Object value) {
     return switch (payload) {
@@ -125,7 +125,7 @@ final class LastKeyword {
     };
   }
 
-  /** Undoes {@link #append}. Nobody needs to release the result. */
+  /** Undoes {@link #append}. The result does not need to be released. */
   static Payload remove(Payload payload, String keyword) {
     return switch (payload) {
       case ValuePayload values -> {

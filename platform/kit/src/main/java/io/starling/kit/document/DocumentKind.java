@@ -103,7 +103,7 @@ public interface DocumentKind<T> {
   // ---------------------------------------------------------------------------- reading, showing
 
   /**
-   * Converts a text into one document or a list. A kind with its own syntax, such as a GraphQL
+   * Parses source text into one document or a list. A kind with its own syntax, such as a GraphQL
    * schema, wraps the text in an object here.
    */
   default @Nullable Object read(String text) {
@@ -175,7 +175,7 @@ public interface DocumentKind<T> {
   }
 
   /**
-   * Validates a text without a node, with the parser that {@code load} uses.
+   * Validates source text without a node, with the parser that {@code load} uses.
    *
    * @return warnings
    * @throws IllegalArgumentException with all errors

@@ -43,7 +43,7 @@ public record ParsedDocuments<T>(List<Item<T>> items, List<String> warnings, boo
   /**
    * Parses one document or a list of them.
    *
-   * @param input values, or a text
+   * @param input parsed values, or source text
    * @param stored returns the stored document with an id, whose secrets replace hidden ones
    * @throws IllegalArgumentException with all errors
    */

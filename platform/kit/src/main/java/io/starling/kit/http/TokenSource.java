@@ -80,7 +80,7 @@ public final class TokenSource {
     }
   }
 
-  /** Returns a text, such as a service's error, without the cached token. */
+  /** Removes the cached token from a string, such as a service's error. */
   public synchronized String redact(String text) {
     if (latest == null || latest.state() != Future.State.SUCCESS) {
       return text;

@@ -50,7 +50,7 @@ public final class Upstreams implements AutoCloseable {
    * @param timeout how long the answer may take in all, unless its reader gives it more time
    * @param retries how often it is sent again when no answer has come, if that does no harm, after
    *     pauses that grow
-   * @param reader takes answers as they come; null for nobody
+   * @param reader receives responses as they arrive; null if they are not streamed
    */
   @SuppressWarnings("ArrayRecordComponent") // Never compared.
   public record Request(
@@ -75,7 +75,7 @@ public final class Upstreams implements AutoCloseable {
       this(method, target, headers, body, connectTimeout, timeout, retries, null);
     }
 
-    /** Returns the same whose answer somebody takes as it comes. */
+    /** Returns a copy of this request whose response is streamed. */
     public Request withReader(AnswerReader other) {
       return new Request(method, target, headers, body, connectTimeout, timeout, retries, other);
     }
