@@ -314,7 +314,7 @@ def test_a_failed_order_is_noticed_found_and_replayed(terminal):
 def test_every_snippet_is_tried():
     """TlsPageTest has those of docs/tls.md, EdgePageTest and test_edge_page.py those of docs/edge.md, JavaClientPageTest those in Java and XML."""
     tried = collections.Counter({
-        ('README.md', 'sh'): 4, ('README.md', 'js'): 1, ('README.md', 'python'): 1, ('docs/cli.md', 'sh'): 3, ('docs/administration.md', 'sh'): 2, ('docs/operations.md', 'sh'): 1,
+        ('README.md', 'sh'): 4, ('README.md', 'js'): 1, ('README.md', 'python'): 1, ('docs/cli.md', 'sh'): 3, ('docs/administration.md', 'sh'): 3, ('docs/operations.md', 'sh'): 1,
         ('docs/clients.md', 'html'): 1, ('docs/clients.md', 'js'): 1, ('docs/logins.md', 'js'): 1, ('docs/logins.md', 'python'): 3, ('docs/cluster.md', 'sh'): 2, ('docs/store.md', 'sh'): 1,
         ('docs/features.md', 'sh'): 1, ('docs/tls.md', 'sh'): 2, ('docs/tls.md', 'nginx'): 1, ('docs/agents.md', 'js'): 1, ('docs/agents.md', 'python'): 1,
         ('docs/consumers.md', 'sh'): 1, ('docs/dead-letters.md', 'sh'): 1, ('docs/consumers.md', 'js'): 1, ('docs/consumers.md', 'python'): 1,

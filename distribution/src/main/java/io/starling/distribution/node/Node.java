@@ -106,6 +106,9 @@ public final class Node {
     OutboundPolicy outbound = Wiring.outbound(effective);
     this.issuerClient = Wiring.issuerClient(configuration, outbound);
     this.administration = Administration.open(effective.configuration(), data.path());
+    if (effective.developmentMode()) {
+      administration.bootstrap().keepToken();
+    }
     SecurityDirectory directory = administration.directory();
     Issuers issuers = new Issuers(configuration.security().oauth2(), issuerClient);
     this.authenticator =

@@ -84,7 +84,8 @@ final class NodeStatus {
     if (administration.auditFailures() > 0) {
       warnings.add("actions are missing from the audit log: " + administration.auditFailures());
     }
-    if (administration.bootstrap().token() != null) {
+    if (administration.bootstrap().token() != null
+        && !administration.bootstrap().hasAdministrator()) {
       warnings.add("only the bootstrap user can administer this node");
     }
     for (Quota quota : Quota.values()) {

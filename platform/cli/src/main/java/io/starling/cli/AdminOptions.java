@@ -29,7 +29,7 @@ import picocli.CommandLine.Option;
 /**
  * What the commands of administration share: the router, the administrator, and how results are
  * printed. Without a word of who the user is, it is the bootstrap user of a node on this machine,
- * as long as that has no administrator.
+ * as long as that has no administrator or is in development mode.
  */
 public final class AdminOptions {
   private static final String BOOTSTRAP_USER = "bootstrap";
@@ -88,10 +88,11 @@ public final class AdminOptions {
     } catch (IOException e) {
       requireRouter();
       throw connection.wrong(
-          "say who you are with --authid and --secret-file; without them the bootstrap token of a"
-              + " node without administrators would be used, and "
+          "say who you are with --authid NAME, or save a login with 'starling context save'. If"
+              + " the node has no administrator yet or is in development mode, pass its --data-dir"
+              + " instead: "
               + file
-              + " cannot be read; --data-dir names the folder of the node's data");
+              + " cannot be read");
     }
   }
 

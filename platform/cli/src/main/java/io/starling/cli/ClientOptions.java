@@ -14,7 +14,7 @@ final class ClientOptions {
 
   @Option(
       names = "--realm",
-      defaultValue = "${env:STARLING_REALM:-realm1}",
+      defaultValue = "${env:STARLING_REALM:-" + ConnectionOptions.DEVELOPMENT_REALM + "}",
       description = "The realm to join. Default: STARLING_REALM, or ${DEFAULT-VALUE}.")
   private String realm = "";
 

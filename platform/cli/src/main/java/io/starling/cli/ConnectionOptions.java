@@ -19,6 +19,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 
 /** The router that a command connects to, and who it says it is. */
@@ -30,6 +31,9 @@ final class ConnectionOptions {
 
   /** Where administrators also get in while the listeners for clients are suspended. */
   private static final String ADMINISTRATION = "ws://127.0.0.1:18081/ws";
+
+  /** The open realm of a node in development mode. */
+  static final String DEVELOPMENT_REALM = "realm1";
 
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
@@ -223,12 +227,12 @@ final class ConnectionOptions {
 
   /** Returns where and as whom to connect. */
   ClientConfig.Builder builder(String realm) {
-    return builder(urls(), realm, authentication());
+    return builder(urls(), realm, logins(realm));
   }
 
   /** Returns the same for the session of a number, so that sessions take the routers in turn. */
   ClientConfig.Builder builder(String realm, int session) {
-    return builder(List.of(urls().get(session % urls.size())), realm, authentication());
+    return builder(List.of(urls().get(session % urls.size())), realm, logins(realm));
   }
 
   /** Returns where and as whom to connect, whatever is said of who the user is. */
@@ -237,7 +241,7 @@ final class ConnectionOptions {
   }
 
   private ClientConfig.Builder builder(
-      List<String> routers, String realm, Authentication authentication) {
+      List<String> routers, String realm, Authentication... authentication) {
     try {
       ClientConfig.Builder builder =
           ClientConfig.builder(routers, realm)
@@ -265,6 +269,22 @@ final class ConnectionOptions {
       return TlsTrust.insecure();
     }
     return authorities == null ? TlsTrust.system() : TlsTrust.authorities(authorities);
+  }
+
+  /**
+   * A saved login is often an administrator's, whom the open development realm does not know. That
+   * realm is therefore offered an anonymous login as the second choice.
+   */
+  private Authentication[] logins(String realm) {
+    ParseResult line = spec.commandLine().getParseResult();
+    boolean isSaved =
+        saysWho()
+            && method != AuthMethod.ANONYMOUS
+            && !line.hasMatchedOption("--authid")
+            && !line.hasMatchedOption("--authmethod");
+    return isSaved && realm.equals(DEVELOPMENT_REALM)
+        ? new Authentication[] {authentication(), Authentication.anonymous()}
+        : new Authentication[] {authentication()};
   }
 
   private Authentication authentication() {

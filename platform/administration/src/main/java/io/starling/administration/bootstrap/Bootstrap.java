@@ -45,7 +45,8 @@ import org.slf4j.LoggerFactory;
  * <p>A token is good for one login: that spends it, and has another one written to the file before
  * it is answered. So a token that was seen is of no use, and who got in and did not make an
  * administrator finds the next one where the first was; a wrong one spends nothing. As soon as
- * somebody else can log in there is no token any more. Each login is logged and in the audit log.
+ * somebody else can log in there is no token any more, except in development mode. Each login is
+ * logged and in the audit log.
  *
  * <p>Threads: safe for all.
  */
@@ -78,6 +79,7 @@ public final class Bootstrap {
   private final Witness witness;
   private final SecureRandom random = new SecureRandom();
   private volatile @Nullable String token;
+  private volatile boolean keepsToken;
 
   /** Is told of logins with a token. */
   @FunctionalInterface
@@ -110,6 +112,14 @@ public final class Bootstrap {
   }
 
   /**
+   * Keeps a token even if there is an administrator, so that local commands need no login in
+   * development mode. Call it before {@link #prepare}.
+   */
+  public void keepToken() {
+    keepsToken = true;
+  }
+
+  /**
    * Makes a token, if there is a group of administrators and nobody in it who can log in. On a full
    * disk it does so when there is room.
    *
@@ -122,7 +132,7 @@ public final class Bootstrap {
 
   private synchronized void begin() {
     Realm master = Objects.requireNonNull(directory.realm(realm));
-    if (master.effectiveGroup(MasterRealm.ADMINISTRATORS) == null || hasAdministrator()) {
+    if (master.effectiveGroup(MasterRealm.ADMINISTRATORS) == null || isRetired()) {
       return;
     }
     String first = draw();
@@ -148,9 +158,7 @@ public final class Bootstrap {
     directory.onChange(this::saw);
   }
 
-  /**
-   * Returns the token that is good now; null when there is an administrator, or no group of them.
-   */
+  /** Returns the token that is valid now, or null if there is none. */
   public @Nullable String token() {
     return token;
   }
@@ -218,7 +226,7 @@ public final class Bootstrap {
       Authenticator.Attempt attempt, String good, Authenticator.Accept accept) {
     Principal principal = accept.principal();
     if (!good.equals(token)
-        || hasAdministrator()
+        || isRetired()
         || principal.credential() != null
         || !PROOFS.contains(principal.authmethod())) {
       LOG.atWarn()
@@ -277,7 +285,12 @@ public final class Bootstrap {
             .filter(user -> !user.username().equals(USER));
   }
 
-  private boolean hasAdministrator() {
+  private boolean isRetired() {
+    return !keepsToken && hasAdministrator();
+  }
+
+  /** Returns whether an administrator other than {@value #USER} can log in. */
+  public boolean hasAdministrator() {
     return administrators().anyMatch(Bootstrap::canLogIn);
   }
 
@@ -292,7 +305,7 @@ public final class Bootstrap {
     if (change instanceof Change.UserChanged user
         && user.realm().equals(realm)
         && !user.username().equals(USER)
-        && hasAdministrator()) {
+        && isRetired()) {
       executor.execute(this::end);
     }
   }
