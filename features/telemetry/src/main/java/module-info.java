@@ -14,7 +14,9 @@ module io.starling.telemetry {
   requires io.opentelemetry.api;
   requires io.opentelemetry.common;
   requires io.opentelemetry.context;
-  requires io.opentelemetry.exporter.otlp;
+  requires io.opentelemetry.sdk;
+  requires io.opentelemetry.sdk.autoconfigure;
+  requires io.opentelemetry.sdk.autoconfigure.spi;
   requires io.opentelemetry.sdk.common;
   requires io.opentelemetry.sdk.trace;
   requires java.logging;

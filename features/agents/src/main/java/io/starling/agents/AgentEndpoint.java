@@ -268,7 +268,7 @@ public final class AgentEndpoint {
         id = message.id();
         asked = message.method() == null ? asked : message.method();
         traffic.asked(asked);
-        Span span = trace(agentRequest.headers(), message);
+        Span span = trace(agentRequest.headers(), message).with(Span.REALM, agentRequest.realm());
         try {
           dispatch(agentRequest, message);
           span.end(null);

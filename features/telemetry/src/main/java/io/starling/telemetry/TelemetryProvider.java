@@ -7,6 +7,8 @@ import io.starling.kit.FeatureProvider;
 import io.starling.kit.Metric;
 import io.starling.kit.Metrics;
 import io.starling.settings.Key;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /** Declares trace export. */
@@ -14,6 +16,10 @@ import java.util.Map;
 public final class TelemetryProvider implements FeatureProvider<TelemetrySettings> {
 
   private static final Metrics METRICS = new Metrics("starling.telemetry");
+
+  /** Each of these variables enables the export. */
+  private static final List<String> ENDPOINTS =
+      List.of("OTEL_EXPORTER_OTLP_ENDPOINT", "OTEL_EXPORTER_OTLP_TRACES_ENDPOINT");
 
   /** Counts spans by outcome. */
   public static final Metric SPANS =
@@ -36,20 +42,23 @@ public final class TelemetryProvider implements FeatureProvider<TelemetrySetting
 
   @Override
   public Feature open(TelemetrySettings settings, FeatureContext node) {
-    String collector = settings.otlp();
-    if (collector == null) {
+    Map<String, String> variables = new HashMap<>(System.getenv());
+    variables
+        .entrySet()
+        .removeIf(it -> !it.getKey().startsWith("OTEL_") || it.getValue().isBlank());
+    if (settings.otlp() == null && ENDPOINTS.stream().noneMatch(variables::containsKey)) {
       return new Feature() {};
     }
-    String url = collector.replaceAll("/$", "") + "/v1/traces";
     return FeatureLibrary.load(name(), TraceExport.class, "telemetry.otlp")
         .open(
             new TraceExport.Collector(
-                url,
+                settings.otlp(),
                 settings.headers(),
                 settings.sample(),
                 node.name(),
                 node.version(),
-                node.outbound().unrestricted()));
+                node.outbound().unrestricted(),
+                variables));
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.starling.kit.Feature;
 import io.starling.kit.http.OutboundPolicy;
 import io.starling.settings.Secret;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Makes the feature that sends traces to a collector; found by {@link java.util.ServiceLoader}. */
 @FunctionalInterface
@@ -12,19 +13,21 @@ public interface TraceExport {
   /**
    * Where traces go.
    *
-   * @param url that takes them by OTLP over HTTP
+   * @param url accepts OTLP over HTTP; null to take it from the variables
    * @param headers of each request
    * @param sample share of the traces that the node begins, from 0 to 1
    * @param node its name
    * @param version of this software
+   * @param variables the {@code OTEL_*} environment variables
    */
   record Collector(
-      String url,
+      @Nullable String url,
       Map<String, Secret> headers,
       double sample,
       String node,
       String version,
-      OutboundPolicy outbound) {}
+      OutboundPolicy outbound,
+      Map<String, String> variables) {}
 
   /** Makes the feature, whose {@link Feature#tracer} records what happens. */
   Feature open(Collector collector);

@@ -1,6 +1,7 @@
 package io.starling.telemetry;
 
 import com.google.protobuf.ByteString;
+import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceRequest;
@@ -42,10 +43,20 @@ public final class TestCollector implements AutoCloseable {
   private final HttpServer server;
   private final List<Received> received = new CopyOnWriteArrayList<>();
   private volatile int status = 200;
+  private volatile Runnable beforeResponse = () -> {};
+  private volatile Headers headers = new Headers();
+  private volatile Map<String, String> resource = Map.of();
+  private volatile String traceState = "";
 
   /** Listens on a free port. */
   public TestCollector() throws IOException {
-    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    this(HttpServer.create());
+  }
+
+  /** Binds a server, such as one with TLS, to a free port. */
+  TestCollector(HttpServer unbound) throws IOException {
+    server = unbound;
+    server.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
     server.createContext("/v1/traces", this::take);
     server.start();
@@ -61,6 +72,23 @@ public final class TestCollector implements AutoCloseable {
     status = next;
   }
 
+  /** Runs an action in each request, which can delay the response. */
+  void beforeResponse(Runnable action) {
+    beforeResponse = action;
+  }
+
+  Headers lastHeaders() {
+    return headers;
+  }
+
+  Map<String, String> lastResource() {
+    return resource;
+  }
+
+  String lastTraceState() {
+    return traceState;
+  }
+
   /** Returns what has come. */
   public List<Received> received() {
     return received;
@@ -70,6 +98,12 @@ public final class TestCollector implements AutoCloseable {
     try (exchange) {
       ExportTraceServiceRequest sent =
           ExportTraceServiceRequest.parseFrom(new GZIPInputStream(exchange.getRequestBody()));
+      if (!exchange.getRequestURI().getPath().equals("/v1/traces")) {
+        exchange.sendResponseHeaders(404, -1);
+        return;
+      }
+      headers = exchange.getRequestHeaders();
+      beforeResponse.run();
       if (status == 200) {
         sent.getResourceSpansList()
             .forEach(
@@ -84,6 +118,8 @@ public final class TestCollector implements AutoCloseable {
   }
 
   private void add(Resource resource, Span span) {
+    this.resource = texts(resource.getAttributesList());
+    traceState = span.getTraceState();
     received.add(
         new Received(
             texts(resource.getAttributesList()).getOrDefault("service.instance.id", ""),

@@ -200,6 +200,7 @@ public final class HttpGateway implements AutoCloseable {
         tracer
             .begin(Span.Kind.SERVER, method + " " + endpoint.path(), came)
             .with("http.request.method", method)
+            .with(Span.REALM, endpoint.realm())
             .with("http.route", endpoint.path())
             .with("url.scheme", target.scheme())
             .with("url.path", target.path());

@@ -80,6 +80,7 @@ final class EventMaker {
     }
     Span span = tracer.begin(Span.Kind.CONSUMER, "process " + read.topic(), came);
     span.with("messaging.system", "kafka")
+        .with(Span.REALM, rule.realm())
         .with("messaging.operation.name", "process")
         .with("messaging.destination.name", read.topic())
         .end(null);

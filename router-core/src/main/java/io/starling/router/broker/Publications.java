@@ -437,7 +437,8 @@ final class Publications implements MetaEvents {
             .begin(Span.Kind.PRODUCER, "publish " + topic, TraceContext.of(told.attributes()))
             .with("messaging.system", "wamp")
             .with("messaging.operation.name", "publish")
-            .with("messaging.destination.name", topic.text());
+            .with("messaging.destination.name", topic.text())
+            .with(Span.REALM, rules.settings().uri());
     Told next = told.after(span);
     span.end(null);
     return next;

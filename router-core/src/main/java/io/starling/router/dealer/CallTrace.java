@@ -6,7 +6,6 @@ import io.starling.router.port.Told;
 import io.starling.router.port.Tracer;
 import io.starling.wamp.message.TraceContext;
 import io.starling.wamp.uri.Uri;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Records calls for traces: a call contains its hops to other nodes, and these or the call itself
@@ -17,8 +16,10 @@ import org.jspecify.annotations.Nullable;
 final class CallTrace {
 
   private final Loop loop;
+  private final Uri realm;
 
-  CallTrace(Loop loop) {
+  CallTrace(Loop loop, Uri realm) {
+    this.realm = realm;
     this.loop = loop;
   }
 
@@ -26,21 +27,16 @@ final class CallTrace {
   Span call(Uri procedure, Told told) {
     return loop.tracer().equals(Tracer.NONE)
         ? Span.NONE
-        : begin(Span.Kind.SERVER, procedure, TraceContext.of(told.attributes()));
+        : loop.tracer()
+            .beginCall(Span.Kind.SERVER, realm, procedure, TraceContext.of(told.attributes()));
   }
 
   /** Begins a hop to another node, or an invocation, of a call that has a trace. */
   Span part(OfferedCall call) {
     TraceContext parent =
         loop.tracer().equals(Tracer.NONE) ? null : TraceContext.of(call.told.attributes());
-    return parent == null ? Span.NONE : begin(Span.Kind.CLIENT, call.procedure, parent);
-  }
-
-  private Span begin(Span.Kind kind, Uri procedure, @Nullable TraceContext parent) {
-    String name = procedure.text();
-    return loop.tracer()
-        .begin(kind, name, parent)
-        .with("rpc.system.name", "wamp")
-        .with("rpc.method", name);
+    return parent == null
+        ? Span.NONE
+        : loop.tracer().beginCall(Span.Kind.CLIENT, realm, call.procedure, parent);
   }
 }

@@ -78,7 +78,7 @@ final class Calls {
     this.meta = meta;
     this.callees = callees;
     this.ended = new EndedCalls(loop, rules);
-    this.trace = new CallTrace(loop);
+    this.trace = new CallTrace(loop, rules.settings().uri());
     this.rerouting = new CallRerouting(loop);
     this.breakers = new CalleeBreakers(loop, rules);
     this.offers = new Offers(loop, rules, procedures, callees, this, rerouting);
@@ -90,6 +90,10 @@ final class Calls {
 
   Uri realm() {
     return rules.settings().uri();
+  }
+
+  CallTrace trace() {
+    return trace;
   }
 
   Offers offers() {

@@ -50,7 +50,6 @@ public final class CallsToNodes {
   }
 
   private final Loop loop;
-  private final CallTrace trace;
   private final LongMap<PendingCall> open = new LongMap<>();
   private final List<Waiting> waiting = new ArrayList<>();
   private long count;
@@ -58,7 +57,6 @@ public final class CallsToNodes {
   /** Makes an empty collection for a loop. */
   public CallsToNodes(Loop loop) {
     this.loop = loop;
-    this.trace = new CallTrace(loop);
   }
 
   /** Returns the number of the loop that has numbered a call. */
@@ -77,7 +75,7 @@ public final class CallsToNodes {
     }
     call.invocation = (++count << LOOP_BITS) | loop.index();
     open.put(call.invocation, call);
-    call.part = trace.part(call).with("server.address", node.name());
+    call.part = call.home.trace().part(call).with("server.address", node.name());
     node.send(
         loop.index(),
         new Offered(

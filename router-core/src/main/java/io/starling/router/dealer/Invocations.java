@@ -50,7 +50,7 @@ final class Invocations {
     this.loop = loop;
     this.rules = rules;
     this.callers = callers;
-    this.trace = new CallTrace(loop);
+    this.trace = new CallTrace(loop, rules.settings().uri());
   }
 
   Loop loop() {

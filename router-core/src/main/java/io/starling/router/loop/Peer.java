@@ -8,6 +8,9 @@ import io.starling.router.port.Passage.Party;
 import io.starling.router.port.Principal;
 import io.starling.router.port.Resource;
 import io.starling.router.port.SendResult;
+import io.starling.router.port.Span;
+import io.starling.router.port.Tracer;
+import io.starling.wamp.message.Call;
 import io.starling.wamp.message.Discloser;
 import io.starling.wamp.message.Error;
 import io.starling.wamp.message.Feature;
@@ -15,6 +18,7 @@ import io.starling.wamp.message.Message;
 import io.starling.wamp.message.PeerRoles;
 import io.starling.wamp.message.Publish;
 import io.starling.wamp.message.Role;
+import io.starling.wamp.message.TraceContext;
 import io.starling.wamp.uri.Uri;
 import org.jspecify.annotations.Nullable;
 
@@ -140,6 +144,12 @@ public abstract class Peer {
   /** Refuses a request, with an answer unless it is a PUBLISH that wants none; on the home loop. */
   public final void refuse(Uri realm, Message request, Error refusal) {
     loop.lost(Passage.refused(realm, request, party(), refusal));
+    if (request instanceof Call call && !loop.tracer().equals(Tracer.NONE)) {
+      TraceContext parent = TraceContext.of(call.options().attributes());
+      loop.tracer()
+          .beginCall(Span.Kind.SERVER, realm, call.procedure(), parent)
+          .end(refusal.error().text());
+    }
     if (request instanceof Publish publish && BrokenChains.isBrokenBy(publish, refusal.error())) {
       if (brokenChains == null) {
         brokenChains = new BrokenChains();

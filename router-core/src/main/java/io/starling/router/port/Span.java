@@ -10,6 +10,9 @@ import org.jspecify.annotations.Nullable;
  */
 public interface Span {
 
+  /** The attribute that names the realm. */
+  String REALM = "starling.realm";
+
   /** Work that nobody records: what follows from it belongs to its parent. */
   Span NONE =
       new Span() {
@@ -58,7 +61,7 @@ public interface Span {
    * Adds an attribute.
    *
    * @param attribute its name by OpenTelemetry's semantic conventions
-   * @param value a text or a whole number
+   * @param value a whole number, or an object that is recorded as its string
    */
   Span with(String attribute, Object value);
 

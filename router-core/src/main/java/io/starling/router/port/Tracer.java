@@ -1,6 +1,7 @@
 package io.starling.router.port;
 
 import io.starling.wamp.message.TraceContext;
+import io.starling.wamp.uri.Uri;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,4 +27,13 @@ public interface Tracer {
    * @param parent what it belongs to; null when nobody has said so
    */
   Span begin(Span.Kind kind, String name, @Nullable TraceContext parent);
+
+  /** Begins the span of a call, of its hop to another node, or of its invocation. */
+  default Span beginCall(Span.Kind kind, Uri realm, Uri procedure, @Nullable TraceContext parent) {
+    String name = procedure.text();
+    return begin(kind, name, parent)
+        .with("rpc.system.name", "wamp")
+        .with("rpc.method", name)
+        .with(Span.REALM, realm.text());
+  }
 }

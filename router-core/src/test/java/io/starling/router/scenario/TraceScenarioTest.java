@@ -66,6 +66,18 @@ class TraceScenarioTest extends ScenarioTest {
   }
 
   @Test
+  void aRefusedCallHasASpan() {
+    playTraced(
+        """
+        A joins
+        A -> [48, 1, {'_traceparent': PARENT}, 'com.missing']
+        A <- [8, 48, 1, {}, 'wamp.error.no_such_procedure', ...]
+        """);
+    assertThat(scenario().tracer().takeEnded())
+        .contains("SERVER com.missing wamp.error.no_such_procedure");
+  }
+
+  @Test
   void subscribersAreToldTheTraceOfAnEvent() {
     playTraced(
         """

@@ -192,7 +192,8 @@ public final class Watching {
                           sample,
                           "bench",
                           "bench",
-                          OutboundPolicy.DEFAULT.unrestricted()));
+                          OutboundPolicy.DEFAULT.unrestricted(),
+                          Map.of()));
       node = new MemoryNode(1, Limits.DEFAULT, ports());
       loop = node.loops().getFirst();
       gauge = new Gauge(List.of(node));

@@ -1,6 +1,8 @@
 package io.starling.telemetry.library;
 
 import io.opentelemetry.context.Context;
+import io.opentelemetry.sdk.autoconfigure.spi.ConfigProperties;
+import io.opentelemetry.sdk.autoconfigure.spi.ConfigurationException;
 import io.opentelemetry.sdk.common.CompletableResultCode;
 import io.opentelemetry.sdk.trace.ReadWriteSpan;
 import io.opentelemetry.sdk.trace.ReadableSpan;
@@ -11,57 +13,89 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends what was recorded, once a second. Nobody waits for it: what has no room is lost, and
- * counted.
+ * Queues finished spans and exports them in batches. Unlike the SDK's batch processor, it keeps
+ * several requests in flight, so the collector's latency does not limit the rate. If the queue is
+ * full, a span is dropped and counted.
  *
- * <p>Threads: safe for all; one of its own sends.
+ * <p>Threads: safe for all. Ending a span never waits for the collector.
  */
 final class Outbox implements SpanProcessor {
 
   private static final Logger LOG = LoggerFactory.getLogger(Outbox.class);
 
-  /** Some seconds of a busy node, in about 10 MB. */
-  private static final int ROOM = 1 << 14;
+  private static final int REQUESTS_MAX = 16;
+  private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(5);
 
-  private static final int BATCH = 512;
-  private static final long PAUSE_MILLIS = 1_000;
+  /** How long an overflow is reported as a problem. */
+  private static final Duration OVERFLOW_MEMORY = Duration.ofMinutes(10);
 
-  private static final long FAREWELL_SECONDS = 5;
+  /**
+   * The limits of the queue.
+   *
+   * @param delay how long an incomplete batch waits
+   */
+  record Sizes(int queue, int batch, Duration delay) {
 
-  private final SpanExporter exporter;
-  private final BlockingQueue<ReadableSpan> waiting = new ArrayBlockingQueue<>(ROOM);
-  private final LongAdder sent = new LongAdder();
-  private final LongAdder lost = new LongAdder();
-  private final CountDownLatch stopped = new CountDownLatch(1);
-  private final Thread sender;
-  private volatile @Nullable String problem;
-
-  Outbox(SpanExporter exporter) {
-    this.exporter = exporter;
-    this.sender = Thread.ofVirtual().name("telemetry").start(this::run);
+    /** Reads the {@code OTEL_BSP_*} variables. The default queue takes about 10 MB when full. */
+    static Sizes of(ConfigProperties config) {
+      Sizes sizes =
+          new Sizes(
+              config.getInt("otel.bsp.max.queue.size", 1 << 14),
+              config.getInt("otel.bsp.max.export.batch.size", 512),
+              config.getDuration("otel.bsp.schedule.delay", Duration.ofSeconds(1)));
+      if (sizes.queue < 1 || sizes.batch < 1 || !sizes.delay.isPositive()) {
+        throw new ConfigurationException("the OTEL_BSP_* variables must be positive");
+      }
+      return sizes;
+    }
   }
 
-  /** Returns how many have arrived. */
+  private final SpanExporter exporter;
+  private final Sizes sizes;
+  private final BlockingQueue<ReadableSpan> waiting;
+  private final Semaphore requests = new Semaphore(REQUESTS_MAX);
+  private final AtomicLong queued = new AtomicLong();
+  private final LongAdder sent = new LongAdder();
+  private final LongAdder lost = new LongAdder();
+  private final Thread dispatcher;
+  private volatile boolean isStopped;
+  private volatile @Nullable String failure;
+  private volatile long overflowEndsAt = System.nanoTime();
+
+  Outbox(SpanExporter exporter, Sizes sizes) {
+    this.exporter = exporter;
+    this.sizes = sizes;
+    this.waiting = new ArrayBlockingQueue<>(sizes.queue);
+    this.dispatcher = Thread.ofVirtual().name("telemetry").start(this::run);
+  }
+
+  /** Returns the number of spans that the collector has accepted. */
   long sent() {
     return sent.sum();
   }
 
-  /** Returns how many never will. */
+  /** Returns the number of spans that were dropped or refused. */
   long lost() {
     return lost.sum();
   }
 
-  /** Returns why the last ones did not arrive; null when they did. */
-  @Nullable String problem() {
-    return problem;
+  /** Returns why the latest request failed, or null if it succeeded. */
+  @Nullable String failure() {
+    return failure;
+  }
+
+  boolean hasOverflowedRecently() {
+    return System.nanoTime() - overflowEndsAt < 0;
   }
 
   @Override
@@ -80,49 +114,72 @@ final class Outbox implements SpanProcessor {
   @Override
   public void onEnd(ReadableSpan span) {
     if (!waiting.offer(span)) {
+      overflowEndsAt = System.nanoTime() + OVERFLOW_MEMORY.toNanos();
       lost.increment();
+    } else if (queued.incrementAndGet() % sizes.batch == 0) {
+      LockSupport.unpark(dispatcher);
     }
   }
 
   private void run() {
     try {
-      boolean goesOn = true;
-      while (goesOn) {
-        goesOn = !stopped.await(PAUSE_MILLIS, TimeUnit.MILLISECONDS);
-        List<ReadableSpan> batch = new ArrayList<>(BATCH);
-        while (waiting.drainTo(batch, BATCH) > 0) {
-          send(batch);
-          batch.clear();
-        }
+      while (!isStopped) {
+        LockSupport.parkNanos(sizes.delay.toNanos());
+        do {
+          dispatch();
+        } while (waiting.size() >= sizes.batch && !isStopped);
       }
-    } catch (RuntimeException bug) {
-      problem = "the log says why";
-      LOG.atError().setCause(bug).log("no more traces are sent");
-    } catch (InterruptedException end) {
+      while (!waiting.isEmpty()) {
+        dispatch();
+      }
+      boolean _ =
+          requests.tryAcquire(REQUESTS_MAX, SHUTDOWN_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }
 
-  private void send(List<ReadableSpan> batch) {
-    CompletableResultCode result =
-        exporter.export(batch.stream().map(ReadableSpan::toSpanData).toList());
-    if (result.isSuccess()) {
-      sent.add(batch.size());
-      problem = null;
-    } else {
-      lost.add(batch.size());
-      Throwable why = result.getFailureThrowable();
-      problem = why == null ? "it does not answer" : String.valueOf(why.getMessage());
+  /** Waits until another request may start, and starts it with the oldest spans. */
+  private void dispatch() throws InterruptedException {
+    if (!waiting.isEmpty()) {
+      requests.acquire();
+      List<ReadableSpan> batch = new ArrayList<>();
+      waiting.drainTo(batch, sizes.batch);
+      Thread.ofVirtual().name("telemetry-export").start(() -> export(batch));
     }
   }
 
-  /** Sends what is left, if the collector takes it soon. */
+  private void export(List<ReadableSpan> batch) {
+    try {
+      CompletableResultCode result =
+          exporter.export(batch.stream().map(ReadableSpan::toSpanData).toList());
+      failure = result.isSuccess() ? null : describe(result.getFailureThrowable());
+      (result.isSuccess() ? sent : lost).add(batch.size());
+    } catch (RuntimeException bug) {
+      LOG.atError().setCause(bug).log("exporting spans failed");
+      failure = "the export failed; see the log";
+      lost.add(batch.size());
+    } finally {
+      requests.release();
+    }
+  }
+
+  /** The SDK wraps the client's exception in one without a message of its own. */
+  private static String describe(@Nullable Throwable wrapper) {
+    Throwable cause = wrapper == null ? null : wrapper.getCause();
+    return cause == null || cause.getMessage() == null ? "it does not respond" : cause.getMessage();
+  }
+
+  /** Exports the remaining spans, if the collector accepts them within a few seconds. */
   @Override
   public CompletableResultCode shutdown() {
-    stopped.countDown();
+    isStopped = true;
+    LockSupport.unpark(dispatcher);
     try {
-      sender.join(Duration.ofSeconds(FAREWELL_SECONDS));
-    } catch (InterruptedException end) {
+      if (!dispatcher.join(SHUTDOWN_TIMEOUT)) {
+        dispatcher.interrupt();
+      }
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
     return exporter.shutdown();

@@ -1,27 +1,24 @@
 package io.starling.telemetry.library;
 
 import io.opentelemetry.api.common.AttributeKey;
-import io.opentelemetry.api.trace.SpanContext;
 import io.opentelemetry.api.trace.StatusCode;
 import io.starling.router.port.Span;
 import io.starling.wamp.message.TraceContext;
 import org.jspecify.annotations.Nullable;
 
-/** Work that is recorded. */
+/** A span of the SDK. It is recorded unless {@code OTEL_TRACES_SAMPLER} has decided otherwise. */
 record Recorded(io.opentelemetry.api.trace.Span span) implements Span {
 
   private static final AttributeKey<String> ERROR = AttributeKey.stringKey("error.type");
 
   @Override
   public boolean isRecorded() {
-    return true;
+    return span.getSpanContext().isSampled();
   }
 
   @Override
   public TraceContext next(@Nullable TraceContext parent) {
-    SpanContext context = span.getSpanContext();
-    return TraceContext.of(
-        context.getTraceId(), context.getSpanId(), true, parent == null ? null : parent.state());
+    return Contexts.inject(span, parent);
   }
 
   @Override

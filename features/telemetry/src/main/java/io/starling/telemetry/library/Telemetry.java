@@ -1,26 +1,17 @@
 package io.starling.telemetry.library;
 
-import io.opentelemetry.api.trace.SpanContext;
 import io.opentelemetry.api.trace.SpanKind;
-import io.opentelemetry.api.trace.TraceFlags;
-import io.opentelemetry.api.trace.TraceState;
-import io.opentelemetry.context.Context;
-import io.opentelemetry.exporter.otlp.http.trace.OtlpHttpSpanExporter;
-import io.opentelemetry.sdk.resources.Resource;
 import io.opentelemetry.sdk.trace.IdGenerator;
-import io.opentelemetry.sdk.trace.SdkTracerProvider;
 import io.starling.kit.Condition;
 import io.starling.kit.Feature;
 import io.starling.router.port.Span;
 import io.starling.router.port.Tracer;
 import io.starling.telemetry.TelemetryProvider;
-import io.starling.telemetry.TraceExport.Collector;
 import io.starling.wamp.message.TraceContext;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.logging.Level;
-import java.util.logging.Logger;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,33 +23,22 @@ import org.jspecify.annotations.Nullable;
  */
 final class Telemetry implements Feature, Tracer {
 
-  /** Tells of each attempt to send; the node tells whether traces arrive. */
-  private static final Logger SDK_LOG = Logger.getLogger("io.opentelemetry");
+  /** The subject of the alarm. */
+  static final String SUBJECT = "telemetry.otlp";
 
-  private final Collector collector;
+  /** Clients choose the names of refused calls, which must not fill the queue's memory. */
+  private static final int NAME_MAX = 256;
+
+  private final ConfiguredSdk sdk;
   private final Outbox outbox;
-  private final SdkTracerProvider provider;
   private final io.opentelemetry.api.trace.Tracer tracer;
+  private final double share;
 
-  Telemetry(Collector collector) {
-    SDK_LOG.setLevel(Level.OFF);
-    this.collector = collector;
-    this.outbox =
-        new Outbox(
-            OtlpHttpSpanExporter.builder()
-                .setComponentLoader(new CollectorClient(collector))
-                .build());
-    this.provider =
-        SdkTracerProvider.builder()
-            .setResource(
-                Resource.getDefault().toBuilder()
-                    .put("service.name", "starling")
-                    .put("service.version", collector.version())
-                    .put("service.instance.id", collector.node())
-                    .build())
-            .addSpanProcessor(outbox)
-            .build();
-    this.tracer = provider.get("io.starling");
+  Telemetry(ConfiguredSdk sdk, Outbox outbox) {
+    this.sdk = sdk;
+    this.outbox = outbox;
+    this.tracer = sdk.tracer();
+    this.share = sdk.share();
   }
 
   // ---------------------------------------------------------------------------- recording
@@ -70,28 +50,23 @@ final class Telemetry implements Feature, Tracer {
 
   @Override
   public Span begin(Span.Kind kind, String name, @Nullable TraceContext parent) {
-    if (parent == null
-        ? ThreadLocalRandom.current().nextDouble() >= collector.sample()
-        : !parent.isSampled()) {
+    if (isSkipped(parent)) {
       return parent == null ? new Unsampled() : Span.NONE;
     }
     return new Recorded(
         tracer
-            .spanBuilder(name)
-            .setParent(parent == null ? Context.root() : contextOf(parent))
+            .spanBuilder(name.length() > NAME_MAX ? name.substring(0, NAME_MAX) : name)
+            .setParent(Contexts.extract(parent))
             .setSpanKind(SpanKind.valueOf(kind.name()))
             .startSpan());
   }
 
-  private static Context contextOf(TraceContext parent) {
-    return Context.root()
-        .with(
-            io.opentelemetry.api.trace.Span.wrap(
-                SpanContext.createFromRemoteParent(
-                    parent.traceId(),
-                    parent.spanId(),
-                    TraceFlags.getSampled(),
-                    TraceState.getDefault())));
+  /** Samples before the SDK does, which would create ids and a span for every message. */
+  private boolean isSkipped(@Nullable TraceContext parent) {
+    if (Double.isNaN(share)) {
+      return false;
+    }
+    return parent == null ? ThreadLocalRandom.current().nextDouble() >= share : !parent.isSampled();
   }
 
   /** The first work of a trace that is not recorded, which those that follow have to know. */
@@ -128,22 +103,28 @@ final class Telemetry implements Feature, Tracer {
 
   @Override
   public List<Condition> conditions() {
-    return List.of(new Condition("collector_away", Condition.Severity.WARNING, this::away));
+    return List.of(alarm(this::problems));
   }
 
-  private Map<String, String> away() {
-    String problem = outbox.problem();
-    return problem == null
-        ? Map.of()
-        : Map.of(
-            "telemetry.otlp",
-            "the collector does not take traces, which are lost; start it, or correct"
-                + " telemetry.otlp: "
-                + problem);
+  static Condition alarm(Supplier<Map<String, String>> problems) {
+    return new Condition("collector_away", Condition.Severity.WARNING, problems);
+  }
+
+  private Map<String, String> problems() {
+    String failure = outbox.failure();
+    if (failure != null) {
+      return Map.of(SUBJECT, "the collector does not accept traces, so they are lost: " + failure);
+    }
+    return outbox.hasOverflowedRecently()
+        ? Map.of(
+            SUBJECT,
+            "spans were lost because the collector accepts them too slowly; lower telemetry.sample,"
+                + " or raise OTEL_BSP_MAX_QUEUE_SIZE")
+        : Map.of();
   }
 
   @Override
   public void close() {
-    provider.close();
+    sdk.close();
   }
 }
