@@ -5,6 +5,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,6 +36,20 @@ final class AddressBook {
   /** Of two nodes that learn of each other at once, one leaves the other a moment to dial. */
   private static final long COURTESY = Duration.ofSeconds(1).toNanos();
 
+  /** Concurrent handshakes share one thread. Too many of them would all time out together. */
+  static final int DIALS_MAX = 16;
+
+  /** An attempt that takes longer probably waits for a dead host, and costs nothing. */
+  private static final long DIAL_TIME = Duration.ofSeconds(1).toNanos();
+
+  /**
+   * All nodes dial a lost node. Eager attempts slow down by one step for this many links, so that
+   * it gets about the same number of them per second in a cluster of any size.
+   */
+  private static final int LINKS_PER_STEP = 8;
+
+  private static final int STEPS_MAX = 30;
+
   private static final int ADDRESSES_MAX = 4096;
 
   private static final class Place {
@@ -44,9 +59,14 @@ final class AddressBook {
     private long next;
     private int failures;
     private long eagerUntil;
+    private long dialledAt;
     private boolean trying;
     private boolean tried;
     private boolean own;
+
+    private boolean isDue(Set<UUID> linked, long now) {
+      return !trying && next - now <= 0 && isWanted(linked);
+    }
 
     private boolean isWanted(Set<UUID> linked) {
       return !own && (node == null || !linked.contains(node));
@@ -101,13 +121,18 @@ final class AddressBook {
   /** Returns the addresses to try now; each is followed by {@link #failed} or {@link #answered}. */
   List<InetSocketAddress> due(long now) {
     List<InetSocketAddress> due = new ArrayList<>();
-    places.forEach(
-        (address, place) -> {
-          if (!place.trying && place.next - now <= 0 && place.isWanted(linked)) {
-            place.trying = true;
-            due.add(address);
-          }
-        });
+    long busy =
+        places.values().stream().filter(it -> it.trying && now - it.dialledAt < DIAL_TIME).count();
+    places.entrySet().stream()
+        .filter(entry -> entry.getValue().isDue(linked, now))
+        .sorted(Comparator.comparingLong(entry -> entry.getValue().next - now))
+        .limit(Math.max(0, DIALS_MAX - busy))
+        .forEach(
+            entry -> {
+              entry.getValue().trying = true;
+              entry.getValue().dialledAt = now;
+              due.add(entry.getKey());
+            });
     return due;
   }
 
@@ -119,8 +144,9 @@ final class AddressBook {
       place.tried = true;
       boolean isEager = now - place.eagerUntil < 0;
       place.failures = isEager ? Math.min(place.failures + 1, FAILURES_EAGER) : place.failures + 1;
-      place.next =
-          now + (isEager ? REDIAL_EAGERLY : REDIAL).delay(place.failures, random).toNanos();
+      long delay = (isEager ? REDIAL_EAGERLY : REDIAL).delay(place.failures, random).toNanos();
+      int steps = isEager ? Math.clamp(linked.size() / LINKS_PER_STEP, 1, STEPS_MAX) : 1;
+      place.next = now + steps * delay;
     }
   }
 

@@ -304,6 +304,7 @@ final class Links implements NodeLink.Home {
     members.movedTo(localNode.address().toString());
     members.linked(link);
     changed();
+    searchAgain(); // Another address may be waiting for its turn.
   }
 
   private void changed() {

@@ -25,6 +25,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.UUID;
@@ -322,8 +323,10 @@ final class MemberLinks implements Effects<MemberMessage> {
   }
 
   private static List<String> namesOf(MemberTable all, Member member, Set<UUID> up) {
-    return all.members().stream()
-        .filter(other -> up.contains(other.id()) && member.missing().contains(other.id()))
+    return member.missing().stream()
+        .filter(up::contains)
+        .map(all::get)
+        .filter(Objects::nonNull)
         .map(Member::name)
         .toList();
   }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,7 +37,7 @@ final class WorkerTracker {
   }
 
   void update(List<ClusterMember> members, List<NodeLink> links) {
-    peers.keySet().retainAll(members.stream().map(ClusterMember::id).toList());
+    peers.keySet().retainAll(members.stream().map(ClusterMember::id).collect(Collectors.toSet()));
     for (NodeLink link : links) {
       Hello peer = link.peer();
       peers.put(peer.node().id(), new Peer(peer.versions(), link.state() == State.LEAVING));

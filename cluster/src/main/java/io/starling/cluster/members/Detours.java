@@ -24,6 +24,14 @@ public final class Detours {
   /** How long a member that has just died may still count as up. */
   private static final long DOUBT = Duration.ofSeconds(2).toNanos();
 
+  /** A node that lacks more links than this is probably starting, and busy with handshakes. */
+  private static final int FEW = 4;
+
+  /** The time that such a node gets for each further link. Tunnels would only add to its load. */
+  private static final long HANDSHAKE = Duration.ofMillis(250).toNanos();
+
+  private static final long GRACE_MAX = Duration.ofSeconds(30).toNanos();
+
   private static final Backoff RETRY =
       Backoff.doubling(Duration.ofSeconds(1), Duration.ofSeconds(30));
 
@@ -42,9 +50,9 @@ public final class Detours {
     private int tries;
 
     /** A member that has just started needs no detour: its direct link is on the way. */
-    CutOff(long now) {
-      since = now;
-      next = now + RETRY.nominal(1).toNanos();
+    CutOff(long since) {
+      this.since = since;
+      next = since + RETRY.nominal(1).toNanos();
     }
   }
 
@@ -62,14 +70,24 @@ public final class Detours {
    * @param carriers the members that this node is linked to and that may be asked
    */
   public List<Detour> due(MemberTable table, Set<UUID> carriers, long now) {
-    SortedSet<UUID> present = missed(table);
+    Member own = table.get(self);
+    Set<UUID> up = own == null || own.missing().isEmpty() ? Set.of() : table.reachedFrom(self);
+    SortedSet<UUID> present = missed(table, self, up);
     members.keySet().retainAll(present);
     List<Detour> due = new ArrayList<>();
     for (UUID member : present) {
-      CutOff search = members.computeIfAbsent(member, _ -> new CutOff(now));
+      CutOff search =
+          members.computeIfAbsent(
+              member,
+              _ ->
+                  new CutOff(
+                      now + grace(Math.max(present.size(), missed(table, member, up).size()))));
+      if (search.next - now > 0) {
+        continue;
+      }
       List<UUID> able =
           carriers.stream().filter(by -> table.isLinked(by, member)).sorted().toList();
-      if (search.next - now <= 0 && !able.isEmpty()) {
+      if (!able.isEmpty()) {
         due.add(new Detour(member, able.get(search.tries++ % able.size())));
         search.next = now + RETRY.nominal(search.tries).toNanos();
       }
@@ -77,13 +95,15 @@ public final class Detours {
     return due;
   }
 
-  private SortedSet<UUID> missed(MemberTable table) {
-    SortedSet<UUID> missed = new TreeSet<>();
-    Member own = table.get(self);
-    if (own != null && !own.missing().isEmpty()) {
-      missed.addAll(own.missing());
-      missed.retainAll(table.reachedFrom(self));
-    }
+  private static long grace(int missingLinks) {
+    return Math.clamp((missingLinks - FEW) * HANDSHAKE, 0, GRACE_MAX);
+  }
+
+  /** Returns the members that are up and that a node has no link to. */
+  private static SortedSet<UUID> missed(MemberTable table, UUID node, Set<UUID> up) {
+    Member member = table.get(node);
+    SortedSet<UUID> missed = member == null ? new TreeSet<>() : new TreeSet<>(member.missing());
+    missed.retainAll(up);
     return missed;
   }
 

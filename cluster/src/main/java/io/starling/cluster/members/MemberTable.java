@@ -1,11 +1,12 @@
 package io.starling.cluster.members;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
-import java.util.SortedMap;
+import java.util.NavigableMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -23,13 +24,13 @@ public final class MemberTable {
   /** Of nobody. */
   public static final MemberTable EMPTY = new MemberTable(new TreeMap<>(), new TreeSet<>());
 
-  private final SortedMap<UUID, Member> members;
+  private final NavigableMap<UUID, Member> members;
   private final SortedSet<UUID> forgotten;
   private final long hash;
   private final long view;
 
-  private MemberTable(SortedMap<UUID, Member> members, SortedSet<UUID> forgotten) {
-    this.members = Collections.unmodifiableSortedMap(members);
+  private MemberTable(NavigableMap<UUID, Member> members, SortedSet<UUID> forgotten) {
+    this.members = Collections.unmodifiableNavigableMap(members);
     this.forgotten = Collections.unmodifiableSortedSet(forgotten);
     long ids = 1;
     long all = 1;
@@ -69,6 +70,9 @@ public final class MemberTable {
   }
 
   private MemberTable merge(Collection<Member> others, Collection<UUID> gone) {
+    if (others.isEmpty() && gone.isEmpty()) {
+      return this;
+    }
     TreeMap<UUID, Member> merged = new TreeMap<>(members);
     TreeSet<UUID> allGone = new TreeSet<>(forgotten);
     allGone.addAll(gone);
@@ -106,6 +110,12 @@ public final class MemberTable {
     return members.values();
   }
 
+  /** Returns the next member in the order of ids. The first one follows the last. */
+  UUID after(UUID node) {
+    UUID next = members.higherKey(node);
+    return next != null ? next : members.firstKey();
+  }
+
   /** Returns the ids of nodes that were members and never come back. */
   public SortedSet<UUID> forgotten() {
     return forgotten;
@@ -139,18 +149,12 @@ public final class MemberTable {
   public SortedSet<UUID> reachedFrom(UUID node) {
     SortedSet<UUID> reached = new TreeSet<>();
     Deque<Member> next = new ArrayDeque<>();
-    Member start = members.get(node);
-    if (start != null) {
-      reached.add(node);
-      next.add(start);
-    }
+    List<Member> unreached = new ArrayList<>();
+    members.values().forEach(member -> (member.id().equals(node) ? next : unreached).add(member));
     while (!next.isEmpty()) {
       Member from = next.remove();
-      for (Member to : members.values()) {
-        if (isLinked(from, to) && reached.add(to.id())) {
-          next.add(to);
-        }
-      }
+      reached.add(from.id());
+      unreached.removeIf(to -> isLinked(from, to) && next.add(to));
     }
     return reached;
   }

@@ -7,7 +7,6 @@ import io.starling.cluster.plane.Effects;
 import io.starling.cluster.plane.Plane;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,8 +26,11 @@ import org.jspecify.annotations.Nullable;
  * ({@link MemberTable#reachedFrom}). So one broken link is no death, a death needs no vote, and a
  * node that comes back is up as soon as one other says so.
  *
- * <p>Each node tells its news to all nodes that it is linked to. For a pair that has no link,
- * others pass them on. What is lost is found by comparing tables with one other node now and then.
+ * <p>Each node sends its record to all linked nodes. A few nodes relay it to the members that its
+ * origin has no link to. Lost records are found by comparing tables with one node at a time.
+ *
+ * <p>One failure changes the record of every node. Records are therefore merged and sent in rounds,
+ * with a pause that grows with the cluster. The first change after a quiet period is not delayed.
  */
 public final class Membership implements Plane<MemberMessage> {
 
@@ -41,6 +43,19 @@ public final class Membership implements Plane<MemberMessage> {
   /** How often a node compares its table with that of one other. */
   private static final long COMPARISON = Duration.ofSeconds(5).toNanos();
 
+  /**
+   * A starting node fetches the table over this many links. On later ones, it would be the same.
+   */
+  private static final int TABLE_SOURCES = 3;
+
+  /** How many nodes relay a record: so many of those linked to its origin, and of the rest. */
+  private static final int RELAYS = 3;
+
+  /** The pause between rounds, for each pair of members: 10 ms with 10, and 160 ms with 40. */
+  private static final long PAUSE_PER_PAIR = Duration.ofMillis(1).toNanos() / 10;
+
+  private static final long PAUSE_MAX = Duration.ofMillis(200).toNanos();
+
   private final UUID self;
   private final UUID process;
   private final RandomGenerator random;
@@ -49,6 +64,14 @@ public final class Membership implements Plane<MemberMessage> {
   /** When a member without a link counts as missing. */
   private final Map<UUID, Long> patience = new HashMap<>();
 
+  /** The links that are missing now. The next round writes them to this node's record. */
+  private final SortedSet<UUID> missing = new TreeSet<>();
+
+  /** The latest records that have arrived since the last round. */
+  private final Map<UUID, Member> inbox = new HashMap<>();
+
+  private boolean isRoundWanted = true;
+  private @Nullable Long nextRound;
   private MemberTable table;
   private Set<UUID> reached = Set.of();
 
@@ -72,12 +95,12 @@ public final class Membership implements Plane<MemberMessage> {
     this.random = random;
     Member last = kept.get(self);
     Life life = own.life();
-    TreeSet<UUID> others = new TreeSet<>();
-    kept.members().forEach(member -> others.add(member.id()));
-    others.remove(self);
+    kept.members().forEach(member -> missing.add(member.id()));
+    missing.remove(self);
     table = kept;
     show(
-        kept.with(own.withLife(last == null ? life : life.after(last.life())).withMissing(others)));
+        kept.with(
+            own.withLife(last == null ? life : life.after(last.life())).withMissing(missing)));
   }
 
   // What others want to know.
@@ -126,8 +149,13 @@ public final class Membership implements Plane<MemberMessage> {
     linked.add(node);
     patience.remove(node);
     miss(node, false);
-    out.send(node, new Compared(table.hash()));
-    tellOwn(out);
+    if (!isForgotten()) {
+      out.send(node, new Told(MemberTable.of(List.of(own()), table.forgotten()), false));
+    }
+    if (linked.size() <= TABLE_SOURCES) {
+      out.send(node, new Compared(table.hash()));
+    }
+    roundWhenDue(now, out);
   }
 
   @Override
@@ -153,7 +181,7 @@ public final class Membership implements Plane<MemberMessage> {
               }
               return isOver;
             });
-    tellOwn(out);
+    roundWhenDue(now, out);
     if (nextComparison - now <= 0) {
       nextComparison = now + COMPARISON / 2 + random.nextLong(COMPARISON);
       if (!linked.isEmpty()) {
@@ -166,14 +194,8 @@ public final class Membership implements Plane<MemberMessage> {
   }
 
   private void miss(UUID node, boolean isMissing) {
-    if (isForgotten()) {
-      return;
-    }
-    SortedSet<UUID> missing = new TreeSet<>(own().missing());
-    boolean isMember = table.get(node) != null;
-    if ((isMissing && isMember) ? missing.add(node) : missing.remove(node)) {
-      change(own().withMissing(missing));
-    }
+    boolean isMember = table.get(node) != null || inbox.containsKey(node);
+    isRoundWanted |= (isMissing && isMember) ? missing.add(node) : missing.remove(node);
   }
 
   // What others tell.
@@ -187,11 +209,12 @@ public final class Membership implements Plane<MemberMessage> {
         }
       }
       case Told(MemberTable theirs, boolean isAll) -> {
-        MemberTable before = table;
-        take(theirs);
-        meet(before, now, out);
-        tellOwn(out);
-        passOn(from, table.newerThan(before), out);
+        theirs.members().forEach(this::enqueue);
+        if (isAll || !table.forgotten().containsAll(theirs.forgotten())) {
+          round(theirs.forgotten(), now, out);
+        } else {
+          roundWhenDue(now, out);
+        }
         MemberTable more = isAll ? table.newerThan(theirs) : MemberTable.EMPTY;
         if (!more.isEmpty()) {
           out.send(from, new Told(more, false));
@@ -200,27 +223,77 @@ public final class Membership implements Plane<MemberMessage> {
     }
   }
 
-  /** New members are to be linked to. */
-  private void meet(MemberTable before, long now, Effects<MemberMessage> out) {
-    for (Member member : table.members()) {
+  private void enqueue(Member record) {
+    Member known = inbox.getOrDefault(record.id(), table.get(record.id()));
+    if (known == null || record.isLaterThan(known)) {
+      inbox.put(record.id(), record);
+      isRoundWanted = true;
+    }
+  }
+
+  // Rounds.
+
+  private void roundWhenDue(long now, Effects<MemberMessage> out) {
+    if (!isRoundWanted) {
+      return;
+    }
+    if (nextRound == null || nextRound - now <= 0) {
+      round(Set.of(), now, out);
+    } else {
+      out.wake(nextRound);
+    }
+  }
+
+  /** Merges the records that have arrived, and sends what other nodes need to know. */
+  private void round(Set<UUID> forgotten, long now, Effects<MemberMessage> out) {
+    MemberTable before = table;
+    take(MemberTable.of(inbox.values(), forgotten));
+    inbox.clear();
+    MemberTable news = table.newerThan(before);
+    for (Member member : news.members()) {
       UUID id = member.id();
       if (before.get(id) == null && !id.equals(self) && !linked.contains(id)) {
         expect(id, now + PATIENCE_AT_FIRST, out);
       }
     }
+    tellOwn(out);
+    relay(news, out);
+    long members = table.members().size();
+    nextRound = now + Math.min(members * members * PAUSE_PER_PAIR, PAUSE_MAX);
+    isRoundWanted = false;
   }
 
-  /** Tells those whom the origin of news cannot tell; all are told who was forgotten. */
-  private void passOn(UUID from, MemberTable news, Effects<MemberMessage> out) {
+  /** Sends records to the nodes that their origins cannot reach, and removals to all nodes. */
+  private void relay(MemberTable news, Effects<MemberMessage> out) {
+    List<Member> relayed = news.members().stream().filter(this::isRelayOf).toList();
+    if (relayed.isEmpty() && news.forgotten().isEmpty()) {
+      return;
+    }
     for (UUID to : linked) {
-      List<Member> unheard =
-          news.members().stream()
-              .filter(member -> !member.id().equals(self) && member.missing().contains(to))
-              .toList();
-      if (!to.equals(from) && (!unheard.isEmpty() || !news.forgotten().isEmpty())) {
+      List<Member> unheard = relayed.stream().filter(it -> it.missing().contains(to)).toList();
+      if (!unheard.isEmpty() || !news.forgotten().isEmpty()) {
         out.send(to, new Told(MemberTable.of(unheard, news.forgotten()), false));
       }
     }
+  }
+
+  /** Returns whether this node is among the first after a record's origin, in the order of ids. */
+  private boolean isRelayOf(Member origin) {
+    if (origin.id().equals(self) || origin.missing().isEmpty()) {
+      return false;
+    }
+    boolean isSecondHand = origin.missing().contains(self);
+    UUID node = origin.id();
+    for (int before = 0; before < RELAYS; ) {
+      node = table.after(node);
+      if (node.equals(self) || node.equals(origin.id())) {
+        return true;
+      }
+      if (reached.contains(node) && origin.missing().contains(node) == isSecondHand) {
+        before++;
+      }
+    }
+    return false;
   }
 
   private void tellOwn(Effects<MemberMessage> out) {
@@ -231,7 +304,8 @@ public final class Membership implements Plane<MemberMessage> {
   }
 
   private void tell(MemberTable news, Effects<MemberMessage> out) {
-    linked.forEach(to -> out.send(to, new Told(news, false)));
+    Told told = new Told(news, false);
+    linked.forEach(to -> out.send(to, told));
   }
 
   // The table.
@@ -246,6 +320,7 @@ public final class Membership implements Plane<MemberMessage> {
 
   private void change(Member own) {
     isOwnNews = true;
+    isRoundWanted = true;
     show(table.with(own));
   }
 
@@ -258,10 +333,10 @@ public final class Membership implements Plane<MemberMessage> {
     }
     if (!own.life().process().equals(process)) {
       surpass(before, own.life());
-    } else if (!Collections.disjoint(table.forgotten(), own.missing())) {
-      SortedSet<UUID> missing = new TreeSet<>(own.missing());
-      missing.removeAll(table.forgotten());
-      change(own.withMissing(missing));
+    }
+    table.forgotten().forEach(missing::remove);
+    if (!missing.equals(own().missing())) {
+      change(own().withMissing(missing));
     }
   }
 

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -40,6 +41,27 @@ class AddressBookTest {
 
     assertThat(book.due(0)).containsExactly(ONE, TWO);
     assertThat(book.due(10 * SECOND)).isEmpty();
+  }
+
+  @Test
+  void handshakesAreLimitedAndDeadHostsDoNotHoldUpTheRest() {
+    List<InetSocketAddress> many =
+        IntStream.rangeClosed(1, 40).mapToObj(i -> new InetSocketAddress("10.0.0.1", i)).toList();
+    book.found("join", many, null, 0);
+
+    assertThat(book.due(0)).isEqualTo(many.subList(0, 16));
+    assertThat(book.due(1)).isEmpty();
+    book.failed(many.getFirst(), 2);
+    assertThat(book.due(2)).containsExactly(many.get(16));
+    assertThat(book.due(2 * SECOND)).isEqualTo(many.subList(17, 33));
+  }
+
+  @Test
+  void theNodesOfALargeClusterDialALostNodeLessOften() {
+    IntStream.range(0, 80).forEach(i -> book.linked(new UUID(7, i)));
+    book.found("join", List.of(ONE), null, 0);
+
+    assertThat(failFor(0, Duration.ofMinutes(1)).length).isBetween(6, 15);
   }
 
   @Test

@@ -45,11 +45,16 @@ public final class Network {
   private final Set<Link> carried = new LinkedHashSet<>();
   private final Map<SimulatedNode, Map<UUID, End>> ends = new HashMap<>();
   private final Set<Pair> cuts = new HashSet<>();
+  private final Traffic traffic = new Traffic();
   private double loss;
   private double hostility;
 
   Network(Simulation simulation) {
     this.simulation = simulation;
+  }
+
+  public Traffic traffic() {
+    return traffic;
   }
 
   // Trouble.
@@ -211,6 +216,7 @@ public final class Network {
   void send(SimulatedNode from, UUID to, int plane, Object message) {
     End end = Objects.requireNonNull(ends.get(from)).get(to);
     if (end != null) {
+      traffic.add(from.program().sizeOf(message));
       end.send(new Sent(plane, message));
     }
   }

@@ -17,4 +17,9 @@ public interface Program {
 
   /** A plane was told something and has answered: the place to keep state and check invariants. */
   void settled();
+
+  /** Returns the size of one of its messages on the wire, for {@link Traffic}. */
+  default int sizeOf(Object message) {
+    return 0;
+  }
 }
