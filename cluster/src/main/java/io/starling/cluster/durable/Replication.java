@@ -23,9 +23,9 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -93,11 +93,13 @@ final class Replication implements Plane<DurableMessage> {
 
   private final Actor self;
   private final Replica replica;
-  private final SortedMap<UUID, Partner> partners = new TreeMap<>();
+  private final NavigableMap<UUID, Partner> partners = new TreeMap<>();
 
   /** What nodes had that are not linked any more. */
   private final Map<UUID, Clock> gone = new HashMap<>();
 
+  private final Turns clockTurns;
+  private final Turns comparisonTurns;
   private final Scrub scrub;
   private final CausalStability causalStability = new CausalStability();
 
@@ -131,6 +133,8 @@ final class Replication implements Plane<DurableMessage> {
   public Replication(Actor self, Replica replica, long now) {
     this.self = self;
     this.replica = replica;
+    this.clockTurns = new Turns(self.node());
+    this.comparisonTurns = new Turns(self.node());
     this.scrub = new Scrub(replica);
     this.nextLook = now;
     this.nextComparison = now;
@@ -326,18 +330,19 @@ final class Replication implements Plane<DurableMessage> {
       replica.adopt();
     }
     if (nextLook - now <= 0) {
-      partners.forEach((to, partner) -> tell(to, partner, kept, out));
+      List<UUID> untold = clockTurns.next(partners, partner -> !partner.told.covers(kept));
+      untold.forEach(to -> tell(to, Objects.requireNonNull(partners.get(to)), kept, out));
       catchUp(now, out);
       expectWhatIsKnown(own, now, out);
-      if (!isKept) {
-        look(now, out); // Nobody says when the disk has room.
+      if (!isKept || untold.size() == Turns.SIZE) {
+        look(now, out); // Nobody says when the disk has room, and more partners may be waiting.
       }
     }
     if (nextComparison - now <= 0) {
       nextComparison = now + COMPARISON;
       if (!partners.isEmpty() && isKept) {
         Compared compared = new Compared(own.hash(), replica.contents().hash(Span.ALL));
-        partners.keySet().forEach(to -> out.send(to, compared));
+        comparisonTurns.next(partners, _ -> true).forEach(to -> out.send(to, compared));
         settle(own);
       }
     }

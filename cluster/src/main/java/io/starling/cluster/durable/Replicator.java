@@ -68,6 +68,7 @@ public final class Replicator implements Correspondent, AutoCloseable {
   private volatile Set<UUID> caughtUp = Set.of();
   private volatile boolean isCatchingUp;
   private volatile Map<UUID, Clock> clocks = Map.of();
+  private boolean isPublishQueued;
 
   /** Begins to follow a store, which has to know that it {@linkplain Store#isShared shares}. */
   public Replicator(Store store) {
@@ -103,6 +104,19 @@ public final class Replicator implements Correspondent, AutoCloseable {
   private void carryOut(Consumer<Effects<DurableMessage>> input) {
     try {
       input.accept(outbox);
+    } catch (RuntimeException bug) {
+      LOG.atError().setCause(bug).log("the replication between nodes failed");
+    }
+    if (!isPublishQueued) {
+      isPublishQueued = true;
+      thread.execute(this::publish);
+    }
+  }
+
+  /** Updates what other threads read. This visits all nodes, so a burst of inputs does it once. */
+  private void publish() {
+    isPublishQueued = false;
+    try {
       clocks = replication.clocks();
       caughtUp =
           lines.keySet().stream()

@@ -1,25 +1,19 @@
 package io.starling.cluster.link;
 
 import io.starling.cluster.wire.ControlMessage.Heartbeat;
-import java.time.Duration;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether another node is still there, how long an answer of it takes, and how far its clock is
- * off. Times are nanoseconds of an arbitrary origin.
+ * Measures the round-trip time and the clock offset of another node from heartbeats. Times are
+ * nanoseconds of an arbitrary origin.
  */
 final class HeartbeatMonitor {
-
-  /** Beats within the time after which a node counts as silent. */
-  private static final int BEATS = 4;
 
   /** A clock that is further off makes changes win that should not. */
   private static final long CLOCK_OFF_MILLIS = TimeUnit.SECONDS.toMillis(60);
 
-  private final long silence;
-  private long heard;
   private long lastSent;
   private long lastCame;
   private boolean came;
@@ -29,54 +23,9 @@ final class HeartbeatMonitor {
   /** It stays the same as long as the clock is off, so that it is said once. */
   private @Nullable String clockWarning;
 
-  HeartbeatMonitor(Duration silence, long now) {
-    this.silence = silence.toNanos();
-    this.heard = now;
-  }
-
-  /** Returns how often nodes say that they are there, in nanoseconds. */
-  static long interval(Duration silence) {
-    return silence.toNanos() / BEATS;
-  }
-
-  /** Called when something came from the other node. */
-  void heard(long now) {
-    heard = now;
-  }
-
-  /** Returns when something came last. */
-  long heardAt() {
-    return heard;
-  }
-
-  /** For how long nothing came. */
-  long silentMillis(long now) {
-    return TimeUnit.NANOSECONDS.toMillis(now - heard);
-  }
-
-  /** This node itself has stood still for a while: that was not the other one's silence. */
-  void stoodStill(long nanos) {
-    heard += nanos;
-  }
-
-  /** Returns whether the other node has said nothing for a while: it gets no new calls. */
-  boolean isSilent(long now) {
-    return now - heard > silence;
-  }
-
-  /** Returns whether it has said nothing for so long that the link ends. */
-  boolean isDead(long now) {
-    return now - heard > 2 * silence;
-  }
-
-  /** Returns when the link ends, if nothing comes until then. */
-  long deadAt() {
-    return heard + 2 * silence;
-  }
-
   /** Returns the next heartbeat to send. */
-  Heartbeat next(long now, long clockMillis, long sessions) {
-    return new Heartbeat(now, lastSent, came ? now - lastCame : -1, clockMillis, sessions);
+  Heartbeat next(long now, long clockMillis, long sessions, boolean isReply) {
+    return new Heartbeat(now, lastSent, came ? now - lastCame : -1, clockMillis, sessions, isReply);
   }
 
   /** A heartbeat came. */

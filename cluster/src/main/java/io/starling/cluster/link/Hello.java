@@ -65,6 +65,14 @@ record Hello(
     /** The first version in which routes can be topic filters, and testaments keep their format. */
     private static final int KNOWS_MQTT = 5;
 
+    /** The first version in which nodes reply to heartbeats, and report overdue nodes. */
+    private static final int REPORTS_SUSPECTS = 5;
+
+    /** Returns whether a node that speaks these reports overdue nodes to the others. */
+    boolean reportSuspects() {
+      return max >= REPORTS_SUSPECTS;
+    }
+
     /** Returns whether a node that speaks these reads what MQTT needs. */
     boolean knowMqtt() {
       return max >= KNOWS_MQTT;

@@ -154,10 +154,10 @@ final class KnownNode {
         version,
         false,
         startedMillis,
-        nowMillis - present.pulse().silentMillis(nowNanos),
-        present.sessions(),
-        present.pulse().roundTripNanos(),
-        present.pulse().clockOffsetMillis(),
+        nowMillis - present.heartbeats().silentMillis(nowNanos),
+        present.heartbeats().sessions(),
+        present.heartbeats().timing().roundTripNanos(),
+        present.heartbeats().timing().clockOffsetMillis(),
         null,
         counts.traffic(present.queuedBytes()));
   }

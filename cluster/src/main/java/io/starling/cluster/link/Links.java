@@ -7,6 +7,7 @@ import io.starling.cluster.link.Greeting.TunnelWanted;
 import io.starling.cluster.link.Handshake.Outcome;
 import io.starling.cluster.link.Handshake.Side;
 import io.starling.cluster.link.LinkTls.Purpose;
+import io.starling.cluster.liveness.RingMonitor;
 import io.starling.cluster.port.ClusterSettings;
 import io.starling.cluster.port.ClusterSettings.Limits;
 import io.starling.cluster.port.ClusterStatus.State;
@@ -21,6 +22,7 @@ import io.starling.cluster.wire.ControlMessage.Members;
 import io.starling.cluster.wire.ControlMessage.Peer;
 import io.starling.cluster.wire.ControlMessage.Peers;
 import io.starling.cluster.wire.ControlMessage.RoutesTold;
+import io.starling.cluster.wire.ControlMessage.Suspects;
 import io.starling.cluster.wire.Octets;
 import io.starling.cluster.wire.WireViolation;
 import io.starling.transport.link.NettyLoop;
@@ -59,6 +61,7 @@ final class Links implements NodeLink.Home {
   private final MemberLinks members;
   private final Runnable changed;
   private final Tunnels tunnels;
+  private final RingMonitor monitor;
 
   private final Set<NodeLink> links = new LinkedHashSet<>();
   private final Map<Octets, NodeLink> tickets = new HashMap<>();
@@ -92,6 +95,8 @@ final class Links implements NodeLink.Home {
     this.members = members;
     this.changed = changed;
     this.tunnels = new Tunnels(sockets, counts, limits.tunnels());
+    this.monitor =
+        new RingMonitor(localNode.self().node().id(), limits.ringThreshold(), limits.silence());
   }
 
   /** Returns all of them, also those that are not up yet. */
@@ -146,6 +151,17 @@ final class Links implements NodeLink.Home {
     node.linked(link, address, agreement.theirs().last());
     neighbours.agreed(peer.node().id());
     link.begin();
+  }
+
+  /** Probes the links that keep a node from opening a new one. They may be quiet and broken. */
+  void probeRivalsOf(Hello peer) {
+    all().stream()
+        .filter(NodeLink::isUp)
+        .filter(
+            link ->
+                link.peer().isSameNode(peer)
+                    || link.peer().node().name().equals(peer.node().name()))
+        .forEach(link -> monitor.probe(link.heartbeats(), System.nanoTime()));
   }
 
   /** Called when a data connection of a link shows its ticket. */
@@ -204,6 +220,7 @@ final class Links implements NodeLink.Home {
    */
   void tick(long now, long stoodStill) {
     all().forEach(link -> link.tick(now, stoodStill));
+    monitor.tick(now);
     all().stream()
         .filter(this::isCutInPart)
         .forEach(link -> link.end("the node that carried a part of it is lost"));
@@ -289,6 +306,7 @@ final class Links implements NodeLink.Home {
 
   @Override
   public void up(NodeLink link) {
+    monitor.add(link.heartbeats());
     localNode.linked(link.ownHost());
     neighbours.up(link);
     LOG.atInfo()
@@ -320,6 +338,7 @@ final class Links implements NodeLink.Home {
         place.ids().meet(link.peer().node().id(), theirs, this::isTaken);
       }
       case Peers peers -> peers.peers().forEach(this::told);
+      case Suspects suspects -> monitor.suspect(suspects.nodes(), System.nanoTime());
       case RoutesTold _ -> members.lookForUnknown();
       case Members about -> members.received(link, about.message());
       case Durable durable ->
@@ -342,6 +361,7 @@ final class Links implements NodeLink.Home {
   public void ended(NodeLink link, String reason) {
     UUID id = link.peer().node().id();
     links.remove(link);
+    monitor.remove(link.heartbeats());
     if (link.wasUp()) {
       place.durable().unlinked(id, new LinkLine(eventLoop, link));
     }

@@ -3,6 +3,7 @@ package io.starling.cluster.link;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
 import io.starling.cluster.link.Hello.Versions;
+import io.starling.cluster.liveness.Liveness;
 import io.starling.cluster.members.Member;
 import io.starling.cluster.members.Member.Life;
 import io.starling.cluster.port.ClusterCounters;
@@ -218,7 +219,7 @@ public final class Mesh implements AutoCloseable {
   }
 
   private static long interval(ClusterSettings settings) {
-    return HeartbeatMonitor.interval(settings.limits().silence());
+    return Liveness.interval(settings.limits().silence());
   }
 
   private static long now() {

@@ -23,11 +23,10 @@ import io.starling.cluster.wire.ControlMessage.RealmWanted;
 import io.starling.cluster.wire.ControlMessage.Routes;
 import io.starling.cluster.wire.ControlMessage.RoutesConfirmed;
 import io.starling.cluster.wire.ControlMessage.RoutesTold;
+import io.starling.cluster.wire.ControlMessage.Suspects;
 import io.starling.cluster.wire.WireViolation;
 import io.starling.transport.link.NettyLoop;
 import java.util.List;
-import java.util.Locale;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -90,7 +89,7 @@ final class NodeLink implements FrameChannel.Owner, DataConnections.Owner, Admis
   private final LinkTerms terms;
   private final ControlLine control;
   private final LinkedNode node;
-  private final HeartbeatMonitor heartbeatMonitor;
+  private final Heartbeats heartbeats;
   private final RouteExchange routes;
   private final StateTransfer stateTransfer;
   private final DataConnections lanes;
@@ -103,7 +102,6 @@ final class NodeLink implements FrameChannel.Owner, DataConnections.Owner, Admis
   private boolean ending;
   private boolean ended;
   private String reason = "";
-  private long sessions;
   private @Nullable Ids ids;
 
   /** Makes a link whose data connections are missing yet; {@link #begin} follows. */
@@ -115,7 +113,7 @@ final class NodeLink implements FrameChannel.Owner, DataConnections.Owner, Admis
     this.lanes = new DataConnections(home, terms, this.control, node, this);
     this.routes = new RouteExchange(home.routes(), home.core(), node, this.control);
     this.stateTransfer = new StateTransfer(home.core(), node, home.eventLoop());
-    this.heartbeatMonitor = new HeartbeatMonitor(home.limits().silence(), now);
+    this.heartbeats = new Heartbeats(home, terms.peer(), node, this.control, now);
     this.began = now;
     this.sentBefore = node.counts().get(ClusterCounter.EVENTS_SENT);
     this.receivedBefore = node.counts().get(ClusterCounter.EVENTS_RECEIVED);
@@ -159,7 +157,7 @@ final class NodeLink implements FrameChannel.Owner, DataConnections.Owner, Admis
   private void goUp() {
     up = true;
     node.setTakesCalls(true);
-    beat();
+    heartbeats.sendHeartbeat();
     home.up(this);
     stateTransfer.begin();
     if (!ending) {
@@ -179,7 +177,7 @@ final class NodeLink implements FrameChannel.Owner, DataConnections.Owner, Admis
     if (ending) {
       return;
     }
-    heartbeatMonitor.heard(System.nanoTime());
+    heartbeats.liveness().heard(System.nanoTime());
     if (up) {
       ControlMessage message = ControlCodec.read(in, index, length);
       if (message != null) {
@@ -195,11 +193,7 @@ final class NodeLink implements FrameChannel.Owner, DataConnections.Owner, Admis
 
   private void take(ControlMessage message) {
     switch (message) {
-      case Heartbeat heartbeat -> {
-        sessions = heartbeat.sessions();
-        heartbeatMonitor.take(heartbeat, System.nanoTime(), System.currentTimeMillis());
-        node.setClockOffset(heartbeatMonitor.clockOffsetMillis());
-      }
+      case Heartbeat heartbeat -> heartbeats.take(heartbeat);
       case Leaving _ -> {
         leaving = true;
         node.setTakesCalls(false);
@@ -213,7 +207,7 @@ final class NodeLink implements FrameChannel.Owner, DataConnections.Owner, Admis
       case ConfirmRoutes _ -> send(new RoutesConfirmed());
       case RoutesConfirmed _ -> routes.confirmed();
       case RealmWanted wanted -> routes.resend(wanted.realm());
-      case Ids _, Peers _, Members _, Durable _ -> home.told(this, message);
+      case Ids _, Peers _, Suspects _, Members _, Durable _ -> home.told(this, message);
     }
   }
 
@@ -280,7 +274,7 @@ final class NodeLink implements FrameChannel.Owner, DataConnections.Owner, Admis
   }
 
   /**
-   * Time has passed: tells the other node that this one is there, and looks whether it has said so.
+   * Checks the link's deadlines.
    *
    * @param stoodStill how long this node itself has done nothing, in nanoseconds
    */
@@ -288,49 +282,16 @@ final class NodeLink implements FrameChannel.Owner, DataConnections.Owner, Admis
     if (ending) {
       return; // Its data connections are still closing.
     }
-    heartbeatMonitor.stoodStill(stoodStill);
+    heartbeats.liveness().stoodStill(stoodStill);
     began += stoodStill;
     if (!up) {
       if (now - began > home.limits().handshakeTimeout().toNanos()) {
         end("its data connections took too long");
       }
-    } else if (heartbeatMonitor.isDead(now)) {
-      endSilent(now);
     } else {
-      boolean silent = heartbeatMonitor.isSilent(now);
-      node.setTakesCalls(!leaving && !silent);
-      beat();
-      if (silent) {
-        endWhenDead(now);
-      }
+      node.setTakesCalls(!leaving && !heartbeats.liveness().isSilent(now));
+      heartbeats.checkDeadline(now, this::end);
     }
-  }
-
-  /** Ends the link of a silent node to the moment, if that comes before the next tick. */
-  private void endWhenDead(long now) {
-    long left = heartbeatMonitor.deadAt() - now;
-    if (left < HeartbeatMonitor.interval(home.limits().silence())) {
-      home.eventLoop()
-          .schedule(
-              () -> {
-                if (!ending && heartbeatMonitor.isDead(System.nanoTime())) {
-                  endSilent(System.nanoTime());
-                }
-              },
-              left + 1,
-              TimeUnit.NANOSECONDS);
-    }
-  }
-
-  private void endSilent(long now) {
-    end(
-        String.format(
-            Locale.ROOT, "it has sent nothing for %d ms", heartbeatMonitor.silentMillis(now)));
-  }
-
-  private void beat() {
-    control.send(
-        heartbeatMonitor.next(System.nanoTime(), System.currentTimeMillis(), home.sessions()));
   }
 
   // The end.
@@ -376,7 +337,7 @@ final class NodeLink implements FrameChannel.Owner, DataConnections.Owner, Admis
 
   @Override
   public long heardAt() {
-    return heartbeatMonitor.heardAt();
+    return heartbeats.liveness().heardAt();
   }
 
   long number() {
@@ -387,8 +348,8 @@ final class NodeLink implements FrameChannel.Owner, DataConnections.Owner, Admis
     return node;
   }
 
-  HeartbeatMonitor pulse() {
-    return heartbeatMonitor;
+  Heartbeats heartbeats() {
+    return heartbeats;
   }
 
   LinkTerms terms() {
@@ -437,10 +398,6 @@ final class NodeLink implements FrameChannel.Owner, DataConnections.Owner, Admis
   void setIds(Ids told) {
     ids = told;
     node.setTag(told.tag());
-  }
-
-  long sessions() {
-    return sessions;
   }
 
   State state() {

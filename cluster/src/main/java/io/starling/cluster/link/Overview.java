@@ -95,7 +95,7 @@ final class Overview {
     List<Problem> problems = new ArrayList<>();
     for (NodeLink link : links) {
       String name = link.peer().node().name();
-      String clock = link.pulse().clockWarning();
+      String clock = link.heartbeats().timing().clockWarning();
       if (clock != null) {
         problems.add(new Problem(Kind.CLOCKS_DIFFER, name, "the clock of " + name + clock));
       }

@@ -113,6 +113,7 @@ final class PendingConnections implements PendingConnection.Home {
 
   @Override
   public @Nullable Refusal admit(PendingConnection guest, Hello peer) {
+    links.probeRivalsOf(peer);
     return admission.admit(
         peer,
         guest.side(),

@@ -334,7 +334,7 @@ public final class Membership implements Plane<MemberMessage> {
     if (!own.life().process().equals(process)) {
       surpass(before, own.life());
     }
-    table.forgotten().forEach(missing::remove);
+    missing.removeAll(table.forgotten());
     if (!missing.equals(own().missing())) {
       change(own().withMissing(missing));
     }

@@ -176,6 +176,7 @@ public record ClusterSettings(
    *     the time the link to it ends
    * @param handshakeTimeout how long a connection may take until both ends have proven themselves
    * @param tunnels how many links the node carries for others that cannot reach each other
+   * @param ringThreshold the number of links up to which all of them carry heartbeats
    */
   public record Limits(
       @Key(
@@ -210,7 +211,15 @@ public record ClusterSettings(
               doc =
                   "Maximum number of links that this node relays between nodes that cannot"
                       + " connect directly.")
-          int tunnels) {
+          int tunnels,
+      @Key(
+              fallback = "16",
+              min = "2",
+              max = "4096",
+              doc =
+                  "Number of links up to which a node sends heartbeats on all of them. Above it,"
+                      + " a node monitors 8 neighbors and the links that carry traffic.")
+          int ringThreshold) {
 
     /** The defaults. */
     public static final Limits DEFAULT = Schema.defaults(Limits.class);

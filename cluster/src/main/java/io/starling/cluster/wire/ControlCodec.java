@@ -15,6 +15,7 @@ import io.starling.cluster.wire.ControlMessage.RealmWanted;
 import io.starling.cluster.wire.ControlMessage.Routes;
 import io.starling.cluster.wire.ControlMessage.RoutesConfirmed;
 import io.starling.cluster.wire.ControlMessage.RoutesTold;
+import io.starling.cluster.wire.ControlMessage.Suspects;
 import io.starling.router.port.RemoteRoutes;
 import io.starling.router.port.Route;
 import io.starling.wamp.uri.Uri;
@@ -48,6 +49,7 @@ public final class ControlCodec {
   private static final int PARTING = 0x82;
   private static final int CONFIRM_ROUTES = 0x83;
   private static final int ROUTES_CONFIRMED = 0x84;
+  private static final int SUSPECTS = 0x88;
   private static final int DURABLE = 0x90;
 
   private ControlCodec() {}
@@ -71,7 +73,11 @@ public final class ControlCodec {
         }
         fields.integer(4, m.clockMillis());
         fields.integer(5, m.sessions());
+        if (m.isReply()) {
+          fields.integer(6, 1);
+        }
       }
+      case Suspects m -> m.nodes().forEach(node -> fields.uuid(1, node));
       case Peers m -> m.peers().forEach(peer -> fields.fields(1, f -> write(peer, f)));
       case Routes m -> {
         fields.uri(1, m.realm());
@@ -117,6 +123,7 @@ public final class ControlCodec {
     int type = buffer.getUnsignedByte(index);
     return switch (type) {
       case BEAT -> beat(fields);
+      case SUSPECTS -> suspects(fields);
       case LEAVING -> new Leaving();
       case PARTING -> new Parting();
       case PEERS -> peers(fields);
@@ -140,6 +147,7 @@ public final class ControlCodec {
   private static int type(ControlMessage message) {
     return switch (message) {
       case Heartbeat _ -> BEAT;
+      case Suspects _ -> SUSPECTS;
       case Leaving _ -> LEAVING;
       case Parting _ -> PARTING;
       case Peers _ -> PEERS;
@@ -160,6 +168,7 @@ public final class ControlCodec {
     long held = -1;
     long clock = 0;
     long sessions = 0;
+    boolean isReply = false;
     while (in.next()) {
       switch (in.number()) {
         case 1 -> sent = in.integer();
@@ -167,12 +176,23 @@ public final class ControlCodec {
         case 3 -> held = in.integer();
         case 4 -> clock = in.integer();
         case 5 -> sessions = in.integer();
+        case 6 -> isReply = in.integer(1) == 1;
         default -> {}
       }
     }
     return held < 0
-        ? new Heartbeat(sent, 0, -1, clock, sessions)
-        : new Heartbeat(sent, answered, held, clock, sessions);
+        ? new Heartbeat(sent, 0, -1, clock, sessions, isReply)
+        : new Heartbeat(sent, answered, held, clock, sessions, isReply);
+  }
+
+  private static Suspects suspects(FieldReader in) {
+    List<UUID> nodes = new ArrayList<>();
+    while (in.next()) {
+      if (in.number() == 1) {
+        nodes.add(in.uuid());
+      }
+    }
+    return new Suspects(nodes);
   }
 
   private static Peers peers(FieldReader in) {

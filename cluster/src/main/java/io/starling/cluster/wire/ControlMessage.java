@@ -18,10 +18,25 @@ public sealed interface ControlMessage {
    * @param heldNanos how long ago that heartbeat came; -1 when none has come yet
    * @param clockMillis the sender's clock, in milliseconds since 1970
    * @param sessions the open sessions of the sender
+   * @param isReply whether it only answers a heartbeat, and needs no answer itself
    */
   record Heartbeat(
-      long sentNanos, long answeredNanos, long heldNanos, long clockMillis, long sessions)
+      long sentNanos,
+      long answeredNanos,
+      long heldNanos,
+      long clockMillis,
+      long sessions,
+      boolean isReply)
       implements ControlMessage {}
+
+  /** Nodes that have missed heartbeats. The receiver probes its own links to them. */
+  record Suspects(List<UUID> nodes) implements ControlMessage {
+
+    /** Makes an immutable copy. */
+    public Suspects {
+      nodes = List.copyOf(nodes);
+    }
+  }
 
   /** The node is about to stop: it takes no new calls, those in flight go on. */
   record Leaving() implements ControlMessage {}

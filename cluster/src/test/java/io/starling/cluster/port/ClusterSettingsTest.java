@@ -32,7 +32,7 @@ class ClusterSettingsTest {
   @Test
   void theDefaults() {
     assertThat(Limits.DEFAULT)
-        .isEqualTo(new Limits(16 << 20, Duration.ofSeconds(2), Duration.ofSeconds(5), 64));
+        .isEqualTo(new Limits(16 << 20, Duration.ofSeconds(2), Duration.ofSeconds(5), 64, 16));
     assertThat(Endpoint.PORT).isEqualTo(18086);
   }
 

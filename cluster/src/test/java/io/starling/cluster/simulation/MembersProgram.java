@@ -41,7 +41,7 @@ public class MembersProgram implements Program {
   }
 
   /** The membership, for what runs beside it. */
-  Membership membership() {
+  public Membership membership() {
     return membership;
   }
 

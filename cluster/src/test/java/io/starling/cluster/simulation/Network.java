@@ -1,10 +1,17 @@
 package io.starling.cluster.simulation;
 
+import io.starling.cluster.liveness.Liveness;
+import io.starling.cluster.liveness.RingMonitor;
+import io.starling.cluster.port.ClusterSettings.Limits;
+import io.starling.cluster.wire.ControlMessage.Heartbeat;
+import io.starling.cluster.wire.ControlMessage.Suspects;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -15,22 +22,26 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A network of TCP connections: what is lost on the wire is sent again after a pause that doubles,
- * so it comes late and all behind it waits. Both ends of a link close it when they hear nothing for
- * {@link #DEAD}. Any direction between two nodes can be cut. Then a third node can {@linkplain
- * #carry carry} a link of the two.
+ * which delays all later messages. Each node runs the real {@link RingMonitor}, and closes the
+ * links that it finds dead. Any direction between two nodes can be cut. Then a third node can
+ * {@linkplain #carry carry} a link of the two.
  *
  * <p>In {@link #setHostile hostile} mode links lose, repeat and re-order messages as well, which
  * TCP never does: planes must get over that too.
  */
 public final class Network {
 
-  private static final long BEAT = Duration.ofMillis(500).toNanos();
-  private static final long CHECK = Duration.ofMillis(125).toNanos();
+  private static final Duration SILENCE = Limits.DEFAULT.silence();
+  private static final long BEAT = Liveness.interval(SILENCE);
+
+  /** Stands for the plane of a message that belongs to failure detection. */
+  private static final int MONITORING = -1;
+
+  private static final Sent PROBE = new Sent(MONITORING, heartbeat(false));
+  private static final Sent REPLY = new Sent(MONITORING, heartbeat(true));
+  private static final int HEARTBEAT_BYTES = Traffic.sizeOf(heartbeat(true));
   private static final long RETRANSMISSION = Duration.ofMillis(200).toNanos();
   private static final long DIAL_PAUSE = Duration.ofMillis(300).toNanos();
-
-  /** How long an end hears nothing before it closes a link. */
-  static final long DEAD = Duration.ofSeconds(4).toNanos();
 
   private static final long LATENCY_MIN = 100_000;
   private static final long LATENCY_MAX = 2_000_000;
@@ -46,11 +57,28 @@ public final class Network {
   private final Map<SimulatedNode, Map<UUID, End>> ends = new HashMap<>();
   private final Set<Pair> cuts = new HashSet<>();
   private final Traffic traffic = new Traffic();
+  private final Map<SimulatedNode, RingMonitor> monitors = new HashMap<>();
+
+  /** Pairs that cannot connect until the network is mended or a node starts. */
+  private final List<Pair> blocked = new ArrayList<>();
+
+  private int ringThreshold = Limits.DEFAULT.ringThreshold();
   private double loss;
   private double hostility;
 
   Network(Simulation simulation) {
     this.simulation = simulation;
+  }
+
+  /** Returns a heartbeat with numbers of a realistic length. */
+  private static Heartbeat heartbeat(boolean isReply) {
+    return new Heartbeat(1L << 50, 1L << 50, BEAT, 1L << 41, 10_000, isReply);
+  }
+
+  /** Sets the number of links above which nodes monitor only their neighbours. */
+  public void setRingThreshold(int links) {
+    ringThreshold = links;
+    simulation.running().forEach(this::renewMonitor);
   }
 
   public Traffic traffic() {
@@ -78,6 +106,7 @@ public final class Network {
   public void mend(SimulatedNode one, SimulatedNode other) {
     cuts.remove(new Pair(one, other));
     cuts.remove(new Pair(other, one));
+    unblock();
   }
 
   /** Mends all. */
@@ -85,11 +114,15 @@ public final class Network {
     cuts.clear();
     loss = 0;
     hostility = 0;
+    unblock();
   }
 
   private boolean passes(SimulatedNode from, SimulatedNode to) {
-    return !cuts.contains(new Pair(from, to))
-        && (loss == 0 || simulation.random().nextDouble() >= loss);
+    return !isCut(from, to) && (loss == 0 || simulation.random().nextDouble() >= loss);
+  }
+
+  private boolean isCut(SimulatedNode from, SimulatedNode to) {
+    return !cuts.isEmpty() && cuts.contains(new Pair(from, to));
   }
 
   private long latency() {
@@ -99,12 +132,36 @@ public final class Network {
   // Nodes.
 
   void added(SimulatedNode node) {
-    ends.put(node, new HashMap<>());
+    ends.put(node, new LinkedHashMap<>());
+    simulation.after(simulation.random().nextLong(BEAT), () -> tick(node));
     for (SimulatedNode other : simulation.nodes()) {
       if (other != node) {
         dialLater(new Pair(other, node));
       }
     }
+  }
+
+  void started(SimulatedNode node) {
+    renewMonitor(node);
+    unblock();
+  }
+
+  private void renewMonitor(SimulatedNode node) {
+    RingMonitor monitor = new RingMonitor(node.identity().id(), ringThreshold, SILENCE);
+    endsOf(node).forEach(monitor::add);
+    monitors.put(node, monitor);
+  }
+
+  private RingMonitor monitorOf(SimulatedNode node) {
+    return Objects.requireNonNull(monitors.get(node));
+  }
+
+  private void tick(SimulatedNode node) {
+    if (node.isRunning() && !node.isFrozen()) {
+      List.copyOf(endsOf(node)).forEach(End::checkDeadline);
+      monitorOf(node).tick(simulation.now());
+    }
+    simulation.after(BEAT, () -> tick(node));
   }
 
   void ended(SimulatedNode node, boolean isNoticed) {
@@ -122,8 +179,8 @@ public final class Network {
     }
   }
 
-  void thawed(SimulatedNode node) {
-    endsOf(node).forEach(end -> end.heard = simulation.now());
+  void thawed(SimulatedNode node, long frozenNanos) {
+    endsOf(node).forEach(end -> end.liveness.stoodStill(frozenNanos));
   }
 
   private Collection<End> endsOf(SimulatedNode node) {
@@ -132,6 +189,11 @@ public final class Network {
 
   private boolean isLinked(SimulatedNode node, UUID peer) {
     return Objects.requireNonNull(ends.get(node)).containsKey(peer);
+  }
+
+  private void unblock() {
+    blocked.forEach(this::dialLater);
+    blocked.clear();
   }
 
   private void dialLater(Pair pair) {
@@ -144,19 +206,29 @@ public final class Network {
     if (from.isRetired() || to.isRetired()) {
       return;
     }
-    boolean isAnswered =
-        from.isRunning()
-            && to.isRunning()
-            && !from.isFrozen()
-            && !to.isFrozen()
-            && passes(from, to)
-            && passes(to, from);
+    if (!from.isRunning() || !to.isRunning() || isCut(from, to) || isCut(to, from)) {
+      blocked.add(pair);
+      return;
+    }
+    boolean isAnswered = !from.isFrozen() && !to.isFrozen() && passes(from, to) && passes(to, from);
     if (isAnswered && !links.containsKey(pair)) {
       SimulatedNode.Identity one = from.identity();
       SimulatedNode.Identity other = to.identity();
       simulation.after(HANDSHAKE_TRIPS * latency(), () -> open(pair, one, other));
     } else {
+      if (isAnswered) {
+        probe(from, to.identity().id());
+        probe(to, from.identity().id());
+      }
       dialLater(pair);
+    }
+  }
+
+  /** A node that is dialled by a linked node checks the old link. */
+  private void probe(SimulatedNode node, UUID peer) {
+    End end = Objects.requireNonNull(ends.get(node)).get(peer);
+    if (end != null && !node.isFrozen()) {
+      monitorOf(node).probe(end, simulation.now());
     }
   }
 
@@ -171,6 +243,8 @@ public final class Network {
         || one.id().equals(other.id())
         || isLinked(pair.from, other.id())
         || isLinked(pair.to, one.id())) {
+      probe(pair.from, other.id());
+      probe(pair.to, one.id());
       dialLater(pair);
       return;
     }
@@ -186,7 +260,6 @@ public final class Network {
     }
     link.one.join();
     link.other.join();
-    link.beat();
     pair.from.linked(pair.to.identity().id());
     pair.to.linked(pair.from.identity().id());
   }
@@ -203,6 +276,7 @@ public final class Network {
 
   /** A node asks another one to carry a link to a third one. */
   public void carry(SimulatedNode from, SimulatedNode to, SimulatedNode by) {
+    probe(to, from.identity().id());
     if (isLinkedStraight(from, by)
         && isLinkedStraight(by, to)
         && !isLinked(from, to.identity().id())
@@ -240,17 +314,6 @@ public final class Network {
       return end == one ? other : one;
     }
 
-    /** Both ends say that they are there, as long as there is a link. */
-    private void beat() {
-      if (one.isOpen || other.isOpen) {
-        one.beat();
-        other.beat();
-        one.listen();
-        other.listen();
-        simulation.after(BEAT, this::beat);
-      }
-    }
-
     void closed() {
       if (!one.isOpen && !other.isOpen && !carried.remove(this) && links.remove(pair, this)) {
         dialLater(pair);
@@ -259,15 +322,15 @@ public final class Network {
   }
 
   /** One end of a link, with what it sends. */
-  private final class End {
+  private final class End implements RingMonitor.Link {
 
     private final Link link;
     private final SimulatedNode node;
     private final UUID peer;
-    private final ArrayDeque<Sent> stuck = new ArrayDeque<>();
+    private final ArrayDeque<Sent> stuck = new ArrayDeque<>(0);
+    private final Liveness liveness = new Liveness(SILENCE, simulation.now());
     private boolean isOpen = true;
     private boolean isStuck;
-    private long heard = simulation.now();
     private long lastArrival;
 
     End(Link link, SimulatedNode node, UUID peer) {
@@ -290,20 +353,42 @@ public final class Network {
               && Network.this.passes(carrier, across().node);
     }
 
-    void beat() {
-      if (isOpen && !isStuck && !node.isFrozen()) {
-        if (passes()) {
-          arrive();
-        } else {
-          stick();
-        }
-      }
+    @Override
+    public UUID id() {
+      return peer;
+    }
+
+    @Override
+    public Liveness liveness() {
+      return liveness;
+    }
+
+    @Override
+    public boolean wasUsed() {
+      return false;
+    }
+
+    @Override
+    public boolean reportsSuspects() {
+      return true;
+    }
+
+    @Override
+    public void sendHeartbeat() {
+      traffic.add(HEARTBEAT_BYTES);
+      send(PROBE);
+    }
+
+    @Override
+    public void sendSuspects(List<UUID> nodes) {
+      Suspects suspects = new Suspects(nodes);
+      traffic.add(Traffic.sizeOf(suspects));
+      send(new Sent(MONITORING, suspects));
     }
 
     /** The other end hears something a moment from now. */
     private long arrive() {
       lastArrival = Math.max(lastArrival, simulation.now() + latency());
-      across().heard = Math.max(across().heard, lastArrival);
       return lastArrival - simulation.now();
     }
 
@@ -312,7 +397,11 @@ public final class Network {
         return;
       }
       if (!isStuck && passes()) {
-        deliver(sent, arrive());
+        if (sent == PROBE && !across().liveness.needsReply() && !across().node.isFrozen()) {
+          across().liveness.heard(simulation.now()); // Saves most events of a long simulation.
+        } else {
+          deliver(sent, arrive());
+        }
       } else {
         stuck.add(sent);
         stick();
@@ -341,7 +430,9 @@ public final class Network {
     }
 
     private void deliver(Sent sent, long late) {
-      if (hostility > 0 && simulation.random().nextDouble() < hostility) {
+      if (hostility > 0
+          && sent.plane != MONITORING
+          && simulation.random().nextDouble() < hostility) {
         int times = simulation.random().nextInt(3); // None: it is lost.
         for (int i = 0; i < times; i++) {
           simulation.after(late + simulation.random().nextLong(BEAT), () -> across().take(sent));
@@ -353,23 +444,33 @@ public final class Network {
 
     private void take(Sent sent) {
       if (isOpen) {
+        node.input(() -> read(sent));
+      }
+    }
+
+    private void read(Sent sent) {
+      liveness.heard(simulation.now());
+      if (sent.plane != MONITORING) {
         node.received(peer, sent.plane, sent.message);
+      } else if (sent.message instanceof Suspects suspects) {
+        monitorOf(node).suspect(suspects.nodes(), simulation.now());
+      } else if (sent == PROBE && liveness.needsReply()) {
+        traffic.add(HEARTBEAT_BYTES);
+        send(REPLY);
       }
     }
 
-    /** Closes the link when nothing was heard for too long, before the next beat. */
-    void listen() {
-      long left = heard + DEAD - simulation.now();
-      if (isOpen && left < BEAT) {
-        simulation.after(
-            Math.max(0, left) + simulation.random().nextLong(CHECK), this::closeWhenSilent);
+    /** Closes a dead link, now or at the exact time if that is before the next tick. */
+    void checkDeadline() {
+      long left = liveness.deadAt() - simulation.now();
+      if (!isOpen || node.isFrozen() || !liveness.isSilent(simulation.now())) {
+        return;
       }
-    }
-
-    private void closeWhenSilent() {
-      if (isOpen && !node.isFrozen() && simulation.now() - heard >= DEAD) {
+      if (left < 0) {
         close();
         sayFarewell();
+      } else if (left < BEAT) {
+        simulation.after(left + 1, this::checkDeadline);
       }
     }
 
@@ -389,12 +490,14 @@ public final class Network {
 
     void join() {
       Objects.requireNonNull(ends.get(node)).put(peer, this);
+      monitorOf(node).add(this);
     }
 
     /** Closes the end without a word. */
     void shut() {
       isOpen = false;
       Objects.requireNonNull(ends.get(node)).remove(peer, this);
+      monitorOf(node).remove(this);
       link.closed();
     }
   }

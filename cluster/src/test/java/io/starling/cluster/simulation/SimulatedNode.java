@@ -53,6 +53,7 @@ public final class SimulatedNode {
   private Program program;
   private boolean running;
   private boolean frozen;
+  private long frozenAt;
   private boolean retired;
 
   SimulatedNode(Simulation simulation, String name, Program.Maker maker) {
@@ -124,6 +125,7 @@ public final class SimulatedNode {
     }
     running = true;
     identity = new Identity(id, ++starts, simulation.drawId());
+    simulation.network().started(this);
     program = maker.start(this);
     List<Channel<?>> started = new ArrayList<>();
     for (Plane<?> plane : program.planes()) {
@@ -206,6 +208,7 @@ public final class SimulatedNode {
   public void freeze(Duration time) {
     if (running && !frozen) {
       frozen = true;
+      frozenAt = simulation.now();
       Identity then = identity;
       simulation.after(
           time.toNanos(),
@@ -218,8 +221,10 @@ public final class SimulatedNode {
   }
 
   void thaw() {
-    frozen = false;
-    simulation.network().thawed(this);
+    if (frozen) {
+      frozen = false;
+      simulation.network().thawed(this, simulation.now() - frozenAt);
+    }
     while (running && !waiting.isEmpty()) {
       waiting.remove().run();
     }
@@ -244,7 +249,7 @@ public final class SimulatedNode {
     input(() -> channels.get(plane).received(from, message));
   }
 
-  private void input(Runnable what) {
+  void input(Runnable what) {
     if (frozen) {
       waiting.add(what);
     } else if (running) {

@@ -16,6 +16,7 @@ import io.starling.cluster.wire.ControlMessage.Peers;
 import io.starling.cluster.wire.ControlMessage.RealmWanted;
 import io.starling.cluster.wire.ControlMessage.Routes;
 import io.starling.cluster.wire.ControlMessage.RoutesTold;
+import io.starling.cluster.wire.ControlMessage.Suspects;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
 import java.util.UUID;
@@ -83,7 +84,8 @@ class ControlCodecTest {
 
   static ControlMessage message(RandomGenerator random) {
     RandomRoutes routes = new RandomRoutes(random);
-    return switch (random.nextInt(7)) {
+    return switch (random.nextInt(8)) {
+      case 7 -> new Suspects(List.of(new UUID(random.nextLong(), 1), new UUID(2, 3)));
       case 6 -> new Durable(Octets.random(random.nextInt(100), random));
       case 0 -> beat(random);
       case 1 -> new Leaving();
@@ -101,7 +103,8 @@ class ControlCodecTest {
         answer ? random.nextLong() : 0,
         answer ? random.nextLong(1L << 40) : -1,
         random.nextLong(1L << 45),
-        random.nextInt(1_000_000));
+        random.nextInt(1_000_000),
+        random.nextBoolean());
   }
 
   private static Peer peer(RandomGenerator random) {

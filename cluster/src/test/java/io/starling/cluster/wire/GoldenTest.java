@@ -176,8 +176,8 @@ class GoldenTest {
 
   static List<ControlMessage> control() {
     List<ControlMessage> messages = new ArrayList<>();
-    messages.add(new Heartbeat(1, 0, -1, 1_790_000_000_000L, 3));
-    messages.add(new Heartbeat(-1, 2, 3, 1_790_000_000_000L, 1_000));
+    messages.add(new Heartbeat(1, 0, -1, 1_790_000_000_000L, 3, false));
+    messages.add(new Heartbeat(-1, 2, 3, 1_790_000_000_000L, 1_000, false));
     messages.add(new Leaving());
     UUID id = UUID.fromString("00112233-4455-6677-8899-aabbccddeeff");
     messages.add(new Peers(List.of(new Peer("a", id, 7, List.of("[::1]:18086", "b:1")))));

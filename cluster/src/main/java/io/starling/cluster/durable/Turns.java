@@ -1,0 +1,38 @@
+package io.starling.cluster.durable;
+
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Takes nodes in turns, a few at a time, so that periodic traffic does not grow with a cluster. */
+final class Turns {
+
+  /** The maximum number of nodes in one turn. */
+  static final int SIZE = 16;
+
+  private UUID last;
+
+  /** Starts after a node's own id, so that different nodes choose different partners. */
+  Turns(UUID self) {
+    this.last = self;
+  }
+
+  /** Returns the next nodes that meet a condition. */
+  <T> List<UUID> next(NavigableMap<UUID, T> nodes, Predicate<T> condition) {
+    List<UUID> turn =
+        Stream.concat(
+                nodes.tailMap(last, false).entrySet().stream(),
+                nodes.headMap(last, true).entrySet().stream())
+            .filter(node -> condition.test(node.getValue()))
+            .limit(SIZE)
+            .map(Map.Entry::getKey)
+            .toList();
+    if (!turn.isEmpty()) {
+      last = turn.getLast();
+    }
+    return turn;
+  }
+}

@@ -1,0 +1,111 @@
+package io.starling.cluster.link;
+
+import io.starling.cluster.liveness.Liveness;
+import io.starling.cluster.liveness.RingMonitor;
+import io.starling.cluster.port.ClusterCounter;
+import io.starling.cluster.wire.ControlMessage.Heartbeat;
+import io.starling.cluster.wire.ControlMessage.Suspects;
+import java.util.List;
+import java.util.Locale;
+import java.util.UUID;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/**
+ * Sends and answers the heartbeats of one link, and reports when the other node is dead.
+ *
+ * <p>Threads: confined to the cluster's event loop.
+ */
+final class Heartbeats implements RingMonitor.Link {
+
+  private final NodeLink.Home home;
+  private final Hello peer;
+  private final LinkedNode node;
+  private final ControlLine control;
+  private final Liveness liveness;
+  private final HeartbeatMonitor timing = new HeartbeatMonitor();
+  private long sessions;
+  private long bytesSent;
+
+  Heartbeats(NodeLink.Home home, Hello peer, LinkedNode node, ControlLine control, long now) {
+    this.home = home;
+    this.peer = peer;
+    this.node = node;
+    this.control = control;
+    this.liveness = new Liveness(home.limits().silence(), now);
+  }
+
+  void take(Heartbeat heartbeat) {
+    sessions = heartbeat.sessions();
+    timing.take(heartbeat, System.nanoTime(), System.currentTimeMillis());
+    node.setClockOffset(timing.clockOffsetMillis());
+    if (!heartbeat.isReply() && liveness.needsReply()) {
+      control.send(
+          timing.next(System.nanoTime(), System.currentTimeMillis(), home.sessions(), true));
+    }
+  }
+
+  /**
+   * Reports a dead node, now or at the exact time if that is before the next tick.
+   *
+   * @param dead takes the reason, possibly more than once
+   */
+  void checkDeadline(long now, Consumer<String> dead) {
+    long left = liveness.deadAt() - now;
+    if (liveness.isDead(now)) {
+      dead.accept(String.format(Locale.ROOT, "it has sent nothing for %d ms", silentMillis(now)));
+    } else if (liveness.isSilent(now) && left < Liveness.interval(home.limits().silence())) {
+      Future<?> _ =
+          home.eventLoop()
+              .schedule(
+                  () -> checkDeadline(System.nanoTime(), dead), left + 1, TimeUnit.NANOSECONDS);
+    }
+  }
+
+  @Override
+  public UUID id() {
+    return peer.node().id();
+  }
+
+  @Override
+  public Liveness liveness() {
+    return liveness;
+  }
+
+  @Override
+  public boolean wasUsed() {
+    long before = bytesSent;
+    bytesSent = node.counts().get(ClusterCounter.BYTES_SENT);
+    return bytesSent != before;
+  }
+
+  @Override
+  public boolean reportsSuspects() {
+    return peer.versions().reportSuspects();
+  }
+
+  @Override
+  public void sendHeartbeat() {
+    control.send(
+        timing.next(System.nanoTime(), System.currentTimeMillis(), home.sessions(), false));
+  }
+
+  @Override
+  public void sendSuspects(List<UUID> nodes) {
+    control.send(new Suspects(nodes));
+  }
+
+  long silentMillis(long now) {
+    return TimeUnit.NANOSECONDS.toMillis(now - liveness.heardAt());
+  }
+
+  HeartbeatMonitor timing() {
+    return timing;
+  }
+
+  /** Returns the other node's open sessions, as of its last heartbeat. */
+  long sessions() {
+    return sessions;
+  }
+}
