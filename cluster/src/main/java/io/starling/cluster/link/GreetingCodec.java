@@ -102,6 +102,9 @@ final class GreetingCodec {
       out.text(11, hello.advertised().toString());
     }
     out.integer(12, hello.port());
+    if (!hello.node().zone().isEmpty()) {
+      out.text(14, hello.node().zone());
+    }
   }
 
   static Greeting read(byte[] greeting) {
@@ -133,6 +136,7 @@ final class GreetingCodec {
     UUID id = null;
     long start = 0;
     String program = "";
+    String zone = "";
     UUID process = null;
     long started = 0;
     int loops = 0;
@@ -154,6 +158,7 @@ final class GreetingCodec {
         case 11 -> advertised = Endpoint.parse(text(in));
         case 12 -> port = in.integer(NUMBER_MAX);
         case 13 -> nonce = Octets.of(in.bytes());
+        case 14 -> zone = text(in);
         default -> {}
       }
     }
@@ -164,7 +169,7 @@ final class GreetingCodec {
         new Hello(
             new Versions(versionMin, versionMax),
             cluster,
-            new NodeIdentity(name, id, start, program),
+            new NodeIdentity(name, id, start, program, zone),
             process,
             started,
             loops,

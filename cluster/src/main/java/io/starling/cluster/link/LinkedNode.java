@@ -24,6 +24,8 @@ final class LinkedNode implements RemoteNode {
 
   private final String name;
   private final UUID process;
+  private final String zone;
+  private final boolean isInSameZone;
   private final long queueBytes;
   private final Counts counts;
   private final Versions versions;
@@ -37,16 +39,18 @@ final class LinkedNode implements RemoteNode {
   /**
    * Makes a node that is not reachable yet.
    *
+   * @param ownZone the zone of this node, or empty
    * @param queueBytes the bytes that may wait on each connection
    * @param counts what is counted for it
-   * @param versions of the protocol that it speaks
    */
-  LinkedNode(String name, UUID process, long queueBytes, Counts counts, Versions versions) {
-    this.name = name;
-    this.process = process;
+  LinkedNode(Hello peer, String ownZone, long queueBytes, Counts counts) {
+    this.name = peer.node().name();
+    this.process = peer.process();
+    this.zone = peer.node().zone();
+    this.isInSameZone = !zone.isEmpty() && zone.equals(ownZone);
     this.queueBytes = queueBytes;
     this.counts = counts;
-    this.versions = versions;
+    this.versions = peer.versions();
   }
 
   // Set by the link.
@@ -107,6 +111,16 @@ final class LinkedNode implements RemoteNode {
   @Override
   public String name() {
     return name;
+  }
+
+  @Override
+  public String zone() {
+    return zone;
+  }
+
+  @Override
+  public boolean isInSameZone() {
+    return isInSameZone;
   }
 
   @Override

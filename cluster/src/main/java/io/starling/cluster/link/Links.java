@@ -136,11 +136,7 @@ final class Links implements NodeLink.Home {
                 (guest.side() == Side.ACCEPTOR ? agreement.theirs() : agreement.own()).carrier()),
             guest.connection(),
             new LinkedNode(
-                peer.node().name(),
-                peer.process(),
-                limits.queueBytes(),
-                node.counts(),
-                peer.versions()),
+                peer, localNode.self().node().zone(), limits.queueBytes(), node.counts()),
             System.nanoTime());
     if (localNode.isClosing() || !admission.link(link)) {
       guest.connection().close();

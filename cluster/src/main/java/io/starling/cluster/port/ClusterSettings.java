@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param tls null for certificates that nodes make themselves
  * @param join {@code HOST[:PORT]}, or the name of an SRV record, which begins with {@code _}
  * @param advertise {@code HOST[:PORT]}, or null
+ * @param zone the failure domain that the node runs in, or null
  * @param waitForOthers how long a node that starts waits when nothing comes from others
  * @param acknowledge how many nodes have a change when it is answered, this one included
  * @param limits the bounds of links
@@ -52,6 +53,12 @@ public record ClusterSettings(
             doc = "Address at which other nodes reach this one, as `HOST[:PORT]`.")
         @Nullable String advertise,
     @Key(
+            unset = "none",
+            doc =
+                "The node's availability zone or rack. Replicas of durable events go to other"
+                    + " zones, and shared registrations can prefer callees in the same zone.")
+        @Nullable String zone,
+    @Key(
             name = "wait",
             fallback = "10s",
             min = "1ms",
@@ -80,12 +87,21 @@ public record ClusterSettings(
   /** Refuses what cannot be with a {@link ConfigException}. */
   public ClusterSettings {
     join = List.copyOf(join);
-    if (name == null && (secret != null || tls != null || !join.isEmpty() || advertise != null)) {
+    if (name == null
+        && (secret != null
+            || tls != null
+            || !join.isEmpty()
+            || advertise != null
+            || zone != null)) {
       throw ConfigException.of("name", "missing; all nodes of a cluster have its name");
     }
     if (name != null && !NAME.matcher(name).matches()) {
       throw ConfigException.of(
           "name", "'" + name + "' is not allowed; allowed: 1 to 64 letters, digits and . _ -");
+    }
+    if (zone != null && !NAME.matcher(zone).matches()) {
+      throw ConfigException.of(
+          "zone", "'" + zone + "' is not allowed; allowed: 1 to 64 letters, digits and . _ -");
     }
     if (name != null && secret == null && tls == null) {
       throw ConfigException.of(

@@ -9,8 +9,9 @@ import java.util.UUID;
  * @param id made once and kept with the node's data, or random where nothing is kept
  * @param start rises with each start of the same id
  * @param version the version of the program
+ * @param zone the failure domain that the node runs in; empty for none
  */
-public record NodeIdentity(String name, UUID id, long start, String version) {
+public record NodeIdentity(String name, UUID id, long start, String version, String zone) {
 
   private static final int NAME_MAX = 64;
 

@@ -18,7 +18,7 @@ final class Hellos {
     return new Hello(
         Versions.OURS,
         "prod",
-        new NodeIdentity(name, new UUID(0, number), 1, "1.0"),
+        new NodeIdentity(name, new UUID(0, number), 1, "1.0", ""),
         new UUID(1, number),
         number,
         2,

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.embedded.EmbeddedChannel;
-import io.starling.cluster.link.Hello.Versions;
 import io.starling.router.Router;
 import io.starling.router.port.Limits;
 import io.starling.router.port.Ports;
@@ -15,7 +14,6 @@ import io.starling.transport.link.NettyLoop;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -43,7 +41,7 @@ class LaneTest {
         new NettyLoop(carried.eventLoop(), router.loop(0), settings),
         0,
         carried,
-        new LinkedNode("b", new UUID(0, 1), 1 << 20, new Counts(1, null), Versions.OURS),
+        new LinkedNode(Hellos.of("b", 1), "", 1 << 20, new Counts(1, null)),
         new FakeCore(),
         new Told());
   }

@@ -2,14 +2,12 @@ package io.starling.cluster.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.starling.cluster.link.Hello.Versions;
-import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 class LinkedNodeTest {
 
   private final LinkedNode node =
-      new LinkedNode("b", new UUID(0, 1), 1 << 20, new Counts(1, null), Versions.OURS);
+      new LinkedNode(Hellos.of("b", 1), "", 1 << 20, new Counts(1, null));
 
   @Test
   void aNodeTakesCallsWhenItSaysSo() {

@@ -34,6 +34,21 @@ class MemberLinksTest {
   }
 
   @Test
+  void nodesLearnEachOthersZones() throws Exception {
+    try (TestNode a = TestNode.named("a").zone("east").start();
+        TestNode _ = TestNode.named("b").zone("east").join(a).start();
+        TestNode c = TestNode.named("c").join(a).start()) {
+      a.awaitLinks("b", "c");
+      c.awaitLinks("a", "b");
+
+      assertThat(a.node("b").isInSameZone()).isTrue();
+      assertThat(a.node("c").zone()).isEmpty();
+      assertThat(c.node("b").zone()).isEqualTo("east");
+      assertThat(c.node("b").isInSameZone()).isFalse();
+    }
+  }
+
+  @Test
   void aNodeFindsTheMembersAgainThatItKnew() throws Exception {
     SavedMembers memory = new SavedMembers();
     UUID id = UUID.randomUUID();

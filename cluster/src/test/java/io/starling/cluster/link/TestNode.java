@@ -63,6 +63,7 @@ final class TestNode implements AutoCloseable {
     private Duration wait = Duration.ofSeconds(30);
     private Limits limits = Limits.DEFAULT;
     private int loops = 2;
+    private String zone = "";
     private int port;
     private @Nullable String advertised;
     private @Nullable Path directory;
@@ -105,6 +106,11 @@ final class TestNode implements AutoCloseable {
 
     Plan limits(Limits others) {
       limits = others;
+      return this;
+    }
+
+    Plan zone(String other) {
+      zone = other;
       return this;
     }
 
@@ -199,6 +205,7 @@ final class TestNode implements AutoCloseable {
             plan.tls,
             plan.join,
             plan.advertised,
+            null,
             plan.wait,
             2,
             plan.limits);
@@ -206,7 +213,7 @@ final class TestNode implements AutoCloseable {
       mesh =
           Mesh.open(
               settings,
-              new NodeIdentity(plan.name, plan.id, STARTS.incrementAndGet(), "1.0"),
+              new NodeIdentity(plan.name, plan.id, STARTS.incrementAndGet(), "1.0", plan.zone),
               new Mesh.Place(
                   core,
                   transport.loops(),

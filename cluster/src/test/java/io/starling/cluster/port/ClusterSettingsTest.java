@@ -24,6 +24,7 @@ class ClusterSettingsTest {
         null,
         List.of(join),
         null,
+        null,
         Duration.ofSeconds(10),
         2,
         Limits.DEFAULT);

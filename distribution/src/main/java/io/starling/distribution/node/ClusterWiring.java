@@ -29,7 +29,12 @@ final class ClusterWiring {
         ClusterNode.create(
             configuration.cluster(),
             List.of(Wiring.tcpAddresses(Objects.requireNonNull(configuration.clusterListener()))),
-            new NodeIdentity(configuration.node().name(), kept.nodeId(), kept.starts(), version),
+            new NodeIdentity(
+                configuration.node().name(),
+                kept.nodeId(),
+                kept.starts(),
+                version,
+                Objects.requireNonNullElse(configuration.cluster().zone(), "")),
             MemberFile.in(data),
             listener,
             replicator);

@@ -313,7 +313,8 @@ final class Copying {
     long oldest = log.oldest();
     needed = Math.max(needed, oldest); // What is forgotten needs no copies.
     meet();
-    List<Holder> chosen = chosen();
+    List<Holder> chosen = new ArrayList<>(chosen());
+    chosen.addAll(spread(byProgress())); // A lagging node in a better zone catches up.
     List<Holder> next = new ArrayList<>();
     for (Holder holder : holders) {
       boolean lacksEvents = firstFor(holder, oldest) <= last;
@@ -354,14 +355,34 @@ final class Copying {
     }
   }
 
-  /** Returns those that have most: nobody has to catch up without need. */
+  /**
+   * Returns the nodes that new events go to. A lagging node is not chosen for its zone, because
+   * publishers could not wait for it.
+   */
   private List<Holder> chosen() {
+    List<Holder> candidates = new ArrayList<>();
+    for (Holder holder : byProgress()) {
+      boolean isCurrent = holder.isAwaited && (holder.last == 0 || holder.last + 1 >= needed);
+      if (isCurrent || candidates.size() < original.copies()) {
+        candidates.add(holder);
+      }
+    }
+    return spread(candidates);
+  }
+
+  /** Returns those that have most first: nobody has to catch up without need. */
+  private List<Holder> byProgress() {
     return holders.stream()
         .filter(holder -> holder.last >= 0)
         .sorted(
             Comparator.comparingLong((Holder holder) -> holder.last)
                 .reversed()
                 .thenComparingInt(holder -> rank(holder.node, sequence)))
+        .toList();
+  }
+
+  private List<Holder> spread(List<Holder> candidates) {
+    return ZoneSpread.order(candidates, holder -> holder.node, true).stream()
         .limit(original.copies())
         .toList();
   }

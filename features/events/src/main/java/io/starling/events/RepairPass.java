@@ -119,7 +119,7 @@ final class RepairPass {
   private boolean send(EventLog log, long first, long last, List<Answer> answers)
       throws IOException {
     onShortage.run();
-    for (Answer answer : answers) {
+    for (Answer answer : ZoneSpread.order(answers, Answer::node, trustsOwner)) {
       if (answer.last >= first || answer.last == Repair.OWNED) {
         continue;
       }

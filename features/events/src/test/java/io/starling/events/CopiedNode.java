@@ -72,6 +72,7 @@ final class CopiedNode implements RemoteNode, RemoteRoutes, HistoryContext, Auto
   private String counted = "";
   private EventSettings limits = EventSettings.DEFAULT;
   private volatile boolean isOlder;
+  private volatile String zone = "";
   private volatile Duration clockError = Duration.ZERO;
 
   /** Starts a node, and adds it to a cluster. */
@@ -189,6 +190,22 @@ final class CopiedNode implements RemoteNode, RemoteRoutes, HistoryContext, Auto
 
   private HistoryGeneration generation() {
     return new HistoryGeneration(REALM, settings.match(), settings.uri(), generation, counted);
+  }
+
+  CopiedNode inZone(String name) {
+    zone = name;
+    return this;
+  }
+
+  @Override
+  public String zone() {
+    return zone;
+  }
+
+  /** Answers for the first node of the cluster, which is the publisher in tests with zones. */
+  @Override
+  public boolean isInSameZone() {
+    return !zone.isEmpty() && zone.equals(cluster.getFirst().zone);
   }
 
   /** Makes other nodes take this one for a version that knows no generations. */

@@ -1,6 +1,7 @@
 package io.starling.router.dealer;
 
 import io.starling.router.loop.LongMap;
+import io.starling.wamp.message.Ids;
 import io.starling.wamp.message.InvocationPolicy;
 import java.nio.charset.StandardCharsets;
 import java.util.random.RandomGenerator;
@@ -29,6 +30,17 @@ final class CalleeChoice {
 
   /** Returns a callee that has not rejected the call, or null when there is none. */
   @Nullable Callee choose(Registration registration, PendingCall call) {
+    for (int i = 0; i < registration.preferred.length; i++) {
+      long cursor = registration.id + (i + 1) * Ids.MAX; // Each subset rotates by itself.
+      Callee near = choose(registration.preferred[i], cursor, call);
+      if (near != null) {
+        return near;
+      }
+    }
+    return choose(registration, registration.id, call);
+  }
+
+  private @Nullable Callee choose(Registration registration, long cursor, PendingCall call) {
     if (registration.size() == 1 && registration.policy != InvocationPolicy.ROUNDROBIN) {
       Callee only = registration.callee(0);
       return call.wasRejectedBy(only) ? null : only;
@@ -36,7 +48,7 @@ final class CalleeChoice {
     return switch (registration.policy) {
       case SINGLE, FIRST -> scan(registration, call, 0, 1);
       case LAST -> scan(registration, call, registration.size() - 1, -1);
-      case ROUNDROBIN -> roundRobin(registration, call);
+      case ROUNDROBIN -> roundRobin(registration, cursor(cursor), call);
       case RANDOM -> scan(registration, call, random.nextInt(registration.size()), 1);
       case JUMP_CONSISTENT_HASH -> scan(registration, call, hashed(registration, call), 1);
       case QUEUE_LEAST_LOADED -> leastLoaded(registration, call);
@@ -57,8 +69,7 @@ final class CalleeChoice {
     return null;
   }
 
-  private @Nullable Callee roundRobin(Registration registration, PendingCall call) {
-    Cursor cursor = cursor(registration.id);
+  private @Nullable Callee roundRobin(Registration registration, Cursor cursor, PendingCall call) {
     Callee chosen = scan(registration, call, after(registration, cursor.lastOrder), 1);
     if (chosen != null) {
       cursor.lastOrder = chosen.order;

@@ -15,6 +15,7 @@ import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -240,9 +241,15 @@ public final class Procedures {
     if (description == null && options.attributes().isEmpty()) {
       return options;
     }
-    RegisterOptions told =
-        options.withAttributes(
-            description == null ? Map.of() : Map.of(Descriptions.OPTION, description));
+    Map<String, Object> shared = new HashMap<>();
+    if (description != null) {
+      shared.put(Descriptions.OPTION, description);
+    }
+    Object locality = options.attributes().get(Locality.OPTION);
+    if (locality != null) {
+      shared.put(Locality.OPTION, locality);
+    }
+    RegisterOptions told = options.withAttributes(shared);
     return options.isLastResort() ? told.asLastResort() : told;
   }
 

@@ -4,6 +4,7 @@ import io.starling.wamp.message.InvocationPolicy;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * nodes registered it before they heard of each other: then it goes by the other ids as well.
  */
 final class Registration {
+
+  private static final Registration[] NONE = {};
 
   final long id;
   final Uri uri;
@@ -30,7 +33,22 @@ final class Registration {
   /** In order of registration; never empty. */
   private final Callee[] callees;
 
+  /** Subsets of the callees that are tried first, in this order; see {@link Locality}. */
+  final Registration[] preferred;
+
   Registration(long created, Callee... callees) {
+    this(created, callees, subsets(created, Locality.preferred(callees)));
+  }
+
+  private static Registration[] subsets(long created, List<Callee[]> groups) {
+    return groups.isEmpty()
+        ? NONE
+        : groups.stream()
+            .map(it -> new Registration(created, it, NONE))
+            .toArray(Registration[]::new);
+  }
+
+  private Registration(long created, Callee[] callees, Registration[] preferred) {
     Callee oldest = callees[0];
     this.id = oldest.registration;
     this.uri = oldest.uri;
@@ -39,6 +57,7 @@ final class Registration {
     this.isLastResort = oldest.options.isLastResort();
     this.created = created;
     this.callees = callees;
+    this.preferred = preferred;
   }
 
   int size() {

@@ -66,8 +66,11 @@ final class Registrations {
       return;
     }
     Uri denial = rules.refusal(participant.peer, Action.REGISTER, uri, match);
+    String problem = Locality.problem(request.options());
     if (denial != null) {
       refuse(participant, request, denial, "may not register " + uri);
+    } else if (problem != null) {
+      refuse(participant, request, WampUris.INVALID_ARGUMENT, problem);
     } else if (request.options().discloseCaller() && rules.forbidsDisclosure()) {
       refuse(
           participant,

@@ -13,6 +13,16 @@ public interface RemoteNode {
   /** Returns the node's name, for people. */
   String name();
 
+  /** Returns the node's availability zone; empty if it has none. */
+  default String zone() {
+    return "";
+  }
+
+  /** Returns whether both this node and the other one have a zone, and it is the same. */
+  default boolean isInSameZone() {
+    return false;
+  }
+
   /** Returns the node's number in session ids. */
   int tag();
 

@@ -61,6 +61,12 @@ final class SimulatedLink implements RemoteNode {
         .forEach((realm, routes) -> routes.all().forEach(route -> tell(realm, route, true)));
   }
 
+  /** Nodes with odd numbers form one zone, and nodes with even numbers another. */
+  @Override
+  public boolean isInSameZone() {
+    return here.tag() % 2 == there.tag() % 2;
+  }
+
   /** Joins two nodes. */
   static void between(SimulatedNetwork network, SimulatedNode one, SimulatedNode other) {
     SimulatedLink link = new SimulatedLink(network, one, other);
