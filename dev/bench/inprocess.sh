@@ -3,6 +3,7 @@
 #
 #   dev/bench/inprocess.sh Scaling [ROUNDS SECONDS]
 #   dev/bench/inprocess.sh Million [SESSIONS MESSAGES/S SESSIONS/S SECONDS]
+#   dev/bench/inprocess.sh RouteMemory [NODES SUBSCRIPTIONS]
 #   dev/bench/inprocess.sh FanOut [LOOPS SUBSCRIBES/S]
 #   dev/bench/inprocess.sh Tables registrations|sessions [MOST SECONDS]
 #   dev/bench/inprocess.sh Rights [ROUNDS SECONDS]

@@ -10,10 +10,12 @@ import io.starling.router.port.Route.Interest;
 import io.starling.router.realm.RoutingIds;
 import io.starling.router.routing.Matches;
 import io.starling.router.routing.PatternTable;
-import io.starling.router.routing.PersistentMap;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -26,27 +28,19 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Topics {
 
-  private record Snapshot(
-      PatternTable<Subscription> byUri, PersistentMap<Long, Subscription> byId) {
-    Snapshot with(Subscription subscription) {
-      return new Snapshot(
-          byUri.put(subscription.match(), subscription.uri(), subscription),
-          byId.put(subscription.id(), subscription));
-    }
-
-    Snapshot without(Subscription subscription) {
-      return new Snapshot(
-          byUri.remove(subscription.match(), subscription.uri()), byId.remove(subscription.id()));
-    }
-  }
-
   private final Object writeSection;
   private final Uri realm;
   private final RoutingIds ids;
   private final RemoteRoutes nodes;
   private final Histories histories;
   private final Outages outages = new Outages(this);
-  private volatile Snapshot snapshot = new Snapshot(PatternTable.empty(), PersistentMap.empty());
+  private volatile PatternTable<Subscription> snapshot = PatternTable.empty();
+
+  // Guarded by the write section.
+  private final SubscriptionsById byId = new SubscriptionsById();
+
+  /** One list for all subscriptions that only one other node has, as is usual with devices. */
+  private final Map<RemoteNode, List<RemoteNode>> soleOwners = new HashMap<>();
 
   /**
    * Makes an empty table.
@@ -66,12 +60,12 @@ public final class Topics {
 
   /** Collects the subscriptions that match a topic. */
   public void match(Uri topic, Matches<Subscription> out) {
-    snapshot.byUri.matchAll(topic, out);
+    snapshot.matchAll(topic, out);
   }
 
   /** Returns whether any subscription matches a topic. */
   boolean hasMatch(Uri topic) {
-    return snapshot.byUri.matchesAny(topic);
+    return snapshot.matchesAny(topic);
   }
 
   /** Returns the realm's name for other nodes. */
@@ -88,12 +82,14 @@ public final class Topics {
 
   /** Returns the subscription of a topic or pattern, or null when nobody has subscribed. */
   public @Nullable Subscription find(MatchPolicy match, Uri uri) {
-    return snapshot.byUri.get(match, uri);
+    return snapshot.get(match, uri);
   }
 
   /** Returns the subscription of an id, or null. */
   @Nullable Subscription get(long id) {
-    return snapshot.byId.get(id);
+    synchronized (writeSection) {
+      return byId.get(id);
+    }
   }
 
   /** Returns the topic or pattern of a subscription, or null if there is no such subscription. */
@@ -104,7 +100,10 @@ public final class Topics {
 
   /** Hands all subscriptions to a consumer, in no particular order. */
   void forEach(Consumer<Subscription> consumer) {
-    snapshot.byId.forEach((id, subscription) -> consumer.accept(subscription));
+    PatternTable<Subscription> now = snapshot;
+    for (MatchPolicy match : MatchPolicy.values()) {
+      now.forEach(match, consumer);
+    }
   }
 
   /** Returns what the subscriptions of unreachable nodes have missed. */
@@ -114,7 +113,7 @@ public final class Topics {
 
   /** Returns the number of subscriptions. */
   public int size() {
-    return snapshot.byId.size();
+    return Arrays.stream(MatchPolicy.values()).mapToInt(snapshot::size).sum();
   }
 
   /** Sets which topics and patterns have a history. */
@@ -123,16 +122,15 @@ public final class Topics {
   }
 
   private long idOf(MatchPolicy match, Uri uri) {
-    Snapshot now = snapshot;
-    Subscription present = now.byUri.get(match, uri);
-    return present != null ? present.id() : newId(now, match, uri);
+    Subscription present = find(match, uri);
+    return present != null ? present.id() : newId(match, uri);
   }
 
-  private long newId(Snapshot now, MatchPolicy match, Uri uri) {
+  private long newId(MatchPolicy match, Uri uri) {
     History history = histories.find(match, uri);
     return history != null
         ? history.id()
-        : ids.subscription(match, uri, id -> now.byId.get(id) != null || histories.get(id) != null);
+        : ids.subscription(match, uri, id -> byId.get(id) != null || histories.get(id) != null);
   }
 
   /**
@@ -144,22 +142,21 @@ public final class Topics {
    */
   void join(MatchPolicy match, Uri uri, long loopBit, long now, LongConsumer beforeSwap) {
     synchronized (writeSection) {
-      Snapshot old = snapshot;
-      Subscription present = old.byUri.get(match, uri);
-      Subscription next = presentOrNew(old, match, uri, now).withLoop(loopBit);
+      Subscription present = find(match, uri);
+      Subscription next = presentOrNew(match, uri, now).withLoop(loopBit);
       beforeSwap.accept(next.id());
-      snapshot = old.with(next);
+      put(next);
       if (present == null || present.loops() == 0) {
         nodes.changed(realm, new Interest(match, uri, next.created()), true);
       }
     }
   }
 
-  private Subscription presentOrNew(Snapshot old, MatchPolicy match, Uri uri, long now) {
-    Subscription present = old.byUri.get(match, uri);
+  private Subscription presentOrNew(MatchPolicy match, Uri uri, long now) {
+    Subscription present = find(match, uri);
     return present != null
         ? present
-        : new Subscription(newId(old, match, uri), uri, match, now, 0, List.of());
+        : new Subscription(newId(match, uri), uri, match, now, 0, List.of());
   }
 
   /** Removes a loop's interest, and the subscription with the last. */
@@ -178,7 +175,13 @@ public final class Topics {
   }
 
   private void put(Subscription next) {
-    snapshot = next.isEmpty() ? snapshot.without(next) : snapshot.with(next);
+    if (next.isEmpty()) {
+      snapshot = snapshot.remove(next.match(), next.uri());
+      byId.remove(next.id());
+    } else {
+      snapshot = snapshot.put(next.match(), next.uri(), next);
+      byId.put(next);
+    }
   }
 
   /** Takes up that interest of another node has come or gone. */
@@ -188,13 +191,26 @@ public final class Topics {
         remove(owner, find(interest.match(), interest.uri()));
       }
       for (Interest interest : come) {
-        Subscription present =
-            presentOrNew(snapshot, interest.match(), interest.uri(), interest.created());
-        if (!present.nodes().contains(owner)) {
+        Subscription present = find(interest.match(), interest.uri());
+        if (present == null) {
+          put(remote(owner, interest));
+        } else if (!present.nodes().contains(owner)) {
           put(present.withNode(owner, interest.created()));
         }
       }
     }
+  }
+
+  private Subscription remote(RemoteNode owner, Interest interest) {
+    MatchPolicy match = interest.match();
+    Uri uri = interest.uri();
+    return new Subscription(
+        newId(match, uri),
+        match == MatchPolicy.EXACT ? uri.compact() : uri,
+        match,
+        interest.created(),
+        0,
+        soleOwners.computeIfAbsent(owner, List::of));
   }
 
   private void remove(RemoteNode owner, @Nullable Subscription present) {
@@ -206,6 +222,7 @@ public final class Topics {
   /** Takes out the interest of a node that cannot be reached any more. */
   public void forget(RemoteNode owner) {
     outages.begin(owner);
+    inWriteSection(() -> soleOwners.remove(owner));
     forEach(
         subscription -> {
           if (subscription.nodes().contains(owner)) {

@@ -6,6 +6,7 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A WAMP URI, URI pattern, error URI or reason as it was received: an immutable string of UTF-8
@@ -25,7 +26,10 @@ public final class Uri implements Comparable<Uri> {
   private static final long MIX = 0x9E3779B97F4A7C15L;
 
   private final byte[] bytes;
-  private final String text;
+
+  /** Null in a {@linkplain #compact() compact} URI. */
+  private final @Nullable String text;
+
   private final int hash;
   private final byte validity;
 
@@ -34,6 +38,21 @@ public final class Uri implements Comparable<Uri> {
     this.text = text;
     this.hash = hash;
     this.validity = UriRules.validity(text);
+  }
+
+  private Uri(Uri other) {
+    this.bytes = other.bytes;
+    this.text = null;
+    this.hash = other.hash;
+    this.validity = other.validity;
+  }
+
+  /**
+   * Returns an equal URI that takes about half the memory, for keys of large tables. It decodes its
+   * {@link #text()} on each call.
+   */
+  public Uri compact() {
+    return new Uri(this);
   }
 
   /** Returns the URI with this text. */
@@ -91,13 +110,14 @@ public final class Uri implements Comparable<Uri> {
    * wamp} for {@code "wamp"}, but not {@code wamps.x}.
    */
   public boolean isInNamespace(String component) {
-    return text.startsWith(component)
-        && (text.length() == component.length() || text.charAt(component.length()) == '.');
+    String whole = text();
+    return whole.startsWith(component)
+        && (whole.length() == component.length() || whole.charAt(component.length()) == '.');
   }
 
   /** Returns the number of characters (UTF-16 units), which is what limits on URIs count. */
   public int length() {
-    return text.length();
+    return text().length();
   }
 
   /** Returns the number of UTF-8 bytes. */
@@ -122,7 +142,7 @@ public final class Uri implements Comparable<Uri> {
 
   /** Returns the URI as text. */
   public String text() {
-    return text;
+    return text != null ? text : new String(bytes, StandardCharsets.UTF_8);
   }
 
   @Override
@@ -143,6 +163,6 @@ public final class Uri implements Comparable<Uri> {
 
   @Override
   public String toString() {
-    return text;
+    return text();
   }
 }

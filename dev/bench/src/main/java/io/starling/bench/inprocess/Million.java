@@ -144,7 +144,7 @@ public final class Million {
     channel.eventLoop().execute(() -> channel.arrive(frame));
   }
 
-  private static long liveHeap() {
+  static long liveHeap() {
     for (int i = 0; i < 2; i++) {
       System.gc();
     }
