@@ -2,7 +2,6 @@ package io.starling.cluster.link;
 
 import io.starling.cluster.liveness.Liveness;
 import io.starling.cluster.liveness.RingMonitor;
-import io.starling.cluster.port.ClusterCounter;
 import io.starling.cluster.wire.ControlMessage.Heartbeat;
 import io.starling.cluster.wire.ControlMessage.Suspects;
 import java.util.List;
@@ -11,6 +10,7 @@ import java.util.UUID;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /**
  * Sends and answers the heartbeats of one link, and reports when the other node is dead.
@@ -23,17 +23,25 @@ final class Heartbeats implements RingMonitor.Link {
   private final Hello peer;
   private final LinkedNode node;
   private final ControlLine control;
+  private final LongSupplier traffic;
   private final Liveness liveness;
   private final HeartbeatMonitor timing = new HeartbeatMonitor();
   private long sessions;
-  private long bytesSent;
+  private long lastTraffic;
 
-  Heartbeats(NodeLink.Home home, Hello peer, LinkedNode node, ControlLine control, long now) {
+  /**
+   * Starts to monitor a link.
+   *
+   * @param traffic grows whenever the link carries calls, events or routes
+   */
+  Heartbeats(
+      NodeLink.Home home, Hello peer, LinkedNode node, ControlLine control, LongSupplier traffic) {
+    this.traffic = traffic;
     this.home = home;
     this.peer = peer;
     this.node = node;
     this.control = control;
-    this.liveness = new Liveness(home.limits().silence(), now);
+    this.liveness = new Liveness(home.limits().silence(), System.nanoTime());
   }
 
   void take(Heartbeat heartbeat) {
@@ -75,9 +83,9 @@ final class Heartbeats implements RingMonitor.Link {
 
   @Override
   public boolean wasUsed() {
-    long before = bytesSent;
-    bytesSent = node.counts().get(ClusterCounter.BYTES_SENT);
-    return bytesSent != before;
+    long before = lastTraffic;
+    lastTraffic = traffic.getAsLong();
+    return lastTraffic != before;
   }
 
   @Override

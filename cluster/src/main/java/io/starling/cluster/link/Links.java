@@ -49,6 +49,7 @@ final class Links implements NodeLink.Home {
   private static final Logger LOG = LoggerFactory.getLogger(Links.class);
 
   private static final long REDIAL_MILLIS = 150;
+  private static final long ROUTE_PAUSE_MAX_MILLIS = 200;
 
   private final Mesh.Place place;
   private final Limits limits;
@@ -62,6 +63,7 @@ final class Links implements NodeLink.Home {
   private final Runnable changed;
   private final Tunnels tunnels;
   private final RingMonitor monitor;
+  private final Pacer routeBatches;
 
   private final Set<NodeLink> links = new LinkedHashSet<>();
   private final Map<Octets, NodeLink> tickets = new HashMap<>();
@@ -95,6 +97,8 @@ final class Links implements NodeLink.Home {
     this.members = members;
     this.changed = changed;
     this.tunnels = new Tunnels(sockets, counts, limits.tunnels());
+    this.routeBatches =
+        new Pacer(eventLoop, () -> all().forEach(link -> link.routes().feed()), this::routePause);
     this.monitor =
         new RingMonitor(localNode.self().node().id(), limits.ringThreshold(), limits.silence());
   }
@@ -203,6 +207,17 @@ final class Links implements NodeLink.Home {
   }
 
   // What all are told.
+
+  /** Sends this node's new routes to all nodes. */
+  void sendRoutes() {
+    routeBatches.request();
+  }
+
+  /** Each batch costs a write on every link, so a large cluster sends fewer and larger ones. */
+  private long routePause() {
+    long millis = links.size() > limits.ringThreshold() ? links.size() : 0;
+    return TimeUnit.MILLISECONDS.toNanos(Math.min(millis, ROUTE_PAUSE_MAX_MILLIS));
+  }
 
   /** Sends a message to all nodes that can be reached. */
   void tell(ControlMessage message) {

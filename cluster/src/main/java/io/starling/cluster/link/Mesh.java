@@ -307,7 +307,7 @@ public final class Mesh implements AutoCloseable {
 
   /** There is something new for the other nodes. */
   public void tellRoutes() {
-    eventLoop.execute(() -> links.all().forEach(link -> link.routes().feed()));
+    eventLoop.execute(links::sendRoutes);
   }
 
   /** Calls back when all linked nodes have installed the routes that this node has now. */

@@ -113,7 +113,7 @@ final class NodeLink implements FrameChannel.Owner, DataConnections.Owner, Admis
     this.lanes = new DataConnections(home, terms, this.control, node, this);
     this.routes = new RouteExchange(home.routes(), home.core(), node, this.control);
     this.stateTransfer = new StateTransfer(home.core(), node, home.eventLoop());
-    this.heartbeats = new Heartbeats(home, terms.peer(), node, this.control, now);
+    this.heartbeats = new Heartbeats(home, terms.peer(), node, this.control, this::traffic);
     this.began = now;
     this.sentBefore = node.counts().get(ClusterCounter.EVENTS_SENT);
     this.receivedBefore = node.counts().get(ClusterCounter.EVENTS_RECEIVED);
@@ -414,6 +414,10 @@ final class NodeLink implements FrameChannel.Owner, DataConnections.Owner, Admis
 
   long eventsReceived() {
     return node.counts().get(ClusterCounter.EVENTS_RECEIVED) - receivedBefore;
+  }
+
+  private long traffic() {
+    return node.counts().get(ClusterCounter.BYTES_SENT) + routes.sent();
   }
 
   long queuedBytes() {

@@ -31,6 +31,7 @@ final class RouteExchange {
 
   private boolean isComplete;
   private long received;
+  private long sent;
 
   RouteExchange(OwnRoutes own, Core core, LinkedNode node, ControlLine control) {
     this.own = own;
@@ -60,6 +61,7 @@ final class RouteExchange {
         }
         return;
       }
+      sent++;
       control.send(next instanceof Routes routes ? routes.in(node.nameOf(routes.realm())) : next);
     }
   }
@@ -116,6 +118,11 @@ final class RouteExchange {
     if (wanted != null && feed != null) {
       control.send(wanted);
     }
+  }
+
+  /** Returns the number of messages with routes that were sent. */
+  long sent() {
+    return sent;
   }
 
   /** Returns whether all routes of the other node have arrived. */

@@ -33,7 +33,7 @@ public final class RingMonitor {
     /** Returns the state of the link's failure detection. */
     Liveness liveness();
 
-    /** Returns whether calls or events were sent since this method was last called. */
+    /** Returns whether calls, events or routes were sent since this method was last called. */
     boolean wasUsed();
 
     /** Returns whether the other node takes part in the ring; older releases do not. */
