@@ -30,6 +30,7 @@ final class KnownNode {
   private String name;
   private Endpoint address;
   private String version = "";
+  private String zone = "";
   private long start;
   private long startedMillis;
   private long heardMillis;
@@ -97,6 +98,7 @@ final class KnownNode {
     address = where;
     name = peer.node().name();
     version = peer.node().version();
+    zone = peer.node().zone();
     start = peer.node().start();
     startedMillis = peer.startedMillis();
     LastLink known = last;
@@ -137,6 +139,7 @@ final class KnownNode {
           refused == null ? State.DOWN : State.REFUSED,
           address.toString(),
           version,
+          zone,
           false,
           0,
           heardMillis,
@@ -152,6 +155,7 @@ final class KnownNode {
         present.state(),
         address.toString(),
         version,
+        zone,
         false,
         startedMillis,
         nowMillis - present.heartbeats().silentMillis(nowNanos),

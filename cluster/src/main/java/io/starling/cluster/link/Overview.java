@@ -50,6 +50,7 @@ final class Overview {
         state,
         address.toString(),
         self.node().version(),
+        self.node().zone(),
         true,
         self.startedMillis(),
         System.currentTimeMillis(),
@@ -88,7 +89,7 @@ final class Overview {
   /** Returns somebody of whom only the address is known. */
   private static Member stranger(String address, State state, @Nullable String refused) {
     return new Member(
-        address, null, state, address, "", false, 0, 0, 0, 0, 0, refused, Traffic.NONE);
+        address, null, state, address, "", "", false, 0, 0, 0, 0, 0, refused, Traffic.NONE);
   }
 
   private List<Problem> problems(Collection<NodeLink> links) {

@@ -68,6 +68,7 @@ public record ClusterStatus(String name, List<Member> members, List<Problem> pro
    * @param id null while it was never linked
    * @param address where it is reached
    * @param version the version of its program; empty while it was never linked
+   * @param zone its availability zone; empty if it has none, or was never linked
    * @param self whether it is this node
    * @param upSinceMillis when it started, in milliseconds since 1970; 0 when it is not up
    * @param heardMillis when this node heard from it last, in milliseconds since 1970; 0 for never
@@ -83,6 +84,7 @@ public record ClusterStatus(String name, List<Member> members, List<Problem> pro
       State state,
       String address,
       String version,
+      String zone,
       boolean self,
       long upSinceMillis,
       long heardMillis,

@@ -54,6 +54,7 @@ final class ClusterView {
     node.put("refused", member.refused());
     node.put("address", textOrNull(member.address()));
     node.put("version", textOrNull(member.version()));
+    node.put("zone", textOrNull(member.zone()));
     node.put("started_at", secondsOrNull(member.upSinceMillis()));
     node.put("heard_at", secondsOrNull(member.heardMillis()));
     boolean isUp = member.upSinceMillis() != 0;

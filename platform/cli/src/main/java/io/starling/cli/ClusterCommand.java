@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.StringJoiner;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -129,6 +131,7 @@ final class ClusterCommand {
               nodes.size() == 1 ? "node" : "nodes",
               up));
       lines.addAll(Table.aligned(cells, width));
+      lines.addAll(zones(nodes));
       lines.addAll(refusals);
     }
     if (status.get("warnings") instanceof List<?> warnings) {
@@ -154,6 +157,19 @@ final class ClusterCommand {
         node.get("clock_ahead_ms") instanceof Long ahead
             ? String.format(Locale.ROOT, "%+d ms", ahead)
             : NOTHING);
+  }
+
+  /** Returns a line with the nodes of each zone. */
+  private static List<String> zones(List<?> nodes) {
+    Map<String, StringJoiner> zones = new TreeMap<>();
+    for (Object item : nodes) {
+      if (item instanceof Map<?, ?> node && node.get("zone") instanceof String zone) {
+        zones
+            .computeIfAbsent(zone, _ -> new StringJoiner(", ", "zone " + zone + ": ", ""))
+            .add(text(node.get("name")));
+      }
+    }
+    return zones.values().stream().map(StringJoiner::toString).toList();
   }
 
   private static String text(@Nullable Object value) {
