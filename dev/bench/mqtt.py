@@ -18,6 +18,7 @@ import sys
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / 'e2e/wire'))
 
+from mqtt_packets import connect, subscribe
 from node import Node, run_command
 from toolchain import jdk
 
@@ -49,14 +50,6 @@ def live_heap(node: Node) -> int:
     return int(re.findall(r'Total +\d+ +(\d+)', histogram.stdout)[0])
 
 
-def packet(first: int, body: bytes) -> bytes:
-    return bytes([first, len(body)]) + body
-
-
-def string(text: str) -> bytes:
-    return len(text).to_bytes(2) + text.encode()
-
-
 def heap_per_idle_connection(node: Node) -> int:
     """Each client has a keep-alive interval, and subscribes to a topic of its own."""
     host, port = node.ready['listeners']['mqtt'].split(':')
@@ -64,9 +57,7 @@ def heap_per_idle_connection(node: Node) -> int:
     with contextlib.ExitStack() as stack:
         for number in range(IDLE_CONNECTIONS):
             client = stack.enter_context(socket.create_connection((host, int(port)), timeout=60))
-            client.sendall(
-                packet(0x10, string('MQTT') + bytes([4, 2, 4, 0]) + string(f'device-{number}'))
-                + packet(0x82, bytes([0, 1]) + string(f'devices/{number}/set') + bytes([1])))
+            client.sendall(connect(f'device-{number}') + subscribe(f'devices/{number}/set'))
             with client.makefile('rb') as answers:
                 assert answers.read(9) == bytes([0x20, 2, 0, 0, 0x90, 3, 0, 1, 1])
         return (live_heap(node) - before) // IDLE_CONNECTIONS

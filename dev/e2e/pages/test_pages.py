@@ -102,6 +102,15 @@ def test_administration_over_http(terminal):
     assert 'com.shop' in listed
 
 
+# --- docs/passwords.md
+
+
+def test_a_device_gets_a_secret(terminal):
+    start(terminal)
+    *_, added = terminal.type(find('docs/passwords.md', 'sh', 'starling user secret').text)
+    assert 'pump1' in added
+
+
 # --- docs/features.md
 
 

@@ -72,7 +72,7 @@ class CliPageTest {
 
   private static final String RELOAD = "config reload";
   private static final Set<String> WITHOUT_A_NODE =
-      Set.of("api test", "audit verify", "backup load", "connector import");
+      Set.of("user secret", "api test", "audit verify", "backup load", "connector import");
 
   /** A row of the page about administration, with the command in its third cell. */
   private static final Pattern PROCEDURE =

@@ -12,7 +12,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code starling user}. */
-@Command(name = "user", description = "Lists, creates, changes and deletes users of a realm.")
+@Command(
+    name = "user",
+    description = "Lists, creates, changes and deletes users of a realm.",
+    subcommands = SecretCommand.class)
 final class UserCommand {
   private static final String[] COLUMNS = {
     "username", "enabled", "groups", "aliases", "has_password", "has_authorized_keys"

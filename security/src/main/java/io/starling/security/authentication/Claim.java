@@ -5,6 +5,7 @@ import io.starling.router.port.Authenticator.Step;
 import io.starling.security.directory.Realm;
 import io.starling.security.model.AuthMethod;
 import io.starling.security.model.PasswordRecord;
+import io.starling.security.password.DeviceSecretHash;
 import io.starling.security.password.Passwords;
 import io.starling.security.token.TokenException;
 import java.net.InetAddress;
@@ -22,9 +23,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class Claim {
 
-  /** Methods whose proofs are signed, so that nobody comes by one with guesses. */
-  private static final Set<AuthMethod> SIGNED =
-      Set.of(AuthMethod.CRYPTOSIGN, AuthMethod.OAUTH2, AuthMethod.TICKET, AuthMethod.TLS);
+  /**
+   * Methods that a lock-out does not refuse at HELLO, because their proof may be signed or a device
+   * secret. If it turns out to be a password, {@link #byPassword} makes the claim guessable.
+   */
+  private static final Set<AuthMethod> MAYBE_UNGUESSABLE =
+      Set.of(
+          AuthMethod.CRYPTOSIGN,
+          AuthMethod.OAUTH2,
+          AuthMethod.PASSWORD,
+          AuthMethod.TICKET,
+          AuthMethod.TLS);
 
   private final LoginPolicy policy;
   private final Attempt attempt;
@@ -54,7 +63,7 @@ final class Claim {
         authid,
         identity,
         null,
-        !SIGNED.contains(method) || RealmAuthenticator.isDynamic(method, realm));
+        !MAYBE_UNGUESSABLE.contains(method) || RealmAuthenticator.isDynamic(method, realm));
   }
 
   private Claim(
@@ -146,7 +155,17 @@ final class Claim {
     return passwords().stream().filter(kind::isInstance).map(kind::cast).findFirst();
   }
 
+  /** Returns whether a device secret is the claimed user's. */
+  boolean hasDeviceSecret(String secret) {
+    return DeviceSecretHash.verify(secret, records());
+  }
+
+  /** To every other check, a user with a device secret looks like a user without a password. */
   private List<PasswordRecord> passwords() {
+    return records().stream().filter(record -> !DeviceSecretHash.isIn(record)).toList();
+  }
+
+  private List<PasswordRecord> records() {
     return decision == null ? Identity.passwordsOf(realm, authid, identity) : decision.passwords();
   }
 

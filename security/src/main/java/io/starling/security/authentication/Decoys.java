@@ -4,6 +4,7 @@ import io.starling.security.directory.Realm;
 import io.starling.security.model.Kdf;
 import io.starling.security.model.PasswordRecord;
 import io.starling.security.model.User;
+import io.starling.security.password.DeviceSecretHash;
 import io.starling.security.password.PasswordSettings;
 import io.starling.security.password.Passwords;
 import io.starling.security.password.Passwords.Form;
@@ -239,7 +240,10 @@ final class Decoys {
     Habits found =
         new Habits(
             new WeakReference<>(realm), version, new HashMap<>(), new HashMap<>(), new HashMap<>());
-    realm.users().stream().limit(SAMPLE).forEach(user -> count(user, found));
+    realm.users().stream()
+        .filter(user -> user.passwords().stream().noneMatch(DeviceSecretHash::isIn))
+        .limit(SAMPLE)
+        .forEach(user -> count(user, found));
     return found;
   }
 

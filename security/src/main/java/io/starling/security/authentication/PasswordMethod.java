@@ -5,6 +5,7 @@ import io.starling.router.port.Authenticator.Challenge;
 import io.starling.router.port.Authenticator.Step;
 import io.starling.security.model.PasswordRecord;
 import io.starling.security.password.Passwords;
+import io.starling.wamp.auth.DeviceSecret;
 import java.util.Map;
 import java.util.function.Consumer;
 
@@ -34,9 +35,20 @@ final class PasswordMethod implements Method {
             (password, _, then) -> judge(claim, password, then)));
   }
 
-  /** Judges a password, soon. */
+  /**
+   * Checks a device secret at once, and queues any other password. The path depends only on what
+   * the client sent, so it reveals nothing about the user.
+   */
   void judge(Claim claim, String password, Consumer<Step> then) {
-    pool.judge(claim, password, then, () -> judgeNow(claim, password, then));
+    if (DeviceSecret.isOne(password)) {
+      then.accept(
+          claim.hasDeviceSecret(password)
+              ? claim.proven(Map.of())
+              : claim.disproven("wrong device secret"));
+    } else {
+      Claim guessable = claim.byPassword();
+      pool.judge(guessable, password, then, () -> judgeNow(guessable, password, then));
+    }
   }
 
   private static void judgeNow(Claim claim, String password, Consumer<Step> then) {

@@ -53,7 +53,7 @@ final class TicketMethod implements Method {
             Map.of(),
             (text, extra, then) -> {
               if (passwords != null && !Tickets.isTicket(text)) {
-                passwords.judge(claim.byPassword(), text, then);
+                passwords.judge(claim, text, then);
               } else {
                 judge(claim, text, then, AGAIN);
               }

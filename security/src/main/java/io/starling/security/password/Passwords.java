@@ -7,6 +7,7 @@ import io.starling.security.document.PasswordMaker;
 import io.starling.security.model.AuthMethod;
 import io.starling.security.model.Kdf;
 import io.starling.security.model.PasswordRecord;
+import io.starling.wamp.auth.DeviceSecret;
 import io.starling.wamp.auth.Pbkdf2;
 import io.starling.wamp.auth.SaslPrep;
 import io.starling.wamp.auth.Scram;
@@ -82,11 +83,14 @@ public final class Passwords implements PasswordMaker {
   }
 
   /**
-   * Makes stored forms with new salts.
+   * Makes stored forms with new salts. A device secret gets only its fast hash.
    *
    * @throws IllegalArgumentException as {@link #check}
    */
   public List<PasswordRecord> makeForms(String password, List<Form> forms) {
+    if (DeviceSecret.isOne(password)) {
+      return List.of(DeviceSecretHash.of(password));
+    }
     check(password);
     List<PasswordRecord> records = new ArrayList<>();
     forms.forEach(form -> records.add(make(password, form)));
@@ -185,6 +189,8 @@ public final class Passwords implements PasswordMaker {
   /** Whether a password is that of a stored form; takes as long for a wrong one. */
   public static boolean verify(String password, PasswordRecord record) {
     return switch (record) {
+      case PasswordRecord.Cra cra when DeviceSecretHash.isIn(cra) ->
+          DeviceSecretHash.verify(password, List.of(cra));
       case PasswordRecord.Cra cra when MosquittoHash.isIn(cra) ->
           MosquittoHash.verify(password, cra);
       case PasswordRecord.Cra cra -> {
