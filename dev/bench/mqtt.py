@@ -3,10 +3,12 @@
 
     dev/run mqtt [SECONDS]
 
-Each case uses MQTT 3.1.1, 256 bytes and 64 messages in flight, and runs for SECONDS (default 10) after an equally long warm-up.
+Each case uses MQTT 3.1.1, 256 bytes and 64 messages in flight. All cases first run for SECONDS (default 4) to warm up the node, and then
+again for the measurement. Starling's figure includes the JIT compiler. If its share is above a few percent, raise SECONDS.
 It needs Debian's mosquitto. Both brokers listen on loopback.
 """
 
+import collections
 import contextlib
 import json
 import pathlib
@@ -26,11 +28,21 @@ IDLE_CONNECTIONS = 5000
 CASES = [(1, 1), (0, 1), (1, 100), (0, 100)]
 
 
-def cpu_ns(address: str, pid: int, qos: int, subscribers: int, seconds: int) -> int:
+def cpu_ns(address: str, pid: int, case: tuple[int, int], seconds: int) -> int:
+    qos, subscribers = case
     measured = run_command(
         'bench', 'mqtt', '--json', '--url', f'mqtt://{address}', '--pid', pid, '--qos', qos, '--subscribers', subscribers,
-        '--warmup', f'{seconds}s', '--duration', f'{seconds}s', deadline=2 * seconds + 60, check=True)
+        '--warmup', 'off', '--duration', f'{seconds}s', deadline=seconds + 60, check=True)
     return int(json.loads(measured.stdout)['router_cpu_ns_per_message'])
+
+
+def ticks_by_thread(pid: int) -> collections.Counter[str]:
+    ticks: collections.Counter[str] = collections.Counter()
+    for stat in pathlib.Path(f'/proc/{pid}/task').glob('*/stat'):
+        with contextlib.suppress(OSError):
+            name, _, rest = stat.read_text(encoding='utf-8').rpartition(')')
+            ticks[name] += sum(map(int, rest.split()[11:13]))
+    return ticks
 
 
 def start_mosquitto(stack: contextlib.ExitStack, folder: pathlib.Path) -> tuple[str, int]:
@@ -68,12 +80,19 @@ def main(seconds: int) -> None:
     resource.setrlimit(resource.RLIMIT_NOFILE, (most, most))
     with Node(listeners__mqtt__bind='127.0.0.1:0', listeners__mqtt__realm='realm1') as node, contextlib.ExitStack() as stack:
         address, pid = start_mosquitto(stack, node.directory)
-        print(f'heap per idle connection: {heap_per_idle_connection(node)} bytes')
-        for qos, subscribers in CASES:
-            ours = cpu_ns(node.ready['listeners']['mqtt'], node.pid, qos, subscribers, seconds)
-            theirs = cpu_ns(address, pid, qos, subscribers, max(1, seconds // 4))
-            print(f'QoS {qos}, 1 to {subscribers}: Starling {ours} ns, Mosquitto {theirs} ns, ratio {ours / theirs:.2f}', flush=True)
+        own_address = node.ready['listeners']['mqtt']
+        for case in CASES:
+            cpu_ns(own_address, node.pid, case, seconds)
+        print('| QoS | subscribers | Starling, ns | JIT share | Mosquitto, ns | ratio |\n|---|--:|--:|--:|--:|--:|')
+        for case in CASES:
+            before = ticks_by_thread(node.pid)
+            ours = cpu_ns(own_address, node.pid, case, seconds)
+            used = ticks_by_thread(node.pid) - before
+            jit = sum(ticks for name, ticks in used.items() if 'Compiler' in name) / used.total()
+            theirs = cpu_ns(address, pid, case, max(1, seconds // 2))
+            print(f'| {case[0]} | {case[1]} | {ours} | {jit:.0%} | {theirs} | {ours / theirs:.2f} |', flush=True)
+        print(f'\nheap per idle connection: {heap_per_idle_connection(node)} bytes')
 
 
 if __name__ == '__main__':
-    main(int(sys.argv[1]) if len(sys.argv) > 1 else 10)
+    main(int(sys.argv[1]) if len(sys.argv) > 1 else 4)
