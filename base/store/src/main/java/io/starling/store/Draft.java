@@ -334,7 +334,7 @@ final class Draft {
       }
     }
     Context context = contextOver(overwritten);
-    long time = nextHlc(latest);
+    long time = set.firstWins() ? firstWinsHlc(overwritten) : nextHlc(latest);
     long expires = isRemoval ? forgottenAt(overwritten) : set.expires();
     Cell cell = new Cell(set.field(), nextDot(set.key()), time, context, set.value(), expires);
     apply(new Write.OfCell(set.key(), incarnation(set.key().realm()), cell));
@@ -389,6 +389,15 @@ final class Draft {
   private Dot nextDot(Key key) {
     Actor author = authors.of(key);
     return new Dot(author, clock.head(author) + 1);
+  }
+
+  /** The rank is stored as the write's time, so that every release picks the same winner. */
+  private long firstWinsHlc(List<Cell> overwritten) {
+    return overwritten.stream()
+        .filter(cell -> !cell.isRemoval())
+        .mapToLong(Cell::hlc)
+        .max()
+        .orElse(Hlc.reversed(nowMillis));
   }
 
   private long nextHlc(long overwritten) {

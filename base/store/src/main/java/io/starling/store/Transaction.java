@@ -31,9 +31,19 @@ public final class Transaction {
 
   record Expect(Key key, long version) implements Step {}
 
-  /** To set a field, or to remove it when the value is null. */
+  /**
+   * To set a field, or to remove it when the value is null.
+   *
+   * @param firstWins see {@link #putFirstWins}
+   */
   @SuppressWarnings("ArrayRecordComponent") // Never compared.
-  record Set(Key key, String field, byte @Nullable [] value, long expires) implements Step {}
+  record Set(Key key, String field, byte @Nullable [] value, long expires, boolean firstWins)
+      implements Step {
+
+    Set(Key key, String field, byte @Nullable [] value, long expires) {
+      this(key, field, value, expires, false);
+    }
+  }
 
   record Drop(String realm) implements Step {}
 
@@ -73,6 +83,15 @@ public final class Transaction {
   public Transaction put(Key key, byte[] value, Instant expires) {
     long millis = Math.max(1, expires.toEpochMilli());
     return add(new Set(key, Cell.WHOLE, value.clone(), millis), key, value.length);
+  }
+
+  /**
+   * Sets the whole of an entry without making it newer. If two nodes create the entry
+   * independently, the one created first wins, including its later changes through this method. A
+   * concurrent {@link #put} wins over both.
+   */
+  public Transaction putFirstWins(Key key, byte[] value) {
+    return add(new Set(key, Cell.WHOLE, value.clone(), 0, true), key, value.length);
   }
 
   /** Removes an entry with all its fields; does nothing when it is not there. */

@@ -42,6 +42,11 @@ final class Bridges implements DocumentHandler<StoredBridge> {
     public List<SecretStore.Entry> unsaved() {
       return spans.stream().flatMap(span -> span.unsaved().stream()).toList();
     }
+
+    @Override
+    public boolean isSuperseded() {
+      return spans.stream().anyMatch(Span::isSuperseded);
+    }
   }
 
   private final BridgeKind kind = new BridgeKind();

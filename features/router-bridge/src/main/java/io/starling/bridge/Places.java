@@ -61,16 +61,44 @@ final class Places {
     return positions;
   }
 
-  /** Returns the entry to save if a span has moved on. */
-  Optional<Entry> unsaved(Span span) {
-    Map<String, String> positions = new TreeMap<>(span.places());
-    if (!positions.isEmpty()) {
-      positions.put(REMOTE, span.shared().remoteRealm());
+  /** Returns the writer for a span that starts now. Call it before {@link #of}. */
+  Writer writer(SpanId span) {
+    return new Writer(span.toString());
+  }
+
+  /** Saves the positions of one running span, until another node's positions replace them. */
+  final class Writer {
+
+    private final String id;
+    private Map<String, String> stored;
+    private Map<String, String> offered;
+
+    private Writer(String id) {
+      this.id = id;
+      this.stored = saved.getOrDefault(id, Map.of());
+      this.offered = stored;
     }
-    String id = span.id().toString();
-    return positions.equals(saved.getOrDefault(id, Map.of()))
-        ? Optional.empty()
-        : Optional.of(new Entry(node.masterRealm(), KIND, id, Json.write(positions), null));
+
+    /** Returns the entry to save if the span has moved on. */
+    synchronized Optional<Entry> unsaved(Map<String, String> places, String remoteRealm) {
+      if (isSuperseded()) {
+        return Optional.empty();
+      }
+      offered = new TreeMap<>(places);
+      if (!offered.isEmpty()) {
+        offered.put(REMOTE, remoteRealm);
+      }
+      return offered.equals(stored)
+          ? Optional.empty()
+          : Optional.of(new Entry(node.masterRealm(), KIND, id, Json.write(offered), null));
+    }
+
+    /** Returns whether the store has positions that this span has neither read nor written. */
+    synchronized boolean isSuperseded() {
+      Map<String, String> current = saved.getOrDefault(id, Map.of());
+      stored = current.equals(offered) ? current : stored;
+      return !current.equals(stored);
+    }
   }
 
   void forget(SpanId span, SecretStore.Writing writing) {

@@ -65,6 +65,7 @@ final class Span {
   private final SpanId id;
   private final Ledger ledger;
   private final Positions positions;
+  private final Places.Writer writer;
   private final OutageCounter outage;
 
   /** The topics that each {@link RetainedMirror} watches, by the key of its entry. */
@@ -90,6 +91,7 @@ final class Span {
     this.shared = shared;
     this.ledger = ledger;
     this.node = services.node();
+    this.writer = services.places().writer(id);
     this.positions = new Positions(shared, services.places().of(stored, shared), since);
     for (Share share : shared.topics()) {
       if (share.delivery() == Delivery.RETAINED) {
@@ -341,8 +343,13 @@ final class Span {
   /** Returns the store entries that differ from this span's positions and mirrored topics. */
   List<SecretStore.Entry> unsaved() {
     List<SecretStore.Entry> entries = new ArrayList<>(services.mirrored().unsaved(id, mirrored));
-    services.places().unsaved(this).ifPresent(entries::add);
+    writer.unsaved(places(), shared.remoteRealm()).ifPresent(entries::add);
     return entries;
+  }
+
+  /** Returns whether another node's positions have replaced this span's in the store. */
+  boolean isSuperseded() {
+    return writer.isSuperseded();
   }
 
   /** Returns the current state. */

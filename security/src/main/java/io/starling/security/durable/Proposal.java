@@ -37,7 +37,12 @@ final class Proposal implements Edits, SecretStore.Writing {
 
   /** What becomes of an entry; without a value it goes. */
   @SuppressWarnings("ArrayRecordComponent") // Never compared.
-  private record Value(byte @Nullable [] bytes, @Nullable Instant expires) {}
+  private record Value(byte @Nullable [] bytes, @Nullable Instant expires, boolean firstWins) {
+
+    Value(byte @Nullable [] bytes, @Nullable Instant expires) {
+      this(bytes, expires, false);
+    }
+  }
 
   private static final Value NOTHING = new Value(null, null);
 
@@ -181,6 +186,13 @@ final class Proposal implements Edits, SecretStore.Writing {
   }
 
   @Override
+  public void putFirstWins(SecretStore.Entry entry) {
+    entries.put(
+        new Key(entry.realm().text(), entry.kind(), entry.id()),
+        new Value(entry.value().getBytes(UTF_8), null, true));
+  }
+
+  @Override
   public void remove(Uri realm, String kind, String id) {
     remove(new Key(realm.text(), kind, id));
   }
@@ -256,6 +268,8 @@ final class Proposal implements Edits, SecretStore.Writing {
           expect(transaction, key);
           if (value.bytes == null) {
             transaction.remove(key);
+          } else if (value.firstWins) {
+            transaction.putFirstWins(key, value.bytes);
           } else if (value.expires == null) {
             transaction.put(key, value.bytes);
           } else {

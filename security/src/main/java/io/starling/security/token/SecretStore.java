@@ -56,6 +56,15 @@ public interface SecretStore {
     /** Keeps an entry, in the place of one with the same id. */
     void put(Entry entry);
 
+    /**
+     * Like {@link #put}, for an entry that a node with an empty disk can create again before it
+     * reaches its cluster. When the stores merge, the entry that was created first wins. The entry
+     * does not expire.
+     */
+    default void putFirstWins(Entry entry) {
+      put(entry);
+    }
+
     /** Removes an entry, which may not be there. */
     void remove(Uri realm, String kind, String id);
   }

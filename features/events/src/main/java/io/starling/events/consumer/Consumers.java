@@ -197,7 +197,15 @@ final class Consumers implements Surroundings {
         know(name, consumer -> consumer.reports().remove(report.node()));
         scheduler.assign(owned -> owned.removeClaim(name, report.node()));
       } else {
-        know(name, consumer -> consumer.reports().put(report.node(), report));
+        boolean isInherited = report.node().equals(node) && !scheduler.isSaving(kept.after());
+        know(
+            name,
+            consumer -> {
+              consumer.reports().put(report.node(), report);
+              if (isInherited) {
+                consumer.local().inherit(report);
+              }
+            });
         scheduler.assign(owned -> owned.putClaim(name, report.claim()));
       }
     }

@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +41,9 @@ final class LocalConsumer {
   /** The decisions that are part of this node's progress. */
   private Set<Decisions> applied = Set.of();
 
+  /** A report under this node's name that an earlier process has written, until it is merged. */
+  private final AtomicReference<@Nullable Report> inherited = new AtomicReference<>();
+
   private volatile @Nullable Dispatch dispatch;
   private volatile boolean isOwned;
   private long epoch;
@@ -67,6 +71,14 @@ final class LocalConsumer {
     return isOwned;
   }
 
+  /**
+   * Takes up a report that this node wrote before it lost its disk. Other nodes can return it at
+   * any time. From any thread.
+   */
+  void inherit(Report earlier) {
+    inherited.set(earlier);
+  }
+
   /** From any thread. */
   @Nullable Dispatch dispatch() {
     return dispatch;
@@ -76,7 +88,8 @@ final class LocalConsumer {
 
   /** Returns whether other nodes or operators have saved something that a dispatch must apply. */
   boolean hasNews() {
-    return others().anyMatch(report -> report.made() == made && !merged.contains(report))
+    return inherited.get() != null
+        || others().anyMatch(report -> report.made() == made && !merged.contains(report))
         || !applied.containsAll(stored.decisions().values());
   }
 
@@ -108,6 +121,10 @@ final class LocalConsumer {
       }
     }
     merged.retainAll(stored.reports().values());
+    Report earlier = inherited.getAndSet(null);
+    if (earlier != null && earlier.made() == made) {
+      done = done == null ? earlier.acknowledged() : done.merged(earlier.acknowledged());
+    }
     applied = Set.copyOf(stored.decisions().values());
     if (done != null) {
       done = done.without(stored.skipped(made, done));

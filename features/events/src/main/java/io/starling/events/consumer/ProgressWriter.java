@@ -5,6 +5,9 @@ import io.starling.security.token.SecretStore;
 import io.starling.security.token.SecretStore.Entry;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,7 +43,7 @@ final class ProgressWriter {
 
     private void applyTo(SecretStore.Writing writing) {
       if (report != null) {
-        writing.put(report);
+        writing.putFirstWins(report);
       }
       for (String node : outdatedNodes) {
         writing.remove(consumer.realm(), Report.KIND, Report.id(consumer.name(), node));
@@ -51,13 +54,21 @@ final class ProgressWriter {
   private record Failed(FullName consumer, RuntimeException cause) {}
 
   private final SecretStore store;
+  private volatile Set<Entry> inProgress = Set.of();
 
   ProgressWriter(SecretStore store) {
     this.store = store;
   }
 
+  /** Returns whether this writer is saving a report now. From any thread. */
+  boolean isSaving(Entry report) {
+    return inProgress.contains(report);
+  }
+
   /** Saves the updates and returns the consumers whose progress could not be saved. */
   List<FullName> save(List<Update> updates) {
+    inProgress =
+        updates.stream().map(Update::report).filter(Objects::nonNull).collect(Collectors.toSet());
     List<Failed> failed = new ArrayList<>();
     int first = 0;
     int size = 0;
@@ -69,6 +80,7 @@ final class ProgressWriter {
         size = 0;
       }
     }
+    inProgress = Set.of();
     if (!failed.isEmpty()) {
       LOG.atWarn()
           .addKeyValue("consumers", failed.size())

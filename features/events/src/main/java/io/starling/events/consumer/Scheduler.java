@@ -4,6 +4,7 @@ import io.starling.events.consumer.DurableConsumer.FullName;
 import io.starling.events.consumer.ProgressWriter.Update;
 import io.starling.kit.assignment.Assignments;
 import io.starling.router.Router;
+import io.starling.security.token.SecretStore;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -119,6 +120,11 @@ final class Scheduler implements AutoCloseable {
   /** Runs a task that writes to the store. */
   void writeSoon(Runnable task) {
     later(() -> writer.execute(guarded(task)), 0);
+  }
+
+  /** Returns whether a report in the store comes from this process. */
+  boolean isSaving(SecretStore.Entry report) {
+    return progress.isSaving(report);
   }
 
   /** Schedules a consumer's report for the next write. */

@@ -321,7 +321,10 @@ public final class DocumentEditor<T> {
     throw new AdminException(CONFLICT, "other calls keep changing this document; try again");
   }
 
-  /** An unchanged document is not written, so that it keeps running undisturbed. */
+  /**
+   * An unchanged document is not written, so that it keeps running undisturbed. A file does not
+   * make a document newer, because its node may have an empty disk and no contact with its cluster.
+   */
   private void store(List<Edit<T>> edits) {
     Map<Entry, Document<T>> written = new LinkedHashMap<>();
     for (Edit<T> edit : edits) {
@@ -333,6 +336,7 @@ public final class DocumentEditor<T> {
         }
       }
     }
+    boolean isFromFile = edits.stream().allMatch(edit -> edit.call() == null);
     store.write(
         written,
         writing -> {
@@ -343,6 +347,7 @@ public final class DocumentEditor<T> {
               writing.remove(edit.document().realm(), kind.storeType(), edit.document().id());
             }
           }
+          written.keySet().forEach(isFromFile ? writing::putFirstWins : writing::put);
         });
   }
 

@@ -150,7 +150,7 @@ public final class DocumentStore<T> {
     problems.compute(key, (_, _) -> problem);
   }
 
-  /** Runs a transaction that writes these documents. */
+  /** Runs a transaction that writes these documents, which are then not parsed again. */
   void write(Map<Entry, Document<T>> written, Consumer<SecretStore.Writing> transaction) {
     parsed.putAll(written);
     try {
@@ -159,7 +159,7 @@ public final class DocumentStore<T> {
           .change(
               writing -> {
                 transaction.accept(writing);
-                written.keySet().forEach(writing::put);
+
                 return true;
               });
     } finally {

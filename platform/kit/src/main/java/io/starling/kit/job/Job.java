@@ -25,4 +25,12 @@ public interface Job {
   default List<SecretStore.Entry> unsaved() {
     return List.of();
   }
+
+  /**
+   * Returns whether the store has replaced the state that {@link #unsaved} writes with another
+   * node's. The job then saves nothing more, and is restarted. It must not block.
+   */
+  default boolean isSuperseded() {
+    return false;
+  }
 }

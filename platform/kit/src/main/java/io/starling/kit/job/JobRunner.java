@@ -12,6 +12,7 @@ import io.starling.security.token.SecretStore;
 import io.starling.security.token.SecretStore.Entry;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -56,7 +57,8 @@ public final class JobRunner<T, J extends Job> {
    */
   private record Stored<T>(Document<T> document, long life, long version) {}
 
-  private record Run<T, J>(DocumentId key, Stored<T> stored, long epoch, J job) {}
+  private record Run<T, J>(
+      DocumentId key, Stored<T> stored, long epoch, long originMillis, J job) {}
 
   private final FeatureContext node;
   private final String claimType;
@@ -69,9 +71,9 @@ public final class JobRunner<T, J extends Job> {
   private final Map<DocumentId, Run<T, J>> stopped = new HashMap<>();
 
   // Guarded by this.
-  private final Assignments<DocumentId, Map<String, String>> assignments;
+  private final Assignments<DocumentId, Checkpoint> assignments;
   private final Map<DocumentId, Stored<T>> documents = new HashMap<>();
-  private final Map<DocumentId, Claim<Map<String, String>>> savedClaims = new HashMap<>();
+  private final Map<DocumentId, Claim<Checkpoint>> savedClaims = new HashMap<>();
   private long versions;
   private boolean isStarted;
   private boolean isStopping;
@@ -147,11 +149,24 @@ public final class JobRunner<T, J extends Job> {
   /** Returns the latest checkpoint that this node knows for a document. */
   public Map<String, String> checkpoint(Document<T> document) {
     J job = job(document);
-    return job == null ? savedCheckpoint(key(document)) : job.checkpoint();
+    return job == null ? savedCheckpoint(key(document)).values() : job.checkpoint();
   }
 
-  private synchronized Map<String, String> savedCheckpoint(DocumentId key) {
-    return Objects.requireNonNullElse(assignments.checkpoint(key), Map.of());
+  /** Returns the latest checkpoint of the oldest origin, or an empty one that starts an origin. */
+  private synchronized Checkpoint savedCheckpoint(DocumentId key) {
+    Comparator<Claim<Checkpoint>> byOrigin =
+        Comparator.comparingLong(
+            claim -> Objects.requireNonNull(claim.checkpoint()).originMillis());
+    return assignments.claims(key).stream()
+        .max(byOrigin.reversed().thenComparingLong(Claim::epoch).thenComparing(Claim::node))
+        .map(Claim::checkpoint)
+        .orElseGet(() -> new Checkpoint(System.currentTimeMillis(), Map.of()));
+  }
+
+  private synchronized boolean hasOlderOrigin(DocumentId key, long originMillis) {
+    return assignments.claims(key).stream()
+        .anyMatch(
+            claim -> Objects.requireNonNull(claim.checkpoint()).originMillis() < originMillis);
   }
 
   private static DocumentId key(Document<?> document) {
@@ -189,7 +204,7 @@ public final class JobRunner<T, J extends Job> {
 
   private void claimChanged(SecretStore.Kept kept) {
     Entry entry = Objects.requireNonNull(kept.after() == null ? kept.before() : kept.after());
-    Claim<Map<String, String>> claim = StoredClaims.read(entry);
+    Claim<Checkpoint> claim = StoredClaims.read(entry);
     if (kept.after() == null) {
       assignments.removeClaim(StoredClaims.key(entry), claim.node());
     } else {
@@ -258,18 +273,22 @@ public final class JobRunner<T, J extends Job> {
 
   private boolean isCurrent(Run<T, J> run, Map<DocumentId, Stored<T>> wanted) {
     Stored<T> stored = wanted.get(run.key());
-    return stored != null && stored.version() == run.stored().version();
+    return stored != null
+        && stored.version() == run.stored().version()
+        && !hasOlderOrigin(run.key(), run.originMillis())
+        && !run.job().isSuperseded();
   }
 
   private void startIfOwned(DocumentId key, Stored<T> stored) {
-    Lease<Map<String, String>> lease;
+    Lease<Checkpoint> lease;
     synchronized (this) {
       lease = assignments.lease(key);
     }
     if (lease != null && !stored.document().isPaused() && !running.containsKey(key)) {
       try {
-        J job = starter.start(stored.document(), savedCheckpoint(key));
-        running.put(key, new Run<>(key, stored, lease.epoch(), job));
+        Checkpoint saved = savedCheckpoint(key);
+        J job = starter.start(stored.document(), saved.values());
+        running.put(key, new Run<>(key, stored, lease.epoch(), saved.originMillis(), job));
         stopped.remove(key);
       } catch (RuntimeException bug) {
         LOG.atError().addKeyValue("document", key.id()).setCause(bug).log("cannot start a job");
@@ -280,7 +299,7 @@ public final class JobRunner<T, J extends Job> {
   // ------------------------------------------------------------------------------------ saving
 
   /** What is to be saved for one job. */
-  private record Update<T, J>(Run<T, J> run, Claim<Map<String, String>> claim, List<Entry> more) {}
+  private record Update<T, J>(Run<T, J> run, Claim<Checkpoint> claim, List<Entry> more) {}
 
   private void save() {
     List<Update<T, J>> updates = new ArrayList<>();
@@ -299,8 +318,12 @@ public final class JobRunner<T, J extends Job> {
   }
 
   private Update<T, J> update(Run<T, J> run, boolean isReleased) {
-    Claim<Map<String, String>> claim =
-        new Claim<>(node.name(), run.epoch(), isReleased, run.job().checkpoint());
+    // A job of a younger origin releases its claim with the checkpoint that replaces its own.
+    Checkpoint checkpoint =
+        hasOlderOrigin(run.key(), run.originMillis())
+            ? savedCheckpoint(run.key())
+            : new Checkpoint(run.originMillis(), run.job().checkpoint());
+    Claim<Checkpoint> claim = new Claim<>(node.name(), run.epoch(), isReleased, checkpoint);
     return new Update<>(run, claim, run.job().unsaved());
   }
 
@@ -311,9 +334,12 @@ public final class JobRunner<T, J extends Job> {
   private synchronized boolean write(List<Update<T, J>> updates, SecretStore.Writing writing) {
     for (Update<T, J> update : updates) {
       DocumentId key = update.run().key();
-      if (exists(update.run())) {
-        writing.put(StoredClaims.write(claimType, key, update.claim()));
-        update.more().forEach(writing::put);
+      long originMillis = Objects.requireNonNull(update.claim().checkpoint()).originMillis();
+      if (exists(update.run()) && !hasOlderOrigin(key, originMillis)) {
+        writing.putFirstWins(StoredClaims.write(claimType, key, update.claim()));
+        if (update.run().originMillis() == originMillis && !update.run().job().isSuperseded()) {
+          update.more().forEach(writing::putFirstWins);
+        }
         assignments.claims(key).stream()
             .filter(old -> !old.node().equals(node.name()))
             .filter(old -> old.epoch() < update.claim().epoch() - 1)

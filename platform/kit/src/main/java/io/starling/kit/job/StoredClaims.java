@@ -18,11 +18,13 @@ final class StoredClaims {
     return Json.write(List.of(key.id(), node));
   }
 
-  static Entry write(String type, DocumentId key, Claim<Map<String, String>> claim) {
+  static Entry write(String type, DocumentId key, Claim<Checkpoint> claim) {
     Map<String, Object> value = new TreeMap<>();
     value.put("epoch", claim.epoch());
     value.put("released", claim.isReleased());
-    value.put("checkpoint", new TreeMap<>(Objects.requireNonNull(claim.checkpoint())));
+    Checkpoint checkpoint = Objects.requireNonNull(claim.checkpoint());
+    value.put("origin", checkpoint.originMillis());
+    value.put("checkpoint", new TreeMap<>(checkpoint.values()));
     return new Entry(key.realm(), type, id(key, claim.node()), Json.write(value), null);
   }
 
@@ -30,7 +32,7 @@ final class StoredClaims {
     return new DocumentId(entry.realm(), idPart(entry, 0));
   }
 
-  static Claim<Map<String, String>> read(Entry entry) {
+  static Claim<Checkpoint> read(Entry entry) {
     Map<?, ?> value = (Map<?, ?>) Objects.requireNonNull(Json.read(entry.value()));
     Map<String, String> checkpoint = new TreeMap<>();
     if (value.get("checkpoint") instanceof Map<?, ?> saved) {
@@ -40,7 +42,7 @@ final class StoredClaims {
         idPart(entry, 1),
         value.get("epoch") instanceof Long epoch ? epoch : 0,
         Boolean.TRUE.equals(value.get("released")),
-        checkpoint);
+        new Checkpoint(value.get("origin") instanceof Long origin ? origin : 0, checkpoint));
   }
 
   private static String idPart(Entry entry, int index) {
