@@ -97,9 +97,10 @@ final class KafkaBridge implements BrokerBridge, DocumentHandler<RuleDocument> {
             surroundings.keys());
     this.outgoing = new Outgoing(writers);
     this.production = new Production(connections);
-    this.calls = new Calls(surroundings.node(), connections, this::trafficOf);
+
     this.rules = new DocumentStore<>(new RuleKind<>(this::parse), surroundings.documents(), this);
     this.bindings = new RealmBindings<>("kafka", surroundings.documents(), RuleDocument::realms);
+    this.calls = new Calls(surroundings.node(), connections, this::trafficOf, bindings::serves);
     rules.open();
     bindings.onChange(this::followRules);
   }
@@ -203,6 +204,7 @@ final class KafkaBridge implements BrokerBridge, DocumentHandler<RuleDocument> {
                     _ ->
                         new Reader(
                             rule,
+                            () -> bindings.serves(rule.document(), rule.realm()),
                             isPaused,
                             connection,
                             there,

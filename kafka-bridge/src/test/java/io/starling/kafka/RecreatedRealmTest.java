@@ -1,22 +1,30 @@
 package io.starling.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.starling.kit.report.Status;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.token.MemorySecrets;
+import io.starling.security.token.SecretStore;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A realm that is created under the name of a deleted one does not inherit its rules. */
 class RecreatedRealmTest {
 
+  private static final Duration SOON = Duration.ofMinutes(1);
+  private static final Uri REALM = Uri.of("realm1");
   private static final String RULES =
       """
       id: shop
@@ -58,6 +66,51 @@ class RecreatedRealmTest {
       router.setPaused("shop", false);
 
       assertThat(router.bridge().test(EVENT)).hasSize(1);
+    }
+  }
+
+  /** The store knows of a deletion before its followers do, and they close readers later still. */
+  @Test
+  void noRecordOrCallPassesWhileTheReadersAreStillOpen(@TempDir Path spool) {
+    AtomicInteger deletions = new AtomicInteger();
+    SecretStore lagging =
+        (SecretStore)
+            Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {SecretStore.class},
+                (_, method, args) ->
+                    method.getName().equals("incarnation")
+                        ? deletions.get()
+                        : method.invoke(store, args));
+    String address = TestBroker.shared().address();
+    try (OtherSide kafka = new OtherSide(address);
+        BridgedRouter router = new BridgedRouter(address, lagging, spool, 1 << 20, false)) {
+      router.load(
+          """
+          id: tenant
+          consumers: [{topics: [tenant], start: earliest, action: {realm: realm1, topic: com.t}}]
+          calls:
+            - match: {realm: realm1, procedure: com.ask}
+              action: {topic: tenant.requests}
+              reply: {topic: tenant}
+          """);
+      kafka.write(new ProducerRecord<>("tenant", 0, null, new byte[] {'1'}));
+      await().atMost(SOON).until(() -> router.events().size() == 1);
+      await()
+          .atMost(SOON)
+          .until(() -> router.bridge().services().find(REALM, Uri.of("com.ask")) != null);
+
+      deletions.incrementAndGet();
+      kafka.write(new ProducerRecord<>("tenant", 0, null, new byte[] {'2'}));
+
+      await()
+          .atMost(SOON)
+          .until(
+              () ->
+                  router.events().size() > 1
+                      || router.consumers("tenant").toString().contains("held up"));
+      assertThat(router.eventsOf("com.t")).containsExactly(1L);
+      assertThat(router.bridge().services().find(REALM, Uri.of("com.ask"))).isNull();
     }
   }
 }

@@ -50,6 +50,7 @@ import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -421,8 +422,27 @@ public final class Router {
       List<IngressEvent> events,
       Duration patience,
       Consumer<List<@Nullable Uri>> then) {
+    publish(realm, () -> true, lane, events, patience, then);
+  }
+
+  /**
+   * Like the other method, for a source that can outlive its realm.
+   *
+   * @param isSameRealm is asked on the loop, after the realm was looked up. If it returns false,
+   *     the events are refused with {@code wamp.error.unavailable}, so they cannot reach a new
+   *     realm of the same name
+   */
+  public void publish(
+      Uri realm,
+      BooleanSupplier isSameRealm,
+      int lane,
+      List<IngressEvent> events,
+      Duration patience,
+      Consumer<List<@Nullable Uri>> then) {
     IngressWait ingressWait = new IngressWait(intakes.incrementAndGet(), patience.toMillis());
-    loops.get(Math.floorMod(lane, loops.size())).postIncoming(realm, events, ingressWait, then);
+    loops
+        .get(Math.floorMod(lane, loops.size()))
+        .postIncoming(realm, isSameRealm, events, ingressWait, then);
   }
 
   /**

@@ -41,6 +41,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -433,6 +434,7 @@ public final class RouterLoop {
   /** Publishes events of another system; from any thread. */
   void postIncoming(
       Uri realm,
+      BooleanSupplier isSameRealm,
       List<IngressEvent> events,
       IngressWait ingressWait,
       Consumer<List<@Nullable Uri>> then) {
@@ -441,12 +443,15 @@ public final class RouterLoop {
       bytes += event.payload().size();
     }
     Loop.postFromOutside(
-        loop, new FromOutside(realm, events, new IngressBatch(ingressWait), then), bytes);
+        loop,
+        new FromOutside(realm, isSameRealm, events, new IngressBatch(ingressWait), then),
+        bytes);
   }
 
   private final class FromOutside implements Mail {
 
     private final Uri realm;
+    private final BooleanSupplier isSameRealm;
     private final List<IngressEvent> events;
     private final IngressBatch ingressBatch;
     private final Consumer<List<@Nullable Uri>> then;
@@ -454,10 +459,12 @@ public final class RouterLoop {
 
     FromOutside(
         Uri realm,
+        BooleanSupplier isSameRealm,
         List<IngressEvent> events,
         IngressBatch ingressBatch,
         Consumer<List<@Nullable Uri>> then) {
       this.realm = realm;
+      this.isSameRealm = isSameRealm;
       this.events = events;
       this.ingressBatch = ingressBatch;
       this.then = then;
@@ -469,6 +476,9 @@ public final class RouterLoop {
         return;
       }
       LocalRealm local = realm(realm);
+      if (!isSameRealm.getAsBoolean()) {
+        return;
+      }
       for (IngressEvent event : events) {
         Uri refusal = local == null ? WampUris.NO_SUCH_REALM : local.publish(event, ingressBatch);
         loop.drainOutputs();

@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,7 @@ public final class Calls implements Services, AutoCloseable {
   private final String node;
   private final Map<String, Connection> connections;
   private final Function<String, Traffic> traffic;
+  private final BiPredicate<String, Uri> serves;
   private final Map<CallRule, Exchange> exchanges = new ConcurrentHashMap<>();
   private volatile Map<Uri, PatternTable<Exchange>> byRealm = Map.of();
 
@@ -36,12 +38,17 @@ public final class Calls implements Services, AutoCloseable {
    * @param node the name of this node, which rules can name
    * @param connections by their names
    * @param traffic counts, by the ids of documents
+   * @param serves whether a document still serves a realm
    */
   public Calls(
-      String node, Map<String, Connection> connections, Function<String, Traffic> traffic) {
+      String node,
+      Map<String, Connection> connections,
+      Function<String, Traffic> traffic,
+      BiPredicate<String, Uri> serves) {
     this.node = node;
     this.connections = connections;
     this.traffic = traffic;
+    this.serves = serves;
   }
 
   /**
@@ -74,7 +81,8 @@ public final class Calls implements Services, AutoCloseable {
   @Override
   public @Nullable Service find(Uri realm, Uri procedure) {
     PatternTable<Exchange> rules = byRealm.get(realm);
-    return rules == null ? null : rules.matchBest(procedure);
+    Exchange found = rules == null ? null : rules.matchBest(procedure);
+    return found != null && serves.test(found.document(), realm) ? found : null;
   }
 
   /** Returns the number of calls of a document's rules that wait for their replies. */

@@ -85,6 +85,10 @@ final class Exchange implements Services.Service, AutoCloseable {
     this.replies = new Replies(rule.document(), connection, reply.topic(), this::replied);
   }
 
+  String document() {
+    return rule.document();
+  }
+
   long open() {
     return open.size();
   }

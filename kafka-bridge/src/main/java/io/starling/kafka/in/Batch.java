@@ -12,6 +12,7 @@ import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
@@ -96,7 +97,7 @@ final class Batch {
    *
    * @param then is told when {@link #settle} is to be called, from any thread
    */
-  void route(Router router, Runnable then) {
+  void route(Router router, BooleanSupplier servesRealm, Runnable then) {
     List<IngressEvent> made = new ArrayList<>();
     List<Reservation> parsed = new ArrayList<>();
     long bytes = 0;
@@ -120,6 +121,7 @@ final class Batch {
     events = made;
     router.publish(
         rule.realm(),
+        servesRealm,
         partition.hashCode(),
         made,
         rule.patience(),

@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
@@ -62,6 +63,7 @@ public final class Reader implements AutoCloseable, ConsumerThread.Work {
   private static final long TURN_NANOS = Duration.ofMillis(200).toNanos();
 
   private final IncomingRule rule;
+  private final BooleanSupplier servesRealm;
   private final Router router;
   private final Traffic traffic;
   private final EventMaker events;
@@ -90,16 +92,19 @@ public final class Reader implements AutoCloseable, ConsumerThread.Work {
   /**
    * Joins the group of a rule.
    *
+   * @param servesRealm false once the rule's realm is deleted, which is before the reader is closed
    * @param isPaused whether it reads nothing until it is told to
    */
   public Reader(
       IncomingRule rule,
+      BooleanSupplier servesRealm,
       boolean isPaused,
       Connection connection,
       Router router,
       Traffic traffic,
       String node) {
     this.rule = rule;
+    this.servesRealm = servesRealm;
     this.isPaused = isPaused;
     this.router = router;
     this.traffic = traffic;
@@ -326,7 +331,7 @@ public final class Reader implements AutoCloseable, ConsumerThread.Work {
     if (!batch.settle() || !router.takesEvents()) {
       refused.add(batch);
     } else if (!batch.isRouted()) {
-      batch.route(router, () -> ready.add(batch));
+      batch.route(router, servesRealm, () -> ready.add(batch));
     } else if (!batch.letters().isDone()) {
       CompletableFuture<Void> _ = batch.letters().whenComplete((_, _) -> ready.add(batch));
     } else {

@@ -85,8 +85,7 @@ final class Attempts {
     this.deadLetters = shared.deadLetters();
     this.surroundings = surroundings;
     this.host = host;
-    this.handler =
-        new Handler(definition, surroundings.router(), surroundings.rightsOf(definition));
+    this.handler = new Handler(definition, surroundings);
     this.policy = new RetryPolicy(definition.document());
     this.traffic = surroundings.trafficIn(definition.realm());
   }

@@ -312,6 +312,11 @@ final class Consumers implements Surroundings {
   }
 
   @Override
+  public boolean exists(Definition definition) {
+    return find(definition.realm(), definition.name()) != null;
+  }
+
+  @Override
   public boolean keepsUnread(Definition definition) {
     return unread.isKeptFor(definition);
   }

@@ -154,6 +154,8 @@ final class Dispatch implements Feed.Host, Attempts.Host {
       String refusal = hasEnded ? null : rights.refusal();
       if (refusal != null) {
         stop(refusal);
+      } else if (!hasEnded && !surroundings.exists(definition)) {
+        end(); // A new realm of the same name must not receive the events in memory.
       }
       hasProgressed |= !hasEnded && proceed();
       isOver = isOver();

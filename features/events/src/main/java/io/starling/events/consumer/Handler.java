@@ -38,13 +38,15 @@ final class Handler {
   private static final CallOptions OPTIONS = CallOptions.DEFAULT.withReceiveProgress(true);
 
   private final Definition definition;
+  private final Surroundings surroundings;
   private final Router router;
   private final CreatorRights rights;
 
-  Handler(Definition definition, Router router, CreatorRights rights) {
+  Handler(Definition definition, Surroundings surroundings) {
     this.definition = definition;
-    this.router = router;
-    this.rights = rights;
+    this.surroundings = surroundings;
+    this.router = surroundings.router();
+    this.rights = surroundings.rightsOf(definition);
   }
 
   /**
@@ -116,6 +118,7 @@ final class Handler {
     Uri topic = Objects.requireNonNull(definition.document().deadLetter());
     router.publish(
         definition.realm(),
+        () -> surroundings.exists(definition),
         definition.name().hashCode(),
         List.of(
             new IngressEvent(

@@ -32,6 +32,9 @@ interface Surroundings {
 
   CreatorRights rightsOf(Definition definition);
 
+  /** Returns false as soon as a consumer or its realm is deleted, while it may still be running. */
+  boolean exists(Definition definition);
+
   /** Returns whether the history of a consumer keeps the events that it has yet to do. */
   boolean keepsUnread(Definition definition);
 

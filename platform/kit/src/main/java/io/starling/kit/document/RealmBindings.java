@@ -6,8 +6,8 @@ import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -50,7 +50,10 @@ public final class RealmBindings<T> {
   private final String storeType;
   private final DocumentContext context;
   private final Function<T, Collection<Uri>> realms;
-  private final Set<Binding> bindings = ConcurrentHashMap.newKeySet();
+
+  /** Each binding with the {@linkplain SecretStore#incarnation incarnation} of its realm. */
+  private final Map<Binding, Integer> bindings = new ConcurrentHashMap<>();
+
   private volatile Runnable listener = () -> {};
 
   /**
@@ -72,7 +75,8 @@ public final class RealmBindings<T> {
       if (change.after() == null) {
         bindings.remove(Binding.parse(Objects.requireNonNull(change.before()).id()));
       } else {
-        bindings.add(Binding.parse(change.after().id()));
+        Binding binding = Binding.parse(change.after().id());
+        bindings.put(binding, context.store().incarnation(binding.realm()));
       }
     }
     listener.run();
@@ -83,9 +87,15 @@ public final class RealmBindings<T> {
     listener = changed;
   }
 
-  /** Returns whether a document may serve the realm that now has this name. */
+  /**
+   * Returns whether a document may serve the realm that now has this name. It is false before any
+   * listener hears of the deletion, and so before a new realm can exist.
+   */
   public boolean serves(String document, Uri realm) {
-    return bindings.contains(new Binding(Side.REALM, realm, document)) || !isBound(document, realm);
+    Integer incarnation = bindings.get(new Binding(Side.REALM, realm, document));
+    return incarnation == null
+        ? !isBound(document, realm)
+        : incarnation == context.store().incarnation(realm);
   }
 
   /** Explains why a document does not serve a realm, and how to change that. */
@@ -108,7 +118,7 @@ public final class RealmBindings<T> {
       boolean isConsent =
           edit.action() == Edit.Action.RESUME
               || (edit.action() == Edit.Action.LOAD && edit.call() != null);
-      for (Binding old : bindings) {
+      for (Binding old : bindings.keySet()) {
         if (old.document().equals(document) && !named.contains(old.realm())) {
           writing.remove(home(old), storeType, old.id());
         }
@@ -118,7 +128,7 @@ public final class RealmBindings<T> {
         if (isFirst || (isConsent && context.hasRealm().test(realm))) {
           Stream.of(Side.values())
               .map(side -> new Binding(side, realm, document))
-              .filter(binding -> !bindings.contains(binding))
+              .filter(binding -> !bindings.containsKey(binding))
               .forEach(binding -> writing.put(entry(binding)));
         }
       }
@@ -155,7 +165,7 @@ public final class RealmBindings<T> {
   }
 
   private boolean isBound(String document, Uri realm) {
-    return bindings.contains(new Binding(Side.MASTER, realm, document));
+    return bindings.containsKey(new Binding(Side.MASTER, realm, document));
   }
 
   private Uri home(Binding binding) {
