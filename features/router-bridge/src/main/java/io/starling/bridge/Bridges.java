@@ -7,6 +7,7 @@ import io.starling.kit.document.DocumentStore;
 import io.starling.kit.document.Edit;
 import io.starling.kit.document.RealmBindings;
 import io.starling.kit.history.Backlog;
+import io.starling.kit.history.Clearings;
 import io.starling.kit.job.Job;
 import io.starling.kit.job.JobRunner;
 import io.starling.router.Router;
@@ -67,7 +68,7 @@ final class Bridges implements DocumentHandler<StoredBridge> {
             new Dialer(settings),
             new RunIds(node),
             new Places(node),
-            new MirroredTopics(node),
+            new Clearings(node.secrets()),
             new RealmBindings<>(kind.name(), node.documents(), StoredBridge::realms));
     this.runner = new JobRunner<>(node, kind.name(), LegacyOwners::owner, (each, _) -> run(each));
     this.documents = new DocumentStore<>(kind, node.documents(), this);
@@ -127,7 +128,6 @@ final class Bridges implements DocumentHandler<StoredBridge> {
     for (Edit<StoredBridge> edit : edits) {
       for (SpanId ended : new BridgeEdit(this, node, edit).endedSpans()) {
         services.places().forget(ended, writing);
-        services.mirrored().forget(ended, writing);
       }
       if (edit.action() == Edit.Action.DELETE) {
         StoredBridge stored = edit.document().content();

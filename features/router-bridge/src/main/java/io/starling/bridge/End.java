@@ -106,6 +106,7 @@ record End(
     Map<String, Object> next = new HashMap<>(attributes);
     next.remove(PLACE);
     next.remove(MISSED);
+    next.remove(RetainedMirror.OPTION);
     Optional<String> runId = local == null ? Optional.empty() : local.runs().own();
     next.put(Route.OPTION, route.through(realm, runId).elements());
     return next;

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,36 +30,50 @@ final class EventCrossing implements Crossing, EventHandler {
   /** Such ids are never reused, so the router remembers them through an outage. */
   private static final String ID_PREFIX = "bridge:";
 
+  private static final Map<String, Object> RETAIN_AS_PUBLISHED =
+      Map.of("x_retain_as_published", true);
+
   private final Way way;
   private final @Nullable RetainedMirror mirror;
-  private final @Nullable Progress progress;
-  private final @Nullable DeadLetters deadLetters;
+  private final @Nullable Durability durability;
   private final ChainedOptions plainOptions;
   private final Outbox outbox = new Outbox(Outbox.Timer.REAL, System::nanoTime);
 
-  private EventCrossing(
-      Way way,
-      @Nullable Set<String> mirrored,
-      @Nullable Progress progress,
-      @Nullable DeadLetters deadLetters) {
+  /** What a retained entry keeps across connections. */
+  record Retention(String entry, Set<String> mirrored) {}
+
+  /**
+   * What a durable entry needs.
+   *
+   * @param gapCause explains the events that are missing after a position
+   */
+  record Durability(
+      Progress progress,
+      @Nullable DeadLetters deadLetters,
+      Function<@Nullable String, LossCause> gapCause) {}
+
+  private EventCrossing(Way way, @Nullable Retention retention, @Nullable Durability durability) {
     this.way = way;
-    this.mirror = mirrored == null ? null : new RetainedMirror(way, mirrored, outbox::isCongested);
-    this.progress = progress;
-    this.deadLetters = deadLetters;
+    this.mirror =
+        retention == null
+            ? null
+            : new RetainedMirror(way, retention.entry, retention.mirrored, outbox::isCongested);
+
+    this.durability = durability;
     this.plainOptions =
         options(null, Objects.requireNonNull(way.from().attributesTo(way.to(), Map.of())));
   }
 
   static EventCrossing live(Way way) {
-    return new EventCrossing(way, null, null, null);
+    return new EventCrossing(way, null, null);
   }
 
-  static EventCrossing retained(Way way, Set<String> mirrored) {
-    return new EventCrossing(way, mirrored, null, null);
+  static EventCrossing retained(Way way, Retention retention) {
+    return new EventCrossing(way, retention, null);
   }
 
-  static EventCrossing durable(Way way, Progress progress, @Nullable DeadLetters deadLetters) {
-    return new EventCrossing(way, null, progress, deadLetters);
+  static EventCrossing durable(Way way, Durability durability) {
+    return new EventCrossing(way, null, durability);
   }
 
   /** Subscribes. A backlog arrives first. */
@@ -67,11 +82,14 @@ final class EventCrossing implements Crossing, EventHandler {
     SubscribeRequest request =
         SubscribeRequest.to(way.names().from()).withMatch(way.names().match());
     End from = way.from();
-    if (progress == null) {
-      return from.client().subscribe(mirror == null ? request : request.withRetained(), this);
+    if (durability == null) {
+      return from.client()
+          .subscribe(
+              mirror == null ? request : request.withRetained().withAttributes(RETAIN_AS_PUBLISHED),
+              this);
     }
     return from.client()
-        .subscribe(request.withAfter(progress.resume(from.clock())), this)
+        .subscribe(request.withAfter(durability.progress.resume(from.clock())), this)
         .thenApply(
             subscription -> {
               from.pace(subscription);
@@ -81,45 +99,65 @@ final class EventCrossing implements Crossing, EventHandler {
 
   @Override
   public void handle(Event event) throws InterruptedException {
-    Map<String, Object> attributes = event.details().attributes();
-    if (progress == null && attributes.isEmpty() && event.details().passthru() == null) {
-      addLive(event, plainOptions);
-      return;
-    }
-    if (attributes.get(End.MISSED) instanceof Long missed && missed > 0) {
-      lose(BridgeLosses.EXPIRED, event, missed, "deleted from the history before they crossed");
-    }
-    Runnable advance =
-        progress != null && attributes.get(End.PLACE) instanceof String place
-            ? progress.passing(place)
-            : () -> {};
-    Map<String, Object> next = way.from().attributesTo(way.to(), attributes);
-    if (next == null) {
-      if (!way.to().hasSeen(attributes)) {
-        LossCause cause = progress == null ? BridgeLosses.HOP_LIMIT : BridgeLosses.UNDELIVERABLE;
-        lose(cause, event, 1, "has crossed too many bridges");
-      }
-      advance.run();
-    } else if (progress == null) {
-      for (String option : ID_OPTIONS) {
-        if (next.get(option) instanceof String id && id.startsWith(ID_PREFIX)) {
-          next.remove(option); // The receiver would take the publisher's id for the bridge's own.
-        }
-      }
-      addLive(event, options(event.details().passthru(), next));
+    if (durability != null) {
+      addDurable(event, durability);
+    } else if (mirror == null
+        && event.details().attributes().isEmpty()
+        && event.details().passthru() == null) {
+      outbox.add(new LiveEvent(way, event, plainOptions));
     } else {
-      next.put(ID, ID_PREFIX + event.publication());
-      outbox.add(
-          new DurableEvent(
-              way, event, options(event.details().passthru(), next), deadLetters, advance));
+      addLive(event);
     }
   }
 
-  private void addLive(Event event, ChainedOptions options) throws InterruptedException {
-    if (mirror != null) {
-      mirror.crossing(event);
+  private void addLive(Event event) throws InterruptedException {
+    Map<String, Object> next = attributesAcross(event, BridgeLosses.HOP_LIMIT);
+    if (next == null) {
+      return;
     }
-    outbox.add(new LiveEvent(way, event, options));
+    for (String option : ID_OPTIONS) {
+      if (next.get(option) instanceof String id && id.startsWith(ID_PREFIX)) {
+        next.remove(option); // The receiver would take the publisher's id for the bridge's own.
+      }
+    }
+    if (mirror != null && mirror.crossing(event)) {
+      next.put(RetainedMirror.OPTION, mirror.id());
+    }
+    outbox.add(new LiveEvent(way, event, options(event.details().passthru(), next)));
+  }
+
+  private void addDurable(Event event, Durability entry) throws InterruptedException {
+    Map<String, Object> attributes = event.details().attributes();
+    if (attributes.get(End.MISSED) instanceof Long missed && missed > 0) {
+      lose(
+          entry.gapCause.apply(entry.progress.place()),
+          event,
+          missed,
+          "deleted from the history before they crossed");
+    }
+    Runnable advance =
+        attributes.get(End.PLACE) instanceof String place
+            ? entry.progress.passing(place)
+            : () -> {};
+    Map<String, Object> next = attributesAcross(event, BridgeLosses.UNDELIVERABLE);
+    if (next == null) {
+      advance.run();
+      return;
+    }
+    next.put(ID, ID_PREFIX + event.publication());
+    outbox.add(
+        new DurableEvent(
+            way, event, options(event.details().passthru(), next), entry.deadLetters, advance));
+  }
+
+  /** Returns null if the event does not cross, and counts it unless the other end has seen it. */
+  private @Nullable Map<String, Object> attributesAcross(Event event, LossCause tooManyHops) {
+    Map<String, Object> attributes = event.details().attributes();
+    Map<String, Object> next = way.from().attributesTo(way.to(), attributes);
+    if (next == null && !way.to().hasSeen(attributes)) {
+      lose(tooManyHops, event, 1, "has crossed too many bridges");
+    }
+    return next;
   }
 
   private ChainedOptions options(@Nullable Passthru passthru, Map<String, Object> attributes) {
@@ -137,7 +175,7 @@ final class EventCrossing implements Crossing, EventHandler {
 
   @Override
   public void discarded(Event event) {
-    if (progress == null && !way.to().hasSeen(event.details().attributes())) {
+    if (durability == null && !way.to().hasSeen(event.details().attributes())) {
       lose(BridgeLosses.DISCONNECTED, event, 1, "still waiting at a disconnect");
     }
   }

@@ -3,14 +3,17 @@ package io.starling.bridge;
 import io.starling.client.CallResult;
 import io.starling.client.Event;
 import io.starling.client.WampException;
+import io.starling.wamp.message.Ids;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.serializer.PayloadReader;
 import io.starling.wamp.serializer.ValueBound;
+import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
@@ -21,9 +24,15 @@ import org.jspecify.annotations.Nullable;
  * WAMP has no message for that, so the mirror polls the source for its retained topics. A topic is
  * withdrawn when two polls in a row miss it and none of its events has crossed between them.
  *
+ * <p>The mirror saves nothing. Its copies carry its id, so after a restart or a crash it asks the
+ * destination which topics it has to watch.
+ *
  * <p>Threads: safe for all; does not block.
  */
 final class RetainedMirror {
+
+  /** The option of PUBLISH with the mirror's id. */
+  static final String OPTION = "x_mirror";
 
   private static final String TOPICS = "starling.retained.topics";
   private static final String WITHDRAW = "starling.retained.withdraw";
@@ -34,6 +43,7 @@ final class RetainedMirror {
   private static final int WITHDRAWN_AT_ONCE = 200;
 
   private final Way way;
+  private final long id;
   private final BooleanSupplier isCongested;
 
   /** Topics that were retained at the source and are not yet withdrawn. Outlives connections. */
@@ -46,34 +56,39 @@ final class RetainedMirror {
   private Set<String> missedOnce = Set.of();
   private long version;
   private boolean isPolling;
+  private boolean knowsCopies;
   private boolean isSupported;
 
   /**
    * Creates the mirror of one entry on one connection.
    *
+   * @param entry names the entry among those of its source realm
    * @param mirrored must be thread-safe
    * @param isCongested whether events wait to be sent, which a withdrawal would overtake
    */
-  RetainedMirror(Way way, Set<String> mirrored, BooleanSupplier isCongested) {
+  RetainedMirror(Way way, String entry, Set<String> mirrored, BooleanSupplier isCongested) {
     this.way = way;
+    byte[] name = (way.from().realm() + " " + entry).getBytes(StandardCharsets.UTF_8);
+    this.id = Math.floorMod(UUID.nameUUIDFromBytes(name).getLeastSignificantBits(), Ids.MAX) + 1;
     this.mirrored = mirrored;
     this.isCongested = isCongested;
     this.isSupported = way.from().realm() instanceof Long && way.to().realm() instanceof Long;
   }
 
-  /** Notes an event before it is forwarded. */
-  synchronized void crossing(Event event) {
-    String topic = event.topic();
-    if (!isSupported || !active.add(topic) || mirrored.contains(topic)) {
-      return;
+  long id() {
+    return id;
+  }
+
+  /** Notes an event before it is forwarded, and returns whether its copy needs the mirror's id. */
+  synchronized boolean crossing(Event event) {
+    if (!isSupported) {
+      return false;
     }
+    active.add(event.topic());
     if (event.details().retained()) {
-      mirrored.add(topic);
-    } else {
-      // A live event does not say whether it was retained, and it may be cleared before a poll.
-      CompletableFuture<?> _ =
-          askSource(topic, Map.of()).thenAccept(answer -> mirrored.addAll(topics(answer)));
+      mirrored.add(event.topic());
     }
+    return mirrored.contains(event.topic());
   }
 
   /** Polls the source, unless a poll is in progress. */
@@ -81,15 +96,38 @@ final class RetainedMirror {
     if (isSupported && !isPolling) {
       isPolling = true;
       CompletableFuture<?> _ =
-          askSource(
-                  way.names().from(),
-                  Map.of("match", way.names().match().wireName(), "since", version))
+          findCopies()
+              .thenCompose(_ -> ask(way.from(), way.names().from(), "since", version()))
               .whenComplete(this::polled);
     }
   }
 
-  private CompletableFuture<List<Object>> askSource(String uri, Map<String, Object> options) {
-    return way.from().client().call(TOPICS, uri, options).thenApply(RetainedMirror::parse);
+  private synchronized long version() {
+    return version;
+  }
+
+  /** Asks the destination for the copies of earlier runs, until it has answered once. */
+  private CompletableFuture<?> findCopies() {
+    return knowsCopies
+        ? CompletableFuture.completedFuture(true)
+        : ask(way.to(), way.names().to(), "mirror", id).handle(this::foundCopies);
+  }
+
+  private synchronized boolean foundCopies(
+      @Nullable List<Object> answer, @Nullable Throwable failure) {
+    if (answer != null) {
+      topics(answer).stream().map(way.names().reversed()::rename).forEach(mirrored::add);
+    }
+    knowsCopies =
+        failure == null
+            || (failure.getCause() instanceof WampException error && isUnknownProcedure(error));
+    return knowsCopies;
+  }
+
+  private CompletableFuture<List<Object>> ask(End end, String pattern, String option, long value) {
+    return end.client()
+        .call(TOPICS, pattern, Map.of("match", way.names().match().wireName(), option, value))
+        .thenApply(RetainedMirror::parse);
   }
 
   private static List<Object> parse(CallResult result) {

@@ -4,8 +4,11 @@ import io.starling.client.SessionListener;
 import io.starling.client.WampClient;
 import io.starling.kit.FeatureContext;
 import io.starling.kit.document.RealmBindings;
+import io.starling.kit.history.Clearings;
 import io.starling.kit.history.DurableHistories;
+import io.starling.kit.report.LossCause;
 import io.starling.kit.report.Status;
+import io.starling.router.history.api.Place;
 import io.starling.router.port.MemoryHolder;
 import io.starling.security.token.SecretStore;
 import io.starling.settings.UrlSecrets;
@@ -14,10 +17,9 @@ import io.starling.wamp.uri.MatchPolicy;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -55,7 +57,7 @@ final class Span {
       Dialer dialer,
       RunIds runs,
       Places places,
-      MirroredTopics mirrored,
+      Clearings clearings,
       RealmBindings<StoredBridge> bindings) {}
 
   private final BridgeDocument bridge;
@@ -68,7 +70,7 @@ final class Span {
   private final Places.Writer writer;
   private final OutageCounter outage;
 
-  /** The topics that each {@link RetainedMirror} watches, by the key of its entry. */
+  /** The topics that each {@link RetainedMirror} watches, by the name of its entry. */
   private final Map<String, Set<String>> mirrored = new ConcurrentHashMap<>();
 
   private final Backoff.Retries soon = retries(Duration.ofMillis(200), Duration.ofSeconds(10));
@@ -93,23 +95,13 @@ final class Span {
     this.node = services.node();
     this.writer = services.places().writer(id);
     this.positions = new Positions(shared, services.places().of(stored, shared), since);
-    for (Share share : shared.topics()) {
-      if (share.delivery() == Delivery.RETAINED) {
-        mirrored.put(mirrorKey(share), services.mirrored().load(id, mirrorKey(share)));
-      }
-    }
+
     this.outage =
         new OutageCounter(
             shared,
             ledger.out(),
             () -> joinLocally(new InnerConnection(), new SessionListener() {}));
     this.thread = Thread.ofVirtual().name("starling-bridge-" + bridge.name()).unstarted(this::run);
-  }
-
-  private static String mirrorKey(Share share) {
-    Names names = share.names();
-    return String.join(
-        " ", share.direction().name(), names.match().wireName(), names.from(), names.to());
   }
 
   /** Starts a span from its saved state. */
@@ -270,14 +262,30 @@ final class Span {
   private Crossing events(Way way, Share share, Direction direction, End here) {
     return switch (share.delivery()) {
       case LIVE -> EventCrossing.live(way);
-      case RETAINED ->
-          EventCrossing.retained(way, Objects.requireNonNull(mirrored.get(mirrorKey(share))));
+      case RETAINED -> EventCrossing.retained(way, retention(way.names()));
       case DURABLE ->
           EventCrossing.durable(
               way,
-              positions.of(DurableEntry.of(direction, share)),
-              share.deadLetter().map(topic -> deadLetters(here, topic)).orElse(null));
+              new EventCrossing.Durability(
+                  positions.of(DurableEntry.of(direction, share)),
+                  share.deadLetter().map(topic -> deadLetters(here, topic)).orElse(null),
+                  position ->
+                      direction == Direction.OUT ? localGapCause(position) : BridgeLosses.EXPIRED));
     };
+  }
+
+  private EventCrossing.Retention retention(Names names) {
+    String entry =
+        String.join(" ", id.toString(), names.match().wireName(), names.from(), names.to());
+    return new EventCrossing.Retention(
+        entry, mirrored.computeIfAbsent(entry, _ -> ConcurrentHashMap.newKeySet()));
+  }
+
+  private LossCause localGapCause(@Nullable String position) {
+    Place place = position == null ? null : Place.of(position);
+    return place != null && services.clearings().eventsAfter(shared.realm(), place) > 0
+        ? Clearings.CAUSE
+        : BridgeLosses.EXPIRED;
   }
 
   private DeadLetters deadLetters(End here, String topic) {
@@ -340,11 +348,9 @@ final class Span {
         : new Status(id.subject(), healthy, "");
   }
 
-  /** Returns the store entries that differ from this span's positions and mirrored topics. */
-  List<SecretStore.Entry> unsaved() {
-    List<SecretStore.Entry> entries = new ArrayList<>(services.mirrored().unsaved(id, mirrored));
-    writer.unsaved(places(), shared.remoteRealm()).ifPresent(entries::add);
-    return entries;
+  /** Returns the store entry with this span's positions, unless the store has them. */
+  Optional<SecretStore.Entry> unsaved() {
+    return writer.unsaved(places(), shared.remoteRealm());
   }
 
   /** Returns whether another node's positions have replaced this span's in the store. */

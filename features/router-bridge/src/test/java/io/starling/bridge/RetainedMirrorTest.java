@@ -76,6 +76,29 @@ class RetainedMirrorTest {
     }
   }
 
+  /** A crash can leave a bridge with as little state as a deletion does. */
+  @Test
+  void aBridgeWithoutSavedStateWithdrawsOnlyWhatItsEntryHasMirrored() {
+    try (TwoSites sites = new TwoSites(OPEN, CENTRE)) {
+      WampClient plant = join(sites.plant);
+      WampClient centre = join(sites.centre);
+      String entries =
+          "'topics': [{'uri': 'com.a.', 'match': 'prefix', 'as': 'com.b.', 'retain': true},"
+              + " {'uri': 'com.c', 'as': 'com.b.other', 'retain': true}]";
+      sites.open(entries);
+      retain(plant, "com.a.cleared", Map.of());
+      retain(plant, "com.c", Map.of());
+      TwoSites.publish(plant, "com.a.plain", 1);
+      awaitRetained(centre, "com.b.cleared", "com.b.other", "com.b.plain");
+
+      sites.root.call("starling.bridge.delete", "b").join();
+      plant.call("starling.retained.clear", "com.a.cleared").join();
+      sites.open(entries);
+
+      awaitRetained(centre, "com.b.other", "com.b.plain");
+    }
+  }
+
   @Test
   void clearingAtTheRemoteSideCrossesToo() {
     try (TwoSites sites = new TwoSites(OPEN, OPEN)) {

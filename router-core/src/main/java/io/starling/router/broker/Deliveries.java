@@ -22,6 +22,7 @@ import io.starling.wamp.message.Event;
 import io.starling.wamp.uri.MatchPolicy;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The way of publications to subscribers: each reads the realm's snapshot, is delivered to this
@@ -269,6 +270,7 @@ final class Deliveries {
     boolean mayBePast = position != AT_ONCE && group.hasReplayed();
     boolean mayBeReplaying = group.hasReplaying();
     boolean mayBeFollowing = group.hasFollowing() && publication.isForLater();
+    boolean mayKeepFlag = publication.retained() != null && group.hasReplayed();
     Event kept = null;
     // Backwards: a slow receiver that is closed leaves the group, and the last takes its place.
     for (int i = group.size() - 1; i >= 0; i--) {
@@ -286,7 +288,9 @@ final class Deliveries {
       boolean isSent = isFor && hasRoom(subscriber, publication, event);
       if (isSent) {
         Replay replay = mayBeReplaying ? group.replay(i) : null;
-        if (replay == null) {
+        if (mayKeepFlag && group.keepsRetainFlag(i)) {
+          send(subscriber, replay, publication.retainedEvent(subscription, match));
+        } else if (replay == null) {
           peer.send(event);
         } else {
           kept = kept == null ? onHeap(event) : kept;
@@ -297,6 +301,14 @@ final class Deliveries {
         Fate fate = isSent ? Fate.DELIVERED : publication.reason(peer);
         loop.tell(passage(publication, peer.party(), fate));
       }
+    }
+  }
+
+  private static void send(Subscriber subscriber, @Nullable Replay replay, Event event) {
+    if (replay == null) {
+      subscriber.peer.send(event);
+    } else {
+      subscriber.replays().hold(replay, onHeap(event));
     }
   }
 

@@ -36,9 +36,9 @@ final class Members {
   }
 
   /** Adds a member that gets retained events. */
-  Membership addReplayed(Subscriber subscriber) {
+  Membership addReplayed(Subscriber subscriber, boolean keepsRetainFlag) {
     replayed++;
-    return append(new Replayed(this, subscriber, size));
+    return append(new Replayed(this, subscriber, size, keepsRetainFlag));
   }
 
   private Membership append(Membership membership) {
@@ -76,6 +76,13 @@ final class Members {
    */
   boolean isPast(int index, long position) {
     return member(index) instanceof Replayed member && member.isPast(position);
+  }
+
+  /**
+   * Returns whether a member wants to know which live events were published with {@code retain}.
+   */
+  boolean keepsRetainFlag(int index) {
+    return member(index) instanceof Replayed member && member.keepsRetainFlag;
   }
 
   Subscriber get(int index) {
@@ -159,11 +166,13 @@ final class Members {
    */
   static final class Replayed extends Membership implements Mail {
 
+    private final boolean keepsRetainFlag;
     private long upTo = -1;
     private boolean catchingUp;
 
-    private Replayed(Members members, Subscriber subscriber, int index) {
+    private Replayed(Members members, Subscriber subscriber, int index, boolean keepsRetainFlag) {
       super(members, subscriber, index);
+      this.keepsRetainFlag = keepsRetainFlag;
     }
 
     /** Begins behind a position; false when it has begun already. */

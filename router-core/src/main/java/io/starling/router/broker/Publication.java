@@ -75,16 +75,21 @@ record Publication(
 
   /** Returns the event for a subscription: the same for all its subscribers. */
   Event event(long subscription, MatchPolicy match) {
-    return new Event(subscription, id, details(match), payload);
+    return new Event(subscription, id, details(match, false), payload);
+  }
+
+  /** Returns the event with the detail {@code retained}. */
+  Event retainedEvent(long subscription, MatchPolicy match) {
+    return new Event(subscription, id, details(match, true), payload);
   }
 
   /** Pattern subscriptions are told the topic; exact ones know it. */
-  private EventDetails details(MatchPolicy match) {
+  private EventDetails details(MatchPolicy match, boolean isRetained) {
     return EventDetails.of(
         match == MatchPolicy.EXACT ? null : topic,
         told.disclosed(),
         told.trustlevel(),
-        false,
+        isRetained,
         told.passthru(),
         told.attributes());
   }

@@ -46,7 +46,10 @@ final class RetentionMirrorMeta {
         call -> withdraw(call, procedures));
   }
 
-  /** Answers with a version and the topics; without the topics if the caller has that version. */
+  /**
+   * Answers with a version and the topics; without the topics if the caller has that version. With
+   * the option {@code mirror}, it lists the events of that mirror that the caller could withdraw.
+   */
   private void topics(MetaCall call) {
     Peer caller = call.caller();
     Uri pattern = Uri.of(call.text(0));
@@ -54,14 +57,15 @@ final class RetentionMirrorMeta {
     if (!rules.isValid(pattern, match)) {
       throw new Refusal(WampUris.INVALID_URI, "not a valid topic: " + pattern);
     }
-    List<KeptEvent> events =
-        find(
-            call,
-            match,
-            pattern,
-            event ->
+    Predicate<KeptEvent> isListed =
+        call.dict(1).get("mirror") instanceof Long mirror
+            ? event ->
+                mirror.equals(event.attributes().get(Rules.MIRROR))
+                    && rules.may(caller, Action.PUBLISH, event.topic())
+            : event ->
                 event.isFor(caller.id(), caller.principal())
-                    && rules.may(caller, Action.SUBSCRIBE, event.topic()));
+                    && rules.may(caller, Action.SUBSCRIBE, event.topic());
+    List<KeptEvent> events = find(call, match, pattern, isListed);
     if (events.size() > rules.limits().events().replay()) {
       throw new Refusal(WampUris.LIMIT_EXCEEDED, "more topics match than limits.retained-replay");
     }

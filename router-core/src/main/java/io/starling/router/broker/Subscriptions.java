@@ -49,6 +49,8 @@ final class Subscriptions {
   /** So many subscriptions of a session show what it has. */
   static final int TOLD_MAX = 20;
 
+  private static final String RETAIN_AS_PUBLISHED = "x_retain_as_published";
+
   private final Loop loop;
   private final Rules rules;
   private final Topics topics;
@@ -158,7 +160,10 @@ final class Subscriptions {
 
   private void join(Subscriber subscriber, Members group, Subscribe request) {
     boolean replayed = request.options().getRetained();
-    subscriber.put(replayed ? group.addReplayed(subscriber) : group.add(subscriber));
+    boolean keepsRetainFlag =
+        Boolean.TRUE.equals(request.options().attributes().get(RETAIN_AS_PUBLISHED));
+    subscriber.put(
+        replayed ? group.addReplayed(subscriber, keepsRetainFlag) : group.add(subscriber));
     subscriber.peer.send(new Subscribed(request.request(), group.id));
   }
 

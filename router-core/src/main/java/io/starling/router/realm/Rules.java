@@ -34,6 +34,9 @@ public final class Rules {
   /** The realms that an event or a call has passed; without it, bridges would send it round. */
   public static final String VIA = "x_via";
 
+  /** Identifies the bridge entry that has copied a retained event. */
+  public static final String MIRROR = "x_mirror";
+
   /** How many seconds an event is retained; bridges pass it on with the event. */
   public static final String RETAINED_TTL = Told.RETAINED_TTL;
 
@@ -226,6 +229,7 @@ public final class Rules {
 
   private boolean isRelayed(String name) {
     return name.equals(VIA)
+        || name.equals(MIRROR)
         || name.equals(Told.MQTT)
         || name.equals(RETAINED_TTL)
         || settings.routing().relayCustomAttributes().contains(name);
