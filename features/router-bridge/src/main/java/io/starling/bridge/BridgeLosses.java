@@ -53,5 +53,12 @@ final class BridgeLosses {
           "the realm was deleted with events that had not crossed",
           "wait until the backlog has crossed before you delete a realm");
 
+  static final LossCause REMOTE_REALM_REPLACED =
+      LossCause.durable(
+          "remote_realm_replaced",
+          "the remote realm was deleted or rebuilt, with any events that waited there; their number"
+              + " is unknown, so each replacement counts as one",
+          "have the remote side publish the events of the outage again");
+
   private BridgeLosses() {}
 }

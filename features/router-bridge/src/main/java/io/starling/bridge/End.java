@@ -39,7 +39,7 @@ record End(
   static final String MISSED = "x_missed";
 
   /** Where a router tells the id of a realm, in the details of WELCOME. */
-  private static final String REALM_ID = "x_realm_id";
+  static final String REALM_ID = "x_realm_id";
 
   /** Where a router tells its time, in milliseconds since 1970, in the details of WELCOME. */
   private static final String TIME = "x_time";

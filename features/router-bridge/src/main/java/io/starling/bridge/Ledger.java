@@ -71,6 +71,12 @@ final class Ledger {
     }
   }
 
+  /** Counts the unknown backlog of a replaced remote realm, and waits until that is saved. */
+  void remoteRealmReplaced() {
+    in.lost(BridgeLosses.REMOTE_REALM_REPLACED, "the remote realm", 1, "deleted or rebuilt");
+    node.losses().flush();
+  }
+
   /** Returns the status fields about losses, which cover all nodes. */
   Map<String, Object> losses() {
     List<Losses.Count> counts =

@@ -58,6 +58,9 @@ final class Places {
       positions.putAll(latest);
       positions.remove(REMOTE);
     }
+    if (!shared.remoteRealm().equals(latest.get(REMOTE))) {
+      positions.remove(Positions.REMOTE_REALM); // A renamed realm has another id.
+    }
     return positions;
   }
 

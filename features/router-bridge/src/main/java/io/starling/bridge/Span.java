@@ -180,6 +180,10 @@ final class Span {
       if (localEnd.realm().equals(remoteEnd.realm())) {
         ledger.cloneSeen();
       }
+      there
+          .session()
+          .map(session -> RemoteRealm.of(session.details()))
+          .ifPresent(realm -> positions.connectedTo(realm, ledger::remoteRealmReplaced));
       addEntries(all, localEnd, remoteEnd);
       outage.stop();
       all.begin();

@@ -167,6 +167,7 @@ public final class Connection extends Timer {
     Map<String, Object> details = new LinkedHashMap<>();
     details.put("realm", realm.uri().text());
     details.put("x_realm_id", session.realm().id());
+    details.put("x_realm_incarnation", (long) session.realm().incarnation());
     details.put("x_time", Math.max(0, loop.unixMillis()));
     if (link.receiveSizeMax() < Integer.MAX_VALUE) {
       details.put("x_message_size", (long) link.receiveSizeMax());

@@ -263,6 +263,11 @@ public final class LocalRealm {
     return realm.id();
   }
 
+  /** See {@link Realm#incarnation}. */
+  int incarnation() {
+    return realm.incarnation();
+  }
+
   /** See {@link Realm#clusterName}. */
   public Uri clusterName() {
     return realm.clusterName();

@@ -41,6 +41,7 @@ import org.jspecify.annotations.Nullable;
 public final class Realm {
 
   private volatile RealmSettings settings;
+  private final int incarnation;
   private final Uri clusterName;
   private final RoutingIds ids;
   private final Topics topics;
@@ -74,7 +75,7 @@ public final class Realm {
       int loops,
       long now) {
     this.settings = settings;
-    int incarnation = storage.retained().incarnation(settings.uri());
+    this.incarnation = storage.retained().incarnation(settings.uri());
     this.clusterName = ClusterNames.of(settings.uri(), incarnation);
     Object writeSection = new Object();
     this.ids = new RoutingIds(key, settings.uri());
@@ -113,6 +114,11 @@ public final class Realm {
   /** Returns what tells the realm from all others, those of other clusters too. */
   public long id() {
     return ids.realm();
+  }
+
+  /** Returns how often a realm of this name was deleted before this one was created. */
+  public int incarnation() {
+    return incarnation;
   }
 
   /** Returns the name that other nodes know this incarnation of the realm by. */

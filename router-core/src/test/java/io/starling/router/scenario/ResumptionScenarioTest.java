@@ -358,7 +358,7 @@ class ResumptionScenarioTest extends ScenarioTest {
         """
         A connects
         A -> [1, 'lenient', {'x_resumable': true, ROLES}]
-        A <- [2, $A, {'realm': *, 'x_realm_id': *, 'x_time': *, 'authid': *, 'authrole': *, 'authmethod': *, 'authprovider': *, 'agent': *, 'roles': *}]
+        A <- [2, $A, {'realm': *, 'x_realm_id': *, 'x_realm_incarnation': *, 'x_time': *, 'authid': *, 'authrole': *, 'authmethod': *, 'authprovider': *, 'agent': *, 'roles': *}]
         """
             .replace("ROLES", ROLES));
   }
