@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -158,6 +159,83 @@ class HistoryDependentsTest {
             .join();
     assertThat(forced.value()).isEqualTo(3L);
     assertThat(forced.kwargs().toString()).contains("discarded 3 unread events of consumer");
+    awaitMissed(Map.of("history_cleared", 3L));
+  }
+
+  @Test
+  void expiryAfterAClearingIsStillCountedAsExpiry() {
+    addWideHistory(2);
+    addPausedConsumer();
+    publish(2);
+    clearWideHistory();
+    awaitMissed(Map.of("history_cleared", 2L));
+
+    publish(3);
+
+    awaitMissed(Map.of("history_cleared", 2L, "expired", 1L));
+  }
+
+  @Test
+  void aBridgeCountsClearedEventsWhenItContinues() {
+    addWideHistory(100);
+    admin("realm.create", Map.of("uri", "centre", "security_enabled", false));
+    String url = "ws://" + node.node().listeners().get("http").getFirst() + "/ws";
+    admin(
+        "bridge.load",
+        "{name: centre, paused: true, urls: ['"
+            + url
+            + "'], realms: [{uri: shop, remote_uri: centre,"
+            + " topics: [{uri: com.shop.sold, durable: true}]}]}");
+    publish(3);
+    clearWideHistory();
+    publish(1);
+
+    admin("bridge.resume", "centre");
+
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .untilAsserted(
+            () ->
+                assertThat(admin("bridge.status").value().toString())
+                    .contains("lost_by_cause={history_cleared=3}"));
+  }
+
+  @Test
+  void eventsThatExpireBeforeAConsumerFirstReadsAreCounted() {
+    addWideHistory(2);
+    publish(1);
+    admin(
+        "consumer.create",
+        "shop",
+        Map.of(
+            "name",
+            "billing",
+            "topic",
+            TOPIC,
+            "procedure",
+            "com.bill",
+            "start",
+            "earliest",
+            "paused",
+            true));
+
+    publish(4);
+
+    awaitMissed(Map.of("expired", 3L));
+  }
+
+  private void clearWideHistory() {
+    root.call(
+            CallRequest.to("starling.history.clear")
+                .withArgs("shop", "com.shop.", "prefix")
+                .withKwargs(Map.of("force", true)))
+        .join();
+  }
+
+  private void awaitMissed(Map<String, Long> byCause) {
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .untilAsserted(() -> assertThat(missed()).isEqualTo(byCause));
   }
 
   @Test
@@ -248,5 +326,35 @@ class HistoryDependentsTest {
     forceSeekToNow();
     root.call(apply).join();
     assertThat((List<?>) admin("history.list", "shop").value()).hasSize(1);
+  }
+
+  @Test
+  void restoringABackupRevivesAConsumerWhoseCreatorWasDeleted() {
+    addWideHistory(100);
+    admin("user.add", "shop", Map.of("username", "ann"));
+    admin(
+        "consumer.load",
+        "shop",
+        Map.of("name", "billing", "topic", TOPIC, "procedure", "com.bill", "run_as", "ann"));
+    admin("backup.create", Map.of("filename", "before"));
+    admin("user.delete", "shop", "ann");
+    admin("backup.create", Map.of("filename", "after"));
+    publish(1);
+    CompletableFuture<Object> billed = new CompletableFuture<>();
+    client.register("com.bill", call -> billed.complete(call.args().getFirst())).join();
+
+    admin("user.add", "shop", Map.of("username", "ann"));
+    admin("backup.restore", Map.of("filename", "after", "realms", "shop"));
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(
+            () ->
+                admin("consumer.get", "shop", "billing")
+                    .value()
+                    .toString()
+                    .contains("was removed"));
+    admin("backup.restore", Map.of("filename", "before", "realms", "shop"));
+
+    assertThat(billed).succeedsWithin(Duration.ofMinutes(1));
   }
 }

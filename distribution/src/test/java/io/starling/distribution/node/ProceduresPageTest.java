@@ -6,6 +6,7 @@ import io.starling.administration.AdminProcedure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -29,10 +30,18 @@ class ProceduresPageTest {
   /** The paths of each procedure. */
   private static final Map<String, String> paths = new TreeMap<>();
 
+  /** The paths that would ignore {@code ?force}, although their procedure has that keyword. */
+  private static final List<String> ignoringForce = new ArrayList<>();
+
   @BeforeAll
   static void askNode(@TempDir Path data) {
     try (NodeListing node = new NodeListing(data)) {
       for (AdminProcedure procedure : node.administration()) {
+        if (procedure.keywords().stream().anyMatch(keyword -> keyword.name().equals("force"))) {
+          procedure.paths().stream()
+              .filter(path -> !path.query().contains("force"))
+              .forEach(path -> ignoringForce.add(path.toString()));
+        }
         paths.put(
             "starling." + procedure.name(),
             procedure.paths().stream()
@@ -64,6 +73,11 @@ class ProceduresPageTest {
     }
 
     assertThat(page).isEqualTo(wanted);
+  }
+
+  @Test
+  void whateverCanBeForcedCanBeForcedOverHttp() {
+    assertThat(ignoringForce).isEmpty();
   }
 
   @Test

@@ -154,7 +154,7 @@ public final class AdminProcedures implements Services {
     return with(new MetaApiProcedures(
                 context, ofAllNodes(meta), masterRealm, () -> durableLosses.get())
             .all())
-        .with(new HistoryProcedures(context, meta, this::readersIn).all());
+        .with(new HistoryProcedures(context, ofAllNodes(meta), this::readersIn).all());
   }
 
   /**

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -134,6 +135,15 @@ final class HistoryDependents {
         .reduce(Place::earliest)
         .map(Place::text)
         .orElse("");
+  }
+
+  /** Returns the position after the last unread event that was counted, if there is any. */
+  static Optional<Place> readUpTo(List<Effect> effects) {
+    return effects.stream()
+        .filter(effect -> !effect.lost.isNone())
+        .map(effect -> effect.lost.end())
+        .filter(Objects::nonNull)
+        .reduce(Place::merged);
   }
 
   private List<Effect> effectsOfKeeping(List<HistorySettings> left) {

@@ -59,11 +59,11 @@ final class HistoryProcedures {
         ofRealm("history.delete", this::delete, name)
             .keywords(flag(FORCE))
             .tells("history.deleted")
-            .at("DELETE " + history + "?match"),
+            .at("DELETE " + history + "?match&force"),
         ofRealm("history.clear", this::clear, name)
             .keywords(flag(FORCE))
             .tells("history.cleared")
-            .at("DELETE " + history + "/events?match"));
+            .at("DELETE " + history + "/events?match&force"));
   }
 
   /** Adds a history, or changes what the document says of one that is there. */
@@ -176,6 +176,8 @@ final class HistoryProcedures {
     String name = named(call, Histories.byName(call.realm().definition().histories()));
     List<Effect> effects = dependents(call).ofClearing(name, call.flagKeyword(FORCE));
     String match = call.has(1) ? call.text(1) : MatchPolicy.EXACT.wireName();
+    HistoryDependents.readUpTo(effects)
+        .ifPresent(end -> context.changes().recordClearing(call.realm().uri(), name, end.text()));
     Object cleared = ask(call, CLEAR, "stays there", call.text(0), match);
     effects.forEach(effect -> effect.warnOfLoss(call));
     return cleared == null ? 0L : cleared;

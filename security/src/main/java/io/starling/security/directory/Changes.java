@@ -51,6 +51,12 @@ public interface Changes {
   default void deleteEvents(Uri realm, MatchPolicy match, Uri history, String counted) {}
 
   /**
+   * Records up to which position a history is about to be cleared, so that its readers can tell the
+   * gap from expiry.
+   */
+  default void recordClearing(Uri realm, String history, String position) {}
+
+  /**
    * Lists changes of the last week that do not hold since another node has changed the same at
    * once, one sentence each.
    */

@@ -306,6 +306,17 @@ public final class DurableDirectory implements Changes {
         });
   }
 
+  @Override
+  public void recordClearing(Uri realm, String history, String position) {
+    call(
+        (_, proposal) -> {
+          proposal.markAsDeletion();
+          proposal.put(
+              new SecretStore.Entry(realm, HistoryGeneration.CLEARING, history, position, null));
+          return true;
+        });
+  }
+
   int incarnation(Uri realm) {
     return store.view().incarnation(realm.text());
   }

@@ -23,6 +23,9 @@ import java.util.function.Consumer;
 public record HistoryGeneration(
     Uri realm, MatchPolicy match, Uri uri, long number, String counted) {
 
+  /** The kind of store entry with the position up to which a history was last cleared. */
+  public static final String CLEARING = "history_clearing";
+
   private static final String KIND = "history_generation";
 
   /** Reports the generations of all deleted histories now, and each change later. */

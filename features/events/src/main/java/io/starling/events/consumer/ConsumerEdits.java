@@ -80,7 +80,8 @@ final class ConsumerEdits implements DocumentHandler<Definition> {
     Definition next = stored == null ? created(edit) : edited(edit, stored.content());
     check(edit, next.document());
     CreatorRights rights = consumers.rightsOf(next);
-    String refusal = edit.call() == null ? null : rights.refusal();
+    boolean mayWait = edit.call() == null || next.creator().kind() == Creator.Kind.REMOVED;
+    String refusal = mayWait ? null : rights.refusal();
     if (refusal != null) {
       throw new AdminException(AdminException.NOT_AUTHORIZED, refusal);
     }
@@ -153,6 +154,7 @@ final class ConsumerEdits implements DocumentHandler<Definition> {
                 ? before.runsAsUser()
                     && editor.creator().name().equals(before.creator().name())
                     && editor.role().equals(before.role())
+                    && (call == null || editor.creator().equals(before.creator()))
                 : before.creator().kind() != Creator.Kind.REMOVED);
     return keepsCreator ? next : next.withCreator(editor.creator(), editor.role());
   }
@@ -215,20 +217,31 @@ final class ConsumerEdits implements DocumentHandler<Definition> {
       return consumer.declaredAt(null);
     }
     long now = System.currentTimeMillis();
+    Scan.Target topic = Scan.Target.topicOf(consumer, consumers.source());
     Scan.Result first =
-        Scan.run(
-            Scan.Target.topicOf(consumer, consumers.source()),
-            Acknowledged.upTo(Place.START),
-            FIRST_EVENT_TIME,
-            _ -> Scan.Action.STOP);
-    return consumer.declaredAt(first.progress().open().isEmpty() ? Place.START : Place.at(now));
+        Scan.run(topic, Acknowledged.upTo(Place.START), FIRST_EVENT_TIME, _ -> Scan.Action.STOP);
+    return consumer.declaredAt(
+        first.progress().open().isEmpty()
+            ? first.progress().place()
+            : beforeFirstEvent(topic, Place.at(now)));
   }
 
   /** The position names its history, so a history that is added later cannot hide its events. */
   Place resolveStart(Uri realm, ConsumerDocument document) {
     HistorySettings history = requireHistory(realm, document.match(), document.topic());
     Place place = StartLookup.resolve(consumers.source(), realm, document);
-    return place.equals(Place.START) ? place.in(history) : place;
+    return place.numbers().isEmpty()
+        ? beforeFirstEvent(
+            new Scan.Target(consumers.source(), realm, document.match(), document.topic()),
+            place.equals(Place.START) ? place.in(history) : place)
+        : place;
+  }
+
+  /** Only a position with event numbers shows how many events expire before the first read. */
+  private static Place beforeFirstEvent(Scan.Target topic, Place start) {
+    return Scan.run(topic, Acknowledged.upTo(start), Duration.ZERO, _ -> Scan.Action.KEEP)
+        .progress()
+        .place();
   }
 
   private HistorySettings requireHistory(Uri uri, MatchPolicy match, Uri topic) {

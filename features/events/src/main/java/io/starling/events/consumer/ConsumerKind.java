@@ -7,6 +7,7 @@ import io.starling.kit.document.Reading;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +18,9 @@ final class ConsumerKind implements DocumentKind<Definition> {
   static final String RUN_AS = "run_as";
 
   static final String RUN_AS_ROLE = "run_as_role";
+
+  /** Says that the user was deleted, so that another user of the same name gets no consumer. */
+  static final String RUN_AS_DELETED = "run_as_deleted";
 
   @Override
   public String name() {
@@ -33,8 +37,13 @@ final class ConsumerKind implements DocumentKind<Definition> {
     Map<String, @Nullable Object> settings = new LinkedHashMap<>(fields);
     Object user = settings.remove(RUN_AS);
     Object role = settings.remove(RUN_AS_ROLE);
-    if (user == null && role != null) {
-      throw new IllegalArgumentException(RUN_AS_ROLE + ": needs " + RUN_AS);
+    Object deleted = Objects.requireNonNullElse(settings.remove(RUN_AS_DELETED), false);
+    if (!(deleted instanceof Boolean isDeleted)) {
+      throw new IllegalArgumentException(RUN_AS_DELETED + ": expected true or false");
+    }
+    if (user == null && (role != null || isDeleted)) {
+      throw new IllegalArgumentException(
+          (isDeleted ? RUN_AS_DELETED : RUN_AS_ROLE) + ": needs " + RUN_AS);
     }
     ConsumerDocument document = ConsumerDocument.of(settings);
     String mistake = document.mistake();
@@ -45,7 +54,7 @@ final class ConsumerKind implements DocumentKind<Definition> {
     return user == null
         ? declared
         : declared.withCreator(
-            new Creator(Creator.Kind.USER, user.toString()),
+            new Creator(isDeleted ? Creator.Kind.REMOVED : Creator.Kind.USER, user.toString()),
             role == null ? Definition.ALL_ROLES : role.toString());
   }
 
@@ -62,6 +71,9 @@ final class ConsumerKind implements DocumentKind<Definition> {
     }
     if (content.runsAsUser() && !content.role().equals(Definition.ALL_ROLES)) {
       fields.put(RUN_AS_ROLE, content.role());
+    }
+    if (content.creator().kind() == Creator.Kind.REMOVED) {
+      fields.put(RUN_AS_DELETED, true);
     }
     return fields;
   }

@@ -55,7 +55,7 @@ final class ConsumerProcedures {
         ofRealm("consumer.create", this::create, object("consumer"))
             .keywords(flag(ConsumerEdits.TAKE_OVER), flag(FORCE))
             .tells("consumer.created")
-            .at("POST " + all, "name"),
+            .at("POST " + all + "?take_over&force", "name"),
         ofRealm("consumer.load", this::load, document("consumer"))
             .keywords(flag("strict"), flag(FORCE))
             .tells("consumer.loaded")
@@ -84,7 +84,9 @@ final class ConsumerProcedures {
     Map<String, @Nullable Object> fields = call.dict(0);
     fields.keySet().removeAll(ConsumerView.KEYS);
     Map<String, @Nullable Object> others = new HashMap<>();
-    for (String key : List.of(PAUSED, ConsumerKind.RUN_AS, ConsumerKind.RUN_AS_ROLE)) {
+    for (String key :
+        List.of(
+            PAUSED, ConsumerKind.RUN_AS, ConsumerKind.RUN_AS_ROLE, ConsumerKind.RUN_AS_DELETED)) {
       others.put(key, fields.remove(key));
     }
     Document<Definition> before =

@@ -3,6 +3,7 @@ package io.starling.events.consumer;
 import io.starling.events.consumer.Definition.Creator;
 import io.starling.events.consumer.DurableConsumer.FullName;
 import io.starling.kit.FeatureContext;
+import io.starling.kit.history.Clearings;
 import io.starling.kit.report.LossCause;
 import io.starling.kit.report.Losses;
 import io.starling.kit.report.Subject;
@@ -24,6 +25,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -51,6 +53,7 @@ final class Consumers implements Surroundings {
   private final Definitions definitions = new Definitions();
   private final Map<FullName, DurableConsumer> all = new ConcurrentHashMap<>();
   private final Unread unread;
+  private final Clearings clearings;
   private final Map<Uri, Traffic> traffic = new ConcurrentHashMap<>();
 
   /** The consumers of which this node has written that they wait or lag. */
@@ -71,6 +74,7 @@ final class Consumers implements Surroundings {
     this.scheduler = new Scheduler(this, all, node);
     this.rights = new DirectoryAuthorizer(directory);
     this.unread = new Unread(directory);
+    this.clearings = new Clearings(store);
     store.follow(Report.KIND, this::takeReports);
     store.follow(Decisions.KIND, this::takeDecisions);
     store.alongWith(this::follow);
@@ -333,9 +337,25 @@ final class Consumers implements Surroundings {
   @Override
   public void lost(Subject consumer, LossCause cause, long events) {
     if (events > 0) {
-      losses.count(consumer, cause, events);
-      trafficIn(consumer.realm()).missed(cause.label(), events);
+      LossCause actual =
+          cause.equals(Missed.EXPIRED) && hasUncountedClearing(consumer) ? Clearings.CAUSE : cause;
+      losses.count(consumer, actual, events);
+      trafficIn(consumer.realm()).missed(actual.label(), events);
     }
+  }
+
+  /** A loss is counted before the position after it is saved, so the saved one precedes the gap. */
+  private boolean hasUncountedClearing(Subject subject) {
+    DurableConsumer consumer = find(subject.realm(), subject.name());
+    Definition said = consumer == null ? null : consumer.definition();
+    if (consumer == null || said == null) {
+      return false;
+    }
+    Acknowledged saved =
+        Optional.ofNullable(consumer.reported(said)).orElse(said.initialProgress());
+    Report latest = consumer.latest();
+    long counted = latest == null ? 0 : latest.backlog().countedAhead();
+    return saved != null && clearings.eventsAfter(subject.realm(), saved.place()) > counted;
   }
 
   @Override

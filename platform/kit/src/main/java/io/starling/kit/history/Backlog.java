@@ -99,11 +99,16 @@ public record Backlog(History history, MatchPolicy match, Uri topic, Start start
   public static String declaredStart(
       Router router, @Nullable Realm realm, MatchPolicy match, Uri topic) {
     String earliest = Place.START.text();
+    String end = end(router, realm, match, topic);
     boolean hasEvents =
         ifStored(() -> router, realm, match, topic, earliest)
             .map(all -> all.count().join().events() > 0)
             .orElse(false);
-    return hasEvents ? end(router, realm, match, topic) : earliest;
+    if (hasEvents) {
+      return end;
+    }
+    // Only a position with event numbers shows how many events expire before the first read.
+    return Start.of(end) instanceof Start.After(Place place) ? place.withSince(0).text() : earliest;
   }
 
   /** Counts the events whose topics pass a filter, by reading them. */
