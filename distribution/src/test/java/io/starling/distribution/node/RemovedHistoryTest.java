@@ -25,6 +25,7 @@ class RemovedHistoryTest {
 
   private static final String TOPIC = "com.shop.sold";
   private static final String NARROW = "{uri: com.shop.sold, durable: true}";
+  private static final String WIDE_IN_FILE = "{uri: com.shop., match: prefix, durable: true}";
   private static final Map<String, ?> WIDE =
       Map.of("uri", "com.shop.", "match", "prefix", "durable", true);
 
@@ -98,42 +99,112 @@ class RemovedHistoryTest {
 
   @Test
   void anOfflineNodeCountsItsBacklogAlthoughTheReaderHasMoved() throws IOException {
-    String wide = "{uri: com.shop., match: prefix, durable: true}";
+
     String[] first = TestNode.clustered("a", "cluster.wait=1ms");
     start(directory.resolve("a"), first, NARROW);
     try (TestNode online = node) {
       start(directory.resolve("b"), TestNode.joining("b", online), NARROW);
       publish(TOPIC, 1);
-      addConsumer();
+      addConsumer("now");
       publish(TOPIC, 3);
       stop();
     }
 
-    start(directory.resolve("a"), first, wide);
+    start(directory.resolve("a"), first, WIDE_IN_FILE);
     try (TestNode online = node) {
       publish(TOPIC, 1);
-      root.call(
-              CallRequest.to("starling.consumer.seek")
-                  .withArgs("shop", "billing", "now")
-                  .withKwargs(Map.of("force", true)))
-          .join();
-      start(directory.resolve("b"), TestNode.joining("b", online), wide);
+      seekToNow();
+      start(directory.resolve("b"), TestNode.joining("b", online), WIDE_IN_FILE);
 
       awaitLosses(Map.of("consumer billing: history_removed", 3L));
     }
   }
 
+  @Test
+  void getWarnsOfANodeThatIsDown() throws IOException {
+    start(directory.resolve("a"), TestNode.clustered("a"), NARROW);
+    TestNode.start(Files.createDirectory(directory.resolve("b")), "", TestNode.joining("b", node))
+        .close();
+
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .untilAsserted(
+            () ->
+                assertThat(
+                        root.call("starling.history.get", "shop", TOPIC).join().kwargs().toString())
+                    .contains("b does not answer"));
+  }
+
+  @Test
+  void anOfflineNodeCountsItsBacklogForAReaderThatItNeverKnewInThatHistory() throws IOException {
+    String[] first = TestNode.clustered("a", "cluster.wait=1ms");
+    start(directory.resolve("a"), first, NARROW);
+    try (TestNode online = node) {
+      start(directory.resolve("b"), TestNode.joining("b", online), NARROW);
+      publish(TOPIC, 3);
+      stop();
+    }
+    start(directory.resolve("a"), first, NARROW);
+    addConsumer("earliest");
+    stop();
+
+    start(directory.resolve("a"), first, WIDE_IN_FILE);
+    try (TestNode online = node) {
+      seekToNow();
+      start(directory.resolve("b"), TestNode.joining("b", online), WIDE_IN_FILE);
+
+      awaitLosses(Map.of("consumer billing: history_removed", 3L));
+    }
+  }
+
+  @Test
+  void aCountThatACrashHasPreventedFollowsTheRestart() throws IOException {
+    start(NARROW);
+    addConsumer("now");
+    publish(TOPIC, 3);
+    stop();
+
+    // Without the folder, this run saves everything except the count, as if it had crashed.
+    Path folder = directory.resolve("data/events/shop/exact-" + TOPIC);
+    Path hidden = Files.move(folder, directory.resolve("hidden"));
+    start(WIDE_IN_FILE);
+    seekToNow();
+    stop();
+    Files.move(hidden, folder);
+    start(WIDE_IN_FILE);
+
+    awaitLosses(Map.of("consumer billing: history_removed", 3L));
+  }
+
+  private void seekToNow() {
+    root.call(
+            CallRequest.to("starling.consumer.seek")
+                .withArgs("shop", "billing", "now")
+                .withKwargs(Map.of("force", true)))
+        .join();
+  }
+
   /** Both are paused, so the bridge never connects. */
   private void addReaders() {
-    addConsumer();
+    addConsumer("now");
     addBridge();
   }
 
-  private void addConsumer() {
+  private void addConsumer(String start) {
     admin(
         "consumer.create",
         "shop",
-        Map.of("name", "billing", "topic", TOPIC, "procedure", "com.bill", "paused", true));
+        Map.of(
+            "name",
+            "billing",
+            "topic",
+            TOPIC,
+            "procedure",
+            "com.bill",
+            "start",
+            start,
+            "paused",
+            true));
   }
 
   private void addBridge() {

@@ -5,6 +5,7 @@ import io.starling.router.history.api.EventHistory.Entry;
 import io.starling.router.history.api.Place;
 import io.starling.router.history.api.PlacedEvent;
 import io.starling.router.history.api.Start;
+import io.starling.router.port.TopicPattern;
 import io.starling.router.routing.Matches;
 import io.starling.router.routing.PatternTable;
 import io.starling.store.log.JournalEntry;
@@ -17,7 +18,10 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.ObjLongConsumer;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Counts the unread events in the log of a removed history that their readers will not find in
@@ -25,11 +29,15 @@ import java.util.function.ObjLongConsumer;
  *
  * <p>Threads: one at a time; waits for the disk.
  *
- * @param readers with the positions that they had when the history was removed
- * @param losses takes the count of each reader
+ * @param readers supplies each with the last position that this node knew before the removal
+ * @param saved finds where a reader left a history, according to any node
+ * @param losses takes the count of each reader, and returns when it is saved
  */
 record AbandonedBacklog(
-    List<HistoryReader> readers, Successors successors, ObjLongConsumer<HistoryReader> losses) {
+    Supplier<List<HistoryReader>> readers,
+    BiFunction<HistoryReader, TopicPattern, @Nullable Place> saved,
+    Successors successors,
+    Consumer<List<Map.Entry<HistoryReader, Long>>> losses) {
 
   private static final String COUNTED = "counted-";
 
@@ -44,18 +52,22 @@ record AbandonedBacklog(
   private static final class Tally {
 
     private final HistoryReader reader;
+    private final boolean isAtOwnPosition;
     private final long first;
     private final Collection<EventLog> successor;
     private long events;
 
-    Tally(HistoryReader reader, long first, Collection<EventLog> successor) {
+    Tally(
+        HistoryReader reader, boolean isAtOwnPosition, long first, Collection<EventLog> successor) {
       this.reader = reader;
+      this.isAtOwnPosition = isAtOwnPosition;
       this.first = first;
       this.successor = successor;
     }
 
     void take(PlacedEvent event) throws IOException {
-      if (event.number() >= first && !reader.hasProcessed(event) && !isInSuccessor(event)) {
+      boolean isProcessed = isAtOwnPosition && reader.hasProcessed(event);
+      if (event.number() >= first && !isProcessed && !isInSuccessor(event)) {
         events++;
       }
     }
@@ -73,35 +85,45 @@ record AbandonedBacklog(
     }
   }
 
-  /** Counts in logs, which are given by their folders. */
-  void count(Map<Path, EventLog> logs) throws IOException {
+  /** Counts in the logs of a history, which are given by their folders. */
+  void count(TopicPattern history, Map<Path, EventLog> logs) throws IOException {
     for (Map.Entry<Path, EventLog> log : logs.entrySet()) {
-      count(log.getValue(), log.getKey());
+      count(history, log.getValue(), log.getKey());
     }
   }
 
-  private void count(EventLog log, Path folder) throws IOException {
+  private void count(TopicPattern history, EventLog log, Path folder) throws IOException {
     long counted =
         HistoryFolders.behind(COUNTED, folder).stream().mapToLong(Long::parseLong).max().orElse(0);
     long last = log.latest();
     List<Tally> tallies = new ArrayList<>();
-    for (HistoryReader reader : readers) {
-      long first = Math.max(firstUnread(reader.start(), log), Math.max(counted + 1, log.first()));
+    for (HistoryReader reader : readers.get()) {
+      Place left =
+          reader.start() instanceof Start.After(Place own) && own.belongsTo(history)
+              ? null
+              : saved.apply(reader, history);
+      long unread =
+          firstUnread(left == null ? reader.start() : new Start.After(left), history, log);
+      long first = Math.max(unread, Math.max(counted + 1, log.first()));
       if (first <= last) {
-        tallies.add(new Tally(reader, first, successors.of(reader)));
+        tallies.add(new Tally(reader, left == null, first, successors.of(reader)));
       }
     }
     if (!tallies.isEmpty()) {
       scan(log, tallies, last);
-      tallies.forEach(tally -> losses.accept(tally.reader, tally.events));
+      losses.accept(tallies.stream().map(tally -> Map.entry(tally.reader, tally.events)).toList());
       Files.createFile(folder.resolve(COUNTED + last));
     }
   }
 
-  /** A position without this log's sequence belongs to another history. */
-  private static long firstUnread(Start start, EventLog log) throws IOException {
+  /**
+   * A position of another history has no unread events here. One of an older release names none.
+   */
+  private static long firstUnread(Start start, TopicPattern history, EventLog log)
+      throws IOException {
     return switch (start) {
-      case Start.After(Place place) when place.has(log.sequence()) || place.numbers().isEmpty() ->
+      case Start.After(Place place)
+          when place.belongsTo(history) || place.has(log.sequence()) || place.numbers().isEmpty() ->
           log.next(place);
       case Start.After _, Start.Now _ -> Long.MAX_VALUE;
       case Start.Since(Instant time) -> log.firstSince(time.toEpochMilli());

@@ -14,6 +14,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The positions of consumers and bridges as this node knew them when it lost contact with other
@@ -78,6 +80,16 @@ final class EarlierReaders {
                   ? earlier
                   : reader;
             })
+        .toList();
+  }
+
+  /**
+   * Adds the current readers that are not among the known ones. A node that was cut off learns of a
+   * reader together with the removal of its history.
+   */
+  static List<HistoryReader> withNewcomers(List<HistoryReader> known, List<HistoryReader> current) {
+    Set<Key> keys = known.stream().map(Key::of).collect(Collectors.toSet());
+    return Stream.concat(known.stream(), current.stream().filter(it -> !keys.contains(Key.of(it))))
         .toList();
   }
 

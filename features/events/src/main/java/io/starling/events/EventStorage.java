@@ -356,6 +356,11 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
     return removed;
   }
 
+  /** Runs a task that may wait for the disk, on another thread. */
+  void soon(Runnable task) {
+    work.read(task);
+  }
+
   /** Runs a task that may wait for the disk, in a second. */
   void later(Runnable task) {
     work.readLater(task);

@@ -1,10 +1,13 @@
 package io.starling.events;
 
 import io.starling.events.EventStorage.Name;
+import io.starling.router.port.TopicPattern;
 import io.starling.store.disk.FileDisk;
+import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -15,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.regex.Pattern;
@@ -56,6 +60,19 @@ record HistoryFolders(Path folder) {
   /** Returns the folder of a history. */
   Path of(Name history) {
     return of(history.realm()).resolve(name(history.match().wireName() + "-" + history.uri()));
+  }
+
+  private record FolderPattern(MatchPolicy match, Uri uri) implements TopicPattern {}
+
+  /**
+   * Returns the pattern of the history in a folder. A shortened name gives one that is not in use.
+   */
+  static TopicPattern patternOf(Path history) {
+    String name = String.valueOf(history.getFileName());
+    String[] parts =
+        (name.length() > NAME_MAX ? name : URLDecoder.decode(name, StandardCharsets.UTF_8))
+            .split("-", 2);
+    return new FolderPattern(Objects.requireNonNull(MatchPolicy.of(parts[0])), Uri.of(parts[1]));
   }
 
   /** Returns the folder of a realm's retained events. */

@@ -14,10 +14,13 @@ import io.starling.security.directory.Change;
 import io.starling.security.directory.Realm;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
+import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -52,6 +55,7 @@ final class HistoryLosses {
   private final FeatureContext node;
   private final EventStorage storage;
   private final EarlierReaders earlier;
+  private final AbandonedPositions abandoned;
 
   /** The durable histories of each realm that has some, as of its last change. */
   private final Map<Uri, List<HistorySettings>> durable = new ConcurrentHashMap<>();
@@ -64,6 +68,7 @@ final class HistoryLosses {
     this.node = node;
     this.storage = storage;
     this.earlier = new EarlierReaders(node);
+    this.abandoned = new AbandonedPositions(node.secrets());
   }
 
   /** Must be called before the node learns of the changes that were made while it was down. */
@@ -71,20 +76,24 @@ final class HistoryLosses {
     earlier.remember();
   }
 
-  /** Takes up the changes made while the node was down. */
+  /** Takes up the changes made while the node was down; waits for the disk. */
   void start() {
-    compareAll();
+    compareAll().forEach(Runnable::run);
     node.followNodes(earlier::nodesChanged);
   }
 
-  private synchronized void compareAll() {
+  /** Returns what saves the abandoned positions. The store's thread needs this lock for that. */
+  private synchronized List<Runnable> compareAll() {
     hasStarted = true;
+    List<Runnable> saves = new ArrayList<>();
     for (Realm realm : node.directory().realms()) {
       List<HistorySettings> present = record(realm.uri());
       List<HistoryReader> readers = node.historyReaders(realm.uri());
       findStranded(realm.uri(), readers);
       countBacklog(realm.uri(), readers, present);
+      saves.add(() -> abandoned.save(realm.uri(), readers, present));
     }
+    return saves;
   }
 
   /** A reader that is loaded without any history is stranded from the beginning. */
@@ -115,8 +124,11 @@ final class HistoryLosses {
     }
     List<HistoryReader> readers = node.historyReaders(realm);
     findStranded(realm, readers); // A bridge can be loaded before its realm exists.
-    if (!names(realm, present).containsAll(names(realm, before))) {
+    if (!Set.copyOf(names(realm, present)).containsAll(names(realm, before))) {
       countBacklog(realm, readers, present);
+      storage.soon(() -> abandoned.save(realm, readers, present));
+    } else if (present.size() > before.size() && abandoned.hasAny(realm)) {
+      storage.soon(() -> abandoned.save(realm, readers, present));
     }
     earlier.remember(realm);
   }
@@ -138,23 +150,31 @@ final class HistoryLosses {
   }
 
   private void countBacklog(Uri realm, List<HistoryReader> readers, List<HistorySettings> left) {
-    if (!readers.isEmpty()) {
-      storage
-          .removed()
-          .countBacklog(
-              realm,
-              names(realm, left),
-              new AbandonedBacklog(
-                  earlier.beforeMoving(realm, readers, left),
-                  reader -> {
-                    HistorySettings next = TopicMatch.closest(left, reader.match(), reader.topic());
-                    return next == null
-                        ? List.of()
-                        : storage.removed().authoredLogs(new Name(realm, next.match(), next.uri()));
-                  },
-                  (reader, events) ->
-                      node.losses().count(subject(realm, reader), REMOVED, events)));
-    }
+    List<HistoryReader> known = earlier.beforeMoving(realm, readers, left);
+    storage
+        .removed()
+        .countBacklog(
+            realm,
+            names(realm, left),
+            new AbandonedBacklog(
+                () -> EarlierReaders.withNewcomers(known, node.historyReaders(realm)),
+                (reader, history) -> abandoned.find(realm, reader, history),
+                reader -> successorLogs(realm, reader, left),
+                lost -> countRemoved(realm, lost)));
+  }
+
+  private void countRemoved(Uri realm, List<Map.Entry<HistoryReader, Long>> lost) {
+    lost.forEach(
+        each -> node.losses().count(subject(realm, each.getKey()), REMOVED, each.getValue()));
+    node.losses().flush();
+  }
+
+  private Collection<EventLog> successorLogs(
+      Uri realm, HistoryReader reader, List<HistorySettings> left) throws IOException {
+    HistorySettings next = TopicMatch.closest(left, reader.match(), reader.topic());
+    return next == null
+        ? List.of()
+        : storage.removed().authoredLogs(new Name(realm, next.match(), next.uri()));
   }
 
   private void findStranded(Uri realm, List<HistoryReader> readers) {

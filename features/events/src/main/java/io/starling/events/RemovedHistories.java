@@ -162,11 +162,11 @@ final class RemovedHistories {
       DurableHistory inUse =
           open.keySet().stream().filter(isHere).findAny().map(open::get).orElse(null);
       if (inUse != null) {
-        backlog.count(inUse.recording().authoredLogs());
+        backlog.count(inUse.recording().settings(), inUse.recording().authoredLogs());
       } else if (Files.isDirectory(folder)) {
         EventFiles files = unused(realm, folder);
         try {
-          backlog.count(files.authored(unbounded(realm)));
+          backlog.count(HistoryFolders.patternOf(folder), files.authored(unbounded(realm)));
         } finally {
           files.end();
         }
