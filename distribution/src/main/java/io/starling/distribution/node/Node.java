@@ -156,6 +156,7 @@ public final class Node {
     administration.procedures().explain(features.protectedProcedures());
     administration.procedures().explain(features.explainer());
     administration.procedures().consult(features::historyReaders, features::durableLosses);
+    administration.procedures().saveLossesWith(context.losses()::flush);
     administration.procedures().backUp(features.eventArchive());
     administration.onOtherCredentials(features::credentialsChanged);
     administration.onRealmRemoved(features::realmRemoved);

@@ -11,6 +11,8 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,7 +31,11 @@ class AdministrationUnderLoadTest {
 
   private static final Logger LOG = LoggerFactory.getLogger(AdministrationUnderLoadTest.class);
   private static final ClassLoader SIMULATED = new SimulatingClassLoader();
-  private static final int SEEDS = 16;
+  private static final int SEEDS = 14;
+
+  /** Seeds that have found a bug. */
+  private static final long[] REGRESSIONS = {40, 684};
+
   private static final int SEEDS_PER_REPORT = 100;
 
   /** What a seed has led to; {@code failure} is null if the invariant holds. */
@@ -64,6 +70,12 @@ class AdministrationUnderLoadTest {
     assertThat(run(first).log).as("replay of the first seed").isEqualTo(ofFirst.log);
     assertThat(failures).as("seeds to replay").isEmpty();
     assertThat(acknowledged).as("acknowledged events").isGreaterThan(seeds);
+  }
+
+  @ParameterizedTest
+  @FieldSource("REGRESSIONS")
+  void aSeedThatHasFoundABugPasses(long seed) throws Exception {
+    assertThat(run(seed).failure).isNull();
   }
 
   private static Outcome run(long seed) throws Exception {

@@ -83,6 +83,7 @@ public final class AdminProcedures implements Services {
   private volatile Supplier<List<DurableLoss>> durableLosses = List::of;
   private volatile Explainer explainer = Explainer.NONE;
   private volatile EventArchive eventArchive = EventArchive.NONE;
+  private volatile Runnable saveLosses = () -> {};
   private volatile BooleanSupplier awaitHolders = () -> true;
   private volatile Supplier<List<String>> absentNodes = List::of;
   private @Nullable TraceProcedures traces;
@@ -132,6 +133,11 @@ public final class AdminProcedures implements Services {
       Function<Uri, List<HistoryReader>> readers, Supplier<List<DurableLoss>> losses) {
     historyReaders = readers;
     durableLosses = losses;
+  }
+
+  /** Answers a change only when the losses that it has counted are on disk too. */
+  public void saveLossesWith(Runnable save) {
+    saveLosses = save;
   }
 
   /** Makes {@code backup.create} take events from an archive. */
@@ -357,6 +363,9 @@ public final class AdminProcedures implements Services {
   /** Returns what an answer tells beside the result. */
   private Map<String, Object> remarks(AdminProcedure procedure, AdminCall call) {
     Map<String, Object> remarks = new LinkedHashMap<>();
+    if (procedure.changes()) {
+      saveLosses.run();
+    }
     if (procedure.changes() && !awaitHolders.getAsBoolean()) {
       remarks.put("durability", "local"); // The change is on fewer nodes than it should be.
     }

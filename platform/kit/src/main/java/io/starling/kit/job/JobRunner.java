@@ -308,6 +308,7 @@ public final class JobRunner<T, J extends Job> {
     updates.removeIf(update -> update.more().isEmpty() && isSaved(update));
     try {
       if (!updates.isEmpty()) {
+        node.losses().flush(); // A saved position must not hide a loss that is not saved.
         node.secrets().change(writing -> write(updates, writing));
         markSaved(updates);
       }
