@@ -1,5 +1,6 @@
 package io.starling.distribution.simulation;
 
+import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
@@ -8,6 +9,7 @@ import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
+import java.security.Security;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,6 +26,11 @@ public final class Machine {
   private static final Logger LOG = new SimulationLogger();
 
   private static FileStore anyFileStore;
+
+  static {
+    // Each TLS context of a cluster node encrypts its key in memory, with 10,000 rounds by default.
+    Security.setProperty("keystore.pkcs12.keyPbeIterationCount", "1");
+  }
 
   private Machine() {}
 
@@ -53,6 +60,16 @@ public final class Machine {
 
   @Replaces(FileStore.class)
   public static long getTotalSpace(FileStore store) {
+    return DISK_BYTES;
+  }
+
+  @Replaces(File.class)
+  public static long getUsableSpace(File folder) {
+    return DISK_BYTES;
+  }
+
+  @Replaces(File.class)
+  public static long getTotalSpace(File folder) {
     return DISK_BYTES;
   }
 

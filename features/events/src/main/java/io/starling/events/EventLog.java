@@ -2,6 +2,7 @@ package io.starling.events;
 
 import io.starling.router.history.api.EventHistory.Entry;
 import io.starling.router.history.api.Place;
+import io.starling.router.history.api.Place.Mark;
 import io.starling.router.port.HistorySettings;
 import io.starling.router.port.TopicPattern;
 import io.starling.store.disk.DamagedException;
@@ -75,6 +76,11 @@ final class EventLog implements Closeable {
   private @Nullable List<Place> readers = List.of();
 
   private volatile List<Long> times = List.of();
+
+  /** Readers that have caught up check this event at every read. */
+  private volatile @Nullable Latest latestAppended;
+
+  private record Latest(long number, Mark mark) {}
 
   /** The number of the oldest event whose time was noted. */
   private long timedFrom;
@@ -211,7 +217,9 @@ final class EventLog implements Closeable {
 
   private void append(List<JournalEntry> events, Consumer<List<JournalEntry>> beforeSync)
       throws IOException {
-    noteLost(journal.append(events, () -> beforeSync.accept(events)) - events.size() + 1, events);
+    long number = journal.append(events, () -> beforeSync.accept(events));
+    noteLost(number - events.size() + 1, events);
+    latestAppended = isLost(events.getLast()) ? null : new Latest(number, markOf(events.getLast()));
     long first = times.isEmpty() ? events.getFirst().millis() : times.getFirst();
     long latest = events.getLast().millis();
     long before = times.isEmpty() ? first : times.getLast();
@@ -263,6 +271,22 @@ final class EventLog implements Closeable {
   /** Returns some events from a number on as they are on disk, none left out. */
   List<JournalEntry> page(long from) throws IOException {
     return page(from, BYTES_AT_ONCE);
+  }
+
+  /** Returns null for an event that is deleted or damaged. */
+  @Nullable Mark mark(long number) throws IOException {
+    Latest latest = latestAppended;
+    return latest != null && latest.number == number && has(number)
+        ? latest.mark
+        : only(number).stream()
+            .filter(entry -> !isLost(entry))
+            .map(this::markOf)
+            .findAny()
+            .orElse(null);
+  }
+
+  private Mark markOf(JournalEntry entry) {
+    return new Mark(entry.id(), entry.millis(), starts.lineage());
   }
 
   /** Returns one event as it is on disk; none when it is forgotten or has yet to come. */

@@ -5,7 +5,6 @@ import io.starling.router.history.api.Place;
 import io.starling.router.history.api.Place.Mark;
 import io.starling.router.port.HistorySettings;
 import io.starling.router.port.TopicPattern;
-import io.starling.store.log.JournalEntry;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -40,7 +39,7 @@ record Searches(EventFiles files, HistorySettings bounds, @Nullable TopicPattern
       long number = log.number(publication);
       Place horizon = log.horizon(number);
       if (horizon != null) {
-        return horizon.with(log.sequence(), number, mark(log, number));
+        return horizon.with(log.sequence(), number, log.mark(number));
       }
     }
     return null;
@@ -61,7 +60,7 @@ record Searches(EventFiles files, HistorySettings bounds, @Nullable TopicPattern
       if (!place.hasHistory()) { // The reader may be a node of an older release.
         runs.add(run.withoutMarks());
       } else {
-        runs.add(needsMark(place, run) ? run.withPrevious(mark(log, run.from() - 1)) : run);
+        runs.add(needsMark(place, run) ? run.withPrevious(log.mark(run.from() - 1)) : run);
       }
     }
     return runs;
@@ -93,7 +92,7 @@ record Searches(EventFiles files, HistorySettings bounds, @Nullable TopicPattern
    * publication ids again. A damaged event proves nothing.
    */
   private static boolean mayBeMarked(EventLog log, long number, Mark mark) throws IOException {
-    Mark found = mark(log, number);
+    Mark found = log.mark(number);
     return found == null
         ? log.has(number)
         : found.publication() == mark.publication() && found.unixMillis() == mark.unixMillis();
@@ -102,16 +101,6 @@ record Searches(EventFiles files, HistorySettings bounds, @Nullable TopicPattern
   /** A position gets its marks from the events it reads, unless it starts or jumps here. */
   private static boolean needsMark(Place place, DiskRun run) {
     return !place.marks().containsKey(run.sequence()) || run.from() - 1 != place.of(run.sequence());
-  }
-
-  /** Returns null for an event that is deleted or damaged. */
-  private static @Nullable Mark mark(EventLog log, long number) throws IOException {
-    for (JournalEntry entry : log.only(number)) {
-      if (entry.bytes().length > 0) {
-        return new Mark(entry.id(), entry.millis(), log.starts().lineage());
-      }
-    }
-    return null;
   }
 
   /** Returns some of the first events behind a position; none only at the end. */
