@@ -7,7 +7,9 @@ import io.starling.settings.UnknownKey;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -114,6 +116,20 @@ public final class Fields {
       findings.unusable(pointer(name), "is empty");
     }
     return text;
+  }
+
+  /** Returns the enum constant that a member names, in upper or lower case. */
+  public <T extends Enum<T>> T choice(String name, T otherwise) {
+    String text = text(name, otherwise.name());
+    StringJoiner all = new StringJoiner(", ");
+    for (T choice : otherwise.getDeclaringClass().getEnumConstants()) {
+      if (choice.name().equalsIgnoreCase(text)) {
+        return choice;
+      }
+      all.add(choice.name().toLowerCase(Locale.ROOT));
+    }
+    findings.fault(pointer(name), "cannot be " + text + "; choose one of " + all);
+    return otherwise;
   }
 
   /** Returns true or false, as written; it depends on no request. */

@@ -12,7 +12,6 @@ import io.starling.security.authorization.DirectoryAuthorizer;
 import io.starling.security.token.SecretStore;
 import io.starling.settings.ByteSize;
 import io.starling.wamp.uri.Uri;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -74,14 +73,7 @@ final class ConnectorEdits {
 
   /** Checks what involves other connectors: the limits, and that each URI has one connector. */
   void check(List<Edit<Connector>> edits, Collection<Document<Connector>> stored) {
-    List<Document<Connector>> all = new ArrayList<>(stored);
-    for (Edit<Connector> edit : edits) {
-      Document<Connector> edited = edit.document();
-      all.removeIf(other -> other.realm().equals(edited.realm()) && other.id().equals(edited.id()));
-      if (edit.action() != Edit.Action.DELETE) {
-        all.add(edited);
-      }
-    }
+    List<Document<Connector>> all = Edit.result(edits, stored);
     for (Edit<Connector> edit : edits) {
       if (edit.action() == Edit.Action.LOAD) {
         Uri realm = edit.document().realm();

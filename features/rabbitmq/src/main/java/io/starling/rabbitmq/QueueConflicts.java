@@ -3,7 +3,6 @@ package io.starling.rabbitmq;
 import io.starling.administration.AdminException;
 import io.starling.kit.document.Document;
 import io.starling.kit.document.Edit;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -17,13 +16,7 @@ final class QueueConflicts {
   /** Refuses edits after which a loaded rule shares a queue with another rule. */
   static void refuse(
       List<Edit<Rule>> edits, Collection<Document<Rule>> stored, RabbitSettings settings) {
-    List<Document<Rule>> after = new ArrayList<>(stored);
-    for (Edit<Rule> edit : edits) {
-      after.remove(edit.before());
-      if (edit.action() != Edit.Action.DELETE) {
-        after.add(edit.document());
-      }
-    }
+    List<Document<Rule>> after = Edit.result(edits, stored);
     for (Edit<Rule> edit : edits) {
       String conflict = of(edit.document().content(), after, settings);
       if (edit.action() == Edit.Action.LOAD && conflict != null) {

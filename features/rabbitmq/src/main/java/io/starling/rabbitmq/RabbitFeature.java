@@ -9,6 +9,7 @@ import io.starling.kit.Metric;
 import io.starling.kit.Metrics;
 import io.starling.kit.document.Document;
 import io.starling.kit.document.DocumentStore;
+import io.starling.kit.history.BacklogMetrics;
 import io.starling.kit.history.Pending;
 import io.starling.kit.report.Status;
 import io.starling.kit.report.Subject;
@@ -18,7 +19,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
@@ -39,10 +39,8 @@ final class RabbitFeature implements Feature {
   private static final Metric IN_FLIGHT =
       METRICS.gauge(
           "in.flight", "Messages in either direction that are not acknowledged yet.", RULE);
-  private static final Metric PENDING =
-      METRICS.gauge("pending", "Durable events that are not sent yet.", RULE);
-  private static final Metric OLDEST =
-      METRICS.gauge("oldest.pending.seconds", "Age of the oldest pending event, or 0.", RULE);
+  private static final BacklogMetrics BACKLOG =
+      BacklogMetrics.declare(METRICS, "Durable events that are not sent yet.", RULE);
 
   private final FeatureContext node;
   private final Rules rules;
@@ -110,8 +108,7 @@ final class RabbitFeature implements Feature {
       all.add(SENT.of(counts.sent.sum(), labels));
       all.add(RECEIVED.of(counts.received.sum(), labels));
       all.add(DEAD_LETTERS.of(counts.deadLetters.sum(), labels));
-      all.add(PENDING.of(pending.events(), labels));
-      all.add(OLDEST.of(Objects.requireNonNullElse(pending.oldestSeconds(), 0L), labels));
+      all.addAll(BACKLOG.of(pending, labels));
       RuleJob job = rules.runner().job(rule);
       if (job != null) {
         all.add(UP.of(job.status().state() == Status.State.BLOCKED ? 0 : 1, labels));

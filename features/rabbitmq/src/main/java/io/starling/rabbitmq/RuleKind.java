@@ -1,15 +1,11 @@
 package io.starling.rabbitmq;
 
-import io.starling.documents.Packed;
-import io.starling.kit.document.Document;
 import io.starling.kit.document.DocumentKind;
 import io.starling.kit.document.Reading;
 import io.starling.kit.report.Subject;
 import io.starling.wamp.uri.Uri;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Declares RabbitMQ rules. A rule is stored with its realm, and is deleted with it. */
@@ -95,21 +91,12 @@ final class RuleKind implements DocumentKind<Rule> {
   }
 
   @Override
-  public String encode(Document<Rule> stored) {
-    Map<String, Object> value = new TreeMap<>();
-    value.put("document", write(stored.content()));
-    value.put("paused", stored.isPaused());
-    value.put("starts", new TreeMap<>(stored.content().starts()));
-    return Packed.write(value);
+  public Map<String, String> state(Rule rule) {
+    return rule.starts();
   }
 
   @Override
-  public Document<Rule> decode(String id, String value, Reading reading) {
-    Document<Rule> stored = DocumentKind.super.decode(id, value, reading);
-    Map<String, String> starts = new HashMap<>();
-    if (Packed.read(value) instanceof Map<?, ?> all && all.get("starts") instanceof Map<?, ?> map) {
-      map.forEach((entry, start) -> starts.put(String.valueOf(entry), String.valueOf(start)));
-    }
-    return stored.with(stored.content().withStarts(starts));
+  public Rule withState(Rule rule, Map<String, String> starts) {
+    return rule.withStarts(starts);
   }
 }

@@ -13,10 +13,8 @@ import io.starling.settings.Suggestion;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -91,7 +89,7 @@ final class RuleReader {
   }
 
   private Rule.Out out(Fields fields) {
-    MatchPolicy match = choice(fields, "match", MatchPolicy.EXACT);
+    MatchPolicy match = fields.choice("match", MatchPolicy.EXACT);
     Uri topic = topic(fields, "topic", match);
     boolean isDurable = fields.flag("durable", false);
     String exchange = shortString(fields, "exchange", null);
@@ -109,7 +107,7 @@ final class RuleReader {
       }
     }
     Rule.OnFailure onFailure =
-        choice(fields, "on_failure", isDurable ? Rule.OnFailure.RETRY : Rule.OnFailure.DROP);
+        fields.choice("on_failure", isDurable ? Rule.OnFailure.RETRY : Rule.OnFailure.DROP);
     Uri deadLetter =
         fields.find("dead_letter") == null ? null : topic(fields, "dead_letter", MatchPolicy.EXACT);
     if (deadLetter != null && fields.find("on_failure") != null) {
@@ -145,7 +143,7 @@ final class RuleReader {
             ? routingKey
             : compiler("event", MessageMaker.FACTS).compile("{{event.topic}}", ""),
         expression(fields, "body"),
-        choice(fields, "encoding", Rule.Encoding.JSON),
+        fields.choice("encoding", Rule.Encoding.JSON),
         members(fields, "headers"),
         properties);
   }
@@ -169,7 +167,7 @@ final class RuleReader {
     Rule.Mapping mapping =
         new Rule.Mapping(
             topic,
-            choice(fields, "encoding", Rule.Encoding.JSON),
+            fields.choice("encoding", Rule.Encoding.JSON),
             expression(fields, "args"),
             expression(fields, "kwargs"),
             expression(fields, "id"));
@@ -276,19 +274,5 @@ final class RuleReader {
       findings.fault(fields.pointer(key), "is longer than " + SHORT_STRING_MAX + " bytes");
     }
     return text;
-  }
-
-  private <T extends Enum<T>> T choice(Fields fields, String key, T fallback) {
-    String text = fields.text(key, fallback.name());
-    T[] choices = fallback.getDeclaringClass().getEnumConstants();
-    for (T choice : choices) {
-      if (choice.name().equalsIgnoreCase(text)) {
-        return choice;
-      }
-    }
-    List<String> names =
-        Arrays.stream(choices).map(it -> it.name().toLowerCase(Locale.ROOT)).toList();
-    findings.fault(fields.pointer(key), "expected one of " + String.join(", ", names));
-    return fallback;
   }
 }

@@ -4,10 +4,10 @@ import io.starling.kit.Feature.Measure;
 import io.starling.kit.Metric;
 import io.starling.kit.Metrics;
 import io.starling.kit.document.Document;
+import io.starling.kit.history.BacklogMetrics;
 import io.starling.kit.history.Pending;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 
 /** The metrics of bridges. Only a bridge's owner reports them. */
 final class BridgeMetrics {
@@ -19,10 +19,8 @@ final class BridgeMetrics {
 
   private static final Metric UP =
       ALL.gauge("up", "1 if a bridge that this node owns is open, otherwise 0.", SPAN);
-  private static final Metric PENDING =
-      ALL.gauge("pending", "Local durable events that have not crossed yet.", SPAN);
-  private static final Metric OLDEST =
-      ALL.gauge("oldest.pending.seconds", "Age of the oldest pending event, or 0.", SPAN);
+  private static final BacklogMetrics BACKLOG =
+      BacklogMetrics.declare(ALL, "Local durable events that have not crossed yet.", SPAN);
   private static final Metric IN_FLIGHT =
       ALL.gauge("in.flight", "Events that were sent and are not acknowledged yet.", SPAN);
   private static final Metric EVENTS =
@@ -69,8 +67,6 @@ final class BridgeMetrics {
             .ledger(id)
             .backlog()
             .read(() -> bridges.backlogs(shared, bridges.positions(bridge, shared)).values());
-    long age = Objects.requireNonNullElse(pending.oldestSeconds(), 0L);
-    all.add(PENDING.of(pending.events(), id.bridge(), id.realm()));
-    all.add(OLDEST.of(age, id.bridge(), id.realm()));
+    all.addAll(BACKLOG.of(pending, id.bridge(), id.realm()));
   }
 }

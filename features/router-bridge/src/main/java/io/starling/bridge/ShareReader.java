@@ -6,10 +6,7 @@ import io.starling.router.memory.TopicMatch;
 import io.starling.router.port.UriPatterns;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
-import java.util.Arrays;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** Reads one entry of a bridge's {@code topics} or {@code procedures}. */
 final class ShareReader {
@@ -24,7 +21,7 @@ final class ShareReader {
 
   Share topic() {
     Names names = names();
-    Direction direction = choice("direction", Direction.OUT);
+    Direction direction = fields.choice("direction", Direction.OUT);
     Delivery delivery = delivery();
     if (delivery == Delivery.RETAINED && direction == Direction.BOTH) {
       findings.fault(
@@ -38,7 +35,7 @@ final class ShareReader {
 
   Share procedure() {
     Names names = names();
-    Direction direction = choice("direction", Direction.OUT);
+    Direction direction = fields.choice("direction", Direction.OUT);
     fields.ignore("registration"); // A key of Bondy's, where it has no effect either.
     fields.warnOfOthers();
     return new Share(names, direction, Delivery.LIVE, false, Optional.empty());
@@ -46,7 +43,7 @@ final class ShareReader {
 
   private Names names() {
     String uri = fields.name("uri", null);
-    MatchPolicy match = choice("match", MatchPolicy.EXACT);
+    MatchPolicy match = fields.choice("match", MatchPolicy.EXACT);
     String as = fields.name("as", uri);
     Names names = new Names(uri, as, match);
     checkPattern("uri", match, uri);
@@ -100,22 +97,5 @@ final class ShareReader {
       return Optional.of(uri);
     }
     return Optional.empty();
-  }
-
-  /** Reads the name of an enum constant, in upper or lower case. */
-  private <T extends Enum<T>> T choice(String key, T fallback) {
-    String text = fields.text(key, fallback.name());
-    T[] choices = fallback.getDeclaringClass().getEnumConstants();
-    for (T choice : choices) {
-      if (choice.name().equalsIgnoreCase(text)) {
-        return choice;
-      }
-    }
-    String all =
-        Arrays.stream(choices)
-            .map(choice -> choice.name().toLowerCase(Locale.ROOT))
-            .collect(Collectors.joining(", "));
-    findings.fault(fields.pointer(key), "cannot be " + text + "; choose one of " + all);
-    return fallback;
   }
 }

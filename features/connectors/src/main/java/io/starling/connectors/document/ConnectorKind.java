@@ -1,9 +1,7 @@
 package io.starling.connectors.document;
 
-import io.starling.documents.Packed;
 import io.starling.documents.expression.MemoryLimit;
 import io.starling.documents.expression.Sizes;
-import io.starling.kit.document.Document;
 import io.starling.kit.document.DocumentKind;
 import io.starling.kit.document.Reading;
 import io.starling.kit.http.OutboundPolicy;
@@ -17,7 +15,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -130,20 +127,13 @@ public final class ConnectorKind implements DocumentKind<Connector> {
   }
 
   @Override
-  public String encode(Document<Connector> stored) {
-    Map<String, Object> value = new TreeMap<>();
-    value.put("document", write(stored.content()));
-    value.put("paused", stored.isPaused());
-    value.put(KEY_SALT, stored.content().keySalt());
-    return Packed.write(value);
+  public Map<String, String> state(Connector connector) {
+    return Map.of(KEY_SALT, connector.keySalt());
   }
 
   @Override
-  public Document<Connector> decode(String id, String value, Reading reading) {
-    Document<Connector> stored = DocumentKind.super.decode(id, value, reading);
-    return Packed.read(value) instanceof Map<?, ?> all && all.get(KEY_SALT) instanceof String salt
-        ? stored.with(stored.content().withKeySalt(salt))
-        : stored;
+  public Connector withState(Connector connector, Map<String, String> state) {
+    return connector.withKeySalt(state.getOrDefault(KEY_SALT, ""));
   }
 
   @Override

@@ -4,10 +4,12 @@ import io.starling.documents.DocumentText;
 import io.starling.documents.Packed;
 import io.starling.settings.UrlSecrets;
 import io.starling.wamp.uri.Uri;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -152,11 +154,25 @@ public interface DocumentKind<T> {
     return name();
   }
 
+  /** Returns strings that are stored and backed up with a document, but are not exported. */
+  default Map<String, String> state(T content) {
+    return Map.of();
+  }
+
+  /** Adds the {@link #state} that was stored to a parsed document. */
+  default T withState(T content, Map<String, String> state) {
+    return content;
+  }
+
   /** Returns the value of a document's store entry. */
   default String encode(Document<T> document) {
     Map<String, Object> value = new LinkedHashMap<>();
     value.put("document", write(document.content()));
     value.put("paused", document.isPaused());
+    Map<String, String> state = state(document.content());
+    if (!state.isEmpty()) {
+      value.put("state", new TreeMap<>(state));
+    }
     return Packed.write(value);
   }
 
@@ -167,10 +183,14 @@ public interface DocumentKind<T> {
    */
   default Document<T> decode(String id, String value, Reading reading) {
     Map<?, ?> stored = Packed.read(value) instanceof Map<?, ?> map ? map : Map.of();
+    Map<String, String> state = new HashMap<>();
+    if (stored.get("state") instanceof Map<?, ?> saved) {
+      saved.forEach((key, text) -> state.put(String.valueOf(key), String.valueOf(text)));
+    }
     return new Document<>(
         reading.realm(),
         id,
-        reading.parse(this, stored.get("document")),
+        withState(reading.parse(this, stored.get("document")), state),
         Boolean.TRUE.equals(stored.get("paused")));
   }
 

@@ -2,7 +2,10 @@ package io.starling.kit.document;
 
 import io.starling.administration.AdminCall;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +47,18 @@ public final class Edit<T> {
     this.request = request;
     this.before = before;
     this.document = document;
+  }
+
+  /** Returns the documents that will exist after some edits. */
+  public static <T> List<Document<T>> result(List<Edit<T>> edits, Collection<Document<T>> stored) {
+    Map<DocumentId, Document<T>> all = new LinkedHashMap<>();
+    stored.forEach(document -> all.put(DocumentId.of(document), document));
+    for (Edit<T> edit : edits) {
+      all.compute(
+          DocumentId.of(edit.document),
+          (_, _) -> edit.action == Action.DELETE ? null : edit.document);
+    }
+    return List.copyOf(all.values());
   }
 
   /** Returns what was asked for. */
