@@ -3,6 +3,9 @@ import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
 import java.nio.charset.StandardCharsets;
+import java.util.Date;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Semaphore;
 
 /**
@@ -12,7 +15,10 @@ import java.util.concurrent.Semaphore;
  */
 final class BareClient {
 
-  private static final String QUEUE = "bare";
+  private static final String OUT = "bare";
+  private static final String IN = "cost";
+  private static final Map<String, Object> HEADERS =
+      Map.of("x-starling-via", List.of("amqp:000000000000"));
   private static final int WINDOW = 1000;
   private static final int PREFETCH = 500;
 
@@ -26,7 +32,7 @@ final class BareClient {
       for (String line = IO.readln(); line != null; line = IO.readln()) {
         int count = Integer.parseInt(line.substring(line.indexOf(' ') + 1));
         try (Channel channel = connection.createChannel()) {
-          channel.queueDeclare(QUEUE, true, false, false, null);
+          channel.queueDeclare(OUT, true, false, false, null);
           if (line.startsWith("send")) {
             send(channel, count);
           } else {
@@ -44,10 +50,13 @@ final class BareClient {
       AMQP.BasicProperties properties =
           new AMQP.BasicProperties.Builder()
               .deliveryMode(2)
+              .contentType("application/json")
+              .timestamp(new Date())
+              .headers(HEADERS)
               .messageId(Long.toString(System.nanoTime()))
               .build();
       byte[] body = ("{\"number\":" + i + ",\"item\":\"tea\"}").getBytes(StandardCharsets.UTF_8);
-      channel.basicPublish("", QUEUE, true, properties, body);
+      channel.basicPublish("", OUT, true, properties, body);
       if (i % WINDOW == 0 || i == count) {
         channel.waitForConfirmsOrDie();
       }
@@ -58,7 +67,7 @@ final class BareClient {
     Semaphore received = new Semaphore(0);
     channel.basicQos(PREFETCH);
     channel.basicConsume(
-        QUEUE,
+        IN,
         false,
         (_, delivery) -> {
           channel.basicAck(delivery.getEnvelope().getDeliveryTag(), false);

@@ -31,9 +31,12 @@ def until(condition: Callable[[], Value], what: str) -> Value:
     return value
 
 
-def _free_ports(number: int) -> list[int]:
-    with contextlib.ExitStack() as opened:
-        return [opened.enter_context(socket.create_server(('127.0.0.1', 0))).getsockname()[1] for _ in range(number)]
+def _reserve_port() -> socket.socket:
+    """Keeps the kernel from giving a port to other programs. The broker can still listen on it, because this socket does not."""
+    reserved = socket.socket()
+    reserved.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+    reserved.bind(('127.0.0.1', 0))
+    return reserved
 
 
 class Broker:
@@ -41,7 +44,8 @@ class Broker:
 
     def __init__(self) -> None:
         self.home = pathlib.Path(tempfile.mkdtemp(prefix='rabbitmq-'))
-        self.port, self.tls_port, distribution, self._epmd_port = _free_ports(4)
+        self._reserved = [_reserve_port() for _ in range(4)]
+        self.port, self.tls_port, distribution, self._epmd_port = (each.getsockname()[1] for each in self._reserved)
         self.url = f'amqp://127.0.0.1:{self.port}'
         self.certificate = self.home / 'certificate.pem'
         self._environment = {
@@ -77,6 +81,8 @@ class Broker:
     def __exit__(self, *_: object) -> None:
         for process in (self._server, self._epmd):
             self._kill(process)
+        for each in self._reserved:
+            each.close()
         shutil.rmtree(self.home, ignore_errors=True)
 
     def _configure(self) -> None:

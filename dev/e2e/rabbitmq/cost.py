@@ -1,4 +1,8 @@
-"""The CPU time of a node that drains a backlog in each direction, beside that of RabbitMQ's bare Java client."""
+"""The CPU time of a node that drains a backlog in each direction, compared with RabbitMQ's bare Java client.
+
+Both send the same messages to a durable queue, and each consumes what the other has sent.
+The events are published once, before the first round.
+"""
 
 import os
 import pathlib
@@ -7,33 +11,32 @@ import subprocess
 import time
 from collections.abc import Callable, Iterator
 
+import cpu
 from broker import Broker
 from node import COMMAND
 from shop import Shop
 
-ROUNDS = 5
-WARM_UP = 2
-OUT = {'name': 'out', 'realm': 'shop', 'paused': True, 'out': [{'topic': 'durable.cost', 'exchange': '', 'routing_key': 'cost', 'durable': True}]}
+ROUNDS = 6
+WARM_UP = 3
+OUT = {'realm': 'shop', 'paused': True, 'out': [{'topic': 'durable.cost', 'exchange': '', 'routing_key': 'cost', 'durable': True}]}
 IN = {'name': 'in', 'realm': 'shop', 'paused': True, 'in': [{'queue': 'bare', 'topic': 'live.cost'}]}
 
 
 def _microseconds(pid: int, total: int, work: Callable[[], None]) -> float:
-    def used() -> float:
-        fields = pathlib.Path(f'/proc/{pid}/stat').read_text(encoding='utf-8').rsplit(')', 1)[1].split()
-        return (int(fields[11]) + int(fields[12])) / os.sysconf('SC_CLK_TCK')
-
-    before = used()
+    before = cpu.seconds_without_compiler(pid)
     work()
-    return (used() - before) / total * 1e6
+    return (cpu.seconds_without_compiler(pid) - before) / total * 1e6
 
 
 def compare(broker: Broker, total: int) -> Iterator[str]:
     lib = COMMAND.parents[1] / 'lib'
     java = pathlib.Path(os.environ['JAVA_HOME'], 'bin/java') if 'JAVA_HOME' in os.environ else 'java'
-    command = [java, '-cp', f'{lib}/rabbitmq/*:{lib}/*', pathlib.Path(__file__).with_name('BareClient.java'), str(broker.port)]
+    command = [java, cpu.JAVA_OPTION, '-cp', f'{lib}/rabbitmq/*:{lib}/*', pathlib.Path(__file__).with_name('BareClient.java'), broker.port]
     channel = broker.channel()
     channel.queue_declare('cost', durable=True)
-    with Shop(broker) as shop, subprocess.Popen(list(map(str, command)), stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as client:
+    shop = Shop(broker)
+    shop.environment = {**os.environ, 'STARLING_JAVA_OPTS': f'{cpu.JAVA_OPTION} {os.environ.get("STARLING_JAVA_OPTS", "")}'}
+    with shop, subprocess.Popen(list(map(str, command)), stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as client:
         def bare(verb: str) -> float:
             def work() -> None:
                 assert client.stdin
@@ -48,19 +51,18 @@ def compare(broker: Broker, total: int) -> Iterator[str]:
                 while channel.queue_declare(queue, passive=True).method.message_count != left:  # Asking the node would cost it CPU time.
                     time.sleep(0.1)
             microseconds = _microseconds(shop.pid, total, work)
-            shop.await_status(rule, in_flight=0)
             shop.call('rabbitmq.pause', rule)
             return microseconds
 
-        shop.call('rabbitmq.load', [OUT, IN])
+        shop.call('rabbitmq.load', [IN, *({**OUT, 'name': f'out{number}'} for number in range(ROUNDS))])
+        shop.publish('durable.cost', [{'number': number, 'item': 'tea'} for number in range(total)])
         rounds = []
-        for _ in range(ROUNDS):
-            shop.publish('durable.cost', [{'number': number, 'item': 'tea'} for number in range(total)])
-            sent = bridge('out', 'cost', total)
-            channel.queue_purge('cost')
-            bare_sent, bare_received = bare('send'), bare('receive')
-            bare('send')
+        for number in range(ROUNDS):
+            sent = bridge(f'out{number}', 'cost', total)
+            bare_received = bare('receive')
+            bare_sent = bare('send')
             rounds.append((sent, bare_sent, bridge('in', 'bare', 0), bare_received))
+            yield 'round {}: out {:.1f} µs (bare {:.1f}), in {:.1f} µs (bare {:.1f})'.format(number + 1, *rounds[-1])
         sent, bare_sent, received, bare_received = map(statistics.median, zip(*rounds[WARM_UP:], strict=True))
     yield f'to RabbitMQ: {sent:.1f} µs per message, {sent / bare_sent:.2f} times the bare client ({bare_sent:.1f} µs)'
     yield f'from RabbitMQ: {received:.1f} µs per message, {received / bare_received:.2f} times the bare client ({bare_received:.1f} µs)'

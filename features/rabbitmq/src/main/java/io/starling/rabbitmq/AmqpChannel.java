@@ -24,6 +24,9 @@ public interface AmqpChannel extends AutoCloseable {
   /** Publishes with {@code mandatory}. The tags of the confirms count the messages from 1. */
   void publish(AmqpMessage message) throws AmqpException;
 
+  /** Sends the published messages that are still buffered. */
+  void flush() throws AmqpException;
+
   /** Starts deliveries, which have to be acknowledged. */
   void consume(String queue, int prefetch) throws AmqpException;
 

@@ -36,11 +36,13 @@ record RealmMark(String text) {
       return List.of(text);
     }
     List<Object> marks = new ArrayList<>();
-    elements.stream()
-        .filter(
-            it -> it instanceof String mark && mark.startsWith(PREFIX) && mark.length() == LENGTH)
-        .limit(MARKS_MAX)
-        .forEach(marks::add);
+    for (Object element : elements) {
+      boolean isMark =
+          element instanceof String it && it.length() == LENGTH && it.startsWith(PREFIX);
+      if (isMark && marks.size() < MARKS_MAX) {
+        marks.add(element);
+      }
+    }
     marks.add(text);
     return marks;
   }

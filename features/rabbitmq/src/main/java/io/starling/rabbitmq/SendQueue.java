@@ -49,7 +49,8 @@ final class SendQueue {
   private final long capacity;
   private final Reservation memory;
   private final Deque<Item> open = new ArrayDeque<>();
-  private final Queue<Item> waiting =
+  private final Queue<Item> unsent = new ArrayDeque<>();
+  private final Queue<Item> retries =
       new PriorityQueue<>(Comparator.comparingLong(it -> it.number));
   private long count;
   private long bytes;
@@ -88,7 +89,7 @@ final class SendQueue {
   private void add(Item item) {
     bytes += item.bytes;
     open.add(item);
-    waiting.add(item);
+    unsent.add(item);
   }
 
   /** Notes that there is nothing more to send up to a position. */
@@ -108,12 +109,12 @@ final class SendQueue {
 
   /** Takes the oldest event that is not being sent; null if there is none. */
   synchronized @Nullable Item poll() {
-    return waiting.poll();
+    return retries.isEmpty() ? unsent.poll() : retries.poll();
   }
 
   /** Gives an event back, so that it is sent again before all later ones. */
   synchronized void retry(Item item) {
-    waiting.add(item);
+    retries.add(item);
   }
 
   /** Notes that an event was confirmed, dead-lettered or counted as lost. */

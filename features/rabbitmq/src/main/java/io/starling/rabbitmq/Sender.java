@@ -182,6 +182,7 @@ final class Sender extends Link {
       if (next != null) {
         send(channel, next);
       } else if (answers.isEmpty()) {
+        channel.flush();
         park(pause > 0 ? pause : Long.MAX_VALUE);
       }
     }

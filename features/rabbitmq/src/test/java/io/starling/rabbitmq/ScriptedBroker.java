@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.starling.gateway.testing.SmallNode;
 import io.starling.settings.ByteSize;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
@@ -54,6 +55,7 @@ final class ScriptedBroker implements AmqpClient {
 
   private final class Channel implements AmqpChannel {
     private final Consumer<AmqpEvent> answers;
+    private final List<Got> buffered = new ArrayList<>();
     private long tag;
 
     Channel(Consumer<AmqpEvent> answers) {
@@ -62,7 +64,13 @@ final class ScriptedBroker implements AmqpClient {
 
     @Override
     public void publish(AmqpMessage message) {
-      got.add(new Got(++tag, message, answers));
+      buffered.add(new Got(++tag, message, answers));
+    }
+
+    @Override
+    public void flush() {
+      got.addAll(buffered);
+      buffered.clear();
     }
 
     @Override

@@ -25,13 +25,13 @@ final class JavaAmqpChannel implements AmqpChannel {
 
   private final Connection connection;
   private final Channel channel;
-  private final BodyLimit limit;
+  private final Frames frames;
   private final Consumer<AmqpEvent> events;
 
-  JavaAmqpChannel(Connection connection, BodyLimit limit, Consumer<AmqpEvent> events)
+  JavaAmqpChannel(Connection connection, Frames frames, Consumer<AmqpEvent> events)
       throws AmqpException {
     this.connection = connection;
-    this.limit = limit;
+    this.frames = frames;
     this.events = events;
     try {
       this.channel = connection.createChannel();
@@ -79,10 +79,16 @@ final class JavaAmqpChannel implements AmqpChannel {
 
   @Override
   public void publish(AmqpMessage it) throws AmqpException {
+    frames.startBuffering();
     send(
         () ->
             channel.basicPublish(
                 it.exchange(), it.routingKey(), true, AmqpValues.properties(it), it.body()));
+  }
+
+  @Override
+  public void flush() throws AmqpException {
+    send(frames::stopBuffering);
   }
 
   @Override
@@ -103,7 +109,7 @@ final class JavaAmqpChannel implements AmqpChannel {
                                 it.getEnvelope().getRoutingKey(),
                                 it.getProperties(),
                                 it.getBody()),
-                            limit.latestSize())),
+                            frames.latestSize())),
                 (String _) -> events.accept(new AmqpEvent.Closed(cancelled))));
   }
 
@@ -119,6 +125,11 @@ final class JavaAmqpChannel implements AmqpChannel {
 
   @Override
   public void close() {
+    try {
+      frames.stopBuffering();
+    } catch (IOException _) {
+      // Unconfirmed messages are sent again on the next connection.
+    }
     connection.abort(CLOSE_MILLIS);
   }
 

@@ -18,10 +18,12 @@ import io.starling.rabbitmq.AmqpException;
 import io.starling.rabbitmq.ConnectionSettings;
 import java.io.IOException;
 import java.net.URI;
+import java.util.Objects;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
@@ -41,22 +43,24 @@ public final class JavaAmqpClient implements AmqpClient {
 
   @Override
   public AmqpChannel open(Target target, Consumer<AmqpEvent> events) throws AmqpException {
-    BodyLimit limit = new BodyLimit(target.bodyMax());
+    AtomicReference<Frames> frames = new AtomicReference<>();
     try {
-      Connection connection = factory(target, limit).newConnection(target.name());
-      return new JavaAmqpChannel(connection, limit, events);
+      Connection connection = factory(target, frames).newConnection(target.name());
+      return new JavaAmqpChannel(connection, Objects.requireNonNull(frames.get()), events);
     } catch (IOException | TimeoutException | IllegalArgumentException e) {
       throw JavaAmqpChannel.failure(e);
     }
   }
 
-  private static ConnectionFactory factory(Target target, BodyLimit limit) throws SSLException {
+  private static ConnectionFactory factory(Target target, AtomicReference<Frames> latest)
+      throws SSLException {
     ConnectionFactory factory =
         new ConnectionFactory() {
           @Override
           protected AMQConnection createConnection(
               ConnectionParams params, FrameHandler frames, MetricsCollector metrics) {
-            return super.createConnection(params, limit.around(frames), metrics);
+            latest.set(new Frames(frames, new BodyLimit(target.bodyMax())));
+            return super.createConnection(params, latest.get(), metrics);
           }
         };
     factory.setAutomaticRecoveryEnabled(false);
