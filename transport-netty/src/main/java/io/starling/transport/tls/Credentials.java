@@ -31,8 +31,27 @@ public record Credentials(List<X509Certificate> chain, PrivateKey key) {
    */
   public static Credentials read(Path certificate, Path key, @Nullable String password)
       throws IOException {
-    List<X509Certificate> chain = authorities(certificate);
-    PrivateKey secret = PemFile.read(key).key(password);
+    return pair(authorities(certificate), PemFile.read(key).key(password), certificate, key);
+  }
+
+  /**
+   * Parses a certificate chain and its unencrypted key, both in PEM format.
+   *
+   * @throws IOException if they are malformed, or are not a pair
+   */
+  public static Credentials parse(String chain, String key) throws IOException {
+    Path chainName = Path.of("CERTIFICATE");
+    Path keyName = Path.of("KEY");
+    return pair(
+        PemFile.of(chainName, chain).certificates(),
+        PemFile.of(keyName, key).key(null),
+        chainName,
+        keyName);
+  }
+
+  private static Credentials pair(
+      List<X509Certificate> chain, PrivateKey secret, Path certificate, Path key)
+      throws IOException {
     for (int i = 0; i < chain.size(); i++) {
       if (isPair(chain.get(i).getPublicKey(), secret)) {
         if (i > 0) {

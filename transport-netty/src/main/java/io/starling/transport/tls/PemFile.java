@@ -70,6 +70,11 @@ final class PemFile {
     }
   }
 
+  /** Wraps PEM that is not in a file. Errors call it by a name. */
+  static PemFile of(Path name, String text) {
+    return new PemFile(name, text.getBytes(StandardCharsets.ISO_8859_1));
+  }
+
   /** Returns all certificates, in the order of the file: at least one. */
   List<X509Certificate> certificates() throws IOException {
     List<X509Certificate> found = new ArrayList<>();

@@ -1,5 +1,6 @@
 package io.starling.connectors.call;
 
+import io.netty.handler.codec.DecoderException;
 import io.netty.handler.codec.TooLongFrameException;
 import io.starling.documents.expression.ExpressionException;
 import io.starling.kit.http.Unreachable;
@@ -11,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeoutException;
+import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /** The WAMP error that ends a connector's call, and the tables that choose it. */
@@ -83,6 +85,8 @@ final class Failure extends RuntimeException {
               dispatched);
       case IllegalArgumentException _ when dispatched == Dispatched.NO ->
           new Failure(WampUris.INVALID_ARGUMENT, message, dispatched);
+      case DecoderException _ when cause.getCause() instanceof SSLException tls ->
+          new Failure(WampUris.NETWORK_FAILURE, "TLS failed: " + tls.getMessage(), dispatched);
       case IOException _ -> new Failure(WampUris.NETWORK_FAILURE, message, dispatched);
       default -> new Failure(BAD_GATEWAY, "the response is unusable: " + message, dispatched);
     };

@@ -3,7 +3,9 @@ package io.starling.kit.http;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.starling.security.model.Cidr;
 import io.starling.settings.Secret;
+import io.starling.transport.tls.Credentials;
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -101,14 +103,19 @@ public final class OutboundPolicy {
   }
 
   /**
-   * Returns this policy with a client certificate chain and its PKCS #8 key, both in PEM.
+   * Returns this policy with a client certificate chain and its key, both in PEM.
    *
    * @throws IllegalArgumentException if either is malformed
    */
   public OutboundPolicy presenting(String chain, String key) {
-    return withTls(
-        builder -> builder.keyManager(bytes(chain), bytes(key)),
-        "the client certificate and its unencrypted PKCS #8 key must be in PEM format");
+    try {
+      Credentials pair = Credentials.parse(chain, key);
+      return withTls(
+          builder -> builder.keyManager(pair.key(), pair.chain()),
+          "TLS cannot use the client certificate");
+    } catch (IOException unusable) {
+      throw new IllegalArgumentException(unusable.getMessage(), unusable);
+    }
   }
 
   private static ByteArrayInputStream bytes(String pem) {
