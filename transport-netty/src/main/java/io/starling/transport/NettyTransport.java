@@ -291,8 +291,13 @@ public final class NettyTransport implements AutoCloseable {
     return LocalClient.connect(nextLoop(), origin, receiver);
   }
 
-  /** Returns one of the event loops, for a connection to another service. */
+  /** Returns an event loop for a connection to another service: the current one, if any. */
   public EventLoop loop() {
+    for (NettyLoop own : loops) {
+      if (own.eventLoop().inEventLoop()) {
+        return own.eventLoop(); // Work that stays on its loop wakes no other thread.
+      }
+    }
     return nextLoop().eventLoop();
   }
 

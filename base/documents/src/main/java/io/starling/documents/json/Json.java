@@ -18,7 +18,9 @@ import java.io.OutputStream;
 import java.io.Reader;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
+import java.nio.charset.CharsetDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -50,6 +52,10 @@ public final class Json {
   private static final int LENGTH_MAX = 64 << 20;
   private static final char BINARY = '\0';
   private static final String MARK = "\uFEFF";
+
+  /** Shorter input is decoded at once, which costs less than allocating a reader. */
+  private static final int READER_BUFFER = 8 << 10;
+
   private static final byte[] MARKED = MARK.getBytes(StandardCharsets.UTF_8);
 
   /** What Jackson says of where a text comes from, which is of no use here. */
@@ -108,10 +114,13 @@ public final class Json {
    */
   public static @Nullable Object read(byte[] octets, LongConsumer memory) {
     int begin = Arrays.mismatch(octets, MARKED) == MARKED.length ? MARKED.length : 0;
-    Reader text =
-        new InputStreamReader(
-            new ByteArrayInputStream(octets, begin, octets.length - begin),
-            StandardCharsets.UTF_8.newDecoder());
+    CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();
+    int length = octets.length - begin;
+    if (length <= READER_BUFFER) {
+      ByteBuffer bytes = ByteBuffer.wrap(octets, begin, length);
+      return read(() -> FACTORY.createParser(decoder.decode(bytes).toString()), memory);
+    }
+    Reader text = new InputStreamReader(new ByteArrayInputStream(octets, begin, length), decoder);
     return read(() -> FACTORY.createParser(text), memory);
   }
 
