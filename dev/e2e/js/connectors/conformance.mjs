@@ -1,6 +1,5 @@
-// Imports OpenAPI files, calls each procedure with arguments sampled from its own schema, and lets Prism judge the requests.
-// Started by dev/scripts/connector-conformance. ALL_ARGUMENTS=1 also sends the optional arguments.
-// Read each refusal: the sampler cannot satisfy patterns, exclusive alternatives or endless recursion.
+// Imports OpenAPI files, calls each procedure with valid arguments, and lets Prism judge the requests.
+// The imported schema must accept those arguments too. Started by dev/scripts/connector-conformance.
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { once } from 'node:events';
@@ -14,6 +13,8 @@ import autobahn from 'autobahn';
 import WebSocket from 'ws';
 
 import { adminUrl, realm, webSocketUrl } from '../lib/daemon.mjs';
+import { avoidingFaults } from './prism-faults.mjs';
+import { Unsatisfiable, sampleCall } from './samples.mjs';
 
 globalThis.WebSocket ??= WebSocket; // Node.js 20 has none.
 
@@ -22,12 +23,18 @@ const packages = `${process.env.CONNECTOR_PACKAGES}/node_modules`;
 const require = createRequire(`${packages}/`);
 const { getHttpOperationsFromSpec } = require('@stoplight/prism-http');
 const prism = require('@stoplight/prism-http-server');
-const { sample } = require('@stoplight/json-schema-sampler');
+const Ajv = require('ajv/dist/2020');
 const { Webhook } = require('standardwebhooks');
 const logger = require('pino')({ level: 'silent', customLevels: { success: 12 } });
 
 const SAMPLED_OPERATIONS = 50;
 const METHODS = ['get', 'put', 'post', 'delete', 'patch'];
+const IMPOSSIBLE = [
+  '/schema-types.json: PUT /anything/quirks/polymorphism', // The body must be both a string and an integer.
+  '/schema-types.json: PATCH /anything/quirks/polymorphism',
+  '/circular-request-bodies.json: POST /direct', // Every node of a tree must have a parent.
+];
+const ajv = new Ajv({ strict: false, validateFormats: false });
 const token = readFileSync(`${work}/data/bootstrap-token`, 'utf8').trim();
 
 function join(url, name, login = {}) {
@@ -52,7 +59,7 @@ async function starling(...line) {
   return (await promisify(execFile)(`${process.env.STARLING_HOME}/bin/starling`, line, { env, maxBuffer: 1 << 28 })).stdout;
 }
 
-// Prism throws on some styled parameters, outside any request handler.
+// Prism can throw outside any request handler.
 let onCrash = error => {
   console.error(error);
   process.exit(1);
@@ -60,9 +67,8 @@ let onCrash = error => {
 process.on('uncaughtException', error => onCrash(error));
 
 /** Returns why Prism refuses a call's request, or nothing. Its mocked error responses are not refusals. */
-async function refusal(procedure, verdicts) {
-  const schema = procedure.description.arguments;
-  const kwargs = sample(schema, { skipNonRequired: !process.env.ALL_ARGUMENTS, quiet: true, maxSampleDepth: 8 }, schema);
+async function refusal(procedure, kwargs, verdicts) {
+  if (!ajv.validate(procedure.description.arguments, kwargs)) return `the imported schema refuses valid arguments: ${ajv.errorsText()}`;
   verdicts.length = 0;
   const crashed = new Promise(resolve => { onCrash = resolve; });
   const error = await Promise.race([client.call(procedure.uri, [], kwargs).then(() => null, failure => failure), crashed]);
@@ -73,9 +79,32 @@ async function refusal(procedure, verdicts) {
   return /#(UNPROCESSABLE_ENTITY|NO_PATH|NO_METHOD|INVALID_CONTENT_TYPE)/.test(problem) ? JSON.stringify(error.kwargs.body) : null;
 }
 
+const tally = new Map();
+function count(outcome) {
+  tally.set(outcome, (tally.get(outcome) ?? 0) + 1);
+}
+
+async function outcomeOf(name, procedure, operations, verdicts) {
+  const operation = operations.find(each => each.method.toUpperCase() === procedure.method && each.path.replace(/#.*/, '') === procedure.path);
+  let call;
+  try {
+    call = avoidingFaults(operation, () => sampleCall(operation, procedure));
+  } catch (error) {
+    if (error instanceof Unsatisfiable && IMPOSSIBLE.some(each => name.endsWith(each))) return 'have no valid request';
+    console.log(`${name}: ${error.message}`);
+    return 'failed';
+  }
+  const { kwargs, faults } = call;
+  const reason = await refusal(procedure, kwargs, verdicts);
+  if (reason) console.log(`${name}: ${reason.slice(0, 400)}\n  arguments: ${JSON.stringify(kwargs).slice(0, 400)}`);
+  if (reason) return 'failed';
+  if (call.lacksBody) return 'accepted without an optional body that has no valid sample';
+  return faults.length ? `accepted, avoiding Prism's ${faults.join(' and ')}` : 'accepted';
+}
+
 async function judge(label, file, description, selection = []) {
   const operations = await getHttpOperationsFromSpec(description);
-  if (!operations.length) return { calls: 0, refused: 0 };
+  if (!operations.length) return;
   const verdicts = [];
   const log = Object.assign(Object.create(logger), { child: () => log, error: (...line) => line.filter(part => /^Request .*(must|required|invalid)/i.test(part)).forEach(part => verdicts.push(part)) });
   const config = { validateRequest: true, validateResponse: false, checkSecurity: false, errors: false, isProxy: false, mock: { dynamic: false } };
@@ -84,30 +113,20 @@ async function judge(label, file, description, selection = []) {
   const document = await starling('connector', 'import', file, '--prefix', 'com.api', '--base-url', url, ...selection);
   await admin.call('starling.connector.load', [realm, document]);
   const { procedures } = await admin.call('starling.connector.get', [realm, 'api']);
-  let refused = 0;
   for (const procedure of procedures) {
-    const reason = await refusal(procedure, verdicts);
-    if (reason) {
-      refused++;
-      console.log(`${label}: ${procedure.method} ${procedure.path}: ${reason.slice(0, 400)}`);
-    }
+    count(await outcomeOf(`${label}: ${procedure.method} ${procedure.path}`, procedure, operations, verdicts));
   }
   server.close();
-  return { calls: procedures.length, refused };
 }
 
 async function examples() {
-  const total = { calls: 0, refused: 0 };
   for (const version of ['3.0', '3.1']) {
     const folder = `${packages}/@readme/oas-examples/${version}/json`;
-    for (const name of readdirSync(folder).filter(each => each.endsWith('.json'))) {
+    for (const name of readdirSync(folder).filter(each => each.endsWith('.json') && each.match(process.env.EXAMPLES ?? ''))) {
       const file = `${folder}/${name}`;
-      const { calls, refused } = await judge(`${version}/${name}`, file, JSON.parse(readFileSync(file, 'utf8')));
-      total.calls += calls;
-      total.refused += refused;
+      await judge(`${version}/${name}`, file, JSON.parse(readFileSync(file, 'utf8')));
     }
   }
-  return total;
 }
 
 /** Returns the components that a value refers to, directly or not. */
@@ -147,7 +166,7 @@ async function webhooks() {
   response.end();
   assert.equal(keys.length, 2);
   keys.forEach(key => assert.deepEqual(new Webhook(key).verify(body, request.headers).data, { args: ['grüße €'], kwargs: { n: 1 } }));
-  return { calls: 1, refused: 0 };
+  count('accepted');
 }
 
 const PARTS = {
@@ -158,8 +177,9 @@ const PARTS = {
 };
 let failed = false;
 for (const part of parts) {
-  const { calls, refused } = await PARTS[part]();
-  console.log(`${part}: ${calls - refused} of ${calls} requests accepted`);
-  failed ||= refused > 0;
+  tally.clear();
+  await PARTS[part]();
+  console.log(`${part}: ${[...tally].map(([outcome, requests]) => `${requests} ${outcome}`).join('; ')}`);
+  failed ||= tally.has('failed') || tally.size === 0;
 }
 process.exit(failed ? 1 : 0);

@@ -102,10 +102,39 @@ record RequestBody(
             .forEach((name, field) -> fields.putIfAbsent(String.valueOf(name), object(field)));
         list(schema.get("required")).forEach(name -> required.add(String.valueOf(name)));
         parts.addAll(list(schema.get("allOf")));
+        addAlternatives(schema, references, fields, required);
       }
       return true;
     } catch (Inexpressible unresolved) {
       return false; // Converting the schema reports it.
+    }
+  }
+
+  /**
+   * Adds the fields of any alternative, and requires those that all alternatives require. The
+   * alternatives themselves are left out, because some AI models refuse them at the top of a tool's
+   * schema.
+   */
+  private static void addAlternatives(
+      Map<?, ?> schema, References references, Map<String, Object> fields, Set<String> required) {
+    List<Map<?, ?>> alternatives = new ArrayList<>();
+    list(schema.get(schema.containsKey("oneOf") ? "oneOf" : "anyOf"))
+        .forEach(part -> alternatives.add(references.follow(part)));
+    for (Map<?, ?> alternative : alternatives) {
+      for (Object name : object(alternative.get("properties")).keySet()) {
+        List<?> schemas =
+            alternatives.stream()
+                .map(each -> object(object(each.get("properties")).get(name)))
+                .distinct()
+                .toList();
+        fields.putIfAbsent(
+            String.valueOf(name),
+            schemas.size() == 1 ? object(schemas.getFirst()) : Map.of("anyOf", schemas));
+      }
+      list(alternative.get("required")).stream()
+          .filter(
+              name -> alternatives.stream().allMatch(it -> list(it.get("required")).contains(name)))
+          .forEach(name -> required.add(String.valueOf(name)));
     }
   }
 

@@ -132,4 +132,32 @@ class OpenApiImportTest {
     assertThatThrownBy(() -> imported(List.of("lables"), List.of()))
         .hasMessageContaining("did you mean 'labels'");
   }
+
+  @Test
+  void theAlternativesOfABodyAddTheirFieldsAndWhatAllOfThemRequire() {
+    String description =
+        """
+        openapi: 3.1.0
+        paths:
+          /docs:
+            post:
+              requestBody:
+                required: true
+                content:
+                  application/json:
+                    schema:
+                      properties: {title: {type: string}}
+                      oneOf:
+                        - {required: [title, id], properties: {id: {type: integer}}}
+                        - {required: [title, slug], properties: {slug: {type: string}, id: {type: string}}}
+        """;
+    OpenApiImport.Options options =
+        new OpenApiImport.Options("api", "com.api", "https://example.com", List.of(), List.of());
+
+    String imported = Json.write(OpenApiImport.of(description, options).document());
+
+    assertThat(imported)
+        .contains("\"required\":[\"title\"]", "\"slug\":")
+        .contains("\"id\":{\"anyOf\":[{\"type\":\"integer\"},{\"type\":\"string\"}]}");
+  }
 }
