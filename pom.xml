@@ -289,6 +289,21 @@
         <groupId>io.starling</groupId>
         <artifactId>starling-client</artifactId>
         <version>${project.version}</version>
+        <!-- Only applications need the typed API, so its libraries stay out of the node. -->
+        <exclusions>
+          <exclusion>
+            <groupId>com.fasterxml.jackson.core</groupId>
+            <artifactId>jackson-databind</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>com.fasterxml.jackson.dataformat</groupId>
+            <artifactId>jackson-dataformat-cbor</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>org.msgpack</groupId>
+            <artifactId>msgpack-core</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>io.starling</groupId>

@@ -2,6 +2,9 @@
 @SuppressWarnings("module") // The modules that these are for are built behind this one.
 module io.starling.client {
   requires static transitive org.jspecify;
+  requires static com.fasterxml.jackson.databind;
+  requires static com.fasterxml.jackson.dataformat.cbor;
+  requires static msgpack.core;
   requires transitive io.starling.wamp;
   requires io.netty.buffer;
   requires io.netty.codec;

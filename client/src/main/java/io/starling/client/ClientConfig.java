@@ -1,5 +1,6 @@
 package io.starling.client;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.starling.client.auth.Authentication;
 import io.starling.client.session.ClientRoles;
 import io.starling.wamp.auth.ChannelBinding;
@@ -51,7 +52,9 @@ import java.util.concurrent.Executor;
  * @param loops the threads that do the I/O; default one of its own, which ends with the client
  * @param certificate what the client shows to routers over TLS, default nothing
  * @param proxy the HTTP proxy on the way, default none; Unix sockets need none
+ * @param mapper maps records and other objects to and from payloads, default a shared one
  */
+@SuppressWarnings("exports") // Only programs that use Jackson need to read it.
 public record ClientConfig(
     List<URI> urls,
     String realm,
@@ -70,7 +73,8 @@ public record ClientConfig(
     Optional<Executor> executor,
     Optional<ClientLoops> loops,
     Optional<ClientCertificate> certificate,
-    Optional<HttpProxy> proxy) {
+    Optional<HttpProxy> proxy,
+    Optional<ObjectMapper> mapper) {
 
   /** Checks and copies the lists. */
   public ClientConfig {
@@ -126,6 +130,7 @@ public record ClientConfig(
         listener,
         executor,
         loops,
+        Optional.empty(),
         Optional.empty(),
         Optional.empty());
   }
@@ -262,6 +267,7 @@ public record ClientConfig(
     private Optional<ClientLoops> loops = Optional.empty();
     private Optional<ClientCertificate> certificate = Optional.empty();
     private Optional<HttpProxy> proxy = Optional.empty();
+    private Optional<ObjectMapper> mapper = Optional.empty();
 
     private Builder(List<URI> urls, String realm) {
       this.urls = urls;
@@ -352,6 +358,12 @@ public record ClientConfig(
       return this;
     }
 
+    /** Maps objects with this mapper's modules and settings, whatever the serializer is. */
+    public Builder mapper(ObjectMapper custom) {
+      mapper = Optional.of(custom);
+      return this;
+    }
+
     /** Connects through an HTTP proxy. */
     public Builder proxy(HttpProxy between) {
       proxy = Optional.of(between);
@@ -421,7 +433,8 @@ public record ClientConfig(
           executor,
           loops,
           certificate,
-          proxy);
+          proxy,
+          mapper);
     }
   }
 }

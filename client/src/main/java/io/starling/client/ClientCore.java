@@ -1,10 +1,12 @@
 package io.starling.client;
 
+import io.starling.client.mapping.Mapper;
 import io.starling.client.session.InvocationListener;
 import io.starling.client.session.MessageTooLongException;
 import io.starling.client.session.OpenInvocation;
 import io.starling.client.session.SessionEnd;
 import io.starling.client.transport.Connector;
+import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.Revocation;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.serializer.UnrepresentableException;
@@ -13,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +54,7 @@ final class ClientCore implements Link.Owner, Mailbox.Owner {
       new ReconnectPolicy(Duration.ofMillis(50), Duration.ofSeconds(5), Integer.MAX_VALUE);
 
   private final ClientConfig config;
+  private final Mapper mapper;
   private final Routers routers;
   private final HomeLoop loop;
   private final Dispatcher dispatcher;
@@ -79,6 +83,7 @@ final class ClientCore implements Link.Owner, Mailbox.Owner {
       Dispatcher dispatcher,
       RandomGenerator random) {
     this.config = config;
+    this.mapper = new Mapper(config.mapper(), config.serializers().getFirst());
     this.routers = new Routers(connectors);
     this.loop = loop;
     this.dispatcher = dispatcher;
@@ -178,6 +183,20 @@ final class ClientCore implements Link.Owner, Mailbox.Owner {
                   + config.limits().requestsWaiting()
                   + " requests are waiting to be sent"));
     }
+  }
+
+  /** Submits a request whose objects are mapped first, on the calling thread. */
+  void submit(CompletableFuture<?> future, Payload payload, BiConsumer<Link, Payload> request) {
+    try {
+      Payload encoded = mapper.encode(payload);
+      submit(future, current -> request.accept(current, encoded));
+    } catch (IllegalArgumentException unmappable) {
+      dispatcher.fail(future, unmappable);
+    }
+  }
+
+  Mapper mapper() {
+    return mapper;
   }
 
   private void run(CompletableFuture<?> future, Consumer<Link> request) {

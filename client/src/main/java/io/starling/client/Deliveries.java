@@ -51,7 +51,7 @@ final class Deliveries {
     List<Object> args;
     Map<String, Object> kwargs;
     try {
-      args = link.reader().args(message.payload());
+      args = core.mapper().remember(link.reader().args(message.payload()), message.payload());
       kwargs = link.reader().kwargs(message.payload());
     } catch (ProtocolViolation unreadable) { // By its publisher's fault, not the router's.
       LOG.atWarn()
@@ -131,7 +131,7 @@ final class Deliveries {
     List<Object> args;
     Map<String, Object> kwargs;
     try {
-      args = link.reader().args(message.payload());
+      args = core.mapper().remember(link.reader().args(message.payload()), message.payload());
       kwargs = link.reader().kwargs(message.payload());
     } catch (ProtocolViolation unreadable) {
       return refuse(link, open, WampUris.INVALID_ARGUMENT, unreadable.text());

@@ -1,5 +1,6 @@
 package io.starling.client;
 
+import io.starling.client.mapping.Mapper;
 import io.starling.wamp.message.EventDetails;
 import java.util.List;
 import java.util.Map;
@@ -39,5 +40,19 @@ public record Event(
   /** Returns the first positional argument, or null when there is none. */
   public @Nullable Object value() {
     return args.isEmpty() ? null : args.getFirst();
+  }
+
+  /**
+   * Maps the first positional argument to a type, or the keyword arguments if there are no others.
+   *
+   * @throws IllegalArgumentException if the value is missing or null, or does not fit the type
+   */
+  public <T> T as(Class<T> type) {
+    return TypedValues.require(args, kwargs, 0, type);
+  }
+
+  /** Maps the first positional argument to a list, and fails as {@link #as} does. */
+  public <T> List<T> asListOf(Class<T> type) {
+    return TypedValues.require(args, kwargs, 0, Mapper.listOf(type));
   }
 }

@@ -3,6 +3,7 @@ package io.starling.client;
 import io.starling.wamp.message.CancelMode;
 import io.starling.wamp.message.InvocationDetails;
 import io.starling.wamp.message.Payload;
+import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
 import java.util.Map;
@@ -66,6 +67,20 @@ public final class Invocation {
   /** Returns the keyword arguments, may hold null values. */
   public Map<String, Object> kwargs() {
     return kwargs;
+  }
+
+  /**
+   * Maps a positional argument to a type. If there are only keyword arguments, they are argument 0.
+   *
+   * @throws WampException {@code wamp.error.invalid_argument} if the value is missing or null, or
+   *     does not fit the type; unless the handler catches it, the caller receives it
+   */
+  public <T> T arg(int index, Class<T> type) {
+    try {
+      return TypedValues.require(args, kwargs, index, type);
+    } catch (IllegalArgumentException e) {
+      throw new WampException(WampUris.INVALID_ARGUMENT.text(), String.valueOf(e.getMessage()));
+    }
   }
 
   /** Returns the caller, when disclosed, and what it can take. */

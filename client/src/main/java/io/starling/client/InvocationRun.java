@@ -64,7 +64,8 @@ final class InvocationRun implements InvocationListener {
   }
 
   boolean progress(@Nullable Passthru passthru, Payload payload) {
-    return core.offer(() -> link.session().progress(open, passthru, payload));
+    Payload encoded = core.mapper().encode(payload);
+    return core.offer(() -> link.session().progress(open, passthru, encoded));
   }
 
   void onChunk(Consumer<CallChunk> consumer) {
@@ -140,19 +141,23 @@ final class InvocationRun implements InvocationListener {
         failure instanceof CompletionException wrapped && wrapped.getCause() != null
             ? wrapped.getCause()
             : failure;
-    if (cause == null) {
-      answer(value);
-    } else if (cause instanceof WampException error) {
-      Payload payload = Values.payload(error.args(), keywords(error));
-      Passthru passthru = error.passthru().orElse(null);
-      core.execute(() -> link.session().fail(open, Uri.of(error.uri()), passthru, payload));
-    } else {
-      LOG.atWarn()
-          .addKeyValue("uri", invocation.procedure())
-          .setCause(cause)
-          .log("a procedure failed");
-      fail(Payload.of("the procedure failed"));
+    try {
+      if (cause == null) {
+        answer(value);
+      } else if (cause instanceof WampException error) {
+        refuse(error);
+      } else {
+        fail(invocation, cause);
+      }
+    } catch (IllegalArgumentException unmappable) {
+      fail(invocation, unmappable);
     }
+  }
+
+  private void refuse(WampException error) {
+    Payload payload = core.mapper().encode(Values.payload(error.args(), keywords(error)));
+    Passthru passthru = error.passthru().orElse(null);
+    core.execute(() -> link.session().fail(open, Uri.of(error.uri()), passthru, payload));
   }
 
   /**
@@ -170,11 +175,16 @@ final class InvocationRun implements InvocationListener {
 
   private void answer(@Nullable Object value) {
     Passthru passthru = Values.passthru(value);
-    Payload payload = Values.payload(value);
+    Payload payload = core.mapper().encode(Values.payload(value));
     core.execute(() -> link.session().answer(open, passthru, payload));
   }
 
-  private void fail(Payload payload) {
+  private void fail(Invocation invocation, Throwable cause) {
+    LOG.atWarn()
+        .addKeyValue("uri", invocation.procedure())
+        .setCause(cause)
+        .log("a procedure failed");
+    Payload payload = Payload.of("the procedure failed");
     core.execute(() -> link.session().fail(open, RUNTIME_ERROR, null, payload));
   }
 }

@@ -87,11 +87,12 @@ public final class PendingCall {
     CompletableFuture<Boolean> sent = new CompletableFuture<>();
     core.submit(
         sent,
-        current -> {
+        chunk,
+        (current, payload) -> {
           boolean taken =
               current == link
                   && open != null
-                  && current.session().send(open, chunk, isLast, core.nowNanos());
+                  && current.session().send(open, payload, isLast, core.nowNanos());
           core.dispatcher().complete(sent, taken);
         });
     return sent;
@@ -100,7 +101,8 @@ public final class PendingCall {
   void start() {
     core.submit(
         result,
-        current -> {
+        request.payload(),
+        (current, payload) -> {
           link = current;
           open =
               current
@@ -108,7 +110,7 @@ public final class PendingCall {
                   .call(
                       request.options(),
                       Uri.of(request.procedure()),
-                      request.payload(),
+                      payload,
                       new Answers(current),
                       core.nowNanos());
         });
@@ -201,7 +203,7 @@ public final class PendingCall {
     private @Nullable CallResult read(Result message) {
       try {
         return new CallResult(
-            source.reader().args(message.payload()),
+            core.mapper().remember(source.reader().args(message.payload()), message.payload()),
             source.reader().kwargs(message.payload()),
             message.details());
       } catch (ProtocolViolation unreadable) { // By the callee's fault, not the router's.

@@ -4,22 +4,78 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
+import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Makes the TLS context of a client's connections. */
+/**
+ * Supplies the TLS context for each connection of a client, from the current contents of its
+ * certificate, key and authority files.
+ *
+ * <p>Threads: safe for all. It reads files, so do not call it on an event loop.
+ */
 final class TlsContexts {
 
-  private TlsContexts() {}
+  private static final Logger LOG = LoggerFactory.getLogger(TlsContexts.class);
+
+  private final TlsTrust trust;
+  private final Optional<ClientCertificate> certificate;
+  private List<ByteBuffer> contents;
+  private SslContext context;
 
   /**
-   * Makes a context.
+   * Reads the files.
    *
-   * @throws IllegalArgumentException when a file is not what it should be
+   * @throws IllegalArgumentException if a file is unusable
    */
-  static SslContext of(TlsTrust trust, Optional<ClientCertificate> certificate) {
+  TlsContexts(TlsTrust trust, Optional<ClientCertificate> certificate) {
+    this.trust = trust;
+    this.certificate = certificate;
+    this.contents = readFiles();
+    this.context = build();
+  }
+
+  /** Keeps the previous context while a file is unusable, as it can be during a renewal. */
+  synchronized SslContext current() {
+    List<ByteBuffer> current = readFiles();
+    if (!current.equals(contents)) {
+      try {
+        context = build();
+        contents = current;
+      } catch (IllegalArgumentException unusable) {
+        LOG.atWarn()
+            .addKeyValue("error", unusable.getMessage())
+            .log("the TLS files have changed and are unusable; the previous ones are used");
+      }
+    }
+    return context;
+  }
+
+  private List<ByteBuffer> readFiles() {
+    List<Path> files = new ArrayList<>();
+    certificate.ifPresent(own -> files.addAll(List.of(own.pemFile(), own.keyFile())));
+    if (trust instanceof TlsTrust.AuthoritiesOf authorities) {
+      files.add(authorities.pemFile());
+    }
+    return files.stream().map(TlsContexts::contentsOf).toList();
+  }
+
+  private static ByteBuffer contentsOf(Path file) {
+    try {
+      return ByteBuffer.wrap(Files.readAllBytes(file));
+    } catch (IOException e) {
+      return ByteBuffer.allocate(0); // Building the context reports the file.
+    }
+  }
+
+  private SslContext build() {
     // Java's own, since logins cannot be bound to connections of others.
     SslContextBuilder builder = SslContextBuilder.forClient().sslProvider(SslProvider.JDK);
     switch (trust) {
@@ -40,13 +96,16 @@ final class TlsContexts {
 
   private static void show(SslContextBuilder builder, ClientCertificate certificate) {
     try {
-      builder.keyManager(certificate.pemFile().toFile(), certificate.keyFile().toFile());
+      builder.keyManager(
+          PemFiles.privateKey(certificate.keyFile()), PemFiles.certificates(certificate.pemFile()));
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(
           "cannot load the client's certificate and key from "
               + certificate.pemFile()
               + " and "
-              + certificate.keyFile(),
+              + certificate.keyFile()
+              + ": "
+              + e.getMessage(),
           e);
     }
   }

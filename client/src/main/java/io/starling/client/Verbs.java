@@ -39,12 +39,13 @@ final class Verbs {
     CompletableFuture<OptionalLong> future = new CompletableFuture<>();
     core.submit(
         future,
-        link -> {
+        request.payload(),
+        (link, payload) -> {
           link.session()
               .publish(
                   request.options(),
                   Uri.of(request.topic()),
-                  request.payload(),
+                  payload,
                   new FutureReply<>(
                       answers,
                       link.reader(),

@@ -19,6 +19,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,13 +35,14 @@ import org.jspecify.annotations.Nullable;
  * }
  *
  * <p><b>Threads.</b> All methods may be called from any thread, handlers included, and none blocks
- * except {@link #close()}. Requests made by one thread reach the router in the order they were
- * made. Futures are completed, and handlers called, on the executor of the configuration; by
- * default that is a virtual thread for each task, so they may block. Events of one subscription are
- * handled one at a time, in the order of the router; those of different subscriptions run beside
- * each other, and so do invocations. Progressive results of one call are handled one at a time and
- * in order, all before its future completes. Whoever sets an executor that runs tasks in the
- * calling thread gets all of this on the event loop and must not block.
+ * except {@link #close()} and the methods of a proxy that return no future. Requests made by one
+ * thread reach the router in the order they were made. Futures are completed, and handlers called,
+ * on the executor of the configuration; by default that is a virtual thread for each task, so they
+ * may block. Events of one subscription are handled one at a time, in the order of the router;
+ * those of different subscriptions run beside each other, and so do invocations. Progressive
+ * results of one call are handled one at a time and in order, all before its future completes.
+ * Whoever sets an executor that runs tasks in the calling thread gets all of this on the event loop
+ * and must not block.
  *
  * <p><b>Life.</b> A client is open until {@link #close()}, or until its session ends and its {@link
  * ReconnectPolicy} gives up. While there is no session, requests fail with {@link
@@ -75,15 +77,7 @@ public final class WampClient implements AutoCloseable {
    * @throws IllegalArgumentException when the configuration makes no sense
    */
   public static CompletableFuture<WampClient> connect(ClientConfig config) {
-    return connect(config, routers(config, OptionalInt.empty()));
-  }
-
-  private static CompletableFuture<WampClient> connect(
-      ClientConfig config, List<ConnectorSettings> routers) {
-    return connect(
-        config,
-        loop ->
-            routers.stream().<Connector>map(router -> new NettyConnector(router, loop)).toList());
+    return connect(config, connectors(config, OptionalInt.empty()));
   }
 
   /**
@@ -135,19 +129,30 @@ public final class WampClient implements AutoCloseable {
    * @param sendBytesMax the largest message to send, unless the router announces a lower limit
    */
   public static CompletableFuture<WampClient> relay(ClientConfig config, int sendBytesMax) {
-    return connect(config, routers(config, OptionalInt.of(sendBytesMax)));
+    return connect(config, connectors(config, OptionalInt.of(sendBytesMax)));
   }
 
   private static void leave(ClientCore core) {
     CompletableFuture<?> ignored = core.close(WampUris.CLOSE_REALM.text());
   }
 
-  private static List<ConnectorSettings> routers(ClientConfig config, OptionalInt relayBytesMax) {
+  private static Function<EventLoop, List<Connector>> connectors(
+      ClientConfig config, OptionalInt relayBytesMax) {
     List<Endpoint> endpoints = config.urls().stream().map(Endpoint::of).toList();
-    SslContext tls =
+    Supplier<@Nullable SslContext> tls =
         endpoints.stream().anyMatch(Endpoint::isTls)
-            ? TlsContexts.of(config.trust(), config.certificate())
-            : null;
+            ? new TlsContexts(config.trust(), config.certificate())::current
+            : () -> null;
+    List<ConnectorSettings> routers = routers(config, endpoints, tls.get(), relayBytesMax);
+    return loop ->
+        routers.stream().<Connector>map(router -> new NettyConnector(router, loop, tls)).toList();
+  }
+
+  private static List<ConnectorSettings> routers(
+      ClientConfig config,
+      List<Endpoint> endpoints,
+      @Nullable SslContext tls,
+      OptionalInt relayBytesMax) {
     ConnectorSettings.Proxy proxy = config.proxy().map(WampClient::proxy).orElse(null);
     return endpoints.stream()
         .map(
@@ -217,6 +222,21 @@ public final class WampClient implements AutoCloseable {
     return core.verbs().subscribe(request, handler);
   }
 
+  /**
+   * Subscribes to exactly this topic, and maps each event as {@link Event#as} does. An event that
+   * does not fit the type is logged and skipped.
+   */
+  public <T> CompletableFuture<Subscription> subscribe(
+      String topic, Class<T> type, TypedEventHandler<? super T> handler) {
+    return subscribe(topic, event -> handler.handle(event.as(type)));
+  }
+
+  /** Registers exactly this procedure, and maps its argument as {@link Invocation#arg} does. */
+  public <T> CompletableFuture<Registration> register(
+      String procedure, Class<T> type, TypedInvocationHandler<? super T> handler) {
+    return register(procedure, invocation -> handler.handle(invocation.arg(0, type)));
+  }
+
   /** Registers exactly this procedure. */
   public CompletableFuture<Registration> register(String procedure, InvocationHandler handler) {
     return register(RegisterRequest.of(procedure), handler);
@@ -241,6 +261,21 @@ public final class WampClient implements AutoCloseable {
   /** Calls a procedure in such a way that the call can be cancelled or sent more chunks. */
   public PendingCall start(CallRequest request) {
     return core.verbs().call(request);
+  }
+
+  /**
+   * Returns an implementation of an interface whose methods have {@link Procedure} or {@link
+   * Topic}. Parameters are sent in order, or as {@linkplain Keyword keyword arguments}.
+   *
+   * {@snippet :
+   * ShopApi shop = client.proxy(ShopApi.class);
+   * Receipt receipt = shop.order(new Order("book", 2));
+   * }
+   *
+   * @throws IllegalArgumentException if an abstract method is not annotated correctly
+   */
+  public <T> T proxy(Class<T> api) {
+    return ApiProxy.of(this, api);
   }
 
   /** Leaves the realm and closes the client, as {@link #leave(String)}, with the usual reason. */

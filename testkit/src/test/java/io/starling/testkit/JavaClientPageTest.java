@@ -49,22 +49,33 @@ class JavaClientPageTest {
 
   @Test
   void theProgramPrintsWhatThePageSays() throws Exception {
-    String program = snippet("public class Shop ");
+    assertThat(run("Shop")).isEqualTo("price: 12\nsold: book\n");
+    assertThat(Files.readString(PAGE)).contains("It prints `price: 12` and `sold: book`");
+  }
+
+  @Test
+  void theTypedProgramPrintsWhatThePageSays() throws Exception {
+    String printed = run("TypedShop");
+
+    assertThat(Files.readString(PAGE)).contains("It prints:\n\n" + printed.indent(4) + "\n|");
+  }
+
+  private String run(String name) throws Exception {
+    String program = snippet("public class " + name + " ");
     try (EmbeddedRouter router = EmbeddedRouter.start("realm1")) {
-      compile("Shop", program.replace("ws://127.0.0.1:18080/ws", router.url().toString()));
+      compile(name, program.replace("ws://127.0.0.1:18080/ws", router.url().toString()));
       Process shop =
           new ProcessBuilder(
                   Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                   "-cp",
                   directory + File.pathSeparator + libraries(),
-                  "Shop")
+                  name)
               .redirectError(directory.resolve("errors").toFile())
               .start();
       String printed = new String(shop.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
       assertThat(shop.waitFor()).as(Files.readString(directory.resolve("errors"))).isZero();
-      assertThat(printed).isEqualTo("price: 12\nsold: book\n");
-      assertThat(Files.readString(PAGE)).contains("It prints `price: 12` and `sold: book`");
+      return printed;
     }
   }
 

@@ -8,6 +8,7 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelPipeline;
 import io.netty.channel.EventLoop;
 import io.netty.channel.WriteBufferWaterMark;
+import io.netty.handler.ssl.SslContext;
 import io.netty.handler.timeout.IdleState;
 import io.netty.handler.timeout.IdleStateEvent;
 import io.netty.handler.timeout.IdleStateHandler;
@@ -20,7 +21,9 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,14 +35,29 @@ public final class NettyConnector implements Connector {
 
   private final ConnectorSettings settings;
   private final EventLoop loop;
+  private final Supplier<@Nullable SslContext> currentTls;
 
   /** The last connection that an address has accepted; confined to the loop. */
   private @Nullable Accepted latest;
+
+  /** The TLS context for the current attempt to connect; null without TLS. */
+  private volatile @Nullable SslContext tls;
 
   private record Accepted(SocketAddress address, Channel channel) {}
 
   /** Makes a connector whose connections live on this loop. */
   public NettyConnector(ConnectorSettings settings, EventLoop loop) {
+    this(settings, loop, settings::tls);
+  }
+
+  /**
+   * Creates a connector whose TLS context can change.
+   *
+   * @param currentTls is asked before each connection, on a thread that may block
+   */
+  public NettyConnector(
+      ConnectorSettings settings, EventLoop loop, Supplier<@Nullable SslContext> currentTls) {
+    this.currentTls = currentTls;
     this.settings = settings;
     this.loop = loop;
   }
@@ -61,6 +79,7 @@ public final class NettyConnector implements Connector {
   }
 
   private void resolve(TransportListener listener) {
+    tls = settings.endpoint().isTls() ? currentTls.get() : null;
     try {
       List<InetSocketAddress> addresses =
           Arrays.stream(InetAddress.getAllByName(settings.nextHost()))
@@ -153,9 +172,10 @@ public final class NettyConnector implements Connector {
       if (settings.proxy() != null) {
         pipeline.addLast(new HttpTunnel(endpoint, settings.proxy().login()));
       }
-      if (settings.tls() != null) {
+      if (endpoint.isTls()) {
         pipeline.addLast(
-            settings.tls().newHandler(channel.alloc(), endpoint.host(), endpoint.port()));
+            Objects.requireNonNull(tls)
+                .newHandler(channel.alloc(), endpoint.host(), endpoint.port()));
       }
       if (settings.pingInterval().isPositive() && settings.relayBytesMax().isEmpty()) {
         Duration dead = settings.pingInterval().plus(settings.pingTimeout());

@@ -9,10 +9,11 @@ import org.jspecify.annotations.Nullable;
 /** The section {@code telemetry}: where traces go. */
 public record TelemetrySettings(
     @Key(
-            unset = "`OTEL_EXPORTER_OTLP_ENDPOINT`, or traces are not recorded",
+            unset = "traces are not recorded",
             doc =
                 "URL of a collector that accepts [traces](tracing.md) as OTLP over HTTP, such"
-                    + " as `http://127.0.0.1:4318`. The path `/v1/traces` is optional.")
+                    + " as `http://127.0.0.1:4318`. The path `/v1/traces` is optional."
+                    + " `OTEL_EXPORTER_OTLP_ENDPOINT` can be set instead.")
         @Nullable String otlp,
     @Key(fallback = "{}", doc = "Headers for requests to the collector, such as `X-Api-Key`.")
         Map<String, Secret> headers,

@@ -1,0 +1,135 @@
+package io.starling.client;
+
+import io.starling.client.mapping.Mapper;
+import java.lang.reflect.Method;
+import java.lang.reflect.Parameter;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import org.jspecify.annotations.Nullable;
+
+/** One annotated method of a proxy. */
+final class ApiMethod {
+
+  private final String uri;
+  private final boolean isTopic;
+  private final boolean isAsynchronous;
+  private final Type resultType;
+
+  /** The keyword of each parameter; null for a positional one. */
+  private final List<@Nullable String> keywords = new ArrayList<>();
+
+  /**
+   * Reads a method's annotations.
+   *
+   * @throws IllegalArgumentException if they are missing or contradict each other
+   */
+  ApiMethod(Method method) {
+    Procedure procedure = method.getAnnotation(Procedure.class);
+    Topic topic = method.getAnnotation(Topic.class);
+    if (procedure != null && topic == null) {
+      this.uri = procedure.value();
+    } else if (topic != null && procedure == null) {
+      this.uri = topic.value();
+    } else {
+      throw invalid(method, "needs either @Procedure or @Topic");
+    }
+    this.isTopic = topic != null;
+    Class<?> returned = method.getReturnType();
+    this.isAsynchronous = returned == CompletableFuture.class || returned == CompletionStage.class;
+    this.resultType = isAsynchronous ? valueTypeOf(method) : method.getGenericReturnType();
+    if (isTopic && !isVoid()) {
+      throw invalid(method, "publishes, so it must return void or CompletableFuture<Void>");
+    }
+    for (Parameter parameter : method.getParameters()) {
+      Keyword keyword = parameter.getAnnotation(Keyword.class);
+      if (keyword != null && keywords.contains(keyword.value())) {
+        throw invalid(method, "has the keyword " + keyword.value() + " twice");
+      }
+      keywords.add(keyword == null ? null : keyword.value());
+    }
+  }
+
+  private static Type valueTypeOf(Method method) {
+    return method.getGenericReturnType() instanceof ParameterizedType future
+        ? future.getActualTypeArguments()[0]
+        : Object.class;
+  }
+
+  private static IllegalArgumentException invalid(Method method, String problem) {
+    return new IllegalArgumentException(
+        method.getDeclaringClass().getSimpleName() + "." + method.getName() + " " + problem);
+  }
+
+  private boolean isVoid() {
+    return resultType == void.class || resultType == Void.class;
+  }
+
+  @Nullable Object invoke(WampClient client, Object[] values) {
+    List<Object> args = new ArrayList<>();
+    Map<String, Object> kwargs = new LinkedHashMap<>();
+    for (int i = 0; i < values.length; i++) {
+      String keyword = keywords.get(i);
+      if (keyword == null) {
+        args.add(values[i]);
+      } else {
+        kwargs.put(keyword, values[i]);
+      }
+    }
+    CompletableFuture<@Nullable Object> outcome =
+        isTopic ? publish(client, args, kwargs) : call(client, args, kwargs);
+    return isAsynchronous ? outcome : await(outcome);
+  }
+
+  private CompletableFuture<@Nullable Object> publish(
+      WampClient client, List<?> args, Map<String, ?> kwargs) {
+    return client
+        .publish(PublishRequest.to(uri).withArgs(args).withKwargs(kwargs).withAcknowledge())
+        .thenApply(publication -> null);
+  }
+
+  private CompletableFuture<@Nullable Object> call(
+      WampClient client, List<?> args, Map<String, ?> kwargs) {
+    CompletableFuture<CallResult> call =
+        client.call(CallRequest.to(uri).withArgs(args).withKwargs(kwargs));
+    CompletableFuture<@Nullable Object> mapped = call.thenApply(this::map);
+    CompletableFuture<?> ignored =
+        mapped.whenComplete(
+            (value, failure) -> {
+              if (mapped.isCancelled()) {
+                call.cancel(false);
+              }
+            });
+    return mapped;
+  }
+
+  private @Nullable Object map(CallResult result) {
+    if (resultType == CallResult.class) {
+      return result;
+    }
+    return isVoid() ? null : Mapper.read(result.args(), result.kwargs(), 0, resultType);
+  }
+
+  /** Throws the failure itself, so that callers can catch {@link WampException}. */
+  private @Nullable Object await(CompletableFuture<@Nullable Object> outcome) {
+    try {
+      return outcome.get();
+    } catch (ExecutionException e) {
+      throw e.getCause() instanceof RuntimeException failure
+          ? failure
+          : new CompletionException(e.getCause());
+    } catch (InterruptedException e) {
+      outcome.cancel(false);
+      Thread.currentThread().interrupt();
+      throw new CancellationException("interrupted while waiting for " + uri);
+    }
+  }
+}

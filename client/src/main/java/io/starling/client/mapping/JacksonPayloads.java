@@ -1,0 +1,184 @@
+package io.starling.client.mapping;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.type.TypeFactory;
+import com.fasterxml.jackson.dataformat.cbor.CBORFactory;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.starling.wamp.message.EncodedPayload;
+import io.starling.wamp.message.Payload;
+import io.starling.wamp.message.SerializerFormat;
+import io.starling.wamp.message.ValuePayload;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.lang.reflect.Type;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Reads objects from the bytes of a payload, and writes objects as such bytes. */
+final class JacksonPayloads {
+
+  private static final JsonFactory JSON = new JsonFactory();
+  private static final JsonFactory CBOR = new CBORFactory();
+
+  private final ObjectMapper mapper;
+
+  private JacksonPayloads(ObjectMapper mapper) {
+    this.mapper = mapper;
+  }
+
+  static JacksonPayloads of(Optional<ObjectMapper> custom) {
+    return new JacksonPayloads(custom.orElseGet(() -> Defaults.MAPPER));
+  }
+
+  /** All clients share this mapper, and its cache of introspected classes. */
+  private static final class Defaults {
+    static final ObjectMapper MAPPER =
+        JsonMapper.builder()
+            .findAndAddModules()
+            .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
+            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+            .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
+            .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+            .build();
+  }
+
+  static Type listOf(Class<?> element) {
+    return TypeFactory.defaultInstance().constructCollectionType(List.class, element);
+  }
+
+  /**
+   * Encodes arguments. MessagePack needs each map's size before its entries, which Jackson does not
+   * provide. Such a session gets CBOR, which its serializer transcodes while it sends.
+   */
+  EncodedPayload write(ValuePayload values, SerializerFormat preferred) {
+    SerializerFormat format =
+        preferred == SerializerFormat.JSON ? preferred : SerializerFormat.CBOR;
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    try {
+      if (!values.args().isEmpty()) {
+        append(values.args(), format, out);
+      }
+      int argsLength = out.size();
+      if (!values.kwargs().isEmpty()) {
+        append(values.kwargs(), format, out);
+      }
+      byte[] bytes = out.toByteArray();
+      return new EncodedPayload(
+          format,
+          Unpooled.wrappedBuffer(bytes),
+          0,
+          argsLength,
+          argsLength,
+          bytes.length - argsLength);
+    } catch (IOException e) {
+      throw new IllegalArgumentException("an argument cannot be encoded: " + reason(e), e);
+    }
+  }
+
+  private void append(Object value, SerializerFormat format, ByteArrayOutputStream out)
+      throws IOException {
+    JsonFactory factory = format == SerializerFormat.JSON ? JSON : CBOR;
+    try (JsonGenerator generator = new WampGenerator(factory.createGenerator(out), format)) {
+      generator.setCodec(mapper);
+      mapper.writeValue(generator, value);
+    }
+  }
+
+  /** See {@link Mapper#read}. */
+  @Nullable Object read(Payload payload, int index, Type type) {
+    EncodedPayload encoded =
+        switch (payload) {
+          case EncodedPayload bytes -> bytes;
+          case ValuePayload values -> write(values, SerializerFormat.CBOR);
+        };
+    JavaType target = mapper.constructType(type);
+    try {
+      return read(encoded, index, target);
+    } catch (IOException e) {
+      throw new IllegalArgumentException(
+          "argument " + index + " is not a valid " + name(target) + ": " + reason(e), e);
+    }
+  }
+
+  private @Nullable Object read(EncodedPayload payload, int index, JavaType type)
+      throws IOException {
+    if (payload.argsLength() > 0) {
+      try (JsonParser args = open(payload, payload.argsIndex(), payload.argsLength())) {
+        int skipped = 0;
+        for (args.nextToken(); args.nextToken() != JsonToken.END_ARRAY; skipped++) {
+          if (skipped == index) {
+            return readValue(args, type);
+          }
+          args.skipChildren();
+        }
+        if (skipped > 0) {
+          return absent(type);
+        }
+      }
+    }
+    if (index > 0 || payload.kwargsLength() == 0) {
+      return absent(type);
+    }
+    try (JsonParser kwargs = open(payload, payload.kwargsIndex(), payload.kwargsLength())) {
+      return readValue(kwargs, type);
+    }
+  }
+
+  private @Nullable Object readValue(JsonParser parser, JavaType type) throws IOException {
+    // The following arguments are trailing tokens.
+    return mapper
+        .readerFor(type)
+        .without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+        .readValue(parser);
+  }
+
+  private static @Nullable Object absent(JavaType type) throws IOException {
+    if (type.isPrimitive()) {
+      throw new IOException("it is missing");
+    }
+    return null;
+  }
+
+  private JsonParser open(EncodedPayload payload, int index, int length) throws IOException {
+    byte[] bytes = ByteBufUtil.getBytes(payload.buffer(), index, length, false);
+    JsonParser parser =
+        switch (payload.format()) {
+          case JSON -> new WampJsonParser(JSON.createParser(bytes));
+          case CBOR -> CBOR.createParser(bytes);
+          case MSGPACK -> MessagePackTokens.parser(bytes);
+        };
+    parser.setCodec(mapper);
+    return parser;
+  }
+
+  private static String name(JavaType type) {
+    return type.getRawClass().getSimpleName();
+  }
+
+  /** Returns Jackson's message with the path of the field, and without the place in the bytes. */
+  private static String reason(IOException failure) {
+    String text =
+        failure instanceof JsonProcessingException known
+            ? known.getOriginalMessage()
+            : String.valueOf(failure.getMessage());
+    if (failure instanceof JsonMappingException mapping && !mapping.getPath().isEmpty()) {
+      return mapping.getPath().stream()
+          .map(step -> step.getFieldName() == null ? "" + step.getIndex() : step.getFieldName())
+          .collect(Collectors.joining(".", "at ", ": " + text));
+    }
+    return text;
+  }
+}
