@@ -95,8 +95,12 @@ final class ClusterHealth {
   Map<String, Object> status(Supplier<Map<String, Object>> ofThisNode) {
     NodeAnswers answers = reports.ask(REPORT);
     List<Object> warnings = new ArrayList<>();
+    List<Object> critical = new ArrayList<>();
     for (Map<Object, Object> alarm : alarms(answers)) {
       warnings.add(where(list(alarm, "nodes")) + alarm.get("text"));
+      if ("critical".equals(alarm.get("severity"))) {
+        critical.add(warnings.getLast());
+      }
     }
     answers
         .byNode()
@@ -110,6 +114,7 @@ final class ClusterHealth {
     status.put("features", states(answers));
     status.put("lost", lost());
     status.put("warnings", warnings);
+    status.put("critical", critical); // Also among the warnings, where older clients look.
     return status;
   }
 

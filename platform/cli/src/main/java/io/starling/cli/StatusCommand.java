@@ -103,7 +103,9 @@ final class StatusCommand implements Callable<Integer> {
     addCluster(after, cells);
     lines.addAll(Table.aligned(cells));
     if (after.get("warnings") instanceof List<?> warnings) {
-      warnings.forEach(warning -> lines.add("warning: " + warning));
+      List<?> critical = after.get("critical") instanceof List<?> alarms ? alarms : List.of();
+      warnings.forEach(
+          text -> lines.add((critical.contains(text) ? "critical: " : "warning: ") + text));
     }
     return lines;
   }

@@ -27,6 +27,13 @@ final class Table {
 
   private static final int COLUMN_MIN = 8;
 
+  /** Columns whose text comes from an error, and can have any length. */
+  private static final Set<String> ERRORS =
+      Set.of("error", "last_error", "message", "problem", "reason", "refused");
+
+  private static final int ERROR_MAX = 160;
+  private static final String SHORTENED = "... (see --json)";
+
   private final int width;
   private final List<String> keys;
   private int[] widths = new int[0];
@@ -63,7 +70,7 @@ final class Table {
       widths = new int[keys.size()];
     }
     for (Object row : rows) {
-      cells.add(keys.stream().map(key -> text(key, ((Map<?, ?>) row).get(key))).toList());
+      cells.add(keys.stream().map(key -> cell(key, ((Map<?, ?>) row).get(key))).toList());
     }
     widen(widths, cells, width);
     return lines(cells, widths);
@@ -153,6 +160,14 @@ final class Table {
     }
     parts.add(rest);
     return parts;
+  }
+
+  /** Returns a cell of a list. A long error is shortened, so that it does not hide other rows. */
+  private static String cell(String key, @Nullable Object value) {
+    String text = text(key, value);
+    return ERRORS.contains(key) && text.codePointCount(0, text.length()) > ERROR_MAX
+        ? text.substring(0, text.offsetByCodePoints(0, ERROR_MAX - SHORTENED.length())) + SHORTENED
+        : text;
   }
 
   /** Returns the value of a key on one line: what is called a time is told as one. */

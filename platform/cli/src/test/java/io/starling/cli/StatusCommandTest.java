@@ -43,6 +43,15 @@ class StatusCommandTest {
   }
 
   @Test
+  void aCriticalAlarmIsNotCalledAWarning() {
+    Map<?, ?> status =
+        read("{\"warnings\": [\"disk full\", \"slow\"], \"critical\": [\"disk full\"]}");
+
+    assertThat(StatusCommand.lines(status, status))
+        .endsWith("critical: disk full", "warning: slow");
+  }
+
+  @Test
   void showsWhoHoldsTheMemoryBudget() {
     Map<?, ?> status =
         read(

@@ -9,6 +9,16 @@ import org.junit.jupiter.api.Test;
 class TableTest {
 
   @Test
+  void aLongErrorIsShortenedInAListButNotForOneObject() {
+    Map<String, String> row = Map.of("last_error", "x".repeat(5_000));
+
+    assertThat(Table.of(Integer.MAX_VALUE, List.of(row)).getLast())
+        .hasSize(160)
+        .endsWith("x... (see --json)");
+    assertThat(Table.of(Integer.MAX_VALUE, row).getLast()).hasSizeGreaterThan(5_000);
+  }
+
+  @Test
   void whatIsTooLongForItsColumnGoesOnBelow() {
     List<String> lines =
         Table.of(
