@@ -16,5 +16,6 @@ module io.starling.wamp {
   exports io.starling.wamp.resumption;
   exports io.starling.wamp.retry;
   exports io.starling.wamp.serializer;
+  exports io.starling.wamp.text;
   exports io.starling.wamp.uri;
 }

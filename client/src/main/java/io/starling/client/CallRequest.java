@@ -2,6 +2,7 @@ package io.starling.client;
 
 import io.starling.wamp.message.CallOptions;
 import io.starling.wamp.message.Payload;
+import io.starling.wamp.text.DurationText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -60,7 +61,8 @@ public record CallRequest(
    */
   public CallRequest withTimeout(Duration timeout) {
     if (timeout.toMillis() < 1) {
-      throw new IllegalArgumentException("timeout " + timeout + ", expected a millisecond or more");
+      throw new IllegalArgumentException(
+          "timeout " + DurationText.of(timeout) + ", expected a millisecond or more");
     }
     return with(options.withTimeoutMillis(timeout.toMillis()));
   }

@@ -8,6 +8,7 @@ import io.starling.wamp.message.Hello;
 import io.starling.wamp.message.HelloDetails;
 import io.starling.wamp.message.ResumeRequest;
 import io.starling.wamp.message.SerializerFormat;
+import io.starling.wamp.text.DurationText;
 import io.starling.wamp.uri.Uri;
 import java.net.URI;
 import java.time.Duration;
@@ -200,13 +201,13 @@ public record ClientConfig(
           || (ping.isPositive() && !pong.isPositive())) {
         throw new IllegalArgumentException(
             "connect "
-                + connect
+                + DurationText.of(connect)
                 + ", ping "
-                + ping
+                + DurationText.of(ping)
                 + ", close "
-                + close
+                + DurationText.of(close)
                 + ", pong "
-                + pong
+                + DurationText.of(pong)
                 + " must be positive");
       }
     }

@@ -21,6 +21,7 @@ import io.starling.wamp.message.Received;
 import io.starling.wamp.message.Revocation;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.message.Welcome;
+import io.starling.wamp.text.DurationText;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
 import java.time.Duration;
@@ -107,7 +108,7 @@ final class Link implements TransportListener, SessionObserver {
   private Exception late(Connector connections, Duration limit) {
     return transport == null
         ? connections.unanswered(limit)
-        : new TimeoutException("no session within " + limit);
+        : new TimeoutException("no session within " + DurationText.of(limit));
   }
 
   /** Returns the session; only after {@link Owner#joined}. */
@@ -282,7 +283,10 @@ final class Link implements TransportListener, SessionObserver {
       Duration limit = config.timing().connect();
       returnTimer =
           loop.after(
-              limit, () -> attempt.failed(new TimeoutException("no answer within " + limit)));
+              limit,
+              () ->
+                  attempt.failed(
+                      new TimeoutException("no answer within " + DurationText.of(limit))));
       owner.returnBy(connector, returnAttempts).connect(attempt);
     }
   }

@@ -1,6 +1,7 @@
 package io.starling.client;
 
 import io.starling.wamp.retry.Backoff;
+import io.starling.wamp.text.DurationText;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
@@ -23,7 +24,11 @@ public record ReconnectPolicy(Duration initialDelay, Duration maxDelay, int maxA
         || initialDelay.isZero()
         || maxDelay.compareTo(initialDelay) < 0) {
       throw new IllegalArgumentException(
-          "delays " + initialDelay + " to " + maxDelay + ", expected 0 < initial <= max");
+          "delays "
+              + DurationText.of(initialDelay)
+              + " to "
+              + DurationText.of(maxDelay)
+              + ", expected 0 < initial <= max");
     }
     if (maxAttempts < 0) {
       throw new IllegalArgumentException(maxAttempts + " attempts, expected 0 or more");

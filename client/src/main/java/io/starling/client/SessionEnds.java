@@ -3,6 +3,7 @@ package io.starling.client;
 import io.starling.client.session.SessionEnd;
 import io.starling.client.transport.NotConnectedException;
 import io.starling.wamp.message.WampUris;
+import io.starling.wamp.text.FailureText;
 import io.starling.wamp.uri.Uri;
 import java.util.Set;
 
@@ -38,7 +39,7 @@ final class SessionEnds {
               switch (lost.cause()) {
                 case null -> "the connection was lost";
                 case NotConnectedException failure -> String.valueOf(failure.getMessage());
-                case Throwable cause -> "the connection was lost: " + cause.getMessage();
+                case Throwable cause -> "the connection was lost: " + FailureText.of(cause);
               },
               lost.cause());
       case SessionEnd.Violated violated ->

@@ -184,7 +184,7 @@ class ClientCoreTest {
 
     loop.advance(Duration.ofSeconds(10));
 
-    assertThatThrownBy(joining::join).hasMessageContaining("no session within PT10S");
+    assertThatThrownBy(joining::join).hasMessageContaining("no session within 10 s");
     assertThat(connector.last().closing).isTrue();
   }
 

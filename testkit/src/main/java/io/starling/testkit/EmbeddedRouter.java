@@ -13,6 +13,7 @@ import io.starling.transport.Listener;
 import io.starling.transport.NettyTransport;
 import io.starling.transport.TransportSettings;
 import io.starling.transport.limits.ConnectionLimits;
+import io.starling.wamp.text.DurationText;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -183,7 +184,8 @@ public final class EmbeddedRouter implements AutoCloseable {
       throw new IllegalStateException("the client could not join", e.getCause());
     } catch (TimeoutException e) {
       joining.cancel(false);
-      throw new IllegalStateException("the client did not join in " + CONNECT_PATIENCE, e);
+      throw new IllegalStateException(
+          "the client did not join in " + DurationText.of(CONNECT_PATIENCE), e);
     } catch (InterruptedException e) {
       joining.cancel(false);
       Thread.currentThread().interrupt();

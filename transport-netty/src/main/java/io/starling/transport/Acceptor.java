@@ -8,6 +8,7 @@ import io.netty.util.concurrent.Future;
 import io.starling.transport.link.NettyLoop;
 import io.starling.transport.metrics.TransportCounter;
 import io.starling.transport.metrics.TransportCounters;
+import io.starling.wamp.text.FailureText;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -103,7 +104,7 @@ final class Acceptor extends ChannelInboundHandlerAdapter {
 
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-    log.atWarn().addKeyValue("error", cause.toString()).log("accepting a connection failed");
+    log.atWarn().addKeyValue("error", FailureText.of(cause)).log("accepting a connection failed");
     counters.add(TransportCounter.IO_ERRORS);
     pause(context.channel(), TimeUnit.MILLISECONDS.toNanos(FAILURE_PAUSE_MILLIS));
   }

@@ -1,5 +1,6 @@
 package io.starling.transport;
 
+import io.starling.wamp.text.FailureText;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
@@ -70,7 +71,7 @@ public final class UnixSocketFile {
       Files.deleteIfExists(path);
     } catch (IOException failed) {
       log.atWarn()
-          .addKeyValue("error", failed.toString())
+          .addKeyValue("error", FailureText.of(failed))
           .log("a Unix socket file could not be removed");
     }
   }

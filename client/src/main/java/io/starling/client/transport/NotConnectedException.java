@@ -5,6 +5,7 @@ import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.websocketx.WebSocketClientHandshakeException;
 import io.netty.handler.ssl.NotSslRecordException;
+import io.starling.wamp.text.FailureText;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
@@ -27,12 +28,12 @@ public final class NotConnectedException extends IOException {
         switch (cause) {
           case UnknownHostException ignored -> "the host is not known";
           case ConnectTimeoutException ignored -> "it does not answer";
-          case ConnectException refused when text(refused).contains("refused") ->
+          case ConnectException refused when FailureText.of(refused).contains("refused") ->
               "nobody listens there";
           case IOException missing
-              when endpoint.isUnix() && text(missing).contains("No such file") ->
+              when endpoint.isUnix() && FailureText.of(missing).contains("No such file") ->
               "there is no such socket";
-          case null, default -> text(cause);
+          case null, default -> FailureText.of(cause);
         };
     String culprit = settings.proxy() == null ? "" : "the proxy " + settings.proxy() + ": ";
     return new NotConnectedException(endpoint, culprit + reason, cause);
@@ -59,9 +60,9 @@ public final class NotConnectedException extends IOException {
                   + " ("
                   + page.response().status()
                   + ("/ws".equals(endpoint.path()) ? ")" : "); routers often have it at /ws");
-          case SSLHandshakeException untrusted when text(untrusted).contains("PKIX") ->
+          case SSLHandshakeException untrusted when FailureText.of(untrusted).contains("PKIX") ->
               "its certificate comes from no authority that is trusted here";
-          default -> text(cause);
+          default -> FailureText.of(cause);
         };
     return new NotConnectedException(endpoint, reason, cause);
   }
@@ -85,9 +86,5 @@ public final class NotConnectedException extends IOException {
     return endpoint.isTls() || endpoint.isUnix()
         ? ""
         : "; if it expects TLS, write " + endpoint.scheme(true);
-  }
-
-  private static String text(@Nullable Throwable cause) {
-    return cause == null || cause.getMessage() == null ? String.valueOf(cause) : cause.getMessage();
   }
 }

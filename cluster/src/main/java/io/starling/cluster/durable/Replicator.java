@@ -17,6 +17,7 @@ import io.starling.store.Key;
 import io.starling.store.Listener;
 import io.starling.store.Store;
 import io.starling.store.Write;
+import io.starling.wamp.text.FailureText;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -374,7 +375,7 @@ public final class Replicator implements Correspondent, AutoCloseable {
               (done, refused) -> {
                 if (refused != null) {
                   LOG.atWarn()
-                      .addKeyValue("error", refused.toString())
+                      .addKeyValue("error", FailureText.of(refused))
                       .log("what another node has could not be kept, and is asked for again");
                 }
                 run(out -> replication.merged(refused == null, System.nanoTime(), out));

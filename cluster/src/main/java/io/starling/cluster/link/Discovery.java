@@ -1,6 +1,7 @@
 package io.starling.cluster.link;
 
 import io.starling.wamp.retry.Backoff;
+import io.starling.wamp.text.FailureText;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -135,7 +136,7 @@ final class Discovery {
       } catch (RuntimeException notOpened) { // Such as too many open files.
         LOG.atWarn()
             .addKeyValue("address", address)
-            .addKeyValue("error", notOpened.toString())
+            .addKeyValue("error", FailureText.of(notOpened))
             .log("cannot connect to another node; retrying");
         book.failed(address, now);
       }

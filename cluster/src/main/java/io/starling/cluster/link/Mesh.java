@@ -21,6 +21,7 @@ import io.starling.cluster.wire.ControlMessage.Leaving;
 import io.starling.router.port.RemoteNode;
 import io.starling.transport.IoBackend;
 import io.starling.transport.link.NettyLoop;
+import io.starling.wamp.text.FailureText;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -426,7 +427,7 @@ public final class Mesh implements AutoCloseable {
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException | TimeoutException late) {
-      LOG.atWarn().addKeyValue("error", late.toString()).log("links to other nodes were cut");
+      LOG.atWarn().addKeyValue("error", FailureText.of(late)).log("links to other nodes were cut");
     }
     neighbours.close();
     sockets.close();

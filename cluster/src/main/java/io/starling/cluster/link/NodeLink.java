@@ -26,6 +26,7 @@ import io.starling.cluster.wire.ControlMessage.RoutesTold;
 import io.starling.cluster.wire.ControlMessage.Suspects;
 import io.starling.cluster.wire.WireViolation;
 import io.starling.transport.link.NettyLoop;
+import io.starling.wamp.text.FailureText;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -269,7 +270,7 @@ final class NodeLink implements FrameChannel.Owner, DataConnections.Owner, Admis
     return switch (cause) {
       case null -> "";
       case WireViolation violation -> ": " + violation.text();
-      default -> ": " + cause;
+      default -> ": " + FailureText.of(cause);
     };
   }
 

@@ -4,6 +4,7 @@ import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import io.starling.cluster.port.Endpoint;
 import io.starling.cluster.wire.WireViolation;
+import io.starling.wamp.text.FailureText;
 import java.util.Locale;
 import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLException;
@@ -103,15 +104,17 @@ record Refusal(Reason reason, String text) {
                   "TLS with %s failed: %s; cluster.tls must have the same authority on all nodes,"
                       + " or none",
                   where,
-                  tls.getMessage()));
-      default -> new Refusal(Reason.LATER, "the connection with " + where + " broke: " + cause);
+                  FailureText.of(tls)));
+      default ->
+          new Refusal(
+              Reason.LATER, "the connection with " + where + " broke: " + FailureText.of(cause));
     };
   }
 
   /** TLS has a word for an end that goes for reasons of its own (RFC 8446, 6.1). */
   private static boolean hasGivenUp(SSLException failure) {
     Throwable cause = failure.getCause();
-    return cause != null && String.valueOf(cause.getMessage()).contains("user_canceled");
+    return cause != null && FailureText.of(cause).contains("user_canceled");
   }
 
   private static Refusal foreign(String what, int port) {

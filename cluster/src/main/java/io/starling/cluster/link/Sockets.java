@@ -16,6 +16,7 @@ import io.starling.cluster.link.Greeting.TunnelWanted;
 import io.starling.cluster.link.LinkTls.Purpose;
 import io.starling.cluster.port.ClusterSettings;
 import io.starling.transport.IoBackend;
+import io.starling.wamp.text.FailureText;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.InetSocketAddress;
@@ -200,7 +201,7 @@ final class Sockets implements AutoCloseable {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-      LOG.atWarn().addKeyValue("error", cause.toString()).log("accepting another node failed");
+      LOG.atWarn().addKeyValue("error", FailureText.of(cause)).log("accepting another node failed");
     }
   }
 }

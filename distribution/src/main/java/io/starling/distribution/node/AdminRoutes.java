@@ -6,6 +6,7 @@ import io.starling.distribution.config.MetricsSettings;
 import io.starling.gateway.admin.AdminApi;
 import io.starling.transport.http.HttpExchange;
 import io.starling.transport.http.HttpRoutes;
+import io.starling.wamp.text.FailureText;
 import io.starling.wamp.uri.Uri;
 import java.time.Instant;
 import java.util.Map;
@@ -89,7 +90,8 @@ final class AdminRoutes {
             text = metrics.get();
           } catch (RuntimeException e) {
             exchange.respond(
-                HttpResponseStatus.INTERNAL_SERVER_ERROR, "metrics failed: " + e + "\n");
+                HttpResponseStatus.INTERNAL_SERVER_ERROR,
+                "metrics failed: " + FailureText.of(e) + "\n");
             throw e;
           }
           exchange.respond(HttpResponseStatus.OK, PROMETHEUS, text);

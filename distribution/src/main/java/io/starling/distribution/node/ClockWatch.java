@@ -1,5 +1,6 @@
 package io.starling.distribution.node;
 
+import io.starling.wamp.text.DurationText;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -61,7 +62,9 @@ final class ClockWatch {
     if (Math.abs(jump) > JUMP_MILLIS) {
       jumps.incrementAndGet();
       set(millis, nanos);
-      LOG.atWarn().addKeyValue("by", Duration.ofMillis(jump)).log("the system clock was changed");
+      LOG.atWarn()
+          .addKeyValue("by", DurationText.of(Duration.ofMillis(jump)))
+          .log("the system clock was changed");
     }
   }
 }

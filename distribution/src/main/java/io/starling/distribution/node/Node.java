@@ -36,6 +36,7 @@ import io.starling.store.StoreException;
 import io.starling.transport.LocalClient;
 import io.starling.transport.NettyTransport;
 import io.starling.transport.http.HttpRoutes;
+import io.starling.wamp.text.DurationText;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -427,7 +428,7 @@ public final class Node {
           throw new NodeException(refused);
         }
         LOG.atWarn()
-            .addKeyValue("waited", configuration.cluster().waitForOthers())
+            .addKeyValue("waited", DurationText.of(configuration.cluster().waitForOthers()))
             .log("what other nodes have is missing; clients are served without it");
       }
       declare();

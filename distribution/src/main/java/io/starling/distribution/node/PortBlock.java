@@ -1,5 +1,6 @@
 package io.starling.distribution.node;
 
+import io.starling.wamp.text.FailureText;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -97,7 +98,7 @@ public final class PortBlock implements AutoCloseable {
     try {
       lock.close();
     } catch (IOException e) {
-      throw new NodeException("the port lock cannot be released: " + e, e);
+      throw new NodeException("the port lock cannot be released: " + FailureText.of(e), e);
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.starling.distribution.node;
 
+import io.starling.wamp.text.FailureText;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -49,7 +50,8 @@ public final class ServiceNotifier {
               ? null
               : Duration.ofNanos(TimeUnit.MICROSECONDS.toNanos(Long.parseLong(micros))));
     } catch (IOException | NumberFormatException e) {
-      throw new NodeException("the supervisor cannot be notified that the node is ready: " + e, e);
+      throw new NodeException(
+          "the supervisor cannot be notified that the node is ready: " + FailureText.of(e), e);
     }
   }
 

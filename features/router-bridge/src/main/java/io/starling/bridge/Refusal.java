@@ -2,6 +2,7 @@ package io.starling.bridge;
 
 import io.starling.client.WampException;
 import io.starling.wamp.message.WampUris;
+import io.starling.wamp.text.FailureText;
 import java.time.Duration;
 
 /**
@@ -30,7 +31,7 @@ record Refusal(Kind kind, String text, Duration retryAfter) {
   private static final int TEXT_MAX = 500;
 
   static Refusal of(Throwable failure) {
-    String message = String.valueOf(failure.getMessage());
+    String message = FailureText.of(failure);
     String text = message.substring(0, Math.min(message.length(), TEXT_MAX));
     return switch (failure) {
       case WampException error ->

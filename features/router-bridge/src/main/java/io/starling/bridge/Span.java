@@ -13,6 +13,7 @@ import io.starling.router.port.MemoryHolder;
 import io.starling.security.token.SecretStore;
 import io.starling.settings.UrlSecrets;
 import io.starling.wamp.retry.Backoff;
+import io.starling.wamp.text.FailureText;
 import io.starling.wamp.uri.MatchPolicy;
 import java.time.Duration;
 import java.time.Instant;
@@ -222,8 +223,7 @@ final class Span {
   }
 
   static String reason(ExecutionException failed) {
-    Throwable cause = failed.getCause();
-    return String.valueOf(cause == null ? failed.getMessage() : cause.getMessage());
+    return FailureText.of(failed);
   }
 
   private void addEntries(Crossings all, End here, End there) {

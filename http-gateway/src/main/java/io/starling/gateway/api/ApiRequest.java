@@ -25,6 +25,7 @@ import io.starling.wamp.message.CallOptions;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.PublishOptions;
 import io.starling.wamp.message.TraceContext;
+import io.starling.wamp.text.FailureText;
 import io.starling.wamp.uri.Uri;
 import java.time.Instant;
 import java.util.HashMap;
@@ -447,7 +448,7 @@ final class ApiRequest {
         .addKeyValue("request", responder.id())
         .addKeyValue("specification", endpoint.specification())
         .addKeyValue("path", endpoint.path())
-        .addKeyValue("error", why.getMessage())
+        .addKeyValue("error", FailureText.of(why))
         .log(what);
   }
 

@@ -17,6 +17,7 @@ import io.starling.router.meta.Refusal;
 import io.starling.router.meta.Signature;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.WampUris;
+import io.starling.wamp.text.FailureText;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.time.Instant;
@@ -150,7 +151,7 @@ public final class HistoryPages {
       if (failure == null) {
         then.accept(found);
       } else {
-        otherwise.accept(new Refusal(WampUris.UNAVAILABLE, String.valueOf(failure.getMessage())));
+        otherwise.accept(new Refusal(WampUris.UNAVAILABLE, FailureText.of(failure)));
       }
     }
 

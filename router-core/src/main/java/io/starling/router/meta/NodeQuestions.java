@@ -7,6 +7,7 @@ import io.starling.router.port.NodeMessage.Asked;
 import io.starling.router.port.NodeMessage.Replied;
 import io.starling.router.port.RemoteNode;
 import io.starling.wamp.message.Payload;
+import io.starling.wamp.text.FailureText;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -117,7 +118,7 @@ public final class NodeQuestions {
         LOG.atWarn()
             .addKeyValue("node", node)
             .addKeyValue("procedure", procedure)
-            .addKeyValue("error", malformed.toString())
+            .addKeyValue("error", FailureText.of(malformed))
             .log("Another node's response cannot be read and is ignored");
         return silent(node);
       }

@@ -2,6 +2,7 @@ package io.starling.security.oauth;
 
 import io.starling.security.token.VerifyingKey;
 import io.starling.wamp.retry.Backoff;
+import io.starling.wamp.text.FailureText;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -128,7 +129,7 @@ final class RemoteKeys {
         failure = null;
       }
     } catch (IOException | IllegalArgumentException e) {
-      failure = e.toString();
+      failure = FailureText.of(e);
       Duration wish = e instanceof Fetcher.Busy busy ? busy.pause() : Duration.ZERO;
       boolean isLong = wish.compareTo(settings.refresh()) > 0;
       pause =
@@ -137,7 +138,7 @@ final class RemoteKeys {
               longer(failures.next(unasked), isLong ? settings.refresh() : wish));
       LOG.atWarn()
           .addKeyValue("issuer", issuer)
-          .addKeyValue("error", e.toString())
+          .addKeyValue("error", FailureText.of(e))
           .log(
               isYounger(known, settings.keep())
                   ? "The keys of an issuer cannot be fetched; the cached keys are used"

@@ -15,6 +15,7 @@ import io.starling.security.token.Token;
 import io.starling.security.token.TokenException;
 import io.starling.security.token.TokenVerifier;
 import io.starling.store.Insistence;
+import io.starling.wamp.text.FailureText;
 import io.starling.wamp.uri.Uri;
 import java.security.SecureRandom;
 import java.time.Clock;
@@ -447,7 +448,7 @@ public final class Tickets {
 
   private static void stillGood(List<Ticket> ended, RuntimeException reason) {
     LOG.atError()
-        .addKeyValue("error", reason.toString())
+        .addKeyValue("error", FailureText.of(reason))
         .addKeyValue("tickets", ended.size())
         .log("tickets of ended logins are still valid");
   }

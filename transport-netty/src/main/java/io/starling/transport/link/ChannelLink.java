@@ -19,6 +19,7 @@ import io.starling.router.port.Origin;
 import io.starling.router.session.Connection;
 import io.starling.transport.metrics.TransportCounter;
 import io.starling.wamp.message.WampUris;
+import io.starling.wamp.text.FailureText;
 import java.io.IOException;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -578,7 +579,7 @@ abstract class ChannelLink extends ChannelInboundHandlerAdapter
   @Override
   public final void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
     if (cause instanceof IOException || cause instanceof DecoderException) {
-      log.atDebug().addKeyValue("error", cause.toString()).log("connection lost");
+      log.atDebug().addKeyValue("error", FailureText.of(cause)).log("connection lost");
       cut(TransportCounter.of(cause));
     } else {
       failed(cause);

@@ -1,5 +1,6 @@
 package io.starling.transport.tls;
 
+import io.starling.wamp.text.DurationText;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -34,7 +35,8 @@ public record TlsSettings(
       throw new IllegalArgumentException("no TLS version is enabled");
     }
     if (reloadInterval.isNegative()) {
-      throw new IllegalArgumentException("a negative interval of reloading: " + reloadInterval);
+      throw new IllegalArgumentException(
+          "a negative interval of reloading: " + DurationText.of(reloadInterval));
     }
   }
 

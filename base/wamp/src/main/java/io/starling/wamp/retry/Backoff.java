@@ -1,5 +1,6 @@
 package io.starling.wamp.retry;
 
+import io.starling.wamp.text.DurationText;
 import java.time.Duration;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -49,7 +50,11 @@ public sealed interface Backoff {
     public Exponential {
       if (!initial.isPositive() || max.compareTo(initial) < 0) {
         throw new IllegalArgumentException(
-            "delays " + initial + " to " + max + ", expected 0 < initial <= max");
+            "delays "
+                + DurationText.of(initial)
+                + " to "
+                + DurationText.of(max)
+                + ", expected 0 < initial <= max");
       }
       if (!(factor >= 1)) {
         throw new IllegalArgumentException("factor " + factor + ", expected at least 1");

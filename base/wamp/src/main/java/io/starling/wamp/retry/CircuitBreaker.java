@@ -1,5 +1,6 @@
 package io.starling.wamp.retry;
 
+import io.starling.wamp.text.DurationText;
 import java.time.Duration;
 
 /**
@@ -42,7 +43,11 @@ public final class CircuitBreaker {
   public CircuitBreaker(int threshold, Duration openTime) {
     if (threshold < 1 || !openTime.isPositive()) {
       throw new IllegalArgumentException(
-          "threshold " + threshold + " and open time " + openTime + " must both be positive");
+          "threshold "
+              + threshold
+              + " and open time "
+              + DurationText.of(openTime)
+              + " must both be positive");
     }
     this.threshold = threshold;
     this.openNanos = openTime.toNanos();

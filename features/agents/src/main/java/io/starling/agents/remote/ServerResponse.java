@@ -11,6 +11,7 @@ import io.starling.kit.http.Upstreams;
 import io.starling.router.port.ValueMemory;
 import io.starling.wamp.message.ProtocolViolation;
 import io.starling.wamp.message.WampUris;
+import io.starling.wamp.text.FailureText;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -238,7 +239,7 @@ final class ServerResponse implements AnswerReader {
       case null, default ->
           new ServerFailure(
               WampUris.NETWORK_FAILURE,
-              cause == null ? "the connection broke" : String.valueOf(cause.getMessage()));
+              cause == null ? "the connection broke" : FailureText.of(cause));
     };
   }
 }

@@ -3,6 +3,7 @@ package io.starling.agents.remote;
 import io.starling.agents.rpc.RpcException;
 import io.starling.kit.session.ServingSession;
 import io.starling.wamp.retry.Backoff;
+import io.starling.wamp.text.FailureText;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
 import java.util.Collections;
@@ -199,7 +200,7 @@ final class ToolServer implements Runnable {
       } catch (CompletionException failed) {
         Throwable why = failed.getCause() == null ? failed : failed.getCause();
         throw ServerFailure.away(
-            "the realm " + settings.realm() + " cannot be joined: " + why.getMessage());
+            "the realm " + settings.realm() + " cannot be joined: " + FailureText.of(why));
       }
       session = present;
       tools.take(present, known); // The server may be away, or busy.

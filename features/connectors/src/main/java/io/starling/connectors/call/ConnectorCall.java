@@ -16,6 +16,7 @@ import io.starling.router.port.Reservation;
 import io.starling.router.port.ServiceCall;
 import io.starling.wamp.message.TraceContext;
 import io.starling.wamp.message.WampUris;
+import io.starling.wamp.text.FailureText;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -103,7 +104,7 @@ final class ConnectorCall {
                 fail(
                     new Failure(
                         WampUris.UNAVAILABLE,
-                        "no OAuth2 token: " + unwrap(failure).getMessage(),
+                        "no OAuth2 token: " + FailureText.of(failure),
                         Dispatched.NO));
               }
             });

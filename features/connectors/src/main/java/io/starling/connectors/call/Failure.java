@@ -6,6 +6,7 @@ import io.starling.documents.expression.ExpressionException;
 import io.starling.kit.http.Unreachable;
 import io.starling.router.port.MemoryRefusal;
 import io.starling.wamp.message.WampUris;
+import io.starling.wamp.text.FailureText;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
 import java.util.LinkedHashMap;
@@ -64,7 +65,7 @@ final class Failure extends RuntimeException {
 
   /** Returns the error for an exception, given how far the call had come. */
   static Failure of(Throwable cause, Dispatched dispatched) {
-    String message = String.valueOf(cause.getMessage());
+    String message = FailureText.of(cause);
     return switch (cause) {
       case Failure known -> known;
       case Unreachable _ ->

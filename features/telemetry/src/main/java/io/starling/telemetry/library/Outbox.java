@@ -8,6 +8,7 @@ import io.opentelemetry.sdk.trace.ReadWriteSpan;
 import io.opentelemetry.sdk.trace.ReadableSpan;
 import io.opentelemetry.sdk.trace.SpanProcessor;
 import io.opentelemetry.sdk.trace.export.SpanExporter;
+import io.starling.wamp.text.FailureText;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -153,7 +154,7 @@ final class Outbox implements SpanProcessor {
     try {
       CompletableResultCode result =
           exporter.export(batch.stream().map(ReadableSpan::toSpanData).toList());
-      failure = result.isSuccess() ? null : describe(result.getFailureThrowable());
+      failure = result.isSuccess() ? null : FailureText.of(result.getFailureThrowable());
       (result.isSuccess() ? sent : lost).add(batch.size());
     } catch (RuntimeException bug) {
       LOG.atError().setCause(bug).log("exporting spans failed");
@@ -162,12 +163,6 @@ final class Outbox implements SpanProcessor {
     } finally {
       requests.release();
     }
-  }
-
-  /** The SDK wraps the client's exception in one without a message of its own. */
-  private static String describe(@Nullable Throwable wrapper) {
-    Throwable cause = wrapper == null ? null : wrapper.getCause();
-    return cause == null || cause.getMessage() == null ? "it does not respond" : cause.getMessage();
   }
 
   /** Exports the remaining spans, if the collector accepts them within a few seconds. */

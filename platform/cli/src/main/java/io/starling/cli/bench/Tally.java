@@ -1,6 +1,7 @@
 package io.starling.cli.bench;
 
 import io.starling.client.WampException;
+import io.starling.wamp.text.FailureText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -74,7 +75,7 @@ final class Tally {
     if (failure instanceof WampException error) {
       failed(error.uri(), error.args().isEmpty() ? "" : String.valueOf(error.args().getFirst()));
     } else {
-      failed(CONNECTION_FAILED, String.valueOf(failure.getMessage()));
+      failed(CONNECTION_FAILED, FailureText.of(failure));
     }
   }
 

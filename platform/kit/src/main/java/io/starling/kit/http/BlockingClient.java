@@ -6,6 +6,7 @@ import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.starling.router.port.Tracer;
+import io.starling.wamp.text.FailureText;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.Objects;
@@ -48,7 +49,7 @@ public final class BlockingClient implements AutoCloseable {
       throw new InterruptedIOException("interrupted");
     } catch (ExecutionException failed) {
       Throwable cause = Objects.requireNonNullElse(failed.getCause(), failed);
-      throw new IOException(Breakers.describe(cause), cause);
+      throw new IOException(FailureText.of(cause), cause);
     }
   }
 

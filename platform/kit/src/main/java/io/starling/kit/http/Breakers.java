@@ -1,9 +1,9 @@
 package io.starling.kit.http;
 
 import io.starling.wamp.retry.CircuitBreaker;
+import io.starling.wamp.text.FailureText;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
@@ -37,7 +37,8 @@ final class Breakers {
     Failing service = failing.isEmpty() ? null : failing.get(upstream.authority());
     return service == null || service.breaker.admit(nanoTime.getAsLong())
         ? null
-        : new Unreachable("the circuit breaker is open: " + describe(service.cause), service.cause);
+        : new Unreachable(
+            "the circuit breaker is open: " + FailureText.of(service.cause), service.cause);
   }
 
   void failed(Upstream upstream, Throwable cause) {
@@ -70,13 +71,9 @@ final class Breakers {
         (authority, service) -> {
           if (!(service.cause instanceof TimeoutException || service.cause instanceof NoAnswer)
               || service.breaker.state() != CircuitBreaker.State.CLOSED) {
-            causes.put(authority, describe(service.cause));
+            causes.put(authority, FailureText.of(service.cause));
           }
         });
     return causes;
-  }
-
-  static String describe(Throwable cause) {
-    return Objects.requireNonNullElse(cause.getMessage(), cause.getClass().getSimpleName());
   }
 }
