@@ -10,10 +10,8 @@ import io.starling.router.port.MemoryAccount;
 import io.starling.router.port.MemoryHolder;
 import io.starling.router.port.Span;
 import io.starling.wamp.message.TraceContext;
-import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
@@ -64,11 +62,8 @@ record RuleContext(
    * @return for each event, why it was refused, or null
    */
   List<@Nullable Uri> publish(int lane, List<IngressEvent> events) throws InterruptedException {
-    if (isDeleted()) {
-      return Collections.nCopies(events.size(), WampUris.NO_SUCH_REALM);
-    }
     BlockingQueue<List<@Nullable Uri>> answer = new ArrayBlockingQueue<>(1);
-    router.publish(realm(), lane, events, SUBSCRIBER_PATIENCE, answer::add);
+    router.publish(realm(), () -> !isDeleted(), lane, events, SUBSCRIBER_PATIENCE, answer::add);
     return answer.take();
   }
 
