@@ -279,7 +279,9 @@ final class Replication implements Plane<DurableMessage> {
         if (isFirst) {
           partner.first = clock;
           partner.due = clock;
-          catchUp(now, out);
+          if (!replica.clock().covers(clock)) {
+            catchUp(now, out);
+          }
         }
         look(now, out);
       }
