@@ -33,6 +33,7 @@ import io.starling.router.port.RemoteRoutes;
 import io.starling.router.port.Reporter;
 import io.starling.router.port.Route;
 import io.starling.router.port.Services;
+import io.starling.router.port.SessionPeers;
 import io.starling.router.quota.Parties;
 import io.starling.router.session.LoadShedding;
 import io.starling.router.session.LocalRealm;
@@ -179,6 +180,11 @@ public final class Router {
   /** Says who keeps the events that outlive the node; before the first client connects. */
   public void keepHistories(HistoryStorage storage) {
     otherNodes.keepHistories(storage);
+  }
+
+  /** Sets what keeps client sessions across nodes, before the first client connects. */
+  public SessionPeers.Services keepSessions(SessionPeers peers) {
+    return otherNodes.keepSessions(peers);
   }
 
   /**

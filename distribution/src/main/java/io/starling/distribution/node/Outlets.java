@@ -33,14 +33,26 @@ final class Outlets implements Outlet {
 
   @Override
   public boolean wants(Uri realm, Uri topic) {
-    return all.stream().anyMatch(outlet -> outlet.wants(realm, topic));
+    for (int i = 0; i < all.size(); i++) {
+      if (all.get(i).wants(realm, topic)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  @Override
+  public boolean wantsRelayed(Uri realm, Uri topic) {
+    return all.stream().anyMatch(outlet -> outlet.wantsRelayed(realm, topic));
   }
 
   @Override
   public Taken take(Outgoing event, Consumer<@Nullable Failure> then) {
     List<CompletableFuture<@Nullable Failure>> awaited = new ArrayList<>();
     for (Outlet outlet : all) {
-      if (outlet.wants(event.realm(), event.topic())) {
+      if (event.source() == Source.CLIENT
+          ? outlet.wants(event.realm(), event.topic())
+          : outlet.wantsRelayed(event.realm(), event.topic())) {
         CompletableFuture<@Nullable Failure> confirmed = new CompletableFuture<>();
         switch (outlet.take(event, confirmed::complete)) {
           case AT_ONCE -> {}

@@ -220,6 +220,13 @@ public final class Broker implements MetaEvents {
     }
   }
 
+  /** Hands the outlet a publication of a node that has no outlet for client sessions. */
+  public void relay(NodeMessage.Published message) {
+    if (message.retained() == null || message.retained().isNews()) {
+      publications.relay(Publication.of(message, null), Outlet.Source.OLDER_NODE);
+    }
+  }
+
   @Override
   public boolean isHeard(Uri topic) {
     return publications.isHeard(topic);

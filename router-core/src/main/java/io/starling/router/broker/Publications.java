@@ -219,7 +219,9 @@ final class Publications implements MetaEvents {
             publisher.id(),
             publication.payload(),
             publication.told(),
-            confirmation != null);
+            confirmation != null,
+            publication.receivers(),
+            Outlet.Source.CLIENT);
     Taken taken = outlet.take(event, elsewhere::complete);
     if (taken == Taken.AT_ONCE) {
       elsewhere.complete(null);
@@ -264,8 +266,34 @@ final class Publications implements MetaEvents {
       return null;
     }
     count(publication);
+    relay(publication, Outlet.Source.BRIDGE);
     deliveries.route(publication, remember(publication, name, options.attributes(), null));
     return null;
+  }
+
+  /** Hands the outlet a publication without a publisher on this node. Its batch waits for that. */
+  void relay(Publication publication, Outlet.Source source) {
+    Uri realm = rules.settings().uri();
+    if (!outlet.wantsRelayed(realm, publication.topic())) {
+      return;
+    }
+    Outlet.Outgoing event =
+        new Outlet.Outgoing(
+            realm,
+            publication.topic(),
+            publication.id(),
+            0,
+            publication.payload(),
+            publication.told(),
+            false,
+            publication.receivers(),
+            source);
+    IngressBatch batch = publication.intake();
+    if (batch == null) {
+      outlet.take(event, _ -> {});
+    } else if (outlet.take(event, _ -> Loop.postFromOutside(loop, batch::end, 0)) == Taken.LATER) {
+      batch.begin();
+    }
   }
 
   /**

@@ -56,6 +56,7 @@ public final class NodeInbox {
   final GuardedSessions guarded;
   final OrphanedSessions orphanedSessions;
   final HistoryCopies copies;
+  final SessionTraffic traffic;
   final GapExchange gaps;
 
   /**
@@ -74,9 +75,10 @@ public final class NodeInbox {
     this.intakes = new NodeIngress(loop, questions);
     this.exchange = new MemoryExchange(loop, questions, realms, nodes);
     this.guarded = new GuardedSessions(loop, sessions, questions);
-    this.orphanedSessions = new OrphanedSessions(loop, nodes.guardian(), questions, realms);
+    this.orphanedSessions = new OrphanedSessions(loop, nodes, questions, realms);
     this.copies = new HistoryCopies(loop, questions, realms, nodes::histories);
     this.gaps = new GapExchange(loop, questions, nodes, this::realm);
+    this.traffic = new SessionTraffic(loop, questions, nodes, realms);
     sessions.observe(guarded::changed);
   }
 
@@ -97,6 +99,11 @@ public final class NodeInbox {
    */
   public void end(Uri realm, IngressBatch ingressBatch, Runnable then) {
     intakes.end(realm, ingressBatch, then);
+  }
+
+  /** Runs an action on any loop, once this loop's events so far have reached all nodes' loops. */
+  public void afterDelivery(Runnable then) {
+    traffic.afterDelivery(then);
   }
 
   /** Handles a message, whose payload is borrowed. */
@@ -131,6 +138,9 @@ public final class NodeInbox {
       case Published published -> {
         LocalRealm realm = realm(from, published.realm());
         if (realm != null) {
+          if (!from.holdsClientSessions()) {
+            realm.broker().relay(published);
+          }
           realm.broker().receive(published, intakes.of(from, published));
         }
       }
@@ -171,6 +181,7 @@ public final class NodeInbox {
     if (exchange.answer(from, asked)
         || orphanedSessions.answer(from, asked)
         || intakes.answer(from, asked)
+        || traffic.answer(from, asked)
         || gaps.answer(from, asked)
         || copies.answer(from, asked)) {
       return;

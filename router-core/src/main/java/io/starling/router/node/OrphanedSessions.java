@@ -45,6 +45,7 @@ final class OrphanedSessions {
   private static final int WARDS_AT_ONCE = 100;
 
   private final Loop loop;
+  private final OtherNodes nodes;
   private final Guardian guardian;
   private final NodeQuestions questions;
   private final Function<Uri, @Nullable LocalRealm> realms;
@@ -52,11 +53,12 @@ final class OrphanedSessions {
 
   OrphanedSessions(
       Loop loop,
-      Guardian guardian,
+      OtherNodes nodes,
       NodeQuestions questions,
       Function<Uri, @Nullable LocalRealm> realms) {
     this.loop = loop;
-    this.guardian = guardian;
+    this.nodes = nodes;
+    this.guardian = nodes.guardian();
     this.questions = questions;
     this.realms = realms;
   }
@@ -111,9 +113,11 @@ final class OrphanedSessions {
     LocalRealm realm = realms.apply(guardedSession.realm());
     if (realm != null && guardedSession.wasIn(realm)) {
       RouterPeer ghost = new RouterPeer(guardedSession.session(), loop, guardedSession.principal());
-      guardedSession
-          .testaments(serializers)
-          .forEach(testament -> realm.broker().execute(ghost, testament));
+      if (!nodes.sessionPeers().isReplaced(guardedSession.realm(), ghost.id(), ghost.principal())) {
+        guardedSession
+            .testaments(serializers)
+            .forEach(testament -> realm.broker().execute(ghost, testament));
+      }
       Session.tellEnd(realm.broker(), ghost);
     }
   }

@@ -6,6 +6,7 @@ import io.starling.router.history.api.HistoryStorage.Copy;
 import io.starling.router.loop.Loop;
 import io.starling.router.port.NodeListener;
 import io.starling.router.port.RemoteNode;
+import io.starling.router.port.SessionPeers;
 import io.starling.router.session.LocalRealm;
 import io.starling.router.session.Realm;
 import io.starling.router.session.Sessions;
@@ -33,6 +34,7 @@ public final class OtherNodes implements NodeListener {
   private final Guardian guardian = new Guardian();
   private final List<NodeInbox> inboxes = new ArrayList<>();
   private volatile HistoryStorage histories = HistoryStorage.NONE;
+  private volatile SessionPeers sessionPeers = SessionPeers.NONE;
 
   /**
    * Makes one without loops.
@@ -88,6 +90,28 @@ public final class OtherNodes implements NodeListener {
             inboxes.get(loop).post(inbox -> inbox.copies.copy(to, copy, then));
           }
         });
+  }
+
+  /** Sets what keeps client sessions. The first loop carries its messages. */
+  public SessionPeers.Services keepSessions(SessionPeers peers) {
+    sessionPeers = peers;
+    return inboxes.getFirst().traffic;
+  }
+
+  SessionPeers sessionPeers() {
+    return sessionPeers;
+  }
+
+  /** Runs an action on any loop, once every loop has handled the mail that is waiting now. */
+  void afterMail(Runnable action) {
+    AtomicInteger left = new AtomicInteger(inboxes.size());
+    Consumer<NodeInbox> arrive =
+        _ -> {
+          if (left.decrementAndGet() == 0) {
+            action.run();
+          }
+        };
+    inboxes.forEach(inbox -> inbox.post(arrive));
   }
 
   /** Returns who keeps the histories that outlive the node. */

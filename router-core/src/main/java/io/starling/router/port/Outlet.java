@@ -1,6 +1,7 @@
 package io.starling.router.port;
 
 import io.starling.wamp.message.Payload;
+import io.starling.wamp.message.Receivers;
 import io.starling.wamp.uri.Uri;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -9,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  * Takes what clients of this node publish to another system as well, such as Kafka: the port of
  * bridges. It gets each publication once, on the node of its publisher, before the subscribers get
  * it. What a bridge has brought in itself, with {@link io.starling.router.Router#publish(Uri, int,
- * java.util.List, java.time.Duration, Consumer)}, does not come here.
+ * java.util.List, java.time.Duration, Consumer)}, comes only to an outlet that {@link
+ * #wantsRelayed} it.
  *
  * <p>Threads: called from any loop; must not block.
  */
@@ -63,7 +65,35 @@ public interface Outlet {
       long session,
       Payload payload,
       Told told,
-      boolean isAcknowledged) {}
+      boolean isAcknowledged,
+      Receivers receivers,
+      Source source) {
+
+    /** Creates a client's publication without receiver lists. */
+    public Outgoing(
+        Uri realm,
+        Uri topic,
+        long id,
+        long session,
+        Payload payload,
+        Told told,
+        boolean isAcknowledged) {
+      this(realm, topic, id, session, payload, told, isAcknowledged, Receivers.ALL, Source.CLIENT);
+    }
+  }
+
+  /** Where a publication entered this node. */
+  enum Source {
+    CLIENT,
+    BRIDGE,
+    /** A node without {@link SessionPeers}, which sends it to each node that has subscribers. */
+    OLDER_NODE
+  }
+
+  /** Like {@link #wants}, for the publications of bridges and of older nodes. */
+  default boolean wantsRelayed(Uri realm, Uri topic) {
+    return false;
+  }
 
   /** Returns whether events of a topic are to be taken. It is asked for each publication. */
   boolean wants(Uri realm, Uri topic);

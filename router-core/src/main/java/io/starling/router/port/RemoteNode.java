@@ -50,6 +50,11 @@ public interface RemoteNode {
     return true;
   }
 
+  /** Returns whether the node has {@link SessionPeers}. Nodes of cluster protocol 4 do not. */
+  default boolean holdsClientSessions() {
+    return knowsRealmIncarnations();
+  }
+
   /** Returns whether the node reads testaments in every format, and not only in CBOR. */
   default boolean readsTestamentsInAnyFormat() {
     return true;
