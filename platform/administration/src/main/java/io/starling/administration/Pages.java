@@ -49,7 +49,7 @@ public final class Pages {
   private Pages() {}
 
   /** Of items that come in any order. */
-  static <T, V extends Map<String, ?>> List<V> of(
+  public static <T, V extends Map<String, ?>> List<V> of(
       AdminCall call, Stream<T> all, Function<T, String> name, Function<T, V> view) {
     Order order = Order.of(call);
     Stream<T> found = Search.in(call, all, view);

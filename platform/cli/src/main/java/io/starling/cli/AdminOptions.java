@@ -319,7 +319,7 @@ public final class AdminOptions {
    * @param kwargs which part of the list is asked for
    * @param name the key of an object's name; null when it has none
    */
-  int list(
+  public int list(
       String procedure,
       List<?> args,
       Map<String, ?> kwargs,

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** Which part of a list is asked for. */
-final class PageOptions {
+public final class PageOptions {
   @Option(names = "--limit", paramLabel = "N", description = "Lists at most N entries.")
   private @Nullable Integer limit;
 
@@ -15,15 +15,16 @@ final class PageOptions {
       description = "Lists only names that follow this one alphabetically.")
   private @Nullable String after;
 
-  PageOptions() {}
+  /** Called by picocli. */
+  public PageOptions() {}
 
   /** Returns the most objects that are asked for. */
   long limit() {
     return limit == null ? Long.MAX_VALUE : limit;
   }
 
-  /** For a list of objects with names. */
-  Map<String, Object> kwargs() {
+  /** Returns the keyword arguments for a list of objects with names. */
+  public Map<String, Object> kwargs() {
     return AdminOptions.given("limit", limit, "after", after);
   }
 
