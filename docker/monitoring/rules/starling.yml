@@ -194,6 +194,10 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations: {summary: "{{ $labels.instance }} cannot call the tools of agents.servers.{{ $labels.subject }}: starling alarm list tells why"}
+      - alert: StarlingMqttSessionsNotStored
+        expr: starling_alarm{name="mqtt_sessions_not_stored"} == 1
+        labels: {severity: critical}
+        annotations: {summary: "{{ $labels.instance }} cannot store persistent MQTT sessions: free disk space, or check the disk"}
       - alert: StarlingConnectorBlocked
         expr: starling_alarm{name="connector_blocked"} == 1
         for: 5m

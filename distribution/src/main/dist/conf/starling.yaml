@@ -490,4 +490,10 @@ mqtt:
   max-keep-alive: off
   backpressure-timeout: 10s
   call-timeout: 60s
-  delayed-wills-size: 32MiB
+  sessions:
+    max-expiry: 30d
+    queue-size: 64MiB
+    realm-size: 1GiB
+    node-size: 2GiB
+    overflow: drop
+    min-replicas: 1

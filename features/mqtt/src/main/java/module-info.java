@@ -8,11 +8,13 @@ module io.starling.mqtt {
   requires info.picocli;
   requires io.netty.buffer;
   requires io.netty.transport;
+  requires io.starling.administration;
   requires io.starling.cli;
   requires io.starling.kit;
   requires io.starling.router;
   requires io.starling.security;
   requires io.starling.settings;
+  requires io.starling.store;
   requires io.starling.transport;
   requires io.starling.wamp;
   requires org.slf4j;

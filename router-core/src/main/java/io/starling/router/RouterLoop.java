@@ -40,7 +40,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -242,19 +241,9 @@ public final class RouterLoop {
     }
   }
 
-  /** Runs an action on any loop, once every loop has handled the mail that is waiting now. */
-  public void afterMail(Runnable action) {
-    AtomicInteger left = new AtomicInteger(router.loops());
-    for (int i = 0; i < router.loops(); i++) {
-      Loop.postFromOutside(
-          router.loop(i).loop,
-          () -> {
-            if (left.decrementAndGet() == 0) {
-              action.run();
-            }
-          },
-          0);
-    }
+  /** Runs an action on any loop, once this loop's events so far have reached all nodes' loops. */
+  public void afterDelivery(Runnable action) {
+    inbox.afterDelivery(action);
   }
 
   /** Returns whether there is much room for more mail; from any thread. */

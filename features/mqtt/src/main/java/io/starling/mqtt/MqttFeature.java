@@ -1,15 +1,24 @@
 package io.starling.mqtt;
 
+import io.starling.administration.AdminProcedure;
+import io.starling.kit.Condition;
 import io.starling.kit.Feature;
 import io.starling.kit.Metric;
 import io.starling.kit.Metrics;
+import io.starling.mqtt.node.SessionProcedures;
+import io.starling.mqtt.node.StoreThread;
+import io.starling.mqtt.persistent.SessionStore;
+import io.starling.mqtt.persistent.state.Usage;
 import io.starling.mqtt.session.MqttRealm;
 import io.starling.mqtt.session.MqttService;
 import io.starling.mqtt.session.Statistics;
+import io.starling.router.Router;
+import io.starling.router.port.Outlet;
 import io.starling.transport.link.StreamProtocol;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Provides the protocol for listeners of the type {@code mqtt}, and reports its metrics. */
@@ -21,6 +30,16 @@ final class MqttFeature implements Feature {
       METRICS.gauge("clients", "Connected MQTT clients.", "realm");
   private static final Metric DELAYED_WILLS =
       METRICS.gauge("delayed.wills", "MQTT wills that wait for their delay to pass.", "realm");
+  private static final Metric SESSIONS =
+      METRICS.gauge("sessions", "Stored MQTT sessions in the cluster.", "realm");
+  private static final Metric QUEUED =
+      METRICS.gauge(
+          "queued.messages", "Messages in the queues of MQTT sessions and groups.", "realm");
+  private static final Metric QUEUED_BYTES =
+      METRICS.gauge(
+          "queued.bytes",
+          "Size of the messages that MQTT sessions and groups have queued.",
+          "realm");
   private static final Metric RECEIVED =
       METRICS.counter("messages.received", "PUBLISH packets received from MQTT clients.", "realm");
   private static final Metric SENT =
@@ -34,13 +53,62 @@ final class MqttFeature implements Feature {
 
   private final MqttService service;
 
-  MqttFeature(MqttService service) {
+  private final StoreThread sessions;
+
+  MqttFeature(StoreThread sessions, MqttService service) {
+    this.sessions = sessions;
     this.service = service;
   }
 
   @Override
+  public Outlet outlet() {
+    return service.outlet();
+  }
+
+  @Override
+  public void start(Router router) {
+    sessions.start(router);
+  }
+
+  @Override
+  public List<AdminProcedure> procedures() {
+    return new SessionProcedures(sessions).all();
+  }
+
+  @Override
+  public List<Condition> conditions() {
+    return List.of(
+        new Condition(
+            "mqtt_sessions_not_stored", Condition.Severity.CRITICAL, this::storageFailure));
+  }
+
+  private Map<String, String> storageFailure() {
+    String failure = sessions.store().failure();
+    return failure == null
+        ? Map.of()
+        : Map.of(
+            "mqtt-sessions", "persistent MQTT sessions and their messages are refused: " + failure);
+  }
+
+  @Override
+  public void realmRemoved(Uri realm) {
+    if (sessions.isRunning()) {
+      sessions.execute(SessionStore::realmRemoved);
+    }
+  }
+
+  @Override
+  public void closeStorage() {
+    sessions.close();
+  }
+
+  @Override
   public @Nullable StreamProtocol protocol(String type, Uri realm) {
-    return type.equals(MqttRealm.PROTOCOL) ? service.realm(realm) : null;
+    if (!type.equals(MqttRealm.PROTOCOL)) {
+      return null;
+    }
+    sessions.activate();
+    return service.realm(realm);
   }
 
   @Override
@@ -50,7 +118,6 @@ final class MqttFeature implements Feature {
       String name = realm.uri().text();
       Statistics counts = realm.statistics();
       all.add(CLIENTS.of(counts.clients().sum(), name));
-      all.add(DELAYED_WILLS.of(counts.delayedWills().sum(), name));
       all.add(RECEIVED.of(counts.received().sum(), name));
       all.add(SENT.of(counts.sent().sum(), name));
 
@@ -58,6 +125,18 @@ final class MqttFeature implements Feature {
           .disconnects()
           .forEach((reason, count) -> all.add(DISCONNECTS.of(count.sum(), name, reason.label())));
     }
+    sessions
+        .store()
+        .table()
+        .realms()
+        .forEach(
+            (name, stored) -> {
+              Usage usage = stored.usage();
+              all.add(DELAYED_WILLS.of(usage.wills(), name));
+              all.add(SESSIONS.of(usage.sessions(), name));
+              all.add(QUEUED.of(usage.messages(), name));
+              all.add(QUEUED_BYTES.of(usage.bytes(), name));
+            });
     return all;
   }
 }

@@ -7,6 +7,7 @@ import io.starling.kit.Metrics;
 import io.starling.kit.report.LossCause;
 import io.starling.kit.report.Subject;
 import io.starling.mqtt.cli.MqttCommand;
+import io.starling.mqtt.node.StoreThread;
 import io.starling.mqtt.session.MqttService;
 import io.starling.mqtt.session.MqttSettings;
 import io.starling.settings.Key;
@@ -20,7 +21,7 @@ public final class MqttProvider implements FeatureProvider<MqttSettings> {
       LossCause.live(
           "client_disconnected",
           "an MQTT client's connection ended while messages were queued or unacknowledged",
-          "use a durable consumer for messages that must survive a lost connection");
+          "use a persistent session for messages that must survive a lost connection");
 
   /** Called by {@link java.util.ServiceLoader}. */
   public MqttProvider() {}
@@ -32,10 +33,13 @@ public final class MqttProvider implements FeatureProvider<MqttSettings> {
 
   @Override
   public Feature open(MqttSettings settings, FeatureContext node) {
+    StoreThread sessions = new StoreThread(settings.sessions(), node);
     return new MqttFeature(
+        sessions,
         new MqttService(
             settings,
             node.version(),
+            sessions,
             (realm, messages) ->
                 node.losses()
                     .count(new Subject(realm, name(), "clients"), DISCONNECTED, messages)));

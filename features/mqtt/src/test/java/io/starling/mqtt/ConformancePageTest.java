@@ -23,7 +23,9 @@ class ConformancePageTest {
         Stream.of(
                 ConnectionTest.class,
                 MalformedPacketTest.class,
+                PersistentSessionTest.class,
                 PublishTest.class,
+                SharedSubscriptionTest.class,
                 RetainedTest.class,
                 SubscribeTest.class)
             .flatMap(tests -> Arrays.stream(tests.getDeclaredMethods()))

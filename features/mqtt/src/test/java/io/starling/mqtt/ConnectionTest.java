@@ -9,7 +9,6 @@ import static io.starling.mqtt.Wire.PASSWORD;
 import static io.starling.mqtt.Wire.RECEIVE_MAXIMUM;
 import static io.starling.mqtt.Wire.SERVER_KEEP_ALIVE;
 import static io.starling.mqtt.Wire.SESSION_EXPIRY;
-import static io.starling.mqtt.Wire.SHARED_AVAILABLE;
 import static io.starling.mqtt.Wire.USER;
 import static io.starling.mqtt.Wire.USER_PROPERTY;
 import static io.starling.mqtt.Wire.WILL;
@@ -122,7 +121,7 @@ class ConnectionTest {
 
   @Test
   @Must(v5 = "3.1.2-28 3.2.2-9 3.2.2-10 3.2.2-12 3.2.2-13 3.2.2-20 4.12.0-6")
-  void connackAnnouncesTheLimitsAndNoSession() {
+  void connackAnnouncesTheLimits() {
     TestClient client = broker.open(5);
     Reply connack =
         client.send(client.connectPacket(0, sized(SESSION_EXPIRY, 3600L), "id")).reply();
@@ -130,19 +129,17 @@ class ConnectionTest {
     assertThat(connack.properties())
         .isEqualTo(
             Map.of(
-                SESSION_EXPIRY, List.of(0),
                 RECEIVE_MAXIMUM, List.of(1024),
                 ALIAS_MAXIMUM, List.of(64),
-                PACKET_SIZE, List.of(TestBroker.PACKET_SIZE_MAX),
-                SHARED_AVAILABLE, List.of(0)));
+                PACKET_SIZE, List.of(TestBroker.PACKET_SIZE_MAX)));
   }
 
   @BothVersions
   @Must(
       v3 = "3.1.2-6 3.1.4-3 3.2.2-1 3.2.2-3",
       v5 = "3.1.2-4 3.1.2-6 3.1.4-4 3.2.2-2 3.2.2-3 4.1.0-2")
-  void everyConnectionStartsWithoutASession(int level) {
-    for (int flags : new int[] {0, 0, CLEAN}) {
+  void cleanSessionEndsWithItsConnection(int level) {
+    for (int flags : new int[] {CLEAN, CLEAN, 0}) {
       TestClient client = broker.open(level);
       client.connect(flags, client.properties(), "id");
       assertThat(client.publish("t", "unheard").received()).isEmpty();
@@ -202,7 +199,13 @@ class ConnectionTest {
     MqttSettings usual = MqttSettings.DEFAULT;
     MqttSettings settings =
         new MqttSettings(
-            1, 1, 0, Duration.ofSeconds(2), usual.backpressureTimeout(), usual.callTimeout(), 1);
+            1,
+            1,
+            0,
+            Duration.ofSeconds(2),
+            usual.backpressureTimeout(),
+            usual.callTimeout(),
+            usual.sessions());
     try (TestBroker strict = new TestBroker(Limits.DEFAULT, settings)) {
       TestClient client = strict.open(5);
       Reply connack = client.send(client.connectPacket(0, sized(), "id")).reply();
@@ -315,7 +318,9 @@ class ConnectionTest {
   void onlyAResumingClientCancelsADelayedWill(long sessionExpiry, int flags, int wills) {
     TestClient watcher = broker.client(5).subscribe("state", 0);
     withDelayedWill(sessionExpiry, 3).drop();
-    broker.open(5).connect(flags, sized(), "id");
+    TestClient next = broker.open(5);
+    assertThat(next.send(next.connectPacket(flags, sized(), "id")).received())
+        .containsExactly(wills == 0 ? "CONNACK 0x100" : "CONNACK");
     assertThat(watcher.received()).hasSize(wills);
 
     broker.advance(Duration.ofSeconds(4));
@@ -324,7 +329,7 @@ class ConnectionTest {
   }
 
   @Test
-  void stoppingNodeSaysSoAndEndsDelayedWills() {
+  void stoppingNodeSaysSo() {
     TestClient client = broker.client(5);
     withDelayedWill(60, 60).drop();
 

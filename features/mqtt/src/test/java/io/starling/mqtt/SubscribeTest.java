@@ -39,13 +39,13 @@ class SubscribeTest {
             2,
             "denied/#",
             1,
-            "$share/g/t",
+            "$share/g",
             0,
             "b/+",
             1));
 
     assertThat(client.received())
-        .containsExactly(level == 5 ? "SUBACK 300 02879e01" : "SUBACK 300 02808001");
+        .containsExactly(level == 5 ? "SUBACK 300 02878f01" : "SUBACK 300 02808001");
     assertThat(client.publish("b/c", "x").received()).containsExactly("b/c q0: x");
   }
 

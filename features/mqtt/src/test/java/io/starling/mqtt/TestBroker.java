@@ -26,6 +26,7 @@ import io.starling.router.port.RealmSettings;
 import io.starling.router.port.RemoteRoutes;
 import io.starling.router.port.Services;
 import io.starling.router.session.Connection;
+import io.starling.store.disk.SimulatedDisk;
 import io.starling.transport.limits.MessageLimits;
 import io.starling.transport.limits.ReceiveLimits;
 import io.starling.transport.limits.SendLimits;
@@ -47,6 +48,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -72,6 +74,7 @@ final class TestBroker implements AutoCloseable {
   private final List<NettyLoop> loops = new ArrayList<>();
   private final Router router;
   private final MqttService service;
+  private final TestStore sessions;
   private long elapsed;
   private long discarded;
   private long rightsVersion;
@@ -87,11 +90,28 @@ final class TestBroker implements AutoCloseable {
   }
 
   TestBroker(Limits limits, MqttSettings settings, RemoteRoutes nodes) {
+    this(limits, settings, nodes, new SimulatedDisk(new Random(1)), 0);
+  }
+
+  private TestBroker(
+      Limits limits,
+      MqttSettings settings,
+      RemoteRoutes nodes,
+      SimulatedDisk disk,
+      long elapsedNanos) {
+    elapsed = elapsedNanos;
     RealmDirectory realms = RealmDirectory.of(List.of(RealmSettings.lenient(REALM)));
+    sessions = new TestStore(settings.sessions(), disk, tasks.eventLoop(), () -> elapsed);
+    service = new MqttService(settings, "1.2.3", sessions, (_, messages) -> discarded += messages);
     Ports ports =
-        new Ports(realms, TestBroker::authenticate, _ -> new Rights(), Services.NONE, nodes);
+        new Ports(
+            realms,
+            TestBroker::authenticate,
+            _ -> new Rights(),
+            Services.NONE,
+            nodes,
+            service.outlet());
     router = new Router(limits, ports, Router.Randomness.ofSeed(1), 2, now());
-    service = new MqttService(settings, "1.2.3", (_, messages) -> discarded += messages);
     LinkSettings links =
         new LinkSettings(
             allocator,
@@ -106,6 +126,7 @@ final class TestBroker implements AutoCloseable {
       core.bind(() -> tasks.eventLoop().execute(() -> core.drain(now())));
       loops.add(new NettyLoop(tasks.eventLoop(), core, links, this::now));
     }
+    sessions.start(router);
   }
 
   private static void authenticate(
@@ -195,6 +216,7 @@ final class TestBroker implements AutoCloseable {
   void advance(Duration time) {
     elapsed += time.toNanos();
     loops.forEach(loop -> loop.core().advance(now()));
+    sessions.execute(_ -> {});
     settle();
   }
 
@@ -213,6 +235,17 @@ final class TestBroker implements AutoCloseable {
 
   long count(Counter counter) {
     return loops.stream().mapToLong(loop -> loop.core().counters().get(counter)).sum();
+  }
+
+  /** Returns a broker with the default settings that starts from what is on this one's disk. */
+  TestBroker afterPowerCut() {
+    SimulatedDisk disk = sessions.cutPower();
+    close();
+    return new TestBroker(Limits.DEFAULT, MqttSettings.DEFAULT, RemoteRoutes.NONE, disk, elapsed);
+  }
+
+  TestStore store() {
+    return sessions;
   }
 
   long discarded() {
@@ -235,7 +268,6 @@ final class TestBroker implements AutoCloseable {
     }
     Statistics statistics = service.realm(REALM).statistics();
     assertThat(statistics.clients().sum()).isZero();
-    assertThat(statistics.delayedWills().sum()).isZero();
     assertThat(allocator.metric().usedDirectMemory()).isZero();
   }
 

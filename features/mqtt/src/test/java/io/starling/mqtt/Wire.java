@@ -115,7 +115,7 @@ final class Wire {
           type == PacketType.PUBLISH
               ? (first & 6) != 0
               : type != PacketType.DISCONNECT && type != PacketType.PINGRESP;
-      // The flags and the code of CONNACK are read as one number, so its flags must be 0.
+      // The flags and the code of CONNACK are read as one number, so Session Present is 0x100.
       int id = hasId ? body.readUnsignedShort() : 0;
       boolean hasCode = (first >= 0x40 && first < 0x80) || type == PacketType.DISCONNECT;
       int code =

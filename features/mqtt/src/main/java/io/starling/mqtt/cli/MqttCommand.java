@@ -18,9 +18,9 @@ import picocli.CommandLine.Spec;
 /** {@code starling mqtt}: only has subcommands. */
 @Command(
     name = "mqtt",
-    description = "Converts the configuration of an MQTT broker.",
+    description = "Manages persistent MQTT sessions, and imports the users of an MQTT broker.",
     synopsisSubcommandLabel = "COMMAND",
-    subcommands = MqttCommand.Import.class)
+    subcommands = {SessionCommand.class, GroupCommand.class, MqttCommand.Import.class})
 public final class MqttCommand implements Runnable {
 
   @Spec private CommandSpec spec = CommandSpec.create();
@@ -29,7 +29,7 @@ public final class MqttCommand implements Runnable {
 
   @Override
   public void run() {
-    throw new ParameterException(spec.commandLine(), "mqtt: import is missing");
+    throw new ParameterException(spec.commandLine(), "mqtt: session, group or import is missing");
   }
 
   /** {@code starling mqtt import}. */

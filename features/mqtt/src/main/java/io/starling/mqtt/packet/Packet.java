@@ -50,6 +50,7 @@ public sealed interface Packet {
       int packetId,
       int qos,
       boolean retain,
+      boolean isDuplicate,
       @Nullable Topic topic,
       int alias,
       MessageProperties properties,

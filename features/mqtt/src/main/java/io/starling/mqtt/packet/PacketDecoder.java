@@ -24,7 +24,7 @@ public final class PacketDecoder {
   static final int FILTERS_MAX = 10_000;
 
   private static final int LENGTH_BYTES_MAX = 4;
-  private static final int DUP = 0x08;
+  static final int DUP = 0x08;
 
   private static final Set<Property> OF_PUBLISH =
       EnumSet.of(
@@ -136,7 +136,14 @@ public final class PacketDecoder {
       throw protocolError("PUBLISH has neither a topic nor a topic alias");
     }
     return new Packet.Publish(
-        packetId, qos, (first & 1) != 0, topic, alias, properties, in.readBytes(in.remaining()));
+        packetId,
+        qos,
+        (first & 1) != 0,
+        (first & DUP) != 0,
+        topic,
+        alias,
+        properties,
+        in.readBytes(in.remaining()));
   }
 
   private int packetId() {

@@ -31,10 +31,13 @@ public record PacketEncoder(Version version, int sizeMax, boolean explainsAcks) 
   /**
    * What CONNACK announces to an MQTT 5 client.
    *
+   * @param sessionExpirySeconds {@link MessageProperties#ABSENT} to accept the client's
    * @param assignedClientId null if the client chose its own
    * @param keepAlive in seconds, or {@link MessageProperties#ABSENT} to accept the client's
    */
   public record Terms(
+      boolean isSessionPresent,
+      long sessionExpirySeconds,
       int receiveMaximum,
       int maximumPacketSize,
       int topicAliasMaximum,
@@ -60,19 +63,24 @@ public record PacketEncoder(Version version, int sizeMax, boolean explainsAcks) 
     return version == Version.V5;
   }
 
-  /** Appends a CONNACK that accepts the client. No session is present, and none will be kept. */
+  /** Appends a CONNACK that accepts the client. */
   public void accept(ByteBuf out, Terms terms) {
     ByteBuf properties = Unpooled.buffer();
-    properties.writeByte(Property.SESSION_EXPIRY.id()).writeInt(0);
+    if (terms.sessionExpirySeconds() != MessageProperties.ABSENT) {
+      properties
+          .writeByte(Property.SESSION_EXPIRY.id())
+          .writeInt((int) terms.sessionExpirySeconds());
+    }
     properties.writeByte(Property.RECEIVE_MAXIMUM.id()).writeShort(terms.receiveMaximum());
     properties.writeByte(Property.MAXIMUM_PACKET_SIZE.id()).writeInt(terms.maximumPacketSize());
     properties.writeByte(Property.TOPIC_ALIAS_MAXIMUM.id()).writeShort(terms.topicAliasMaximum());
-    properties.writeByte(Property.SHARED_SUBSCRIPTION_AVAILABLE.id()).writeByte(0);
     writeString(properties, Property.ASSIGNED_CLIENT_IDENTIFIER, terms.assignedClientId());
     if (terms.keepAlive() != MessageProperties.ABSENT) {
       properties.writeByte(Property.SERVER_KEEP_ALIVE.id()).writeShort(terms.keepAlive());
     }
-    write(out, PacketType.CONNACK, new byte[] {0, 0}, ByteBufUtil.getBytes(properties), NO_BYTES);
+    byte flags = (byte) (terms.isSessionPresent() && version != Version.V3_1 ? 1 : 0);
+    write(
+        out, PacketType.CONNACK, new byte[] {flags, 0}, ByteBufUtil.getBytes(properties), NO_BYTES);
   }
 
   /** Appends a CONNACK that refuses the client, unless its version has no code for the reason. */
@@ -168,6 +176,11 @@ public record PacketEncoder(Version version, int sizeMax, boolean explainsAcks) 
     if (properties > 0) {
       writeProperties(out, delivery, envelope);
     }
+  }
+
+  /** Sets the DUP flag of the PUBLISH that starts at an index. */
+  public static void markDuplicate(ByteBuf out, int start) {
+    out.setByte(start, out.getByte(start) | PacketDecoder.DUP);
   }
 
   private static void writeProperties(ByteBuf out, Delivery delivery, Envelope envelope) {

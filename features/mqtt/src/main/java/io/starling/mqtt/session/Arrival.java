@@ -4,40 +4,129 @@ import io.starling.mqtt.packet.MessageProperties;
 import io.starling.mqtt.packet.Packet;
 import io.starling.mqtt.packet.PacketEncoder;
 import io.starling.mqtt.packet.Version;
+import io.starling.mqtt.persistent.Attachment;
+import io.starling.mqtt.persistent.Client;
+import io.starling.mqtt.persistent.state.DelayedWill;
+import io.starling.mqtt.persistent.state.Owner;
+import io.starling.mqtt.persistent.state.SessionRecord;
+import io.starling.mqtt.persistent.state.Subscription;
+import io.starling.router.port.Principal;
+import org.jspecify.annotations.Nullable;
 
-/** Takes over the client id for an authenticated client, and sends CONNACK. */
+/** Takes over the client id for an authenticated client, restores its session, and accepts it. */
 final class Arrival {
 
   private final MqttSession session;
   private final Packet.Connect connect;
+  private final long expirySeconds;
 
   Arrival(MqttSession session, Packet.Connect connect) {
     this.session = session;
     this.connect = connect;
+    this.expirySeconds = session.settings().sessions().grantExpiry(askedExpiry());
+  }
+
+  private long askedExpiry() {
+    if (connect.version() == Version.V5) {
+      return connect.properties().sessionExpirySeconds();
+    }
+    return connect.cleanStart() ? 0 : SessionRecord.NEVER;
+  }
+
+  static Owner ownerOf(MqttSession session) {
+    return SessionCounterpart.ownerOf(
+        session.realm().service().sessions().host(),
+        session.realm().uri(),
+        session.handle().principal(),
+        session.clientId());
   }
 
   void begin() {
     MqttSession previous = session.realm().claim(session);
     if (previous == null) {
-      accept();
+      claim();
     } else {
       previous.link().execute(() -> takeOver(previous));
     }
   }
 
   /**
-   * Runs on the loop of the previous session. Its will reaches every loop before this client is
+   * Runs on the loop of the previous session. Its will reaches every node before this client is
    * accepted, so that it cannot arrive after anything that this client publishes.
    */
   private void takeOver(MqttSession previous) {
     try {
-      previous.takenOver(!connect.cleanStart());
+      previous.evict(Client.Eviction.TAKEN_OVER);
     } finally {
-      previous.router().afterMail(() -> session.link().execute(this::accept));
+      previous.router().afterDelivery(() -> session.link().execute(this::claim));
     }
   }
 
-  private void accept() {
+  private void claim() {
+    if (!session.isConnected()) {
+      return;
+    }
+    DelayedWill will = delayedWill();
+    if (will != null) {
+      session.handle().discardTestaments();
+    }
+    Attachment.Request request =
+        new Attachment.Request(
+            ownerOf(session),
+            connect.cleanStart(),
+            expirySeconds,
+            session.outbound().window(),
+            will);
+    ClientClaim claim = new ClientClaim(session, this, request);
+    session.claimed(claim, will == null && connect.will() != null);
+    claim.execute(store -> store.connections().connect(claim.attachment(), request));
+  }
+
+  /** A delayed will belongs to the stored session. Any other is a testament of the connection. */
+  private @Nullable DelayedWill delayedWill() {
+    Packet.Will will = connect.will();
+    if (will == null || will.delaySeconds() == 0 || expirySeconds == 0) {
+      return null;
+    }
+    Principal.Rights rights = session.handle().principal().rights();
+    return new DelayedWill(
+        will.message(), will.delaySeconds(), rights.subject(), rights.roles(), rights.isVouched());
+  }
+
+  /** The store has given the client id to this connection. */
+  void admitted(Client.Welcome welcome) {
+    if (!session.isConnected()) {
+      return;
+    }
+    if (!welcome.isPersistent()) {
+      accept(false);
+      return;
+    }
+    PersistentSession persistent = new PersistentSession(session, welcome.unreleased());
+    session.persist(persistent);
+    session.stored().inherit(welcome.subscriptions());
+    FilterRequest.restore(
+        session,
+        welcome.subscriptions(),
+        (subscription, refusal) -> refused(persistent, subscription, refusal),
+        () -> {
+          accept(welcome.isPresent());
+          persistent.start();
+        });
+  }
+
+  /** A forbidden subscription stays stored, so that it works again if the permission returns. */
+  private void refused(PersistentSession persistent, Subscription subscription, Outcome refusal) {
+    if (!refusal.isPermanent()) {
+      session.close(refusal.reason(), refusal.text());
+    } else if (subscription.isShared()) {
+      session.stored().remove(subscription.filter());
+    } else {
+      persistent.filterRefused();
+    }
+  }
+
+  private void accept(boolean isSessionPresent) {
     if (!session.isConnected()) {
       return;
     }
@@ -48,16 +137,13 @@ final class Arrival {
         connect.version() == Version.V5 && longest > 0 && (asked == 0 || asked > longest);
     PacketEncoder.Terms terms =
         new PacketEncoder.Terms(
+            isSessionPresent,
+            expirySeconds == askedExpiry() ? MessageProperties.ABSENT : expirySeconds,
             settings.receiveMaximum(),
             session.link().receiveSizeMax(),
             settings.topicAliases(),
             connect.clientId().isEmpty() ? session.clientId() : null,
             isCapped ? longest : MessageProperties.ABSENT);
-    Packet.Will will = connect.will();
-    if (will != null) {
-      long delay = Math.min(will.delaySeconds(), connect.properties().sessionExpirySeconds());
-      session.delayWill(delay, will.message().memory());
-    }
     session.accept(terms, isCapped ? longest : asked);
   }
 }

@@ -1,52 +1,36 @@
 package io.starling.mqtt.session;
 
+import io.starling.mqtt.packet.ReasonCode;
+import io.starling.mqtt.persistent.Client;
 import io.starling.router.loop.Timer;
 import java.util.concurrent.TimeUnit;
 
 /**
  * Keeps the router's session after its connection is gone: until a dynamic authorizer has decided
- * on the client's last messages, and then for the will delay.
+ * on the client's last messages, and until the other nodes have confirmed that the client has not
+ * connected to one of them. Only then is its will published.
  */
 final class Departure extends Timer {
 
   private static final long RECHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
-  /** The approximate memory of a session without a connection. */
-  private static final int SESSION_BYTES = 2 << 10;
-
   private final MqttSession session;
-  private long delaySeconds;
-  private int bytes;
-  private boolean isDelaying;
 
   Departure(MqttSession session) {
     this.session = session;
   }
 
-  void delayWill(long seconds, int willBytes) {
-    delaySeconds = seconds;
-    bytes = SESSION_BYTES + willBytes;
-  }
-
-  void limitDelay(long seconds) {
-    delaySeconds = Math.min(delaySeconds, seconds);
-  }
-
-  boolean delaysWill() {
-    return delaySeconds > 0;
-  }
-
-  /** The connection is gone. */
   void begin() {
+    if (session.hasEnded()) {
+      return;
+    }
     if (session.handle().isWaiting()) {
       session.router().timers().schedule(this, session.now() + RECHECK_NANOS);
-    } else if (delaysWill() && session.realm().reserveWill(bytes)) {
-      isDelaying = true;
+    } else if (session.hasWill() && !session.realm().service().sessions().store().isAlone()) {
       session.handle().withdraw();
-      session
-          .router()
-          .timers()
-          .schedule(this, session.now() + TimeUnit.SECONDS.toNanos(delaySeconds));
+      ClientClaim claim = session.claim();
+      claim.execute(
+          store -> store.connections().confirmWill(claim.attachment(), claim.onLoop(session::end)));
     } else {
       session.end();
     }
@@ -54,16 +38,19 @@ final class Departure extends Timer {
 
   @Override
   public void expired(long nowNanos) {
-    session.link().execute(isDelaying ? session::end : this::begin);
+    session.link().execute(this::begin);
   }
 
-  /** The session has ended. */
-  void cancel() {
-    session.router().timers().cancel(this);
-    delaySeconds = 0;
-    if (isDelaying) {
-      isDelaying = false;
-      session.realm().releaseWill(bytes);
-    }
+  /** Returns what a client is told when the store closes its connection. */
+  static Outcome outcomeOf(Client.Eviction reason) {
+    return switch (reason) {
+      case TAKEN_OVER, SUPERSEDED ->
+          new Outcome(ReasonCode.SESSION_TAKEN_OVER, "another connection has the same client id");
+      case DELETED -> new Outcome(ReasonCode.ADMINISTRATIVE_ACTION, "the session was deleted");
+      case QUOTA_EXCEEDED ->
+          new Outcome(ReasonCode.QUOTA_EXCEEDED, "there is no memory for more stored sessions");
+      case UNAVAILABLE ->
+          new Outcome(ReasonCode.SERVER_BUSY, "the session cannot be stored at the moment");
+    };
   }
 }

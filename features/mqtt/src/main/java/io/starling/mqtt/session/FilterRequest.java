@@ -3,9 +3,11 @@ package io.starling.mqtt.session;
 import io.starling.mqtt.packet.Packet;
 import io.starling.mqtt.packet.PacketType;
 import io.starling.mqtt.packet.ReasonCode;
+import io.starling.mqtt.persistent.state.Subscription;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -31,10 +33,12 @@ final class FilterRequest {
   private final int count;
   private final Step step;
   private final List<ReasonCode> reasons = new ArrayList<>();
+  private Runnable finish = this::acknowledge;
   private String firstProblem = "";
   private boolean isHolding;
   private boolean isWaiting;
   private boolean areRoutesActive;
+  private boolean isSaved;
 
   private FilterRequest(MqttSession session, PacketType ack, int packetId, int count, Step step) {
     this.session = session;
@@ -56,6 +60,32 @@ final class FilterRequest {
         };
     session.outbound().pause();
     new FilterRequest(session, PacketType.SUBACK, packet.packetId(), wanted.size(), step).proceed();
+  }
+
+  /** Subscribes to the filters of a stored session, and then runs {@code accept}. */
+  static void restore(
+      MqttSession session,
+      List<Subscription> stored,
+      BiConsumer<Subscription, Outcome> refused,
+      Runnable accept) {
+    Step step =
+        (index, then) -> {
+          Subscription next = stored.get(index);
+          Consumer<Outcome> checked =
+              outcome -> {
+                if (outcome.reason().isFailure()) {
+                  refused.accept(next, outcome);
+                }
+                then.accept(outcome);
+              };
+          session
+              .subscriptions()
+              .subscribe(new Packet.Subscription(next.filter(), next.options()), checked);
+        };
+    session.outbound().pause();
+    FilterRequest request = new FilterRequest(session, PacketType.CONNACK, 0, stored.size(), step);
+    request.finish = accept;
+    request.proceed();
   }
 
   static void unsubscribe(MqttSession session, Packet.Unsubscribe packet) {
@@ -87,6 +117,14 @@ final class FilterRequest {
         return;
       }
     }
+    if (!isSaved && session.hasStored() && session.isConnected()) {
+      session.stored().save(this::saved);
+      if (!isSaved) {
+        isWaiting = true;
+        hold();
+        return;
+      }
+    }
     if (ack == PacketType.SUBACK && !areRoutesActive && session.isConnected()) {
       session.router().whenRoutesActive(this::routesActive);
       if (!areRoutesActive) {
@@ -95,11 +133,15 @@ final class FilterRequest {
         return;
       }
     }
-    session.write(out -> session.encoder().filterAck(out, ack, packetId, reasons, firstProblem));
+    finish.run();
     session.outbound().resume();
     if (isHolding) {
       session.releaseInput();
     }
+  }
+
+  private void acknowledge() {
+    session.write(out -> session.encoder().filterAck(out, ack, packetId, reasons, firstProblem));
   }
 
   private void hold() {
@@ -115,6 +157,11 @@ final class FilterRequest {
     if (firstProblem.isEmpty()) {
       firstProblem = outcome.text();
     }
+    continueIfWaiting();
+  }
+
+  private void saved() {
+    isSaved = true;
     continueIfWaiting();
   }
 

@@ -40,6 +40,9 @@ final class Inbound {
     boolean isConfirmed;
     @Nullable Outcome refusal;
 
+    /** A persistent session's QoS 2 message, until its packet id is passed to the store. */
+    @Nullable MqttMessage unstored;
+
     Pending(int packetId, int qos, int bytes) {
       this.packetId = packetId;
       this.qos = qos;
@@ -94,9 +97,11 @@ final class Inbound {
     if (packet.qos() == 2) {
       unreleased.set(packet.packetId());
     }
-    if (isRepeated) {
+    PersistentSession persistent = packet.qos() == 2 ? session.persistent() : null;
+    if (isRepeated || (persistent != null && !persistent.admit(packet, message))) {
       entry.isConfirmed = true;
     } else {
+      entry.unstored = persistent == null ? null : message;
       route(message, entry);
     }
   }
@@ -159,10 +164,26 @@ final class Inbound {
     return new Outcome(ReasonCode.TOPIC_NAME_INVALID, text);
   }
 
-  private static void settle(@Nullable Pending entry, @Nullable Outcome refusal) {
-    if (entry != null) {
-      entry.isConfirmed = true;
-      entry.refusal = refusal;
+  private void settle(@Nullable Pending entry, @Nullable Outcome refusal) {
+    if (entry == null) {
+      return;
+    }
+    MqttMessage unstored = entry.unstored;
+    entry.unstored = null;
+    entry.isConfirmed = unstored == null;
+    entry.refusal = refusal;
+    if (unstored != null) {
+      PersistentSession persistent = Objects.requireNonNull(session.persistent());
+      Runnable stored =
+          () -> {
+            entry.isConfirmed = true;
+            acknowledge();
+          };
+      if (refusal == null) {
+        persistent.published(entry.packetId, unstored, stored);
+      } else {
+        persistent.refused(entry.packetId, unstored, stored);
+      }
     }
   }
 
@@ -191,11 +212,17 @@ final class Inbound {
       unreleased.clear(packetId);
       inFlight--;
     }
-    session.acknowledge(
-        PacketType.PUBCOMP,
-        packetId,
-        isKnown ? ReasonCode.SUCCESS : ReasonCode.PACKET_IDENTIFIER_NOT_FOUND,
-        "");
+    PersistentSession persistent = session.persistent();
+    ReasonCode reason =
+        isKnown || (persistent != null && persistent.hasInherited(packetId))
+            ? ReasonCode.SUCCESS
+            : ReasonCode.PACKET_IDENTIFIER_NOT_FOUND;
+    if (persistent == null) {
+      session.acknowledge(PacketType.PUBCOMP, packetId, reason, "");
+    } else {
+      persistent.release(
+          packetId, () -> session.acknowledge(PacketType.PUBCOMP, packetId, reason, ""));
+    }
   }
 
   // Back-pressure.

@@ -1,5 +1,6 @@
 package io.starling.mqtt.session;
 
+import io.starling.mqtt.persistent.Loss;
 import io.starling.router.port.Principal;
 import io.starling.transport.link.StreamHandler;
 import io.starling.transport.link.StreamLink;
@@ -8,7 +9,6 @@ import io.starling.wamp.uri.Uri;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +32,6 @@ public final class MqttRealm implements StreamProtocol {
   private final Uri uri;
   private final Statistics statistics = new Statistics();
   private final ConcurrentMap<ClientKey, MqttSession> sessions = new ConcurrentHashMap<>();
-  private final AtomicLong delayedWillBytes = new AtomicLong();
 
   MqttRealm(MqttService service, Uri uri) {
     this.service = service;
@@ -84,18 +83,8 @@ public final class MqttRealm implements StreamProtocol {
     return new ClientKey(isAnonymous ? null : who.authid(), session.clientId());
   }
 
-  /** Reserves memory for a delayed will. Returns false if there is not enough. */
-  boolean reserveWill(long bytes) {
-    if (delayedWillBytes.addAndGet(bytes) > service.settings().delayedWillsSize()) {
-      delayedWillBytes.addAndGet(-bytes);
-      return false;
-    }
-    statistics.delayedWills().increment();
-    return true;
-  }
-
-  void releaseWill(long bytes) {
-    delayedWillBytes.addAndGet(-bytes);
-    statistics.delayedWills().decrement();
+  /** Counts a queued message that a connection could not send. */
+  void lost(Loss cause) {
+    service.sessions().host().lost(uri.text(), cause, 1);
   }
 }

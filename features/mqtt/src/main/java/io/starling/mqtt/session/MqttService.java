@@ -1,5 +1,6 @@
 package io.starling.mqtt.session;
 
+import io.starling.mqtt.persistent.StoreExecutor;
 import io.starling.transport.link.NettyLoop;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
@@ -17,6 +18,8 @@ public final class MqttService {
 
   private final MqttSettings settings;
   private final String version;
+  private final StoreExecutor sessions;
+  private final SessionOutlet outlet;
   private final ObjLongConsumer<Uri> discarded;
   private final long startedNanos = System.nanoTime();
   private final Map<Uri, MqttRealm> realms = new ConcurrentHashMap<>();
@@ -28,7 +31,13 @@ public final class MqttService {
    * @param version of this software
    * @param discarded counts a realm's messages that were lost with a client's connection
    */
-  public MqttService(MqttSettings settings, String version, ObjLongConsumer<Uri> discarded) {
+  public MqttService(
+      MqttSettings settings,
+      String version,
+      StoreExecutor sessions,
+      ObjLongConsumer<Uri> discarded) {
+    this.sessions = sessions;
+    this.outlet = new SessionOutlet(sessions, realms::containsKey);
     this.discarded = discarded;
     this.settings = settings;
     this.version = version;
@@ -42,6 +51,15 @@ public final class MqttService {
   /** Returns the realms that have an MQTT listener. */
   public Collection<MqttRealm> realms() {
     return realms.values();
+  }
+
+  /** Returns what queues publications for persistent sessions and groups. */
+  public SessionOutlet outlet() {
+    return outlet;
+  }
+
+  StoreExecutor sessions() {
+    return sessions;
   }
 
   MqttSettings settings() {

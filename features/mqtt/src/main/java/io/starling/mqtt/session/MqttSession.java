@@ -7,6 +7,8 @@ import io.starling.mqtt.packet.PacketEncoder;
 import io.starling.mqtt.packet.PacketException;
 import io.starling.mqtt.packet.PacketType;
 import io.starling.mqtt.packet.ReasonCode;
+import io.starling.mqtt.persistent.Attachment;
+import io.starling.mqtt.persistent.Client;
 import io.starling.router.loop.LongMap;
 import io.starling.router.port.CloseCause;
 import io.starling.router.port.SendResult;
@@ -15,20 +17,10 @@ import io.starling.router.session.Connection;
 import io.starling.router.session.SessionHandle;
 import io.starling.transport.link.StreamLink;
 import io.starling.wamp.message.Abort;
-import io.starling.wamp.message.Challenge;
-import io.starling.wamp.message.Error;
 import io.starling.wamp.message.Event;
 import io.starling.wamp.message.Goodbye;
 import io.starling.wamp.message.Invocation;
 import io.starling.wamp.message.Message;
-import io.starling.wamp.message.MessageType;
-import io.starling.wamp.message.Published;
-import io.starling.wamp.message.Registered;
-import io.starling.wamp.message.Result;
-import io.starling.wamp.message.Subscribed;
-import io.starling.wamp.message.Unregistered;
-import io.starling.wamp.message.Unsubscribed;
-import io.starling.wamp.message.Welcome;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * handle them, and closes the connection.
  *
  * <pre>
- *   CONNECTING --CONNECT--> JOINING --CONNACK--> OPEN --> CLOSED --will delay--> ENDED
+ *   CONNECTING --CONNECT--> JOINING --CONNACK--> OPEN --> CLOSED --> ENDED
  * </pre>
  *
  * <p>In CLOSED the socket is closing or gone, but the router's session still exists. Ending that
@@ -69,6 +61,7 @@ final class MqttSession extends PacketConnection {
   private String clientId = "";
   private boolean isBridge;
   private boolean askedForSession;
+  private boolean hasWill;
   private long lastRequest;
 
   private @Nullable Connection connection;
@@ -76,7 +69,9 @@ final class MqttSession extends PacketConnection {
   private @Nullable Login login;
   private @Nullable Inbound inbound;
   private @Nullable ServedProcedures procedures;
-  private @Nullable Departure departure;
+  private @Nullable ClientClaim claim;
+  private @Nullable StoredSubscriptions stored;
+  private @Nullable PersistentSession persistent;
 
   /** Who waits for the router's answer to a request other than PUBLISH. */
   private @Nullable LongMap<Consumer<Message>> awaited;
@@ -142,10 +137,15 @@ final class MqttSession extends PacketConnection {
     handle = router().handle(Objects.requireNonNull(connection));
   }
 
-  void delayWill(long seconds, int bytes) {
-    if (seconds > 0) {
-      departure().delayWill(seconds, bytes);
-    }
+  /** The client id is being claimed. The will, if there is one, is a testament. */
+  void claimed(ClientClaim begun, boolean hasTestament) {
+    claim = begun;
+    hasWill = hasTestament;
+  }
+
+  /** The session store keeps this session. */
+  void persist(PersistentSession traffic) {
+    persistent = traffic;
   }
 
   /** Sends CONNACK, and continues with the packets that followed CONNECT. */
@@ -163,15 +163,21 @@ final class MqttSession extends PacketConnection {
       throw PacketException.protocolError("CONNECT had no session expiry interval");
     }
     if (disconnect.isNormal()) {
-      handle().discardTestaments();
-      departure().limitDelay(0);
+      discardWill();
       outbound.forgetInFlight();
-    } else if (disconnect.sessionExpirySeconds() != MessageProperties.ABSENT) {
-      departure().limitDelay(disconnect.sessionExpirySeconds());
     }
     packetsEnded();
     link().close(CloseCause.GOODBYE);
-    disconnected();
+    disconnected(
+        settings().sessions().grantExpiry(disconnect.sessionExpirySeconds()),
+        !disconnect.isNormal());
+  }
+
+  private void discardWill() {
+    hasWill = false;
+    if (handle != null) {
+      handle.discardTestaments();
+    }
   }
 
   @Override
@@ -216,35 +222,13 @@ final class MqttSession extends PacketConnection {
       case Event event -> subscriptions.deliver(event, frames);
       case Invocation invocation -> procedures().invoke(invocation);
       default -> {
-        control(message);
+        RouterAnswers.dispatch(this, message);
         yield SendResult.SENT;
       }
     };
   }
 
-  private void control(Message message) {
-    switch (message) {
-      case Published done -> inbound().confirmed(done.request(), null);
-      case Error error when error.requestType() == MessageType.PUBLISH ->
-          inbound().confirmed(error.request(), Outcome.of(error));
-      case Error error -> answered(error.request(), error);
-      case Result result -> answered(result.request(), result);
-      case Subscribed done -> answered(done.request(), done);
-      case Registered done -> answered(done.request(), done);
-      case Unsubscribed done when done.revocation() == null -> answered(done.request(), done);
-      case Unregistered done when done.revocation() == null -> answered(done.request(), done);
-      // MQTT cannot end one subscription. The client finds out which when it subscribes again.
-      case Unsubscribed _, Unregistered _ ->
-          close(ReasonCode.NOT_AUTHORIZED, "a subscription was revoked");
-      case Challenge _ -> link().execute(Objects.requireNonNull(login)::authenticate);
-      case Welcome _ -> link().execute(Objects.requireNonNull(login)::welcomed);
-      case Abort abort -> dismiss(Outcome.of(abort.reason(), abort.details().get("message")));
-      case Goodbye goodbye -> dismiss(Outcome.of(goodbye));
-      default -> throw new IllegalStateException("an MQTT client cannot get " + message.type());
-    }
-  }
-
-  private void answered(long request, Message answer) {
+  void answered(long request, Message answer) {
     LongMap<Consumer<Message>> waiting = awaited;
     Consumer<Message> next = waiting == null ? null : waiting.remove(request);
     if (waiting != null && waiting.isEmpty()) {
@@ -303,7 +287,7 @@ final class MqttSession extends PacketConnection {
   }
 
   /** The router has ended the session, and has published the will. */
-  private void dismiss(Outcome refusal) {
+  void dismiss(Outcome refusal) {
     close(refusal.reason(), refusal.text());
     link().execute(this::end);
   }
@@ -332,32 +316,40 @@ final class MqttSession extends PacketConnection {
 
   @Override
   public void disconnected() {
+    disconnected(MessageProperties.ABSENT, state == State.OPEN);
+  }
+
+  private void disconnected(long expirySeconds, boolean keepsWill) {
     if (state == State.CLOSED || state == State.ENDED) {
       return;
     }
     boolean wasOpen = state == State.OPEN;
     state = State.CLOSED;
+    if (claim != null) {
+      Attachment attachment = claim.attachment();
+      claim.execute(store -> store.connections().disconnect(attachment, expirySeconds, keepsWill));
+    }
+    subscriptions.clear();
     if (wasOpen) {
       realm.statistics().clients().decrement();
       outbound.discard();
-      subscriptions.clear();
-      departure().begin();
+      new Departure(this).begin();
     } else {
+      discardWill();
       end();
     }
   }
 
-  /**
-   * Ends this session because another connection has claimed its client id.
-   *
-   * @param resumes whether that connection asked to continue the session
-   */
-  void takenOver(boolean resumes) {
-    if (resumes && departure != null && departure.delaysWill()) {
-      handle().discardTestaments();
+  /** Ends this session because it has lost its client id or its stored state. */
+  void evict(Client.Eviction reason) {
+    if (reason == Client.Eviction.SUPERSEDED && state != State.ENDED) {
+      discardWill();
     }
-    close(ReasonCode.SESSION_TAKEN_OVER, "another connection has the same client id");
-    end();
+    Outcome outcome = Departure.outcomeOf(reason);
+    close(outcome.reason(), outcome.text());
+    if (reason == Client.Eviction.TAKEN_OVER || reason == Client.Eviction.SUPERSEDED) {
+      end();
+    }
   }
 
   /** Ends the router's session, which publishes the will. */
@@ -366,14 +358,18 @@ final class MqttSession extends PacketConnection {
     Connection client = connection;
     state = State.ENDED;
     connection = null;
-    if (departure != null) {
-      departure.cancel();
+    if (client == null) {
+      return;
     }
-    if (client != null) {
-      router().disconnected(client, now());
-      if (handle != null) {
-        realm.release(this);
-      }
+    router().disconnected(client, now());
+    if (handle != null) {
+      realm.release(this);
+    }
+    if (persistent != null) {
+      persistent.end();
+    }
+    if (claim != null) {
+      claim.release(hasWill);
     }
   }
 
@@ -431,10 +427,35 @@ final class MqttSession extends PacketConnection {
     return procedures;
   }
 
-  private Departure departure() {
-    if (departure == null) {
-      departure = new Departure(this);
+  Login login() {
+    return Objects.requireNonNull(login);
+  }
+
+  ClientClaim claim() {
+    return Objects.requireNonNull(claim);
+  }
+
+  /** Returns null for a clean session. */
+  @Nullable PersistentSession persistent() {
+    return persistent;
+  }
+
+  boolean hasStored() {
+    return stored != null;
+  }
+
+  StoredSubscriptions stored() {
+    if (stored == null) {
+      stored = new StoredSubscriptions(this);
     }
-    return departure;
+    return stored;
+  }
+
+  boolean hasWill() {
+    return hasWill;
+  }
+
+  boolean hasEnded() {
+    return state == State.ENDED;
   }
 }

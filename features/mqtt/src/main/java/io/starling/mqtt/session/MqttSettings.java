@@ -1,5 +1,6 @@
 package io.starling.mqtt.session;
 
+import io.starling.mqtt.persistent.SessionSettings;
 import io.starling.settings.Key;
 import io.starling.settings.Schema;
 import java.time.Duration;
@@ -50,15 +51,7 @@ public record MqttSettings(
                 "Timeout for a request that calls a procedure. A shorter message expiry interval"
                     + " overrides it.")
         Duration callTimeout,
-    @Key(
-            bytes = true,
-            fallback = "32MiB",
-            min = "1KiB",
-            max = "64GiB",
-            doc =
-                "Memory for one realm's delayed wills. Above it, wills are published without"
-                    + " delay.")
-        long delayedWillsSize) {
+    @Key(doc = "Persistent sessions and shared subscriptions.") SessionSettings sessions) {
 
   /** The defaults. */
   public static final MqttSettings DEFAULT = Schema.defaults(MqttSettings.class);

@@ -10,6 +10,7 @@ import io.starling.mqtt.packet.PacketException;
 import io.starling.mqtt.packet.PacketType;
 import io.starling.mqtt.packet.ReasonCode;
 import io.starling.mqtt.payload.MqttPayload;
+import io.starling.mqtt.persistent.Connections;
 import io.starling.router.loop.LongMap;
 import io.starling.router.port.Fate;
 import io.starling.router.port.SendResult;
@@ -24,13 +25,14 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The messages to one client: its in-flight window, topic aliases, and the queue of messages that
  * wait for the window or the network. Queued messages are shared with other clients, and are
- * encoded only when they are sent. A clean session never repeats a message, so only the packet
- * identifiers of messages in flight are kept.
+ * encoded only when they are sent. Only the session store repeats messages, so only the packet
+ * identifiers of messages in flight are kept here.
  */
 final class Outbound {
 
@@ -39,7 +41,15 @@ final class Outbound {
 
   private static final int PACKET_ID_MAX = 0xFFFF;
 
-  private record Queued(Delivery delivery, long since) {}
+  /**
+   * Marks a message that stays in the session store until it is acknowledged.
+   *
+   * @param packetId 0 if the store has assigned none
+   * @param done runs when a group's message is acknowledged, or sent at QoS 0
+   */
+  record Ticket(int packetId, boolean isDuplicate, @Nullable Runnable done) {}
+
+  private record Queued(Delivery delivery, long since, @Nullable Ticket ticket) {}
 
   private final MqttSession session;
   private int window;
@@ -52,6 +62,9 @@ final class Outbound {
   /** The acknowledgement that each packet identifier waits for. */
   private @Nullable LongMap<PacketType> inFlight;
 
+  /** What the acknowledgements of groups' messages trigger, by packet identifier. */
+  private @Nullable LongMap<Runnable> onAcknowledged;
+
   private @Nullable ArrayDeque<Queued> queue;
   private @Nullable Map<Uri, Integer> aliases;
 
@@ -63,6 +76,10 @@ final class Outbound {
   void limit(int receiveMaximum, int topicAliasMaximum) {
     window = Math.min(receiveMaximum, session.settings().sendMaximum());
     aliasesMax = Math.min(topicAliasMaximum, session.settings().topicAliases());
+  }
+
+  int window() {
+    return window;
   }
 
   long queuedBytes() {
@@ -80,16 +97,49 @@ final class Outbound {
       return SendResult.TOO_LONG;
     }
     if (queue == null && canWrite(delivery)) {
-      write(delivery, size, delivery.message().properties().expirySeconds(), frames);
+      write(delivery, size, delivery.message().properties().expirySeconds(), frames, null);
       return SendResult.SENT;
     }
     if (queue == null) {
       queue = new ArrayDeque<>();
     }
-    queue.add(new Queued(delivery, session.link().loop().currentTime()));
+    queue.add(new Queued(delivery, session.link().loop().currentTime(), null));
     queuedBytes += delivery.message().memory();
     session.link().heldBytesChanged();
     return SendResult.SENT;
+  }
+
+  /**
+   * Sends or queues a message of the session store, which limits how many are on their way.
+   *
+   * @return false if the message is too large for the client
+   */
+  boolean send(Delivery delivery, Ticket ticket, long ageMillis) {
+    if (session.encoder().publishSize(delivery) > session.encoder().sizeMax()) {
+      return false;
+    }
+    Queued next =
+        new Queued(delivery, session.now() - TimeUnit.MILLISECONDS.toNanos(ageMillis), ticket);
+    if (queue == null && canWrite(delivery)) {
+      sendQueued(next);
+    } else {
+      queue = queue == null ? new ArrayDeque<>() : queue;
+      queue.add(next);
+    }
+    return true;
+  }
+
+  /** Sends PUBREL. */
+  void release(int packetId) {
+    inFlight().put(packetId, PacketType.PUBCOMP);
+    session.acknowledge(PacketType.PUBREL, packetId, ReasonCode.SUCCESS, "");
+  }
+
+  private LongMap<PacketType> inFlight() {
+    if (inFlight == null) {
+      inFlight = new LongMap<>();
+    }
+    return inFlight;
   }
 
   private boolean canWrite(Delivery delivery) {
@@ -100,7 +150,12 @@ final class Outbound {
             .isOutputAbove(Math.min(ENCODED_BYTES_MAX, session.link().outboundSoft() / 2));
   }
 
-  private void write(Delivery delivery, int size, long expiry, @Nullable SharedFrames frames) {
+  private void write(
+      Delivery delivery,
+      int size,
+      long expiry,
+      @Nullable SharedFrames frames,
+      @Nullable Ticket ticket) {
     MqttMessage message = delivery.message();
     int alias = 0;
     boolean isKnown = false;
@@ -115,15 +170,19 @@ final class Outbound {
         aliases.put(message.topic().uri(), alias);
       }
     }
-    int packetId = delivery.qos() == 0 ? 0 : nextPacketId(delivery.qos());
+    int packetId = delivery.qos() == 0 ? 0 : begin(delivery.qos(), ticket);
     byte[] payload = message.payload();
     boolean isShared = frames != null && payload.length > StreamLink.SMALL_PACKET;
     StreamLink link = session.link();
     ByteBuf out =
         link.beginPacket(size + PacketEncoder.ALIAS_BYTES - (isShared ? payload.length : 0));
+    int start = out.writerIndex();
     session
         .encoder()
         .publishHeader(out, delivery, new PacketEncoder.Envelope(packetId, alias, isKnown, expiry));
+    if (ticket != null && ticket.isDuplicate()) {
+      PacketEncoder.markDuplicate(out, start);
+    }
     link.endPacket(isShared ? out : out.writeBytes(payload));
     if (isShared) {
       link.appendShared(Objects.requireNonNull(frames), payload, 0, payload.length);
@@ -131,35 +190,62 @@ final class Outbound {
     session.realm().statistics().sent().increment();
   }
 
-  private int nextPacketId(int qos) {
-    if (inFlight == null) {
-      inFlight = new LongMap<>();
+  /** Adds a message to the window, and returns its packet identifier. */
+  private int begin(int qos, @Nullable Ticket ticket) {
+    int packetId = ticket == null || ticket.packetId() == 0 ? nextPacketId() : ticket.packetId();
+    inFlight().put(packetId, qos == 1 ? PacketType.PUBACK : PacketType.PUBREC);
+    Runnable done = ticket == null ? null : ticket.done();
+    if (done != null) {
+      onAcknowledged = onAcknowledged == null ? new LongMap<>() : onAcknowledged;
+      onAcknowledged.put(packetId, done);
     }
+    return packetId;
+  }
+
+  private int nextPacketId() {
+    int first = session.persistent() == null ? 1 : Connections.PACKET_ID_MAX + 1;
     do {
-      lastPacketId = lastPacketId == PACKET_ID_MAX ? 1 : lastPacketId + 1;
-    } while (inFlight.containsKey(lastPacketId));
-    inFlight.put(lastPacketId, qos == 1 ? PacketType.PUBACK : PacketType.PUBREC);
+      lastPacketId = Math.max(first, lastPacketId % PACKET_ID_MAX + 1);
+    } while (inFlight().containsKey(lastPacketId));
     return lastPacketId;
   }
 
-  /** Handles PUBACK, PUBREC and PUBCOMP. Clients repeat these, so unknown ones are ignored. */
+  /**
+   * Handles PUBACK, PUBREC and PUBCOMP. Clients repeat these, so unknown ones are ignored. The
+   * store repeats its messages, so a PUBREC that comes before the repetition must get no PUBREL.
+   */
   void acknowledged(Packet.Ack ack) {
+    int packetId = ack.packetId();
     LongMap<PacketType> open = inFlight;
-    PacketType expected = open == null ? null : open.get(ack.packetId());
+    PacketType expected = open == null ? null : open.get(packetId);
+    PersistentSession stored = packetId <= Connections.PACKET_ID_MAX ? session.persistent() : null;
     boolean continues = ack.type() == PacketType.PUBREC && !ack.isFailure();
     if (open == null || expected == null) {
-      if (continues) {
+      if (continues && stored == null) {
         session.acknowledge(
-            PacketType.PUBREL, ack.packetId(), ReasonCode.PACKET_IDENTIFIER_NOT_FOUND, "");
+            PacketType.PUBREL, packetId, ReasonCode.PACKET_IDENTIFIER_NOT_FOUND, "");
       }
     } else if (continues && expected != PacketType.PUBACK) {
-      open.put(ack.packetId(), PacketType.PUBCOMP);
-      session.acknowledge(PacketType.PUBREL, ack.packetId(), ReasonCode.SUCCESS, "");
+      if (stored == null) {
+        release(packetId);
+      } else {
+        stored.received(packetId);
+      }
     } else if (ack.type() == expected) {
-      open.remove(ack.packetId());
+      open.remove(packetId);
+      completed(packetId, stored);
       drain();
     } else {
       throw PacketException.protocolError("expected " + expected + ", but got " + ack.type());
+    }
+  }
+
+  private void completed(int packetId, @Nullable PersistentSession stored) {
+    Runnable done = onAcknowledged == null ? null : onAcknowledged.remove(packetId);
+    if (done != null) {
+      done.run();
+    } else if (stored != null) {
+      stored.completed(packetId);
     }
   }
 
@@ -196,28 +282,36 @@ final class Outbound {
     }
   }
 
+  /** The store has already started the delivery of its messages, so these do not expire here. */
   private void sendQueued(Queued queued) {
     Delivery delivery = queued.delivery();
-    queuedBytes -= delivery.message().memory();
+    Ticket ticket = queued.ticket();
+    queuedBytes -= ticket == null ? delivery.message().memory() : 0;
     long expiry = delivery.message().properties().expirySeconds();
     if (expiry != MessageProperties.ABSENT) {
       long waited = TimeUnit.NANOSECONDS.toSeconds(session.now() - queued.since());
-      if (waited > 0 && waited >= expiry) {
+      if (waited > 0 && waited >= expiry && ticket == null) {
         report(delivery, Fate.EXPIRED);
         return;
       }
-      expiry -= waited;
+      expiry = Math.max(0, expiry - waited);
     }
-    write(delivery, session.encoder().publishSize(delivery), expiry, null);
+    write(delivery, session.encoder().publishSize(delivery), expiry, null, ticket);
+    Runnable done = ticket == null ? null : ticket.done();
+    if (done != null && delivery.qos() == 0) {
+      done.run();
+    }
   }
 
   /** Reports the queued messages as lost, because the client is disconnected for being slow. */
   void reportOverflow() {
-    if (queue != null) {
-      queue.forEach(queued -> report(queued.delivery(), Fate.SLOW_READER));
-      queue = null;
-      queuedBytes = 0;
-    }
+    unstored().forEach(queued -> report(queued.delivery(), Fate.SLOW_READER));
+    queue = null;
+    queuedBytes = 0;
+  }
+
+  private Stream<Queued> unstored() {
+    return queue == null ? Stream.empty() : queue.stream().filter(each -> each.ticket() == null);
   }
 
   private void report(Delivery delivery, Fate fate) {
@@ -233,7 +327,10 @@ final class Outbound {
 
   /** The connection is gone. */
   void discard() {
-    int lost = (queue == null ? 0 : queue.size()) + (inFlight == null ? 0 : inFlight.size());
+    long lost = unstored().count();
+    if (inFlight != null && session.persistent() == null) {
+      lost += inFlight.size() - (onAcknowledged == null ? 0 : onAcknowledged.size());
+    }
     if (lost > 0) {
       session.realm().service().discarded(session.realm().uri(), lost);
     }

@@ -3,6 +3,7 @@ package io.starling.mqtt.session;
 import io.starling.mqtt.packet.MqttMessage;
 import io.starling.mqtt.payload.Attributes;
 import io.starling.mqtt.payload.MqttPayload;
+import io.starling.mqtt.persistent.state.Subscription;
 import io.starling.mqtt.topic.Topic;
 import io.starling.wamp.message.Publish;
 import io.starling.wamp.message.PublishOptions;
@@ -17,7 +18,7 @@ final class Publications {
   private static final List<String> RESERVED =
       List.of(
           SystemTopics.PREFIX,
-          Subscriptions.SHARED,
+          Subscription.SHARED,
           ServedProcedures.REQUESTS,
           ServedProcedures.RESPONSES);
 

@@ -13,19 +13,10 @@ import java.util.concurrent.atomic.LongAdder;
  * @param disconnects connections that the node refused or closed
  */
 public record Statistics(
-    LongAdder clients,
-    LongAdder delayedWills,
-    LongAdder received,
-    LongAdder sent,
-    Map<ReasonCode, LongAdder> disconnects) {
+    LongAdder clients, LongAdder received, LongAdder sent, Map<ReasonCode, LongAdder> disconnects) {
 
   Statistics() {
-    this(
-        new LongAdder(),
-        new LongAdder(),
-        new LongAdder(),
-        new LongAdder(),
-        new ConcurrentHashMap<>());
+    this(new LongAdder(), new LongAdder(), new LongAdder(), new ConcurrentHashMap<>());
   }
 
   void disconnected(ReasonCode reason) {

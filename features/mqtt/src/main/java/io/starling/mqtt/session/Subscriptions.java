@@ -5,6 +5,7 @@ import io.starling.mqtt.packet.MqttMessage;
 import io.starling.mqtt.packet.Packet;
 import io.starling.mqtt.packet.ReasonCode;
 import io.starling.mqtt.payload.Attributes;
+import io.starling.mqtt.persistent.state.Subscription;
 import io.starling.mqtt.topic.TopicFilter;
 import io.starling.router.port.SendResult;
 import io.starling.router.port.SharedFrames;
@@ -30,8 +31,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class Subscriptions {
 
-  static final String SHARED = "$share/";
-
   private static final int[] NO_IDS = {};
 
   private final MqttSession session;
@@ -48,11 +47,8 @@ final class Subscriptions {
 
   /** Subscribes to a filter, and reports the outcome. */
   void subscribe(Packet.Subscription wanted, Consumer<Outcome> then) {
-    if (wanted.filter().startsWith(SHARED)) {
-      then.accept(
-          new Outcome(
-              ReasonCode.SHARED_SUBSCRIPTIONS_NOT_SUPPORTED,
-              "shared subscriptions are not supported"));
+    if (wanted.filter().startsWith(Subscription.SHARED)) {
+      session.stored().join(wanted, then);
       return;
     }
     Packet.SubscriptionOptions asked = wanted.options();
@@ -63,7 +59,39 @@ final class Subscriptions {
             : asked;
     TopicFilter pattern = TopicFilter.of(wanted.filter());
     Filter present = find(pattern);
-    subscribe(present == null ? pattern : present.pattern(), options, then);
+    subscribe(
+        present == null ? pattern : present.pattern(),
+        options,
+        outcome -> {
+          if (session.persistent() != null && !outcome.reason().isFailure()) {
+            session
+                .stored()
+                .put(new Subscription(wanted.filter(), filters.get(pattern) == null, options));
+          }
+          then.accept(outcome);
+        });
+  }
+
+  /** Asks the router whether the client can subscribe to a pattern, and reports any refusal. */
+  void authorize(TopicFilter pattern, Consumer<@Nullable Outcome> then) {
+    if (filters.get(pattern) != null) {
+      then.accept(null);
+      return;
+    }
+    long request = session.nextRequest();
+    session.submit(
+        request,
+        new Subscribe(request, SubscribeOptions.DEFAULT.withMatch(pattern.match()), pattern.uri()),
+        answer ->
+            session
+                .link()
+                .execute(
+                    () -> {
+                      if (answer instanceof Subscribed done) {
+                        session.submit(new Unsubscribe(session.nextRequest(), done.subscription()));
+                      }
+                      then.accept(answer instanceof Error error ? Outcome.of(error) : null);
+                    }));
   }
 
   private void subscribe(
@@ -130,9 +158,11 @@ final class Subscriptions {
 
   /** Ends the subscription to a filter, and reports the outcome. */
   void unsubscribe(String text, Consumer<Outcome> then) {
+    boolean wasStored = session.hasStored() && session.stored().remove(text);
     Filter filter = find(TopicFilter.of(text));
     if (filter == null) {
-      then.accept(new Outcome(ReasonCode.NO_SUBSCRIPTION_EXISTED, ""));
+      then.accept(
+          new Outcome(wasStored ? ReasonCode.SUCCESS : ReasonCode.NO_SUBSCRIPTION_EXISTED, ""));
       return;
     }
     long request = session.nextRequest();
@@ -170,10 +200,10 @@ final class Subscriptions {
     return !matching.isEmpty() && matching.stream().allMatch(filter -> filter.options().noLocal());
   }
 
-  /** Returns whether a subscription has QoS 1 or 2. */
+  /** Returns whether a subscription has QoS 1 or 2, and gets its messages over cluster links. */
   boolean promisesDelivery(long subscription) {
     Filter filter = filters.get(subscription);
-    return filter != null && filter.options().qos() > 0;
+    return filter != null && filter.options().qos() > 0 && session.persistent() == null;
   }
 
   /** Returns the QoS at which an event is delivered. */
@@ -208,12 +238,27 @@ final class Subscriptions {
     }
     Delivery delivery =
         overlapping.size() > 1 ? merged(message, overlapping) : through(via, message, isReplayed);
-    return session.outbound().send(delivery, frames);
+    PersistentSession persistent = session.persistent();
+    if (persistent == null || delivery.qos() == 0) {
+      return session.outbound().send(delivery, frames);
+    }
+    if (isReplayed) { // The publisher's node has queued all other messages.
+      persistent.enqueue(delivery);
+    }
+    return SendResult.SENT;
+  }
+
+  boolean matches(Uri topic) {
+    return !matching(topic).isEmpty();
   }
 
   /** Returns the delivery of a message through one subscription. */
   static Delivery through(Filter filter, MqttMessage message, boolean isReplayed) {
-    Packet.SubscriptionOptions options = filter.options();
+    return through(filter.options(), message, isReplayed);
+  }
+
+  static Delivery through(
+      Packet.SubscriptionOptions options, MqttMessage message, boolean isReplayed) {
     return new Delivery(
         message,
         Math.min(message.qos(), options.qos()),

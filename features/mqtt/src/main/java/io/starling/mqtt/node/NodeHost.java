@@ -1,0 +1,201 @@
+package io.starling.mqtt.node;
+
+import io.starling.kit.FeatureContext;
+import io.starling.kit.report.LossCause;
+import io.starling.kit.report.Subject;
+import io.starling.mqtt.persistent.Host;
+import io.starling.mqtt.persistent.Loss;
+import io.starling.mqtt.persistent.state.DelayedWill;
+import io.starling.mqtt.persistent.state.Owner;
+import io.starling.mqtt.session.SessionCounterpart;
+import io.starling.router.Router;
+import io.starling.router.port.SessionPeers;
+import io.starling.store.disk.FileDisk;
+import io.starling.store.log.Journal;
+import io.starling.store.log.JournalSettings;
+import io.starling.wamp.uri.Uri;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.LongSummaryStatistics;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** The clocks, network and disk of a running node, for its session store. */
+final class NodeHost implements Host {
+
+  private static final String FOLDER = "mqtt-sessions";
+
+  /** Sessions and queue indexes can take this fraction of the heap. */
+  private static final int HEAP_DIVISOR = 3;
+
+  private final FeatureContext node;
+  private final Executor storeThread;
+  private final Path folder;
+  private final long origin = new SecureRandom().nextLong(1, Long.MAX_VALUE);
+  private final long startedNanos = System.nanoTime();
+  private volatile @Nullable Router router;
+  private volatile SessionPeers.@Nullable Services services;
+  private @Nullable FileDisk disk;
+  private LongSummaryStatistics clockOffsets = new LongSummaryStatistics(1, 0, 0, 0);
+
+  NodeHost(FeatureContext node, Executor storeThread) {
+    this.node = node;
+    this.storeThread = storeThread;
+    this.folder = node.data().resolve(FOLDER);
+  }
+
+  void connect(Router started, SessionPeers counterpart) {
+    router = started;
+    services = started.keepSessions(counterpart);
+  }
+
+  private SessionPeers.Services services() {
+    return Objects.requireNonNull(services);
+  }
+
+  /** Reads how far the other nodes' clocks are from this node's. */
+  void readClocks() {
+    clockOffsets = Objects.requireNonNull(router).clockOffsets();
+  }
+
+  @Override
+  public String nodeName() {
+    return node.name();
+  }
+
+  @Override
+  public long origin() {
+    return origin;
+  }
+
+  @Override
+  public long uptimeMillis() {
+    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startedNanos);
+  }
+
+  @Override
+  public long latestMillis() {
+    return System.currentTimeMillis() + clockOffsets.getMax();
+  }
+
+  @Override
+  public long earliestMillis() {
+    return System.currentTimeMillis() + clockOffsets.getMin();
+  }
+
+  @Override
+  public boolean isClusterComplete() {
+    return services().isClusterComplete();
+  }
+
+  @Override
+  public void send(String to, byte[] message) {
+    services().send(to, message);
+  }
+
+  @Override
+  public boolean hasJournal() {
+    return Files.isDirectory(folder);
+  }
+
+  @Override
+  public Journal openJournal() throws IOException {
+    if (disk == null) {
+      disk = FileDisk.open(folder);
+    }
+    Duration unlimited = ChronoUnit.MILLENNIA.getDuration();
+    return Journal.open(
+        disk,
+        new JournalSettings(
+                JournalSettings.SEGMENT_BYTES,
+                0,
+                Long.MAX_VALUE,
+                unlimited,
+                true,
+                UUID.randomUUID())
+            .withKeys(node.journalKeys()));
+  }
+
+  void close() throws IOException {
+    if (disk != null) {
+      disk.close();
+    }
+  }
+
+  @Override
+  public long memoryMax() {
+    return Runtime.getRuntime().maxMemory() / HEAP_DIVISOR;
+  }
+
+  @Override
+  public int incarnation(String realm) {
+    return node.secrets().incarnation(Uri.of(realm));
+  }
+
+  @Override
+  public void publishWill(Owner owner, DelayedWill will, Runnable then) {
+    SessionCounterpart.publishWill(services(), owner, will, () -> storeThread.execute(then));
+  }
+
+  @Override
+  public void lost(@Nullable String realm, Loss cause, long messages) {
+    if (messages > 0) {
+      Uri uri = realm == null ? node.masterRealm() : Uri.of(realm);
+      node.losses().count(new Subject(uri, "mqtt", "sessions"), describe(cause), messages);
+    }
+  }
+
+  private static LossCause describe(Loss cause) {
+    return switch (cause) {
+      case QUEUE_FULL ->
+          LossCause.durable(
+              "queue_full",
+              "the queue of a persistent session or a group was full",
+              "find it with 'starling mqtt session list', or raise the limits in mqtt.sessions");
+      case REFUSED ->
+          LossCause.live(
+              "queue_refused",
+              "a message was refused because the queue of a session or a group was full",
+              "find it with 'starling mqtt session list', or raise the limits in mqtt.sessions");
+      case STORAGE_FAILED ->
+          LossCause.live(
+              "not_stored",
+              "the disk failed or did not keep up; publishers that wait were told",
+              "check the disk, and publish with QoS 1 or acknowledgement");
+      case DAMAGED ->
+          LossCause.durable("damaged", "the session journal is damaged", "replace the disk");
+      case MESSAGE_EXPIRED ->
+          LossCause.live(
+              "message_expired",
+              "a queued message's expiry interval passed",
+              "publish with a longer message expiry interval");
+      case SESSION_ENDED ->
+          LossCause.live(
+              "session_ended",
+              "a session expired or was deleted, or a group lost its last member",
+              "connect with a longer session expiry interval, up to mqtt.sessions.max-expiry");
+      case UNSUBSCRIBED ->
+          LossCause.live(
+              "unsubscribed",
+              "the client unsubscribed while messages were queued",
+              "read the queue before unsubscribing");
+      case NOT_AUTHORIZED ->
+          LossCause.live(
+              "not_authorized",
+              "the client lost the permission for a queued message",
+              "grant wamp.subscribe on the topic");
+      case TOO_LARGE ->
+          LossCause.live(
+              "too_large",
+              "a queued message exceeded the client's Maximum Packet Size",
+              "publish smaller messages, or raise the client's limit");
+    };
+  }
+}

@@ -1,0 +1,177 @@
+package io.starling.mqtt.node;
+
+import io.starling.kit.FeatureContext;
+import io.starling.kit.FeatureException;
+import io.starling.kit.assignment.LiveNodes;
+import io.starling.mqtt.persistent.Host;
+import io.starling.mqtt.persistent.SessionSettings;
+import io.starling.mqtt.persistent.SessionStore;
+import io.starling.mqtt.persistent.StoreExecutor;
+import io.starling.mqtt.session.SessionCounterpart;
+import io.starling.router.Router;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Drives a node's session store. The thread starts with the first command or message, so a cluster
+ * without MQTT has none. The commands that arrive during one sync share the next one.
+ */
+public final class StoreThread implements StoreExecutor {
+
+  private static final Logger LOG = LoggerFactory.getLogger(StoreThread.class);
+
+  private static final long JOURNAL_SLACK_BYTES = 64 << 20;
+  private static final int COMMANDS_PER_TURN = 4096;
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
+
+  private final FeatureContext node;
+  private final NodeHost host;
+  private final SessionStore store;
+  private final BlockingQueue<Consumer<SessionStore>> commands = new LinkedBlockingQueue<>();
+  private volatile @Nullable Thread thread;
+  private volatile Set<String> otherNodes = Set.of();
+  private volatile boolean isStopping;
+  private boolean isWanted;
+  private boolean isLoaded;
+
+  /** Creates a store that has no thread and no files. */
+  public StoreThread(SessionSettings settings, FeatureContext node) {
+    this.node = node;
+    this.host = new NodeHost(node, task -> execute(_ -> task.run()));
+    this.store = new SessionStore(settings, host, JOURNAL_SLACK_BYTES);
+  }
+
+  /**
+   * Loads the sessions, and joins the other nodes.
+   *
+   * @throws FeatureException if the journal cannot be read
+   */
+  public void start(Router router) {
+    try {
+      store.load();
+    } catch (IOException unreadable) {
+      throw new FeatureException(
+          "the MQTT sessions cannot be read: " + unreadable.getMessage(), unreadable);
+    }
+    node.followNodes(this::nodesChanged);
+    synchronized (this) {
+      host.connect(router, new SessionCounterpart(this));
+      isLoaded = true;
+      if (isWanted || host.hasJournal()) {
+        activate();
+      }
+    }
+  }
+
+  private synchronized void nodesChanged(LiveNodes live) {
+    Set<String> others = new HashSet<>(live.withoutLegacyNodes().all());
+    others.remove(node.name());
+    otherNodes = others;
+    if (thread != null) {
+      commands.add(running -> running.setNodes(others));
+    }
+  }
+
+  /** Starts the thread, now or once the sessions are loaded. */
+  public synchronized void activate() {
+    isWanted = true;
+    if (thread == null && isLoaded && !isStopping) {
+      store.start(otherNodes);
+      thread = Thread.ofPlatform().name("starling-mqtt-sessions").daemon().start(this::run);
+    }
+  }
+
+  /** Returns whether MQTT is in use on this node or on another. */
+  public boolean isRunning() {
+    return thread != null;
+  }
+
+  @Override
+  public void execute(Consumer<SessionStore> command) {
+    if (thread == null) {
+      activate();
+    }
+    commands.add(command);
+  }
+
+  @Override
+  public SessionStore store() {
+    return store;
+  }
+
+  @Override
+  public Host host() {
+    return host;
+  }
+
+  private void run() {
+    List<Consumer<SessionStore>> turn = new ArrayList<>();
+    boolean hasMoreWork = true;
+    try {
+      while (!isStopping || !commands.isEmpty()) {
+        Consumer<SessionStore> first =
+            commands.poll(hasMoreWork ? 0 : SessionStore.TICK_MILLIS, TimeUnit.MILLISECONDS);
+        if (first != null) {
+          turn.add(first);
+          commands.drainTo(turn, COMMANDS_PER_TURN);
+        }
+        hasMoreWork = runTurn(turn);
+        turn.clear();
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** A bug in one command does not stop the others. */
+  private boolean runTurn(List<Consumer<SessionStore>> turn) {
+    host.readClocks();
+    attempt(SessionStore::beginTurn);
+    turn.forEach(this::attempt);
+    try {
+      return store.endTurn();
+    } catch (RuntimeException bug) {
+      LOG.atError().setCause(bug).log("a turn of the MQTT session store failed");
+      return false;
+    }
+  }
+
+  private void attempt(Consumer<SessionStore> command) {
+    try {
+      command.accept(store);
+    } catch (RuntimeException bug) {
+      LOG.atError().setCause(bug).log("a command for the MQTT session store failed");
+    }
+  }
+
+  /** Stores what the closed connections have left, and closes the files. */
+  public void close() {
+    Thread running;
+    synchronized (this) {
+      isStopping = true;
+      running = thread;
+    }
+    try {
+      commands.add(_ -> {});
+      if (running == null || running.join(STOP_TIMEOUT)) {
+        store.close();
+        host.close();
+      }
+    } catch (IOException failure) {
+      LOG.atWarn().setCause(failure).log("the MQTT session journal did not close");
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

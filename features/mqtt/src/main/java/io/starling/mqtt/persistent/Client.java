@@ -1,0 +1,59 @@
+package io.starling.mqtt.persistent;
+
+import io.starling.mqtt.packet.Delivery;
+import io.starling.mqtt.persistent.replica.PeerMessage;
+import io.starling.mqtt.persistent.state.Receipt;
+import io.starling.mqtt.persistent.state.Subscription;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A connection, as the session store sees it. The methods must not block or call the store. */
+public interface Client {
+
+  /** Why the store closes a connection. */
+  enum Eviction {
+    /** A new connection waits until this one's will is published. */
+    TAKEN_OVER,
+    /** Another connection may already be active, so this one's will is discarded. */
+    SUPERSEDED,
+    DELETED,
+    QUOTA_EXCEEDED,
+    UNAVAILABLE
+  }
+
+  /**
+   * What a connection starts with.
+   *
+   * @param isPersistent whether its QoS 1 and 2 messages pass through the store
+   * @param isPresent whether it continues an earlier session
+   * @param unreleased the client's QoS 2 messages that wait for PUBREL
+   */
+  record Welcome(
+      boolean isPersistent,
+      boolean isPresent,
+      List<Subscription> subscriptions,
+      List<Receipt> unreleased) {
+
+    static final Welcome CLEAN = new Welcome(false, false, List.of(), List.of());
+  }
+
+  /**
+   * A packet for the client.
+   *
+   * @param delivery null for PUBREL
+   * @param ageMillis how long the message has been queued
+   */
+  record Outgoing(int packetId, @Nullable Delivery delivery, boolean isDuplicate, long ageMillis) {}
+
+  /** The connection is the only one with its client id. {@link Exchanges#start} follows. */
+  void admitted(Welcome welcome);
+
+  /** The connection must close. {@link Connections#release} follows. */
+  void evicted(Eviction reason);
+
+  /** Sends packets from the session's queue. */
+  void send(List<Outgoing> packets);
+
+  /** Sends a group's message. {@link Groups#settle} follows, unless the connection ends. */
+  void offer(String steward, PeerMessage.Offer offer);
+}

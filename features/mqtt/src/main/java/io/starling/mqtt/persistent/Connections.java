@@ -1,0 +1,363 @@
+package io.starling.mqtt.persistent;
+
+import io.starling.mqtt.packet.MessageProperties;
+import io.starling.mqtt.persistent.replica.PeerMessage;
+import io.starling.mqtt.persistent.replica.Replica;
+import io.starling.mqtt.persistent.state.Change;
+import io.starling.mqtt.persistent.state.DelayedWill;
+import io.starling.mqtt.persistent.state.Mailbox;
+import io.starling.mqtt.persistent.state.Owner;
+import io.starling.mqtt.persistent.state.Progress;
+import io.starling.mqtt.persistent.state.Receipts;
+import io.starling.mqtt.persistent.state.SessionRecord;
+import io.starling.mqtt.persistent.state.Subscription;
+import io.starling.router.loop.LongMap;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The connections of this node: their claims to client ids, and their sessions' records.
+ *
+ * <pre>
+ *   connect --> Client.admitted --> start --> disconnect --> release
+ *          \--> Client.evicted ---------------------------/
+ * </pre>
+ */
+public final class Connections {
+
+  /** The highest packet id of a session's queue. A connection uses the others for groups. */
+  public static final int PACKET_ID_MAX = 0x7FFF;
+
+  private final Host host;
+  private final Replica replica;
+  private final Quotas quotas;
+  private final Claims claims;
+  private final Exchanges exchanges;
+  private final LongMap<Attachment> attached = new LongMap<>();
+  private final Queue<Attachment> overwritten = new ArrayDeque<>();
+
+  Connections(Host host, Replica replica, Quotas quotas, Claims claims) {
+    this.host = host;
+    this.replica = replica;
+    this.quotas = quotas;
+    this.claims = claims;
+    this.exchanges =
+        new Exchanges(replica, attachment -> evict(attachment, Client.Eviction.UNAVAILABLE));
+  }
+
+  Exchanges exchanges() {
+    return exchanges;
+  }
+
+  @Nullable Attachment find(long id) {
+    return attached.get(id);
+  }
+
+  // Connecting.
+
+  /** Claims a client id in the whole cluster, and then opens the session. */
+  public void connect(Attachment attachment, Attachment.Request request) {
+    Attachment previous = attached.put(attachment.id, attachment);
+    if (previous != null && !previous.isClosed()) {
+      evict(previous, Client.Eviction.TAKEN_OVER);
+    }
+    claim(attachment, request);
+  }
+
+  private void claim(Attachment attachment, Attachment.Request request) {
+    attachment.stamp = replica.clock().next();
+    if (!replica.peers().isAlone()) {
+      claims.remember(attachment.claim());
+    }
+    replica.peers().announce(attachment.claim());
+    replica.barrier(then(attachment, () -> open(attachment, request)));
+  }
+
+  /** Returns a callback that continues unless the connection is gone or the wait has failed. */
+  private Consumer<Boolean> then(Attachment attachment, Runnable next) {
+    return hasSucceeded -> {
+      if (attachment.isClosed()) {
+        return;
+      }
+      if (hasSucceeded) {
+        next.run();
+      } else {
+        evict(attachment, Client.Eviction.UNAVAILABLE);
+      }
+    };
+  }
+
+  private void open(Attachment attachment, Attachment.Request request) {
+    Mailbox mailbox = replica.table().find(attachment.id);
+    SessionRecord stored = mailbox == null ? null : mailbox.record();
+    SessionRecord earlier = mailbox == null ? null : mailbox.session();
+    if (stored != null && stored.version().epoch() >= attachment.stamp) {
+      claim(attachment, request);
+    } else if (earlier == null && request.expirySeconds() == 0) {
+      admit(attachment, Client.Welcome.CLEAN);
+    } else if (replica.failure() != null
+        || (stored != null && !stored.owner().isSameClient(request.owner()))) {
+      evict(attachment, Client.Eviction.UNAVAILABLE);
+    } else if (earlier != null && isResumed(earlier, request) && !isDue(earlier.willMillis())) {
+      store(attachment, request, earlier);
+    } else {
+      replace(attachment, request, earlier);
+    }
+  }
+
+  private boolean isResumed(SessionRecord earlier, Attachment.Request request) {
+    return !request.isCleanStart()
+        && earlier.expirySeconds() > 0
+        && !isDue(earlier.expiresMillis())
+        && earlier.owner().userCreatedMillis() == request.owner().userCreatedMillis();
+  }
+
+  private boolean isDue(long millis) {
+    return millis <= host.earliestMillis();
+  }
+
+  /** Publishes the will that the earlier session still owes, and then continues. */
+  private void replace(
+      Attachment attachment, Attachment.Request request, @Nullable SessionRecord earlier) {
+    DelayedWill will = earlier == null ? null : earlier.will();
+    if (earlier != null && will != null) {
+      replica.write(
+          new Change.Update(
+              attachment.id, earlier.withoutWill(earlier.version().by(host.origin()))));
+      host.publishWill(
+          earlier.owner(),
+          will,
+          () -> then(attachment, () -> open(attachment, request)).accept(true));
+      return;
+    }
+    if (earlier != null) {
+      long discarded = end(attachment.id, earlier, firstVersion(attachment));
+      if (!request.isCleanStart()) {
+        host.lost(earlier.owner().realm(), Loss.SESSION_ENDED, discarded);
+      }
+    }
+    if (request.expirySeconds() > 0) {
+      store(attachment, request, null);
+    } else {
+      replica.whenCommitted(then(attachment, () -> admit(attachment, Client.Welcome.CLEAN)));
+    }
+  }
+
+  private SessionRecord.Version firstVersion(Attachment attachment) {
+    return new SessionRecord.Version(attachment.stamp, 0, host.origin());
+  }
+
+  private void store(
+      Attachment attachment, Attachment.Request request, @Nullable SessionRecord resumed) {
+    SessionRecord record =
+        online(attachment, request, resumed == null ? List.of() : resumed.subscriptions());
+    long growth = record.memory() - (resumed == null ? 0 : resumed.memory());
+    if (growth > 0 && !quotas.hasMemory(request.owner().realm(), growth)) {
+      evict(attachment, Client.Eviction.QUOTA_EXCEEDED);
+      return;
+    }
+    Mailbox mailbox = replica.table().mailbox(attachment.id);
+    if (resumed == null) {
+      clear(mailbox, attachment.stamp);
+    }
+    write(attachment, record);
+    attachment.exchange = new Exchange(host, replica, mailbox, attachment.stamp, request.window());
+    attachment.exchange.save();
+    Client.Welcome welcome =
+        new Client.Welcome(
+            true,
+            resumed != null,
+            record.subscriptions(),
+            mailbox.progress().receipts().unreleased());
+    replica.whenCommitted(then(attachment, () -> admit(attachment, welcome)));
+  }
+
+  private SessionRecord online(
+      Attachment attachment, Attachment.Request request, List<Subscription> subscriptions) {
+    return new SessionRecord(
+        request.owner(),
+        firstVersion(attachment).byHolder(),
+        SessionRecord.State.ONLINE,
+        host.nodeName(),
+        attachment.routerSession,
+        host.latestMillis(),
+        request.expirySeconds(),
+        subscriptions,
+        request.will());
+  }
+
+  private void write(Attachment attachment, SessionRecord record) {
+    attachment.record = record;
+    replica.write(new Change.Update(attachment.id, record));
+  }
+
+  private static void admit(Attachment attachment, Client.Welcome welcome) {
+    attachment.state = Attachment.State.OPEN;
+    attachment.client.admitted(welcome);
+  }
+
+  /**
+   * Replaces a session's stored subscriptions. A clean session stores only shared ones.
+   *
+   * @param then gets null once all responsive nodes have them, or why they are refused
+   */
+  public void subscribe(
+      Attachment attachment,
+      Owner owner,
+      List<Subscription> all,
+      Consumer<Client.@Nullable Eviction> then) {
+    SessionRecord before = attachment.record;
+    SessionRecord after =
+        before == null
+            ? online(attachment, new Attachment.Request(owner, true, 0, 0, null), all)
+            : before.with(before.version().byHolder(), all);
+    long growth = after.memory() - (before == null ? 0 : before.memory());
+    if (attachment.isClosed() || replica.failure() != null) {
+      then.accept(Client.Eviction.UNAVAILABLE);
+    } else if (growth > 0 && !quotas.hasMemory(owner.realm(), growth)) {
+      then.accept(Client.Eviction.QUOTA_EXCEEDED);
+    } else {
+      if (before == null || !before.subscriptions().equals(all)) {
+        write(attachment, after);
+      }
+      if (attachment.exchange != null) {
+        attachment.exchange.subscriptionsChanged();
+      }
+      replica.whenEverywhere(isDone -> then.accept(isDone ? null : Client.Eviction.UNAVAILABLE));
+    }
+  }
+
+  // Disconnecting.
+
+  /**
+   * The connection is gone.
+   *
+   * @param expirySeconds from DISCONNECT, or {@link MessageProperties#ABSENT}
+   * @param keepsWill whether the delayed will is still to be published
+   */
+  public void disconnect(Attachment attachment, long expirySeconds, boolean keepsWill) {
+    if (attachment.isClosed()) {
+      return;
+    }
+    attachment.state = Attachment.State.CLOSED;
+    if (attachment.exchange != null) {
+      attachment.exchange.save();
+      attachment.exchange = null;
+    }
+    SessionRecord record = attachment.record;
+    if (record == null || isOverwritten(attachment)) {
+      return;
+    }
+    SessionRecord.Version next = record.version().byHolder();
+    long expiry =
+        expirySeconds == MessageProperties.ABSENT ? record.expirySeconds() : expirySeconds;
+    SessionRecord offline = record.offline(next, host.latestMillis(), expiry);
+    if (expiry == 0 && (!keepsWill || record.will() == null)) {
+      end(attachment.id, record, next);
+    } else {
+      write(attachment, keepsWill ? offline : offline.withoutWill(next));
+    }
+  }
+
+  /**
+   * Asks the other nodes whether a closed connection has been replaced. If so, it is evicted.
+   * Otherwise {@code then} runs, and can publish the will.
+   */
+  public void confirmWill(Attachment attachment, Runnable then) {
+    replica.barrier(
+        _ -> {
+          if (!replica.peers().isComplete() && attachment.equals(attached.get(attachment.id))) {
+            claims.publishedBlindly(
+                new PeerMessage.Claim(
+                    attachment.id, replica.clock().next(), attachment.routerSession, false));
+          }
+          then.run();
+        });
+  }
+
+  /** The connection's will, if any, has reached all nodes. */
+  public void release(Attachment attachment) {
+    disconnect(attachment, MessageProperties.ABSENT, true);
+    attachment.state = Attachment.State.RELEASED;
+    if (attachment.equals(attached.get(attachment.id))) {
+      attached.remove(attachment.id);
+    }
+  }
+
+  void evict(Attachment attachment, Client.Eviction reason) {
+    if (attachment.state != Attachment.State.RELEASED) {
+      disconnect(attachment, MessageProperties.ABSENT, attachment.state == Attachment.State.OPEN);
+      attachment.client.evicted(reason);
+    }
+  }
+
+  /** Ends a session, and returns the number of messages that are discarded with it. */
+  long end(long id, SessionRecord record, SessionRecord.Version version) {
+    Mailbox mailbox = replica.table().mailbox(id);
+    long discarded = mailbox.size();
+    replica.write(new Change.Update(id, record.ended(version, host.latestMillis())));
+    clear(mailbox, version.epoch());
+    return discarded;
+  }
+
+  /** The numbers of receipts continue, and repeats still apply to other sessions' queues. */
+  private void clear(Mailbox mailbox, long epoch) {
+    Progress old = mailbox.progress();
+    Receipts receipts =
+        new Receipts(old.receipts().count(), List.of(), List.of(), old.receipts().repeats());
+    long revision = old.epoch() == epoch ? old.revision() + 1 : 0;
+    Progress empty = new Progress(epoch, revision, List.of(), receipts);
+    replica.write(new Change.Advance(mailbox.id(), mailbox.end(), empty));
+  }
+
+  // Other nodes.
+
+  List<PeerMessage.Claim> claims() {
+    List<PeerMessage.Claim> all = new ArrayList<>(claims.blindWills());
+    attached.forEach((_, attachment) -> all.add(attachment.claim()));
+    return all;
+  }
+
+  BooleanSupplier enforce(List<PeerMessage.Claim> remote) {
+    List<Attachment> losers = new ArrayList<>();
+    for (PeerMessage.Claim claim : remote) {
+      claims.remember(claim);
+      Attachment local = attached.get(claim.id());
+      if (local != null && local.stamp > claim.stamp()) {
+        replica.peers().announce(local.claim());
+      } else if (local != null) {
+        evict(local, claim.isWaiting() ? Client.Eviction.TAKEN_OVER : Client.Eviction.SUPERSEDED);
+        losers.add(local);
+      }
+    }
+    return () -> losers.stream().allMatch(loser -> loser.state == Attachment.State.RELEASED);
+  }
+
+  /** A session has a new record. The table must not change during this call. */
+  void updated(Mailbox mailbox) {
+    Attachment attachment = attached.get(mailbox.id());
+    if (attachment != null && !attachment.isClosed() && isOverwritten(attachment)) {
+      overwritten.add(attachment);
+    }
+  }
+
+  private boolean isOverwritten(Attachment attachment) {
+    SessionRecord own = attachment.record;
+    SessionRecord current = own == null ? null : replica.table().mailbox(attachment.id).record();
+    return own != null && (current == null || !current.version().equals(own.version()));
+  }
+
+  /** Closes the connections whose sessions another node has ended or taken for offline. */
+  void evictOverwritten() {
+    while (!overwritten.isEmpty()) {
+      Attachment attachment = overwritten.remove();
+      boolean hasEnded = replica.table().mailbox(attachment.id).session() == null;
+      evict(attachment, hasEnded ? Client.Eviction.DELETED : Client.Eviction.SUPERSEDED);
+    }
+  }
+}

@@ -1,0 +1,237 @@
+package io.starling.mqtt.persistent;
+
+import io.starling.mqtt.persistent.replica.PeerMessage;
+import io.starling.mqtt.persistent.replica.Replica;
+import io.starling.mqtt.persistent.state.Change;
+import io.starling.mqtt.persistent.state.Content;
+import io.starling.mqtt.persistent.state.Group;
+import io.starling.mqtt.persistent.state.Mailbox;
+import io.starling.mqtt.persistent.state.Progress;
+import io.starling.mqtt.persistent.state.SessionRecord;
+import io.starling.mqtt.persistent.state.StoredMessage;
+import io.starling.mqtt.persistent.state.VersionVector;
+import io.starling.router.loop.LongMap;
+import java.util.ArrayDeque;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Hands out the queue of one group, on the group's steward. Each message is leased to the online
+ * member with the fewest leases, and stays in the queue until a member is done with it.
+ */
+final class Distributor {
+
+  private static final int LEASES_PER_MEMBER = 64;
+  private static final long BYTES_PER_MEMBER = 1 << 20;
+  private static final int SPAN_MAX = 16_384;
+
+  /** A member that keeps a message for longer does not hold up the group. */
+  private static final long LEASE_MILLIS = 60_000;
+
+  /** A member that has returned a message gets no other for this long. */
+  private static final long PAUSE_MILLIS = 1000;
+
+  private static final class Member {
+    final long id;
+    final long stamp;
+    final String node;
+    int leases;
+    long bytes;
+    long lastLease;
+    long pausedUntilMillis = Long.MIN_VALUE;
+
+    Member(SessionRecord record) {
+      this.id = record.owner().id();
+      this.stamp = record.version().epoch();
+      this.node = record.node();
+    }
+  }
+
+  private static final class Lease implements Window.Entry {
+    final StoredMessage message;
+    @Nullable Member member;
+    long number;
+    long sinceMillis;
+    boolean isDone;
+
+    Lease(StoredMessage message) {
+      this.message = message;
+    }
+
+    @Override
+    public StoredMessage message() {
+      return message;
+    }
+
+    @Override
+    public boolean isDone() {
+      return isDone;
+    }
+  }
+
+  private final Host host;
+  private final Replica replica;
+  private final long id;
+  private final LongSupplier leaseNumbers;
+  private final BiConsumer<String, PeerMessage.Offer> offers;
+  private final Window<Lease> window = new Window<>();
+  private final LongMap<Lease> leased = new LongMap<>();
+  private final Queue<Lease> returned = new ArrayDeque<>();
+
+  /** The online members, by the stamps of their connections. */
+  private Map<Long, Member> members = Map.of();
+
+  private boolean areMembersStale = true;
+
+  Distributor(
+      Host host,
+      Replica replica,
+      long id,
+      LongSupplier leaseNumbers,
+      BiConsumer<String, PeerMessage.Offer> offers) {
+    this.host = host;
+    this.replica = replica;
+    this.id = id;
+    this.leaseNumbers = leaseNumbers;
+    this.offers = offers;
+  }
+
+  void membersChanged() {
+    areMembersStale = true;
+  }
+
+  void settle(PeerMessage.Settle settle) {
+    Lease lease = leased.get(settle.lease());
+    if (lease != null) {
+      end(lease, settle.isDone());
+    }
+  }
+
+  /** Takes back the messages whose offer or answer may have been lost. */
+  void interrupted(String node) {
+    revoke(lease -> Objects.requireNonNull(lease.member).node.equals(node));
+  }
+
+  void revokeOverdue() {
+    long oldest = host.uptimeMillis() - LEASE_MILLIS;
+    revoke(lease -> lease.sinceMillis < oldest);
+  }
+
+  private void revoke(Predicate<Lease> which) {
+    for (Lease lease : window.entries()) {
+      if (lease.member != null && which.test(lease)) {
+        end(lease, false);
+      }
+    }
+  }
+
+  private void end(Lease lease, boolean isDone) {
+    Member member = Objects.requireNonNull(lease.member);
+    member.leases--;
+    member.bytes -= lease.message.size();
+    leased.remove(lease.number);
+    lease.member = null;
+    lease.isDone = isDone;
+    if (!isDone) {
+      member.pausedUntilMillis = host.uptimeMillis() + PAUSE_MILLIS;
+      returned.add(lease);
+    }
+  }
+
+  /** Leases what the members have room for, and saves the progress. */
+  void run(Group group) {
+    if (areMembersStale) {
+      refreshMembers(group);
+    }
+    save();
+    Mailbox mailbox = replica.table().mailbox(id);
+    for (Member member = idlest(); member != null && hasNext(mailbox); member = idlest()) {
+      Lease lease = returned.element();
+      boolean isQueued = mailbox.find(lease.message.origin(), lease.message.sequence()) != null;
+      if (isQueued) {
+        offer(lease, member);
+      } else {
+        lease.isDone = true;
+      }
+      returned.remove();
+    }
+    save();
+  }
+
+  private boolean hasNext(Mailbox mailbox) {
+    StoredMessage next =
+        returned.isEmpty() && window.entries().size() < SPAN_MAX ? window.next(mailbox) : null;
+    if (next != null) {
+      Lease lease = new Lease(next);
+      window.add(lease);
+      returned.add(lease);
+    }
+    return !returned.isEmpty();
+  }
+
+  private void refreshMembers(Group group) {
+    areMembersStale = false;
+    Map<Long, Member> current = new LinkedHashMap<>();
+    group
+        .online()
+        .filter(record -> replica.peers().isLive(record.version().writer()))
+        .forEach(
+            record -> {
+              Member known = members.get(record.version().epoch());
+              current.put(record.version().epoch(), known == null ? new Member(record) : known);
+            });
+    members = current;
+    revoke(lease -> !current.containsKey(Objects.requireNonNull(lease.member).stamp));
+  }
+
+  private @Nullable Member idlest() {
+    long now = host.uptimeMillis();
+    Member best = null;
+    for (Member member : members.values()) {
+      boolean hasRoom =
+          member.leases < LEASES_PER_MEMBER
+              && member.bytes < BYTES_PER_MEMBER
+              && member.pausedUntilMillis <= now;
+      if (hasRoom
+          && (best == null
+              || member.leases < best.leases
+              || (member.leases == best.leases && member.lastLease < best.lastLease))) {
+        best = member;
+      }
+    }
+    return best;
+  }
+
+  private void offer(Lease lease, Member member) {
+    Content content = replica.contentOf(lease.message);
+    long age = Expiry.ageMillis(host, lease.message);
+    if (content == null || Expiry.hasPassed(content.message(), age)) {
+      host.lost(lease.message.realm(), content == null ? Loss.DAMAGED : Loss.MESSAGE_EXPIRED, 1);
+      lease.isDone = true;
+      return;
+    }
+    lease.member = member;
+    lease.number = leaseNumbers.getAsLong();
+    lease.sinceMillis = host.uptimeMillis();
+    leased.put(lease.number, lease);
+    member.leases++;
+    member.bytes += lease.message.size();
+    member.lastLease = lease.number;
+    offers.accept(
+        member.node,
+        new PeerMessage.Offer(id, lease.number, member.id, member.stamp, age, content.message()));
+  }
+
+  private void save() {
+    VersionVector done = window.removeDone();
+    if (done.size() > 0) {
+      replica.write(new Change.Advance(id, done, Progress.NONE));
+    }
+  }
+}

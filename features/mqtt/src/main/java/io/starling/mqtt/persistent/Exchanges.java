@@ -1,0 +1,139 @@
+package io.starling.mqtt.persistent;
+
+import io.starling.mqtt.packet.MqttMessage;
+import io.starling.mqtt.persistent.replica.Replica;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Passes the packets of persistent sessions to their exchanges, and runs these once per turn. */
+public final class Exchanges {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Exchanges.class);
+
+  private final Replica replica;
+  private final Consumer<Attachment> failed;
+  private final List<Runnable> saving = new ArrayList<>();
+  private Set<Attachment> due = new LinkedHashSet<>();
+
+  Exchanges(Replica replica, Consumer<Attachment> failed) {
+    this.replica = replica;
+    this.failed = failed;
+  }
+
+  /** Starts delivery, once the connection has restored the session's subscriptions. */
+  public void start(Attachment attachment) {
+    change(attachment, Exchange::start);
+  }
+
+  /** Handles PUBACK, PUBCOMP, or a PUBREC with an error. */
+  public void completed(Attachment attachment, int packetId) {
+    change(attachment, exchange -> exchange.completed(packetId));
+  }
+
+  /** Handles PUBREC. */
+  public void received(Attachment attachment, int packetId) {
+    change(attachment, exchange -> exchange.received(packetId));
+  }
+
+  /** Gives up a message that the connection cannot send. */
+  public void skip(Attachment attachment, int packetId) {
+    change(attachment, exchange -> exchange.skip(packetId));
+  }
+
+  /** Records a QoS 2 message from the client, and runs {@code then} when PUBREC can be sent. */
+  public void accept(Attachment attachment, int packetId, MqttMessage message, Runnable then) {
+    Exchange exchange = attachment.exchange;
+    if (exchange != null) {
+      if (!exchange.hasReceived(packetId)) {
+        exchange.changeInbox().add(packetId, message, attachment.stamp);
+      }
+      afterSave(attachment, then);
+    }
+  }
+
+  /** Handles PUBREL, and runs {@code then} when PUBCOMP can be sent. */
+  public void release(Attachment attachment, int packetId, Runnable then) {
+    if (attachment.exchange != null) {
+      attachment.exchange.changeInbox().release(packetId);
+      afterSave(attachment, then);
+    }
+  }
+
+  private void afterSave(Attachment attachment, Runnable then) {
+    wake(attachment);
+    saving.add(() -> whenCommitted(attachment, then));
+  }
+
+  private void change(Attachment attachment, Consumer<Exchange> change) {
+    Exchange exchange = attachment.exchange;
+    if (exchange != null) {
+      wake(attachment);
+      attempt(attachment, () -> change.accept(exchange));
+    }
+  }
+
+  /** Schedules a session's exchange for the end of the turn. */
+  void wake(Attachment attachment) {
+    if (attachment.exchange != null) {
+      due.add(attachment);
+    }
+  }
+
+  /** Runs the exchanges that are due. Their changes join the batch of this turn. */
+  void run() {
+    Set<Attachment> running = due;
+    due = new LinkedHashSet<>();
+    for (Attachment attachment : running) {
+      Exchange exchange = attachment.exchange;
+      if (exchange != null) {
+        attempt(attachment, () -> run(attachment, exchange));
+      }
+    }
+    saving.forEach(Runnable::run);
+    saving.clear();
+  }
+
+  private void run(Attachment attachment, Exchange exchange) {
+    boolean isUnfinished = !replica.peers().isCaughtUp() || exchange.fill();
+    exchange.save();
+    List<Client.Outgoing> packets = exchange.takeOutput();
+    if (!packets.isEmpty()) {
+      whenCommitted(attachment, () -> attachment.client.send(packets));
+    }
+    if (isUnfinished && replica.peers().isCaughtUp()) {
+      whenCommitted(attachment, () -> wake(attachment));
+    } else if (isUnfinished) {
+      wake(attachment);
+    }
+  }
+
+  private void attempt(Attachment attachment, Runnable work) {
+    try {
+      work.run();
+    } catch (UncheckedIOException unreadable) {
+      LOG.atWarn().addKeyValue("error", unreadable.toString()).log("an MQTT queue is unreadable");
+      failed.accept(attachment);
+    }
+  }
+
+  /** Closes the connection if the changes so far cannot be committed. */
+  void whenCommitted(Attachment attachment, Runnable then) {
+    replica.whenCommitted(
+        isCommitted -> {
+          if (attachment.isClosed()) {
+            return;
+          }
+          if (isCommitted) {
+            then.run();
+          } else {
+            failed.accept(attachment);
+          }
+        });
+  }
+}

@@ -1,0 +1,138 @@
+package io.starling.mqtt.persistent;
+
+import io.starling.mqtt.persistent.replica.PeerMessage;
+import io.starling.mqtt.persistent.replica.Replica;
+import io.starling.mqtt.persistent.state.Group;
+import io.starling.mqtt.persistent.state.SessionRecord;
+import io.starling.mqtt.persistent.state.Subscription;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Shared subscriptions: the groups that this node distributes, and the offers to its clients. */
+public final class Groups {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Groups.class);
+
+  private final Host host;
+  private final Replica replica;
+  private final Connections connections;
+  private final Map<Long, Distributor> distributors = new HashMap<>();
+  private final List<PeerMessage.Offer> localOffers = new ArrayList<>();
+  private Set<Long> due = new LinkedHashSet<>();
+
+  /** Starts from the origin, so that an answer to an earlier process matches no lease. */
+  private long lastLease;
+
+  Groups(Host host, Replica replica, Connections connections) {
+    this.host = host;
+    this.replica = replica;
+    this.connections = connections;
+    this.lastLease = host.origin() / 2;
+  }
+
+  /** Reports what a client of this node did with an offer. */
+  public void settle(String steward, PeerMessage.Settle settle) {
+    if (steward.equals(host.nodeName())) {
+      settled(settle);
+    } else {
+      replica.peers().send(steward, settle);
+    }
+  }
+
+  void settled(PeerMessage.Settle settle) {
+    Distributor distributor = distributors.get(settle.group());
+    if (distributor != null) {
+      distributor.settle(settle);
+      due.add(settle.group());
+    }
+  }
+
+  void offered(String steward, PeerMessage.Offer offer) {
+    Attachment member = connections.find(offer.member());
+    if (member != null && member.stamp == offer.stamp() && !member.isClosed()) {
+      member.client.offer(steward, offer);
+    } else {
+      settle(steward, new PeerMessage.Settle(offer.group(), offer.lease(), false));
+    }
+  }
+
+  void enqueued(long id) {
+    if (replica.table().group(id) != null) {
+      due.add(id);
+    }
+  }
+
+  /** Refreshes the groups of a session, which may have joined, left or gone offline. */
+  void updated(SessionRecord record) {
+    for (Subscription subscription : record.subscriptions()) {
+      if (subscription.isShared()) {
+        refresh(record.owner().groupId(subscription));
+      }
+    }
+  }
+
+  void membersChanged() {
+    replica.table().groups().forEach(group -> refresh(group.id()));
+  }
+
+  private void refresh(long id) {
+    due.add(id);
+    Distributor distributor = distributors.get(id);
+    if (distributor != null) {
+      distributor.membersChanged();
+    }
+  }
+
+  void interrupted(String node) {
+    distributors.values().forEach(distributor -> distributor.interrupted(node));
+    due.addAll(distributors.keySet());
+  }
+
+  /** Called every second. */
+  void tick() {
+    distributors.values().forEach(Distributor::revokeOverdue);
+    due.addAll(distributors.keySet());
+  }
+
+  void run() {
+    if (due.isEmpty() || !replica.peers().isCaughtUp() || replica.failure() != null) {
+      return;
+    }
+    Set<Long> running = due;
+    due = new LinkedHashSet<>();
+    running.forEach(this::run);
+    localOffers.forEach(offer -> offered(host.nodeName(), offer));
+    localOffers.clear();
+  }
+
+  private void run(long id) {
+    Group group = replica.table().group(id);
+    if (group == null || !replica.peers().isSteward(id)) {
+      distributors.remove(id);
+      return;
+    }
+    try {
+      distributors
+          .computeIfAbsent(
+              id, _ -> new Distributor(host, replica, id, () -> ++lastLease, this::send))
+          .run(group);
+    } catch (UncheckedIOException unreadable) {
+      LOG.atWarn().addKeyValue("error", unreadable.toString()).log("an MQTT queue is unreadable");
+    }
+  }
+
+  private void send(String node, PeerMessage.Offer offer) {
+    if (node.equals(host.nodeName())) {
+      localOffers.add(offer);
+    } else {
+      replica.peers().send(node, offer);
+    }
+  }
+}

@@ -1,0 +1,26 @@
+package io.starling.mqtt.persistent;
+
+import io.starling.mqtt.persistent.replica.Environment;
+import io.starling.mqtt.persistent.state.DelayedWill;
+import io.starling.mqtt.persistent.state.Owner;
+import org.jspecify.annotations.Nullable;
+
+/** What the session store needs from its node. */
+public interface Host extends Environment {
+
+  /** Returns the heap that sessions and queue indexes can take, in bytes. */
+  long memoryMax();
+
+  /** Returns how often a realm of this name was deleted. Safe for all threads. */
+  int incarnation(String realm);
+
+  /** Publishes a will. Runs {@code then} in a later turn, once the will has reached all nodes. */
+  void publishWill(Owner owner, DelayedWill will, Runnable then);
+
+  /**
+   * Counts lost messages. Safe for all threads.
+   *
+   * @param realm null if it is unknown
+   */
+  void lost(@Nullable String realm, Loss cause, long messages);
+}

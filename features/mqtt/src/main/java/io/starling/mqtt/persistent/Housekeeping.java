@@ -1,0 +1,186 @@
+package io.starling.mqtt.persistent;
+
+import io.starling.mqtt.persistent.replica.PeerMessage;
+import io.starling.mqtt.persistent.replica.Replica;
+import io.starling.mqtt.persistent.state.Change;
+import io.starling.mqtt.persistent.state.DelayedWill;
+import io.starling.mqtt.persistent.state.Mailbox;
+import io.starling.mqtt.persistent.state.Progress;
+import io.starling.mqtt.persistent.state.SessionRecord;
+import io.starling.mqtt.persistent.state.StoredMessage;
+import io.starling.mqtt.persistent.state.Subscription;
+import io.starling.mqtt.persistent.state.VersionVector;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The work that no connection starts: sessions of dead nodes, delayed wills, expiry, and the
+ * removal of tombstones. It visits all sessions, but only when something is due.
+ */
+final class Housekeeping {
+
+  /** Lets the nodes agree on the members before one takes a session for offline. */
+  private static final long SETTLE_MILLIS = 1000;
+
+  /** How long the cluster must be complete before all nodes are known to have a tombstone. */
+  private static final long PURGE_MILLIS = 60_000;
+
+  /** How long a new connection can take to write its record. */
+  private static final long CLAIM_MILLIS = 30_000;
+
+  private static final long NEVER = Long.MAX_VALUE;
+
+  private final Host host;
+  private final Replica replica;
+  private final Connections connections;
+  private final Claims claims;
+  private final Set<Long> publishingWills = new HashSet<>();
+  private Map<Long, Long> unusedSinceMillis = new HashMap<>();
+  private long completeSinceMillis = NEVER;
+
+  /** The time of day at which the next visit is due. */
+  private long dueMillis;
+
+  Housekeeping(Host host, Replica replica, Connections connections, Claims claims) {
+    this.host = host;
+    this.replica = replica;
+    this.connections = connections;
+    this.claims = claims;
+  }
+
+  /** Schedules a visit for after the nodes have agreed on a change. */
+  void visitSoon() {
+    visitAt(host.earliestMillis() + SETTLE_MILLIS);
+  }
+
+  private void visitAt(long millis) {
+    dueMillis = Math.min(dueMillis, millis);
+  }
+
+  void updated(Mailbox mailbox, SessionRecord record, @Nullable SessionRecord before) {
+    unusedSinceMillis.remove(mailbox.id());
+    visitAt(Math.min(record.willMillis(), record.expiresMillis()));
+    if (record.state() == SessionRecord.State.ONLINE
+        && !replica.peers().isLive(record.version().writer())) {
+      visitSoon();
+    }
+    boolean mayLeaveGroup =
+        before != null && before.subscriptions().stream().anyMatch(Subscription::isShared);
+    if (record.state() == SessionRecord.State.ENDED || mayLeaveGroup) {
+      visitAt(host.earliestMillis() + PURGE_MILLIS);
+    }
+  }
+
+  void enqueued(Mailbox mailbox) {
+    if (!replica.table().isInUse(mailbox)) {
+      visitAt(host.earliestMillis() + PURGE_MILLIS);
+    }
+  }
+
+  /** Called every second. */
+  void tick() {
+    boolean isComplete = replica.peers().isComplete();
+    if (!isComplete) {
+      completeSinceMillis = NEVER;
+    } else if (completeSinceMillis == NEVER) {
+      completeSinceMillis = host.uptimeMillis();
+      visitSoon();
+    } else if (host.uptimeMillis() - completeSinceMillis > PURGE_MILLIS) {
+      claims.clearBlindWills();
+    }
+    if (dueMillis <= host.earliestMillis()
+        && replica.peers().isCaughtUp()
+        && replica.failure() == null) {
+      dueMillis = NEVER;
+      visitAll(isComplete);
+    }
+  }
+
+  private void visitAll(boolean isComplete) {
+    Map<Long, Long> unused = new HashMap<>();
+    for (Mailbox mailbox : replica.table().mailboxes()) {
+      SessionRecord record = mailbox.session();
+      if (record != null) {
+        visit(mailbox.id(), record, isComplete);
+      } else if (isComplete && !replica.table().isInUse(mailbox) && !purge(mailbox)) {
+        unused.put(mailbox.id(), unusedSinceMillis.getOrDefault(mailbox.id(), host.uptimeMillis()));
+        visitAt(host.earliestMillis() + PURGE_MILLIS);
+      }
+    }
+    unusedSinceMillis = unused;
+  }
+
+  /** A session expires only in a complete cluster, because a missing node can have its client. */
+  private void visit(long id, SessionRecord record, boolean isComplete) {
+    long now = host.earliestMillis();
+    long due = Math.min(record.willMillis(), isComplete ? record.expiresMillis() : NEVER);
+    boolean isOrphan =
+        record.state() == SessionRecord.State.ONLINE
+            && !replica.peers().isLive(record.version().writer());
+    boolean hasRealm = host.incarnation(record.owner().realm()) <= record.owner().incarnation();
+    if (due > now && !isOrphan && hasRealm) {
+      visitAt(due);
+    } else if (!replica.peers().isSteward(id) || isBusy(id, record)) {
+      visitSoon();
+    } else {
+      SessionRecord.Version next = record.version().by(host.origin());
+      if (!hasRealm) {
+        connections.end(id, record, next);
+      } else if (isOrphan) {
+        replica.write(
+            new Change.Update(
+                id, record.offline(next, host.latestMillis(), record.expirySeconds())));
+      } else if (record.will() != null) {
+        publishWill(id, record, record.will());
+      } else {
+        host.lost(record.owner().realm(), Loss.SESSION_ENDED, connections.end(id, record, next));
+      }
+    }
+  }
+
+  private boolean isBusy(long id, SessionRecord record) {
+    Attachment local = connections.find(id);
+    long epoch = record.version().epoch();
+    return publishingWills.contains(id)
+        || (local != null && local.stamp > epoch && !local.isClosed())
+        || claims.isClaimed(id, epoch, CLAIM_MILLIS);
+  }
+
+  /** The will is removed after its publication, so a crash can repeat it but not lose it. */
+  private void publishWill(long id, SessionRecord record, DelayedWill will) {
+    publishingWills.add(id);
+    if (!replica.peers().isComplete()) {
+      claims.publishedBlindly(new PeerMessage.Claim(id, replica.clock().next(), 0, false));
+    }
+    host.publishWill(
+        record.owner(),
+        will,
+        () -> {
+          publishingWills.remove(id);
+          SessionRecord.Version next = record.version().by(host.origin());
+          replica.write(new Change.Update(id, record.withoutWill(next)));
+        });
+  }
+
+  private boolean purge(Mailbox mailbox) {
+    Long since = unusedSinceMillis.get(mailbox.id());
+    if (since == null
+        || host.uptimeMillis() - Math.max(since, completeSinceMillis) < PURGE_MILLIS
+        || connections.find(mailbox.id()) != null) {
+      return false;
+    }
+    StoredMessage first = mailbox.firstAfter(VersionVector.EMPTY);
+    if (first != null && replica.peers().isSteward(mailbox.id())) {
+      host.lost(first.realm(), Loss.SESSION_ENDED, mailbox.size());
+      replica.write(new Change.Advance(mailbox.id(), mailbox.end(), Progress.NONE));
+    }
+    if (mailbox.size() > 0) {
+      return false;
+    }
+    replica.table().purge(mailbox);
+    return true;
+  }
+}

@@ -1,0 +1,55 @@
+package io.starling.mqtt.persistent;
+
+import io.starling.mqtt.packet.MqttMessage;
+import io.starling.mqtt.persistent.state.Receipt;
+import io.starling.mqtt.persistent.state.Receipts;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The QoS 2 messages that a connected client has published and not released. */
+final class Inbox {
+
+  private static final int REPEATS_MAX = 256;
+
+  private final Map<Integer, Receipt> unreleased = new LinkedHashMap<>();
+  private final List<Receipt> repeats;
+  private long count;
+
+  Inbox(Receipts stored) {
+    count = stored.count();
+    repeats = new ArrayList<>(stored.repeats());
+    stored.unreleased().forEach(receipt -> unreleased.put(receipt.packetId(), receipt));
+  }
+
+  /** Returns whether a message arrived on the connection with an epoch, and is not released. */
+  boolean has(int packetId, long epoch) {
+    Receipt receipt = unreleased.get(packetId);
+    return receipt != null && receipt.epoch() == epoch;
+  }
+
+  Receipt add(int packetId, MqttMessage message, long epoch) {
+    Receipt receipt = new Receipt(++count, packetId, Receipt.checksum(message), epoch);
+    unreleased.put(packetId, receipt);
+    return receipt;
+  }
+
+  /** Records that a missing node can have a first copy of a message. */
+  void repeated(Receipt receipt) {
+    if (repeats.size() == REPEATS_MAX) {
+      repeats.removeFirst();
+    }
+    repeats.add(receipt);
+  }
+
+  void release(int packetId) {
+    unreleased.remove(packetId);
+  }
+
+  Receipts toReceipts() {
+    return count == 0
+        ? Receipts.NONE
+        : new Receipts(count, List.copyOf(unreleased.values()), List.of(), repeats);
+  }
+}

@@ -1,0 +1,190 @@
+package io.starling.mqtt.persistent;
+
+import io.starling.mqtt.packet.Delivery;
+import io.starling.mqtt.packet.MqttMessage;
+import io.starling.mqtt.persistent.replica.Replica;
+import io.starling.mqtt.persistent.state.Content;
+import io.starling.mqtt.persistent.state.Owner;
+import io.starling.mqtt.persistent.state.Receipt;
+import io.starling.mqtt.persistent.state.SessionRecord;
+import io.starling.mqtt.persistent.state.SessionTable;
+import io.starling.mqtt.persistent.state.Subscription;
+import io.starling.wamp.message.Receivers;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.function.Consumer;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/** Adds publications to the queues of the sessions and groups that they match. */
+public final class Intake {
+
+  private record Waiting(Publication publication, Consumer<Publication.Result> then) {}
+
+  private final SessionSettings settings;
+  private final Host host;
+  private final Replica replica;
+  private final Quotas quotas;
+  private final Connections connections;
+
+  /** Publications wait while this node may not know all subscriptions. */
+  private final Queue<Waiting> waiting = new ArrayDeque<>();
+
+  Intake(
+      SessionSettings settings,
+      Host host,
+      Replica replica,
+      Quotas quotas,
+      Connections connections) {
+    this.settings = settings;
+    this.host = host;
+    this.replica = replica;
+    this.quotas = quotas;
+    this.connections = connections;
+  }
+
+  /** Queues a publication, and reports the result once. */
+  public void publish(Publication publication, Consumer<Publication.Result> then) {
+    waiting.add(new Waiting(publication, then));
+    run();
+  }
+
+  void run() {
+    while (!waiting.isEmpty() && replica.peers().isCaughtUp()) {
+      Waiting next = waiting.remove();
+      store(next.publication(), next.then());
+    }
+  }
+
+  private void store(Publication publication, Consumer<Publication.Result> then) {
+    String realm = publication.realm();
+    Publication.Sender sender = publication.sender();
+    long[] matching = match(publication);
+    long[] targets = admitted(realm, matching, publication.message());
+    if (matching.length == 0) {
+      then.accept(Publication.Result.STORED);
+    } else if (sender != null && sender.attachment().isClosed()) {
+      then.accept(Publication.Result.UNAVAILABLE); // The client repeats it on its next connection.
+    } else if (replica.failure() != null) {
+      host.lost(realm, Loss.STORAGE_FAILED, 1);
+      then.accept(Publication.Result.UNAVAILABLE);
+    } else if (targets.length < matching.length
+        && settings.overflow() == SessionSettings.Overflow.REFUSE) {
+      host.lost(realm, Loss.REFUSED, 1);
+      then.accept(Publication.Result.FULL);
+    } else {
+      host.lost(realm, Loss.QUEUE_FULL, matching.length - targets.length);
+      Content content = sender == null ? contentOf(publication) : receive(publication, sender);
+      if (content != null && targets.length > 0) {
+        replica.enqueue(realm, content, targets);
+      }
+      replica.whenCommitted(isCommitted -> finish(publication, isCommitted, then));
+    }
+  }
+
+  /** A sender is closed before it learns of a failure, so that its receipt stays for the retry. */
+  private void finish(
+      Publication publication, boolean isCommitted, Consumer<Publication.Result> then) {
+    Publication.Sender sender = publication.sender();
+    if (!isCommitted && sender != null && !sender.attachment().isClosed()) {
+      connections.evict(sender.attachment(), Client.Eviction.UNAVAILABLE);
+    }
+    then.accept(isCommitted ? Publication.Result.STORED : Publication.Result.UNAVAILABLE);
+  }
+
+  private static Content contentOf(Publication publication) {
+    return new Content(publication.message(), null, 0, null);
+  }
+
+  /** Adds the receipt to the message's batch. Returns null if the message is already queued. */
+  private @Nullable Content receive(Publication publication, Publication.Sender sender) {
+    Attachment attachment = sender.attachment();
+    Inbox inbox = Objects.requireNonNull(attachment.exchange).changeInbox();
+    connections.exchanges().wake(attachment);
+    Receipt receipt = inbox.add(sender.packetId(), publication.message(), attachment.stamp);
+    if (sender.isDuplicate()) {
+      if (replica.table().mailbox(attachment.id).progress().receipts().hasStray(receipt)) {
+        return null;
+      }
+      inbox.repeated(receipt);
+    }
+    return new Content(publication.message(), null, attachment.id, receipt);
+  }
+
+  /** Returns the ids of the matching sessions and groups, each once. */
+  private long[] match(Publication publication) {
+    SessionTable.RealmSessions realm = replica.table().realms().get(publication.realm());
+    LongStream.Builder ids = LongStream.builder();
+    if (realm != null) {
+      realm
+          .routes()
+          .match(
+              publication.message().topic().uri(),
+              (id, subscription) -> {
+                if (subscription.isShared()
+                    ? isForGroup(publication, id)
+                    : isForSession(publication, id, subscription)) {
+                  ids.add(id);
+                }
+              });
+    }
+    long[] all = ids.build().toArray();
+    return all.length > 1 ? Arrays.stream(all).sorted().distinct().toArray() : all;
+  }
+
+  /** Any member can get a group's message, so a message with receiver lists is for no group. */
+  private boolean isForGroup(Publication publication, long id) {
+    return !publication.isLocalOnly()
+        && publication.receivers().equals(Receivers.ALL)
+        && (publication.message().qos() > 0 || quotas.isRead(replica.table().mailbox(id)));
+  }
+
+  private boolean isForSession(Publication publication, long id, Subscription subscription) {
+    SessionRecord record = Objects.requireNonNull(replica.table().mailbox(id).record());
+    long session = record.routerSession();
+    Owner owner = record.owner();
+    return publication.message().qos() > 0
+        && !(subscription.options().noLocal() && session != 0 && session == publication.publisher())
+        && (!publication.isLocalOnly() || connections.find(id) != null)
+        && publication
+            .receivers()
+            .include(session, Objects.requireNonNullElse(owner.user(), ""), owner.role());
+  }
+
+  private long[] admitted(String realm, long[] ids, MqttMessage message) {
+    if (ids.length == 0) {
+      return ids;
+    }
+    int size = message.memory();
+    boolean hasRoom = quotas.hasRoom(realm, size);
+    return Arrays.stream(ids)
+        .filter(id -> quotas.admits(replica.table().mailbox(id), size, hasRoom))
+        .toArray();
+  }
+
+  /** Queues a message for one session only, such as a retained message. */
+  public void enqueue(Attachment attachment, Delivery delivery) {
+    SessionRecord record = attachment.record;
+    if (record == null || replica.table().mailbox(attachment.id).session() == null) {
+      return;
+    }
+    String realm = record.owner().realm();
+    MqttMessage original = delivery.message();
+    MqttMessage message =
+        new MqttMessage(
+            original.topic(),
+            delivery.qos(),
+            delivery.retain(),
+            original.properties(),
+            original.encodedProperties(),
+            original.payload());
+    long[] targets = admitted(realm, new long[] {attachment.id}, message);
+    if (replica.failure() != null || targets.length == 0) {
+      host.lost(realm, targets.length == 0 ? Loss.QUEUE_FULL : Loss.STORAGE_FAILED, 1);
+    } else {
+      replica.enqueue(realm, new Content(message, delivery.subscriptionIds(), 0, null), targets);
+    }
+  }
+}

@@ -1,0 +1,14 @@
+package io.starling.mqtt.persistent;
+
+/** Why a message was not queued, or left a queue without being delivered. */
+public enum Loss {
+  QUEUE_FULL,
+  REFUSED,
+  STORAGE_FAILED,
+  DAMAGED,
+  MESSAGE_EXPIRED,
+  SESSION_ENDED,
+  UNSUBSCRIBED,
+  NOT_AUTHORIZED,
+  TOO_LARGE
+}

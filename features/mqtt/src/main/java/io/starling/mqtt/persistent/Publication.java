@@ -1,0 +1,39 @@
+package io.starling.mqtt.persistent;
+
+import io.starling.mqtt.packet.MqttMessage;
+import io.starling.wamp.message.Receivers;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A message that may match stored subscriptions.
+ *
+ * @param publisher the publisher's session id in the router, or 0
+ * @param isLocalOnly whether it is only for clients of this node. An older node stores nothing, and
+ *     sends the message to each node that has a connected subscriber
+ * @param sender not null for a QoS 2 message from a persistent session
+ */
+public record Publication(
+    String realm,
+    MqttMessage message,
+    Receivers receivers,
+    long publisher,
+    boolean isLocalOnly,
+    @Nullable Sender sender) {
+
+  /**
+   * The connection and packet with which a QoS 2 message arrived.
+   *
+   * @param isDuplicate the DUP flag
+   */
+  public record Sender(Attachment attachment, int packetId, boolean isDuplicate) {}
+
+  /** What became of a publication. */
+  public enum Result {
+    /** It is committed to all queues that have room, or matches none. */
+    STORED,
+    /** A queue is full, and it is in none. */
+    FULL,
+    /** It may or may not be delivered. */
+    UNAVAILABLE
+  }
+}

@@ -1,0 +1,65 @@
+package io.starling.mqtt.persistent;
+
+import io.starling.settings.Key;
+import io.starling.settings.Schema;
+import java.time.Duration;
+
+/** The section {@code mqtt.sessions} of the configuration. */
+public record SessionSettings(
+    @Key(
+            fallback = "30d",
+            min = "1s",
+            max = "3650d",
+            zero = "the client decides",
+            doc = "Longest time for which an offline session is kept, including MQTT 3 sessions.")
+        Duration maxExpiry,
+    @Key(
+            bytes = true,
+            fallback = "64MiB",
+            min = "1KiB",
+            max = "1024GiB",
+            doc = "Maximum size of the messages queued for one client or group.")
+        long queueSize,
+    @Key(
+            bytes = true,
+            fallback = "1GiB",
+            min = "1KiB",
+            max = "1024GiB",
+            doc = "Maximum size of the messages queued in one realm.")
+        long realmSize,
+    @Key(
+            bytes = true,
+            fallback = "2GiB",
+            min = "1KiB",
+            max = "1024GiB",
+            doc = "Maximum size of the messages queued in all realms.")
+        long nodeSize,
+    @Key(
+            fallback = "drop",
+            doc =
+                "What happens to a message for a full queue. With drop, that queue misses it. With"
+                    + " refuse, the publisher gets an error.")
+        Overflow overflow,
+    @Key(
+            fallback = "1",
+            min = "1",
+            max = "2",
+            doc =
+                "With 2, a node that reaches no other member of its cluster acknowledges nothing"
+                    + " for persistent sessions.")
+        int minReplicas) {
+
+  /** The defaults. */
+  public static final SessionSettings DEFAULT = Schema.defaults(SessionSettings.class);
+
+  /** What happens to a message for a full queue. */
+  public enum Overflow {
+    DROP,
+    REFUSE
+  }
+
+  /** Returns the session expiry interval that a client gets when it asks for one. */
+  public long grantExpiry(long seconds) {
+    return maxExpiry.isZero() ? seconds : Math.min(seconds, maxExpiry.toSeconds());
+  }
+}

@@ -1,0 +1,247 @@
+package io.starling.mqtt.persistent;
+
+import io.starling.mqtt.persistent.replica.PeerListener;
+import io.starling.mqtt.persistent.replica.PeerMessage;
+import io.starling.mqtt.persistent.replica.Replica;
+import io.starling.mqtt.persistent.state.Mailbox;
+import io.starling.mqtt.persistent.state.SessionRecord;
+import io.starling.mqtt.persistent.state.SessionTable;
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One node's part of the cluster's MQTT sessions. One thread drives it in turns:
+ *
+ * <pre>{@code
+ * store.beginTurn();
+ * store.connections().connect(attachment, request); // any number of commands and messages
+ * boolean hasMoreWork = store.endTurn(); // one batch to the disk and to the other nodes
+ * }</pre>
+ *
+ * <p>It needs a turn at least every {@link #TICK_MILLIS}.
+ */
+public final class SessionStore implements Closeable {
+
+  /** The longest time between two turns. */
+  public static final long TICK_MILLIS = 250;
+
+  private static final long SECOND_MILLIS = 1000;
+
+  private final Host host;
+  private final SessionTable table = new SessionTable();
+  private final Replica replica;
+  private final Claims claims;
+  private final Connections connections;
+  private final Intake intake;
+  private final Groups groups;
+  private final Housekeeping housekeeping;
+  private long secondMillis;
+  private volatile boolean isCaughtUp = true;
+  private volatile boolean isAlone = true;
+
+  /**
+   * Creates an empty store.
+   *
+   * @param slackBytes the size of obsolete data below which the journal is not compacted
+   */
+  public SessionStore(SessionSettings settings, Host host, long slackBytes) {
+    this.host = host;
+    Replica.Options options = new Replica.Options(settings.minReplicas() > 1, slackBytes);
+    Events events = new Events();
+    Quotas quotas = new Quotas(settings, table, host.memoryMax());
+    this.replica = new Replica(host, table, options, events);
+    this.claims = new Claims(host);
+    this.connections = new Connections(host, replica, quotas, claims);
+    this.intake = new Intake(settings, host, replica, quotas, connections);
+    this.groups = new Groups(host, replica, connections);
+    this.housekeeping = new Housekeeping(host, replica, connections, claims);
+    table.listen(events);
+  }
+
+  /** Reads the sessions from the disk. */
+  public void load() throws IOException {
+    host.lost(null, Loss.DAMAGED, replica.load());
+  }
+
+  /** Starts to look for the other nodes. It precedes the first turn. */
+  public void start(Set<String> otherNodes) {
+    replica.start();
+    setNodes(otherNodes);
+    publishView();
+  }
+
+  /** Sets the names of the other live nodes that hold sessions. */
+  public void setNodes(Set<String> names) {
+    replica.peers().setNodes(names);
+  }
+
+  /** Handles a message from another node. */
+  public void received(String node, byte[] message) {
+    replica.received(node, message);
+  }
+
+  /** Starts a turn. */
+  public void beginTurn() {
+    replica.beginTurn();
+    publishView();
+  }
+
+  /** Ends a turn, and returns whether another one is needed at once. */
+  public boolean endTurn() {
+    connections.evictOverwritten();
+    intake.run();
+    if (host.uptimeMillis() - secondMillis >= SECOND_MILLIS) {
+      secondMillis = host.uptimeMillis();
+      claims.expire();
+      groups.tick();
+      housekeeping.tick();
+    }
+    connections.exchanges().run();
+    groups.run();
+    publishView();
+    return replica.endTurn();
+  }
+
+  private void publishView() {
+    isCaughtUp = replica.peers().isCaughtUp();
+    isAlone = replica.peers().isAlone() && replica.peers().isComplete();
+  }
+
+  /** Returns the commands for connections. */
+  public Connections connections() {
+    return connections;
+  }
+
+  /** Returns the commands for the packets of persistent sessions. */
+  public Exchanges exchanges() {
+    return connections.exchanges();
+  }
+
+  /** Returns the commands for publications. */
+  public Intake intake() {
+    return intake;
+  }
+
+  /** Returns the commands for shared subscriptions. */
+  public Groups groups() {
+    return groups;
+  }
+
+  /** Returns the recent claims. */
+  public Claims claims() {
+    return claims;
+  }
+
+  /** Returns the table, for reading only. */
+  public SessionTable table() {
+    return table;
+  }
+
+  /**
+   * Ends a session and closes its connection.
+   *
+   * @param then learns whether all responsive nodes have the change
+   * @return the number of discarded messages
+   */
+  public long delete(long id, Consumer<Boolean> then) {
+    SessionRecord record = table.mailbox(id).session();
+    long discarded = 0;
+    if (record != null) {
+      discarded =
+          connections.end(
+              id, record, new SessionRecord.Version(replica.clock().next(), 0, host.origin()));
+      host.lost(record.owner().realm(), Loss.SESSION_ENDED, discarded);
+    }
+    replica.whenEverywhere(then);
+    return discarded;
+  }
+
+  /** A realm was deleted. */
+  public void realmRemoved() {
+    housekeeping.visitSoon();
+  }
+
+  /** Returns false while this node may not know all subscriptions. Safe for all threads. */
+  public boolean isCaughtUp() {
+    return isCaughtUp;
+  }
+
+  /** Returns whether no other node holds sessions. Safe for all threads. */
+  public boolean isAlone() {
+    return isAlone;
+  }
+
+  /** Returns why the disk takes no writes, or null. Safe for all threads. */
+  public @Nullable String failure() {
+    return replica.failure();
+  }
+
+  @Override
+  public void close() throws IOException {
+    replica.close();
+  }
+
+  /** Passes the events of the table and of the other nodes to the parts that they concern. */
+  private final class Events implements SessionTable.Listener, PeerListener {
+
+    @Override
+    public void updated(Mailbox mailbox, @Nullable SessionRecord before) {
+      SessionRecord record = Objects.requireNonNull(mailbox.record());
+      replica.clock().observe(record.version().epoch());
+      connections.updated(mailbox);
+      housekeeping.updated(mailbox, record, before);
+      groups.updated(record);
+      if (before != null) {
+        groups.updated(before);
+      }
+    }
+
+    @Override
+    public void enqueued(Mailbox mailbox) {
+      Attachment reader = connections.find(mailbox.id());
+      if (reader != null) {
+        connections.exchanges().wake(reader);
+      } else if (mailbox.session() == null) {
+        groups.enqueued(mailbox.id());
+        housekeeping.enqueued(mailbox);
+      }
+    }
+
+    @Override
+    public List<PeerMessage.Claim> claims() {
+      return connections.claims();
+    }
+
+    @Override
+    public BooleanSupplier enforce(List<PeerMessage.Claim> remote) {
+      return connections.enforce(remote);
+    }
+
+    @Override
+    public void offered(String node, PeerMessage.Offer offer) {
+      groups.offered(node, offer);
+    }
+
+    @Override
+    public void settled(PeerMessage.Settle settle) {
+      groups.settled(settle);
+    }
+
+    @Override
+    public void interrupted(String node) {
+      groups.interrupted(node);
+    }
+
+    @Override
+    public void membersChanged() {
+      groups.membersChanged();
+      housekeeping.visitSoon();
+    }
+  }
+}

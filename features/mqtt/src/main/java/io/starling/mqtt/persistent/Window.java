@@ -1,0 +1,61 @@
+package io.starling.mqtt.persistent;
+
+import io.starling.mqtt.persistent.state.Mailbox;
+import io.starling.mqtt.persistent.state.StoredMessage;
+import io.starling.mqtt.persistent.state.VersionVector;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The messages that were taken from a queue and are still in it. Messages finish in any order, but
+ * leave the queue in the order of their origin, so that a position describes the progress.
+ *
+ * @param <E> the state of one message
+ */
+final class Window<E extends Window.Entry> {
+
+  /** A message that was taken. */
+  interface Entry {
+    StoredMessage message();
+
+    boolean isDone();
+  }
+
+  private final List<E> entries = new ArrayList<>();
+  private VersionVector taken = VersionVector.EMPTY;
+
+  /** Returns the next message to take, or null. */
+  @Nullable StoredMessage next(Mailbox mailbox) {
+    return mailbox.firstAfter(taken);
+  }
+
+  void add(E entry) {
+    entries.add(entry);
+    taken = taken.with(entry.message().origin(), entry.message().sequence());
+  }
+
+  List<E> entries() {
+    return entries;
+  }
+
+  /** Removes the finished messages that no open one precedes, and returns their position. */
+  VersionVector removeDone() {
+    VersionVector done = VersionVector.EMPTY;
+    VersionVector blocked = VersionVector.EMPTY;
+    int kept = 0;
+    for (int i = 0; i < entries.size(); i++) {
+      E entry = entries.get(i);
+      long origin = entry.message().origin();
+      boolean isBlocked = blocked.get(origin) > 0;
+      if (entry.isDone() && !isBlocked) {
+        done = done.with(origin, entry.message().sequence());
+      } else {
+        blocked = isBlocked ? blocked : blocked.with(origin, 1);
+        entries.set(kept++, entry);
+      }
+    }
+    entries.subList(kept, entries.size()).clear();
+    return done;
+  }
+}

@@ -1,0 +1,99 @@
+package io.starling.mqtt.persistent.replica;
+
+import static io.starling.mqtt.persistent.replica.Fields.readBytes;
+import static io.starling.mqtt.persistent.replica.Fields.readList;
+import static io.starling.mqtt.persistent.replica.Fields.readNumber;
+import static io.starling.mqtt.persistent.replica.Fields.readOptional;
+import static io.starling.mqtt.persistent.replica.Fields.readString;
+import static io.starling.mqtt.persistent.replica.Fields.writeBytes;
+import static io.starling.mqtt.persistent.replica.Fields.writeList;
+import static io.starling.mqtt.persistent.replica.Fields.writeNumber;
+import static io.starling.mqtt.persistent.replica.Fields.writeOptional;
+import static io.starling.mqtt.persistent.replica.Fields.writeString;
+
+import io.netty.buffer.ByteBuf;
+import io.starling.mqtt.packet.MessageProperties;
+import io.starling.mqtt.packet.MqttMessage;
+import io.starling.mqtt.persistent.state.Content;
+import io.starling.mqtt.persistent.state.Receipt;
+import io.starling.mqtt.topic.Topic;
+import java.util.Arrays;
+import java.util.List;
+
+/** Encodes messages. */
+final class ContentCodec {
+
+  private ContentCodec() {}
+
+  static void write(ByteBuf out, Content content) {
+    writeMessage(out, content.message());
+    int[] ids = content.subscriptionIds();
+    writeOptional(
+        out,
+        ids == null ? null : Arrays.stream(ids).asLongStream().boxed().toList(),
+        (to, all) -> writeList(to, all, Fields::writeNumber));
+    writeNumber(out, content.publisher());
+    writeOptional(out, content.receipt(), ContentCodec::writeReceipt);
+  }
+
+  static Content read(ByteBuf in) {
+    MqttMessage message = readMessage(in);
+    List<Integer> ids = readOptional(in, from -> readList(from, Fields::readInt));
+    return new Content(
+        message,
+        ids == null ? null : ids.stream().mapToInt(Integer::intValue).toArray(),
+        readNumber(in),
+        readOptional(in, ContentCodec::readReceipt));
+  }
+
+  static void writeReceipt(ByteBuf out, Receipt receipt) {
+    writeNumber(out, receipt.number());
+    out.writeShort(receipt.packetId()).writeInt(receipt.checksum()).writeLong(receipt.epoch());
+  }
+
+  static Receipt readReceipt(ByteBuf in) {
+    return new Receipt(readNumber(in), in.readUnsignedShort(), in.readInt(), in.readLong());
+  }
+
+  static void writeMessage(ByteBuf out, MqttMessage message) {
+    writeBytes(out, message.topic().utf8());
+    out.writeByte(message.qos()).writeBoolean(message.retain());
+    MessageProperties properties = message.properties();
+    writeOptional(out, properties.isEmpty() ? null : properties, ContentCodec::writeProperties);
+    writeBytes(out, message.payload());
+  }
+
+  static MqttMessage readMessage(ByteBuf in) {
+    return new MqttMessage(
+        Topic.of(readString(in)),
+        in.readByte(),
+        in.readBoolean(),
+        in.readBoolean() ? readProperties(in) : MessageProperties.NONE,
+        readBytes(in));
+  }
+
+  private static void writeProperties(ByteBuf out, MessageProperties properties) {
+    out.writeByte(properties.payloadFormat()).writeLong(properties.expirySeconds());
+    writeOptional(out, properties.contentType(), Fields::writeString);
+    writeOptional(out, properties.responseTopic(), Fields::writeString);
+    writeOptional(out, properties.correlationData(), Fields::writeBytes);
+    writeList(
+        out,
+        properties.user(),
+        (to, user) -> {
+          writeString(to, user.name());
+          writeString(to, user.value());
+        });
+  }
+
+  private static MessageProperties readProperties(ByteBuf in) {
+    return new MessageProperties(
+        in.readByte(),
+        in.readLong(),
+        readOptional(in, Fields::readString),
+        readOptional(in, Fields::readString),
+        readOptional(in, Fields::readBytes),
+        readList(
+            in, from -> new MessageProperties.UserProperty(readString(from), readString(from))));
+  }
+}

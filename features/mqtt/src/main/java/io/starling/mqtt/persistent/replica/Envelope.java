@@ -1,0 +1,113 @@
+package io.starling.mqtt.persistent.replica;
+
+import static io.starling.mqtt.persistent.replica.Fields.encode;
+import static io.starling.mqtt.persistent.replica.Fields.readBytes;
+import static io.starling.mqtt.persistent.replica.Fields.readList;
+import static io.starling.mqtt.persistent.replica.Fields.readNumber;
+import static io.starling.mqtt.persistent.replica.Fields.readVector;
+import static io.starling.mqtt.persistent.replica.Fields.writeBytes;
+import static io.starling.mqtt.persistent.replica.Fields.writeList;
+import static io.starling.mqtt.persistent.replica.Fields.writeNumber;
+import static io.starling.mqtt.persistent.replica.Fields.writeVector;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import java.util.List;
+
+/**
+ * A message between two nodes, with the header that reveals a lost message.
+ *
+ * @param round identifies one uninterrupted conversation between the two processes
+ * @param counter numbers the sender's messages in the round, from 0
+ * @param clock the sender's logical time
+ */
+record Envelope(long origin, long round, long counter, long clock, PeerMessage message) {
+
+  private static final int FORMAT = 1;
+
+  private static final int REQUEST = 1;
+  private static final int CHANGES = 2;
+  private static final int STATUS = 3;
+  private static final int PROBE = 4;
+  private static final int OFFER = 5;
+  private static final int SETTLE = 6;
+
+  private static final List<PeerMessage.Stage> STAGES = List.of(PeerMessage.Stage.values());
+
+  byte[] toBytes() {
+    return encode(
+        out -> {
+          writeNumber(out.writeByte(FORMAT).writeLong(origin).writeLong(round), counter);
+          writeMessage(out.writeLong(clock));
+        });
+  }
+
+  private void writeMessage(ByteBuf out) {
+    switch (message) {
+      case PeerMessage.Request request -> writeVector(out.writeByte(REQUEST), request.position());
+      case PeerMessage.Changes changes ->
+          writeBytes(
+              out.writeByte(CHANGES).writeByte(STAGES.indexOf(changes.stage())), changes.batch());
+      case PeerMessage.Status status -> {
+        writeVector(out.writeByte(STATUS), status.stored());
+        out.writeLong(status.receivedBytes()).writeLong(status.probe());
+      }
+      case PeerMessage.Probe probe ->
+          writeList(
+              out.writeByte(PROBE).writeLong(probe.number()),
+              probe.claims(),
+              (to, claim) ->
+                  to.writeLong(claim.id())
+                      .writeLong(claim.stamp())
+                      .writeLong(claim.routerSession())
+                      .writeBoolean(claim.isWaiting()));
+      case PeerMessage.Offer offer -> {
+        out.writeByte(OFFER).writeLong(offer.group()).writeLong(offer.lease());
+        out.writeLong(offer.member()).writeLong(offer.stamp()).writeLong(offer.ageMillis());
+        ContentCodec.writeMessage(out, offer.message());
+      }
+      case PeerMessage.Settle settle ->
+          out.writeByte(SETTLE)
+              .writeLong(settle.group())
+              .writeLong(settle.lease())
+              .writeBoolean(settle.isDone());
+    }
+  }
+
+  /** Decodes a message. Bad input causes a runtime exception. */
+  static Envelope of(byte[] bytes) {
+    ByteBuf in = Unpooled.wrappedBuffer(bytes);
+    int format = in.readByte();
+    if (format != FORMAT) {
+      throw new IllegalArgumentException("unknown format: " + format);
+    }
+    return new Envelope(in.readLong(), in.readLong(), readNumber(in), in.readLong(), read(in));
+  }
+
+  private static PeerMessage read(ByteBuf in) {
+    int kind = in.readByte();
+    return switch (kind) {
+      case REQUEST -> new PeerMessage.Request(readVector(in));
+      case CHANGES -> new PeerMessage.Changes(STAGES.get(in.readByte()), readBytes(in));
+      case STATUS -> new PeerMessage.Status(readVector(in), in.readLong(), in.readLong());
+      case PROBE ->
+          new PeerMessage.Probe(
+              in.readLong(),
+              readList(
+                  in,
+                  from ->
+                      new PeerMessage.Claim(
+                          from.readLong(), from.readLong(), from.readLong(), from.readBoolean())));
+      case OFFER ->
+          new PeerMessage.Offer(
+              in.readLong(),
+              in.readLong(),
+              in.readLong(),
+              in.readLong(),
+              in.readLong(),
+              ContentCodec.readMessage(in));
+      case SETTLE -> new PeerMessage.Settle(in.readLong(), in.readLong(), in.readBoolean());
+      default -> throw new IllegalArgumentException("unknown kind of message: " + kind);
+    };
+  }
+}

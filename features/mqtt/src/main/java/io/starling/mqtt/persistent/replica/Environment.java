@@ -1,0 +1,35 @@
+package io.starling.mqtt.persistent.replica;
+
+import io.starling.store.log.Journal;
+import java.io.IOException;
+
+/** The clocks, the network and the disk of one process. */
+public interface Environment {
+
+  /** Returns the node's name. */
+  String nodeName();
+
+  /** Returns a positive number that no other process of the cluster has ever had. */
+  long origin();
+
+  /** Returns milliseconds on a monotonic clock. */
+  long uptimeMillis();
+
+  /** Returns the time of day on the fastest clock of the linked nodes. Intervals start by it. */
+  long latestMillis();
+
+  /** Returns the time of day on the slowest clock of the linked nodes. Intervals end by it. */
+  long earliestMillis();
+
+  /** Returns whether all members of the cluster are reachable. */
+  boolean isClusterComplete();
+
+  /** Sends bytes to another node. They can be lost, but are not reordered. */
+  void send(String node, byte[] message);
+
+  /** Returns whether the journal exists. */
+  boolean hasJournal();
+
+  /** Opens the journal, or creates it. */
+  Journal openJournal() throws IOException;
+}

@@ -1,0 +1,229 @@
+package io.starling.mqtt.persistent.replica;
+
+import io.starling.mqtt.persistent.state.Snapshot;
+import io.starling.mqtt.persistent.state.StoredMessage;
+import io.starling.mqtt.persistent.state.VersionVector;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * This node's conversation with one other node, in rounds. A lost message or a restart begins a new
+ * round, in which each side sends a snapshot and then its own new changes.
+ */
+final class Peer {
+
+  private static final long UNACKNOWLEDGED_BYTES_MAX = 4 << 20;
+
+  /** A peer that lags by more starts again from a snapshot. */
+  private static final long BACKLOG_BYTES_MAX = 32 << 20;
+
+  /** The state of one round. */
+  private static final class Round {
+    final long number;
+    long sent;
+    long received;
+
+    boolean isFeeding;
+    @Nullable Snapshot snapshot;
+    final Queue<byte[]> backlog = new ArrayDeque<>();
+    long backlogBytes;
+    long sentBytes;
+    long acknowledgedBytes;
+
+    boolean hasSessions;
+    boolean awaitsSnapshot;
+    long receivedBytes;
+
+    /** The peer's probes that are not answered yet, and the latest one that is. */
+    final Queue<PendingProbe> probes = new ArrayDeque<>();
+
+    long enforcedProbe;
+
+    Round(long number) {
+      this.number = number;
+    }
+  }
+
+  private record PendingProbe(long number, BooleanSupplier isEnforced) {}
+
+  private final String name;
+  private final Environment environment;
+  private final LogicalClock clock;
+  private Round round = new Round(0);
+  private long origin;
+  private long heardMillis;
+  private boolean owesStatus;
+  private VersionVector stored = VersionVector.EMPTY;
+
+  /** The peer's answers to probes, until this node has the changes that the peer had then. */
+  private final Queue<PeerMessage.Status> answers = new ArrayDeque<>();
+
+  private long answeredProbe;
+  private long passedProbe;
+
+  Peer(String name, Environment environment, LogicalClock clock) {
+    this.name = name;
+    this.environment = environment;
+    this.clock = clock;
+    heard();
+  }
+
+  String name() {
+    return name;
+  }
+
+  /** Returns the peer's origin, or 0 before its first message. */
+  long origin() {
+    return origin;
+  }
+
+  long round() {
+    return round.number;
+  }
+
+  void heard() {
+    heardMillis = environment.uptimeMillis();
+  }
+
+  long silentMillis() {
+    return environment.uptimeMillis() - heardMillis;
+  }
+
+  VersionVector stored() {
+    return stored;
+  }
+
+  /** Returns whether this node has the peer's sessions as of the start of the round. */
+  boolean hasSessions() {
+    return round.hasSessions;
+  }
+
+  boolean awaitsSnapshot() {
+    return round.awaitsSnapshot;
+  }
+
+  void startRound(long number) {
+    round = new Round(number);
+    answers.clear();
+    answeredProbe = passedProbe;
+  }
+
+  void send(PeerMessage message) {
+    environment.send(
+        name,
+        new Envelope(environment.origin(), round.number, round.sent++, clock.current(), message)
+            .toBytes());
+  }
+
+  /** Returns false unless a message is the next one of the current round. */
+  boolean accept(Envelope envelope) {
+    if (envelope.counter() != round.received
+        || (round.received > 0 && envelope.origin() != origin)) {
+      return false;
+    }
+    round.received++;
+    origin = envelope.origin();
+    return true;
+  }
+
+  // Changes from the peer.
+
+  void request(VersionVector position) {
+    round.awaitsSnapshot = true;
+    send(new PeerMessage.Request(position));
+  }
+
+  void received(PeerMessage.Changes changes) {
+    round.receivedBytes += changes.batch().length;
+    round.hasSessions |= changes.stage() != PeerMessage.Stage.PARTIAL;
+    round.awaitsSnapshot &= changes.stage() != PeerMessage.Stage.WHOLE_SNAPSHOT;
+    owesStatus = true;
+  }
+
+  void probed(long number, BooleanSupplier isEnforced) {
+    round.probes.add(new PendingProbe(number, isEnforced));
+  }
+
+  void requireStatus() {
+    owesStatus = true;
+  }
+
+  /** Sends a status if one is due. All changes up to {@code seen} must be on disk. */
+  void sendStatus(VersionVector seen) {
+    while (!round.probes.isEmpty() && round.probes.element().isEnforced().getAsBoolean()) {
+      round.enforcedProbe = round.probes.remove().number();
+      owesStatus = true;
+    }
+    if (owesStatus) {
+      owesStatus = false;
+      send(new PeerMessage.Status(seen, round.receivedBytes, round.enforcedProbe));
+    }
+  }
+
+  // Changes to the peer.
+
+  void received(PeerMessage.Status status) {
+    stored = status.stored();
+    round.acknowledgedBytes = status.receivedBytes();
+    if (status.probe() > answeredProbe) {
+      answeredProbe = status.probe();
+      answers.add(status);
+    }
+  }
+
+  /** Returns the latest probe that the peer has answered, and whose changes are in {@code seen}. */
+  long passedProbe(VersionVector seen) {
+    while (!answers.isEmpty() && seen.covers(answers.element().stored())) {
+      passedProbe = answers.remove().probe();
+    }
+    return passedProbe;
+  }
+
+  void feed(Snapshot snapshot) {
+    round.isFeeding = true;
+    round.snapshot = snapshot;
+    round.backlog.clear();
+    round.backlogBytes = 0;
+  }
+
+  /** Queues a batch of this node. Returns false if the peer is too far behind. */
+  boolean feed(byte[] batch) {
+    if (round.isFeeding) {
+      round.backlog.add(batch);
+      round.backlogBytes += batch.length;
+    }
+    return round.backlog.size() <= 1 || round.backlogBytes <= BACKLOG_BYTES_MAX;
+  }
+
+  /** Sends what the window allows. */
+  void sendChanges(Predicate<StoredMessage> load) {
+    while (round.sentBytes - round.acknowledgedBytes < UNACKNOWLEDGED_BYTES_MAX) {
+      Snapshot snapshot = round.snapshot;
+      if (snapshot != null) {
+        byte[] page = BatchCodec.forNetwork(snapshot.next(load));
+        round.snapshot = snapshot.isFinished() ? null : snapshot;
+        send(stageOf(snapshot), page);
+      } else if (!round.backlog.isEmpty()) {
+        round.backlogBytes -= round.backlog.element().length;
+        send(PeerMessage.Stage.LIVE, round.backlog.remove());
+      } else {
+        return;
+      }
+    }
+  }
+
+  private static PeerMessage.Stage stageOf(Snapshot snapshot) {
+    if (snapshot.isFinished()) {
+      return PeerMessage.Stage.WHOLE_SNAPSHOT;
+    }
+    return snapshot.isPastSessions() ? PeerMessage.Stage.ALL_SESSIONS : PeerMessage.Stage.PARTIAL;
+  }
+
+  private void send(PeerMessage.Stage stage, byte[] batch) {
+    round.sentBytes += batch.length;
+    send(new PeerMessage.Changes(stage, batch));
+  }
+}

@@ -1,0 +1,26 @@
+package io.starling.mqtt.persistent.replica;
+
+import java.util.List;
+import java.util.function.BooleanSupplier;
+
+/** The part of the session store that takes part in conversations with other nodes. */
+public interface PeerListener {
+
+  /** Returns the claims of this node's connections, for the start of a round. */
+  List<PeerMessage.Claim> claims();
+
+  /** Closes the connections that lose to some claims. The result is true once they are gone. */
+  BooleanSupplier enforce(List<PeerMessage.Claim> claims);
+
+  /** Another node has a group's message for a client of this node. */
+  void offered(String node, PeerMessage.Offer offer);
+
+  /** A client has finished with a group's message. */
+  void settled(PeerMessage.Settle settle);
+
+  /** Messages to or from a node may have been lost. */
+  void interrupted(String node);
+
+  /** The set of responsive nodes has changed. */
+  void membersChanged();
+}

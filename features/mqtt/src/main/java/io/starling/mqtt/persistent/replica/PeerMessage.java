@@ -1,0 +1,50 @@
+package io.starling.mqtt.persistent.replica;
+
+import io.starling.mqtt.packet.MqttMessage;
+import io.starling.mqtt.persistent.state.VersionVector;
+import java.util.List;
+
+/** What the session stores of two nodes send to each other. */
+@SuppressWarnings("ArrayRecordComponent") // Never compared.
+public sealed interface PeerMessage {
+
+  /** Asks for a snapshot of everything after a position, and then for the sender's new changes. */
+  record Request(VersionVector position) implements PeerMessage {}
+
+  /** Carries an encoded batch. */
+  record Changes(Stage stage, byte[] batch) implements PeerMessage {}
+
+  /** What the receiver of a batch has afterwards. */
+  enum Stage {
+    PARTIAL,
+    ALL_SESSIONS,
+    WHOLE_SNAPSHOT,
+    LIVE
+  }
+
+  /**
+   * Acknowledges batches and probes. It is also the heartbeat.
+   *
+   * @param stored what is on the sender's disk
+   * @param receivedBytes the size of all batches that the sender has received in this round
+   * @param probe the latest probe whose claims the sender has enforced
+   */
+  record Status(VersionVector stored, long receivedBytes, long probe) implements PeerMessage {}
+
+  /** Announces connections, and asks for a status once older connections are closed. */
+  record Probe(long number, List<Claim> claims) implements PeerMessage {}
+
+  /**
+   * A connection's claim to a client id. The higher stamp wins.
+   *
+   * @param isWaiting whether the connection is accepted only after the probe is answered
+   */
+  record Claim(long id, long stamp, long routerSession, boolean isWaiting) {}
+
+  /** Gives a group's message to the member with a session id and a connection's stamp. */
+  record Offer(long group, long lease, long member, long stamp, long ageMillis, MqttMessage message)
+      implements PeerMessage {}
+
+  /** Ends a lease. If the message is not done, another member gets it. */
+  record Settle(long group, long lease, boolean isDone) implements PeerMessage {}
+}

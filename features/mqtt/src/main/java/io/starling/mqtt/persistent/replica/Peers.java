@@ -1,0 +1,310 @@
+package io.starling.mqtt.persistent.replica;
+
+import io.starling.mqtt.persistent.state.Batch;
+import io.starling.mqtt.persistent.state.SessionTable;
+import io.starling.mqtt.persistent.state.Snapshot;
+import io.starling.mqtt.persistent.state.VersionVector;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The conversations with all other nodes, and which of these nodes are responsive. */
+public final class Peers {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Peers.class);
+
+  private static final long HEARTBEAT_MILLIS = 1000;
+
+  /** A linked node that is silent for this long is treated as unreachable. */
+  private static final long SILENCE_MILLIS = 10_000;
+
+  /** After a longer gap between turns, the other nodes may have given this one up. */
+  private static final long PAUSE_MILLIS = 3000;
+
+  /** How long a node that has started or was paused looks for the others before it acts alone. */
+  private static final long SEARCH_MILLIS = 10_000;
+
+  private static final int CLAIMS_PER_PROBE = 10_000;
+
+  private final Environment environment;
+  private final SessionTable table;
+  private final SessionLog log;
+  private final LogicalClock clock;
+  private final PeerListener listener;
+  private final Map<String, Peer> all = new TreeMap<>();
+  private final List<PeerMessage.Claim> unsentClaims = new ArrayList<>();
+  private List<Peer> responsive = List.of();
+  private List<Long> origins = List.of();
+  private long lastProbe;
+  private boolean isProbeDue;
+  private long turnMillis;
+  private long heartbeatMillis;
+  private long searchEndMillis;
+
+  Peers(
+      Environment environment,
+      SessionTable table,
+      SessionLog log,
+      LogicalClock clock,
+      PeerListener listener) {
+    this.environment = environment;
+    this.table = table;
+    this.log = log;
+    this.clock = clock;
+    this.listener = listener;
+  }
+
+  void start() {
+    turnMillis = environment.uptimeMillis();
+    searchEndMillis = environment.isClusterComplete() ? turnMillis : turnMillis + SEARCH_MILLIS;
+  }
+
+  /** Sets the names of the other live nodes that hold sessions. */
+  public void setNodes(Set<String> names) {
+    for (String gone : List.copyOf(all.keySet())) {
+      if (!names.contains(gone)) {
+        all.remove(gone);
+        listener.interrupted(gone);
+      }
+    }
+    for (String name : new TreeSet<>(names)) {
+      if (!all.containsKey(name)) {
+        Peer peer = new Peer(name, environment, clock);
+        all.put(name, peer);
+        startRound(peer, clock.next());
+      }
+    }
+    review();
+  }
+
+  /** Notices a pause of this process. It must precede everything else in a turn. */
+  void beginTurn() {
+    long now = environment.uptimeMillis();
+    if (now - turnMillis > PAUSE_MILLIS && !all.isEmpty()) {
+      searchEndMillis = now + SEARCH_MILLIS;
+      all.values().forEach(Peer::heard);
+      restartAll();
+    }
+    turnMillis = now;
+    if (now - heartbeatMillis >= HEARTBEAT_MILLIS) {
+      heartbeatMillis = now;
+      all.values().forEach(Peer::requireStatus);
+    }
+    review();
+  }
+
+  void restartAll() {
+    all.values().forEach(peer -> startRound(peer, clock.next()));
+  }
+
+  private void review() {
+    responsive =
+        all.values().stream().filter(peer -> peer.silentMillis() < SILENCE_MILLIS).toList();
+    List<Long> current = responsive.stream().map(Peer::origin).toList();
+    if (!current.equals(origins)) {
+      origins = current;
+      listener.membersChanged();
+    }
+  }
+
+  /** The claims come first, so that a node that has caught up has also enforced them. */
+  private void startRound(Peer peer, long number) {
+    peer.startRound(number);
+    listener.interrupted(peer.name());
+    sendProbe(peer, listener.claims());
+    peer.request(table.seen());
+  }
+
+  private void sendProbe(Peer peer, List<PeerMessage.Claim> claims) {
+    int from = 0;
+    for (; claims.size() - from > CLAIMS_PER_PROBE; from += CLAIMS_PER_PROBE) {
+      peer.send(new PeerMessage.Probe(0, claims.subList(from, from + CLAIMS_PER_PROBE)));
+    }
+    peer.send(new PeerMessage.Probe(lastProbe, claims.subList(from, claims.size())));
+  }
+
+  // Input.
+
+  void received(String node, byte[] bytes) {
+    Peer peer = all.get(node);
+    if (peer == null) {
+      return;
+    }
+    Envelope envelope = decode(node, bytes);
+    if (envelope == null) {
+      return;
+    }
+    clock.observe(envelope.clock());
+    peer.heard();
+    if (envelope.round() < peer.round()) {
+      peer.requireStatus();
+      return;
+    }
+    if (envelope.round() > peer.round()) {
+      startRound(peer, envelope.round());
+    }
+    if (peer.accept(envelope)) {
+      if (!origins.contains(peer.origin())) {
+        review();
+      }
+      handle(peer, envelope.message());
+    } else {
+      startRound(peer, clock.next());
+    }
+  }
+
+  private static @Nullable Envelope decode(String node, byte[] bytes) {
+    try {
+      return Envelope.of(bytes);
+    } catch (IllegalArgumentException | IndexOutOfBoundsException | ArithmeticException malformed) {
+      LOG.atWarn()
+          .addKeyValue("node", node)
+          .addKeyValue("error", malformed.toString())
+          .log("another node's message about MQTT sessions cannot be read");
+      return null;
+    }
+  }
+
+  private void handle(Peer peer, PeerMessage message) {
+    switch (message) {
+      case PeerMessage.Request request -> peer.feed(new Snapshot(table, request.position()));
+      case PeerMessage.Changes changes -> {
+        Batch effective = table.apply(BatchCodec.fromNetwork(changes.batch()));
+        if (effective != null) {
+          log.add(effective);
+        }
+        peer.received(changes);
+      }
+      case PeerMessage.Status status -> {
+        peer.received(status);
+        if (!peer.awaitsSnapshot() && hasOrphanedChanges(status.stored())) {
+          peer.request(table.seen());
+        }
+      }
+      case PeerMessage.Probe probe -> peer.probed(probe.number(), listener.enforce(probe.claims()));
+      case PeerMessage.Offer offer -> listener.offered(peer.name(), offer);
+      case PeerMessage.Settle settle -> listener.settled(settle);
+    }
+  }
+
+  /** Returns whether a peer has changes that their origin can no longer send to this node. */
+  private boolean hasOrphanedChanges(VersionVector stored) {
+    VersionVector missing = stored.beyond(table.seen());
+    return IntStream.range(0, missing.size()).anyMatch(i -> !isLive(missing.origin(i)));
+  }
+
+  // Output.
+
+  /** Sends a message, which is lost if {@link PeerListener#interrupted} follows. */
+  public void send(String node, PeerMessage message) {
+    Peer peer = all.get(node);
+    if (peer != null) {
+      peer.send(message);
+    }
+  }
+
+  /** Announces a claim to all nodes at the end of the turn. */
+  public void announce(PeerMessage.Claim claim) {
+    unsentClaims.add(claim);
+    isProbeDue = true;
+  }
+
+  /** Returns the number of a probe that is sent at the end of the turn. */
+  long nextProbe() {
+    isProbeDue = true;
+    return lastProbe + 1;
+  }
+
+  boolean isProbeDue() {
+    return isProbeDue;
+  }
+
+  /** Drops the probe of this turn, so that the other nodes find this one silent. */
+  void discardProbe() {
+    isProbeDue = false;
+    lastProbe++;
+    unsentClaims.clear();
+  }
+
+  void sendProbes() {
+    if (isProbeDue) {
+      isProbeDue = false;
+      lastProbe++;
+      all.values().forEach(peer -> sendProbe(peer, unsentClaims));
+      unsentClaims.clear();
+    }
+  }
+
+  void feed(Batch batch) {
+    if (!all.isEmpty()) {
+      byte[] bytes = BatchCodec.forNetwork(batch);
+      for (Peer peer : all.values()) {
+        if (!peer.feed(bytes)) {
+          startRound(peer, clock.next());
+        }
+      }
+    }
+  }
+
+  void sendChanges() {
+    all.values().forEach(peer -> peer.sendChanges(log::load));
+  }
+
+  void sendStatus() {
+    all.values().forEach(peer -> peer.sendStatus(table.seen()));
+  }
+
+  // The view of the cluster.
+
+  List<Peer> responsive() {
+    return responsive;
+  }
+
+  /** Returns whether no other node is responsive. */
+  public boolean isAlone() {
+    return responsive.isEmpty();
+  }
+
+  /** Returns whether an origin is this process or a responsive node. */
+  public boolean isLive(long origin) {
+    return origin == environment.origin() || origins.contains(origin);
+  }
+
+  /**
+   * Returns whether this node knows the sessions and connections of all nodes that it can reach.
+   */
+  public boolean isCaughtUp() {
+    if (responsive.isEmpty()) {
+      return turnMillis >= searchEndMillis;
+    }
+    for (Peer peer : responsive) {
+      if (!peer.hasSessions()) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Returns whether this node has caught up, and no member of the cluster is missing. */
+  public boolean isComplete() {
+    return isCaughtUp() && responsive.size() == all.size() && environment.isClusterComplete();
+  }
+
+  /** Returns whether this node does the work that one node does for a session or a group. */
+  public boolean isSteward(long id) {
+    long own = score(id, environment.origin());
+    return origins.stream().allMatch(origin -> score(id, origin) <= own);
+  }
+
+  private static long score(long id, long origin) {
+    long mixed = (id ^ origin) * 0x9E37_79B9_7F4A_7C15L;
+    return (mixed ^ mixed >>> 32) * 0xBF58_476D_1CE4_E5B9L;
+  }
+}

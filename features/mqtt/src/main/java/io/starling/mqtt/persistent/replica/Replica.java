@@ -1,0 +1,261 @@
+package io.starling.mqtt.persistent.replica;
+
+import io.starling.mqtt.persistent.state.Batch;
+import io.starling.mqtt.persistent.state.Change;
+import io.starling.mqtt.persistent.state.Content;
+import io.starling.mqtt.persistent.state.SessionTable;
+import io.starling.mqtt.persistent.state.StoredMessage;
+import io.starling.mqtt.persistent.state.VersionVector;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * This node's copy of the session table. It works in turns: {@link #beginTurn}, any number of
+ * writes and received messages, and {@link #endTurn}, which sends and syncs them together.
+ *
+ * <p>Callbacks run at the end of a turn. They get false if their condition was not met in time.
+ */
+public final class Replica implements Closeable {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
+
+  private static final long RETRY_MILLIS = 1000;
+  private static final long COMPACTION_RETRY_MILLIS = 60_000;
+  private static final long CACHE_IDLE_MILLIS = 5000;
+
+  /**
+   * How a replica stores changes.
+   *
+   * @param needsPeer whether a change waits for a second node even if none is reachable
+   * @param slackBytes how much obsolete data the journal can have, besides as much as live data
+   */
+  public record Options(boolean needsPeer, long slackBytes) {}
+
+  private final Environment environment;
+  private final SessionTable table;
+  private final Options options;
+  private final LogicalClock clock;
+  private final SessionLog log;
+  private final Peers peers;
+  private final Waiters commits;
+  private final Waiters broadcasts;
+  private final Waiters barriers;
+  private List<Change> unsent = new ArrayList<>();
+  private long sequence;
+  private long synced;
+  private long committed;
+  private long busyMillis;
+  private long retryMillis;
+  private long compactionMillis;
+  private volatile @Nullable String failure;
+
+  /** Creates a replica. {@link #load} must follow. */
+  public Replica(
+      Environment environment, SessionTable table, Options options, PeerListener listener) {
+    this.environment = environment;
+    this.table = table;
+    this.options = options;
+    this.clock = new LogicalClock(environment);
+    this.log = new SessionLog(environment, table, options.slackBytes());
+    this.peers = new Peers(environment, table, log, clock, listener);
+    this.commits = new Waiters(environment);
+    this.broadcasts = new Waiters(environment);
+    this.barriers = new Waiters(environment);
+  }
+
+  /** Fills the table from the disk, and returns the number of damaged journal entries. */
+  public long load() throws IOException {
+    return log.replay();
+  }
+
+  /** Starts the search for other nodes. */
+  public void start() {
+    peers.start();
+  }
+
+  /** Returns the table. */
+  public SessionTable table() {
+    return table;
+  }
+
+  /** Returns the other nodes. */
+  public Peers peers() {
+    return peers;
+  }
+
+  /** Returns the logical clock. */
+  public LogicalClock clock() {
+    return clock;
+  }
+
+  /** Returns the clocks and the identity of this process. */
+  public Environment environment() {
+    return environment;
+  }
+
+  /** Returns why the disk takes no writes, or null. Safe for all threads. */
+  public @Nullable String failure() {
+    return failure;
+  }
+
+  /** Applies a change now, and stores it at the end of the turn. */
+  public void write(Change change) {
+    table.apply(change, environment.origin(), ++sequence);
+    unsent.add(change);
+  }
+
+  /** Adds a message to some queues. */
+  public void enqueue(String realm, Content content, long[] targets) {
+    StoredMessage message =
+        new StoredMessage(
+            realm.intern(),
+            environment.origin(),
+            sequence + 1,
+            clock.current(),
+            environment.latestMillis(),
+            content.message().memory());
+    message.setContent(content);
+    write(new Change.Enqueue(message, targets));
+  }
+
+  /**
+   * Returns a queued message's content, or null if it is damaged.
+   *
+   * @throws UncheckedIOException if the disk fails in another way
+   */
+  public @Nullable Content contentOf(StoredMessage message) {
+    busyMillis = environment.uptimeMillis();
+    return log.load(message) ? message.content() : null;
+  }
+
+  /** Returns whether a message was published here, and no other node has confirmed it yet. */
+  public boolean isTentative(StoredMessage message) {
+    return message.origin() == environment.origin() && message.sequence() > committed;
+  }
+
+  /** Waits until all changes so far are on this node's disk and on another node's. */
+  public void whenCommitted(Consumer<Boolean> then) {
+    commits.add(sequence, then);
+  }
+
+  /** Waits until all changes so far are committed, and all responsive nodes have them. */
+  public void whenEverywhere(Consumer<Boolean> then) {
+    broadcasts.add(sequence, then);
+  }
+
+  /**
+   * Waits until all responsive nodes have enforced the claims announced so far, and this node has
+   * all changes that they had then.
+   */
+  public void barrier(Consumer<Boolean> then) {
+    barriers.add(peers.nextProbe(), then);
+  }
+
+  /** Starts a turn. */
+  public void beginTurn() {
+    peers.beginTurn();
+  }
+
+  /** Handles a message of another node. A node whose disk has failed takes no part. */
+  public void received(String node, byte[] message) {
+    if (failure == null) {
+      peers.received(node, message);
+    }
+  }
+
+  /** Ends a turn, and returns whether another one is needed at once. */
+  public boolean endTurn() {
+    if (!unsent.isEmpty()) {
+      VersionVector reached = VersionVector.EMPTY.with(environment.origin(), sequence);
+      Batch batch = new Batch(unsent, VersionVector.EMPTY, reached);
+      unsent = new ArrayList<>();
+      log.add(batch);
+      peers.feed(batch);
+      busyMillis = environment.uptimeMillis();
+    }
+    if (failure == null) {
+      peers.sendProbes();
+    } else {
+      peers.discardProbe();
+    }
+    boolean isCompacting = environment.uptimeMillis() >= retryMillis && store();
+    return completeWaiters() || isCompacting || peers.isProbeDue();
+  }
+
+  /** Returns whether a checkpoint is in progress. */
+  private boolean store() {
+    try {
+      if (failure == null) {
+        peers.sendChanges();
+      }
+      log.sync();
+      synced = sequence;
+      recovered();
+      peers.sendStatus();
+      if (environment.uptimeMillis() - busyMillis > CACHE_IDLE_MILLIS) {
+        busyMillis = environment.uptimeMillis();
+        log.clearCache();
+      }
+    } catch (IOException | UncheckedIOException trouble) {
+      if (failure == null) {
+        LOG.atError().setCause(trouble).log("MQTT sessions cannot be stored");
+      }
+      failure = String.valueOf(trouble.getMessage());
+      retryMillis = environment.uptimeMillis() + RETRY_MILLIS;
+      return false;
+    }
+    return compact();
+  }
+
+  private boolean compact() {
+    if (environment.uptimeMillis() < compactionMillis) {
+      return false;
+    }
+    try {
+      return log.compact();
+    } catch (IOException | UncheckedIOException trouble) {
+      LOG.atWarn().addKeyValue("error", trouble.toString()).log("an MQTT checkpoint failed");
+      compactionMillis = environment.uptimeMillis() + COMPACTION_RETRY_MILLIS;
+      return false;
+    }
+  }
+
+  private void recovered() {
+    if (failure != null) {
+      failure = null;
+      LOG.atInfo().log("MQTT sessions are stored again");
+      peers.restartAll();
+    }
+  }
+
+  private boolean completeWaiters() {
+    long somewhere = 0;
+    long everywhere = Long.MAX_VALUE;
+    long probe = Long.MAX_VALUE;
+    for (Peer peer : peers.responsive()) {
+      long stored = peer.stored().get(environment.origin());
+      somewhere = Math.max(somewhere, stored);
+      everywhere = Math.min(everywhere, stored);
+      probe = Math.min(probe, peer.passedProbe(table.seen()));
+    }
+    if (peers.isAlone() && peers.isCaughtUp() && (!options.needsPeer() || peers.isComplete())) {
+      somewhere = Long.MAX_VALUE;
+    }
+    committed = Math.max(committed, Math.min(synced, somewhere));
+    boolean hasCommitted = commits.complete(committed);
+    boolean hasBroadcast = broadcasts.complete(Math.min(committed, everywhere));
+    return barriers.complete(peers.isCaughtUp() ? probe : -1) || hasCommitted || hasBroadcast;
+  }
+
+  @Override
+  public void close() throws IOException {
+    log.close();
+  }
+}

@@ -1,0 +1,306 @@
+package io.starling.mqtt.persistent.replica;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.starling.mqtt.persistent.state.Batch;
+import io.starling.mqtt.persistent.state.Content;
+import io.starling.mqtt.persistent.state.SessionTable;
+import io.starling.mqtt.persistent.state.Snapshot;
+import io.starling.mqtt.persistent.state.StoredMessage;
+import io.starling.mqtt.persistent.state.VersionVector;
+import io.starling.store.disk.DamagedException;
+import io.starling.store.log.Journal;
+import io.starling.store.log.JournalEntry;
+import io.starling.store.log.JournalReader;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The session table on this node's disk, as a journal of batches. Each batch is one entry, so it is
+ * atomic. The contents of its messages are the entries just before it.
+ *
+ * <p>A checkpoint copies the sessions and the queued messages to the end of the journal, one page
+ * at a time between other writes. The segments before its start are then deleted.
+ */
+final class SessionLog {
+
+  private static final Logger LOG = LoggerFactory.getLogger(SessionLog.class);
+
+  /** The low bits of an entry's id are its kind. */
+  private static final int KIND_BITS = 2;
+
+  private static final int CONTENT = 0;
+  private static final int BATCH = 1;
+  private static final int PAGE = 2;
+
+  /** The id of the entry that completes a checkpoint. It contains the checkpoint's start. */
+  private static final long CHECKPOINT = 3;
+
+  private static final int FORMAT = 1;
+  private static final long CACHE_BYTES = 8 << 20;
+
+  /** Reading through this many entries is cheaper than seeking. */
+  private static final int SKIP_MAX = 256;
+
+  private final Environment environment;
+  private final SessionTable table;
+  private final long slackBytes;
+  private final List<Batch> unwritten = new ArrayList<>();
+  private final Queue<StoredMessage> cached = new ArrayDeque<>();
+  private long cachedBytes;
+  private @Nullable Journal journal;
+  private @Nullable JournalReader reader;
+  private @Nullable Snapshot checkpoint;
+  private long checkpointStart;
+  private long checkpointEnd;
+
+  /** Where the table stood when replay met damage. */
+  private @Nullable VersionVector intact;
+
+  /** Creates a log that starts a checkpoint at twice the live data plus {@code slackBytes}. */
+  SessionLog(Environment environment, SessionTable table, long slackBytes) {
+    this.environment = environment;
+    this.table = table;
+    this.slackBytes = slackBytes;
+  }
+
+  /** Fills the table from the disk, and returns the number of damaged entries. */
+  long replay() throws IOException {
+    if (!environment.hasJournal()) {
+      return 0;
+    }
+    Journal opened = journal();
+    long end = opened.find(CHECKPOINT);
+    long start = end < 0 ? opened.first() : ByteBuffer.wrap(read(end).bytes()).getLong();
+    if (end > 0) {
+      replay(start, end, PAGE);
+    }
+    long damaged = replay(start, opened.last(), BATCH);
+    if (intact != null) {
+      table.rewind(intact);
+    }
+    return damaged;
+  }
+
+  private long replay(long first, long last, int kind) throws IOException {
+    long damaged = 0;
+    try (JournalReader entries = journal().read(first)) {
+      while (entries.number() <= last) {
+        long number = entries.number();
+        JournalEntry entry = nextOrNull(entries);
+        if (entry == null) {
+          intact = intact == null ? table.seen() : intact;
+          damaged += skipDamage(entries);
+        } else if ((entry.id() & ((1 << KIND_BITS) - 1)) == kind) {
+          apply(entry, number);
+        }
+      }
+    }
+    return damaged;
+  }
+
+  private static long skipDamage(JournalReader entries) throws IOException {
+    long skipped = entries.skip();
+    if (skipped == 0) {
+      throw new IOException("entry " + entries.number() + " of the session journal is missing");
+    }
+    return skipped;
+  }
+
+  private static @Nullable JournalEntry nextOrNull(JournalReader entries) throws IOException {
+    try {
+      List<JournalEntry> next = entries.next(1);
+      return next.isEmpty() ? null : next.getFirst();
+    } catch (DamagedException damage) {
+      LOG.atError().addKeyValue("error", damage.getMessage()).log("MQTT sessions are damaged");
+      return null;
+    }
+  }
+
+  private void apply(JournalEntry entry, long number) throws IOException {
+    ByteBuf in = Unpooled.wrappedBuffer(entry.bytes());
+    if (in.readByte() != FORMAT) {
+      throw new IOException("the session journal was written by a newer version of Starling");
+    }
+    Batch batch = BatchCodec.read(in);
+    List<StoredMessage> messages = batch.messages();
+    for (int i = 0; i < messages.size(); i++) {
+      messages.get(i).setEntry(number - messages.size() + i);
+    }
+    table.apply(batch);
+  }
+
+  // Writing.
+
+  /** Queues a batch that the table has applied. */
+  void add(Batch batch) {
+    unwritten.add(batch);
+  }
+
+  /** Writes the queued batches with one sync. After an exception, they are still queued. */
+  void sync() throws IOException {
+    if (!unwritten.isEmpty()) {
+      append(unwritten, BATCH);
+      unwritten.forEach(batch -> batch.messages().forEach(this::keepInCache));
+      unwritten.clear();
+    }
+    while (cachedBytes > CACHE_BYTES) {
+      evict();
+    }
+  }
+
+  private void append(List<Batch> batches, int kind) throws IOException {
+    long first = journal().last() + 1;
+    List<JournalEntry> entries = new ArrayList<>();
+    for (Batch batch : batches) {
+      for (StoredMessage message : batch.messages()) {
+        Content content = Objects.requireNonNull(message.content());
+        entries.add(
+            entry(first + entries.size(), CONTENT, out -> ContentCodec.write(out, content)));
+      }
+      entries.add(
+          entry(
+              first + entries.size(), kind, out -> BatchCodec.write(out.writeByte(FORMAT), batch)));
+    }
+    journal().append(entries);
+    long number = first;
+    for (Batch batch : batches) {
+      for (StoredMessage message : batch.messages()) {
+        message.setEntry(number++);
+      }
+      number++;
+    }
+  }
+
+  private JournalEntry entry(long number, int kind, Consumer<ByteBuf> writer) {
+    return new JournalEntry(
+        number << KIND_BITS | kind, environment.latestMillis(), Fields.encode(writer));
+  }
+
+  /** Writes one page of a checkpoint if one is due, and returns whether more pages follow. */
+  boolean compact() throws IOException {
+    Journal open = journal;
+    if (open == null) {
+      return false;
+    }
+    long live = table.total().bytes() + table.total().memory();
+    if (checkpoint == null && open.last() > checkpointEnd && open.bytes() > 2 * live + slackBytes) {
+      open.roll();
+      checkpointStart = open.last() + 1;
+      checkpoint = new Snapshot(table, VersionVector.EMPTY);
+    }
+    Snapshot running = checkpoint;
+    if (running == null) {
+      return false;
+    }
+    checkpoint = null; // If a write fails, the next checkpoint starts from the beginning.
+    append(List.of(running.next(this::load)), PAGE);
+    if (!running.isFinished()) {
+      checkpoint = running;
+      return true;
+    }
+    byte[] start = ByteBuffer.allocate(Long.BYTES).putLong(checkpointStart).array();
+    checkpointEnd =
+        open.append(List.of(new JournalEntry(CHECKPOINT, environment.latestMillis(), start)));
+    closeReader();
+    open.trimTo(checkpointStart);
+    return false;
+  }
+
+  // Reading.
+
+  /**
+   * Puts a queued message's content in memory. At least 8 MiB of other content is loaded before it
+   * is freed again.
+   *
+   * @return false if the content is damaged
+   * @throws UncheckedIOException if the disk fails in another way
+   */
+  boolean load(StoredMessage message) {
+    if (message.content() != null) {
+      return true;
+    }
+    try {
+      message.setContent(ContentCodec.read(Unpooled.wrappedBuffer(read(message.entry()).bytes())));
+    } catch (DamagedException damage) {
+      LOG.atError().addKeyValue("error", damage.getMessage()).log("an MQTT message is damaged");
+      return false;
+    } catch (IOException failure) {
+      throw new UncheckedIOException(failure);
+    }
+    keepInCache(message);
+    return true;
+  }
+
+  private void keepInCache(StoredMessage message) {
+    cached.add(message);
+    cachedBytes += message.size();
+  }
+
+  private void evict() {
+    StoredMessage oldest = cached.remove();
+    cachedBytes -= oldest.size();
+    oldest.setContent(null);
+  }
+
+  /** Frees all cached content. */
+  void clearCache() {
+    while (!cached.isEmpty()) {
+      evict();
+    }
+  }
+
+  private JournalEntry read(long number) throws IOException {
+    JournalReader near = reader;
+    if (near != null && near.number() <= number && number - near.number() <= SKIP_MAX) {
+      reader = null;
+      try {
+        near.next((int) (number - near.number()), CACHE_BYTES / SKIP_MAX);
+      } catch (DamagedException otherEntry) {
+        near.close();
+      }
+      reader = near;
+    }
+    if (near == null || near.number() != number) {
+      closeReader();
+      near = journal().read(number);
+      reader = near;
+    }
+    List<JournalEntry> found = near.next(1);
+    if (found.isEmpty()) {
+      throw new DamagedException("the session journal", 0, "entry " + number + " is missing");
+    }
+    return found.getFirst();
+  }
+
+  private Journal journal() throws IOException {
+    if (journal == null) {
+      journal = environment.openJournal();
+    }
+    return journal;
+  }
+
+  private void closeReader() throws IOException {
+    if (reader != null) {
+      reader.close();
+      reader = null;
+    }
+  }
+
+  void close() throws IOException {
+    closeReader();
+    if (journal != null) {
+      journal.close();
+    }
+  }
+}

@@ -1,0 +1,19 @@
+package io.starling.mqtt.persistent.state;
+
+/** One change to the session table. */
+@SuppressWarnings("ArrayRecordComponent") // Never compared.
+public sealed interface Change {
+
+  /** Replaces a session's record, unless that has a higher version. */
+  record Update(long id, SessionRecord record) implements Change {}
+
+  /** Adds a message to the queues of sessions and groups. */
+  record Enqueue(StoredMessage message, long[] targets) implements Change {}
+
+  /**
+   * Removes messages from a queue.
+   *
+   * @param done the last message of each origin to remove, even if it has not arrived yet
+   */
+  record Advance(long id, VersionVector done, Progress progress) implements Change {}
+}

@@ -1,0 +1,18 @@
+package io.starling.mqtt.persistent.state;
+
+import io.starling.mqtt.packet.MqttMessage;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What is stored of a queued message.
+ *
+ * @param subscriptionIds not null if the message is for one client, and its QoS and retain flag are
+ *     final. Otherwise the client's subscriptions determine these when the message is sent
+ * @param publisher the session that {@code receipt} belongs to
+ */
+@SuppressWarnings("ArrayRecordComponent") // Never compared.
+public record Content(
+    MqttMessage message,
+    int @Nullable [] subscriptionIds,
+    long publisher,
+    @Nullable Receipt receipt) {}

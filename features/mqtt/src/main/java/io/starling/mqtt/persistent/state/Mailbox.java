@@ -1,0 +1,167 @@
+package io.starling.mqtt.persistent.state;
+
+import java.util.Arrays;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The queue of a session or a group, and the session's state. A message can arrive before the
+ * record of its session, so a mailbox need not have a record.
+ */
+public final class Mailbox {
+
+  private static final Lane[] NO_LANES = {};
+
+  private final long id;
+  private @Nullable SessionRecord record;
+  private Progress progress = Progress.NONE;
+  private Lane[] lanes = NO_LANES;
+  private long bytes;
+
+  /** Messages that were delivered on another node, and have not arrived on this one. */
+  private VersionVector doneAhead = VersionVector.EMPTY;
+
+  Mailbox(long id) {
+    this.id = id;
+  }
+
+  /** Returns the id of the session or group. */
+  public long id() {
+    return id;
+  }
+
+  /** Returns the session's record, which can be a tombstone. */
+  public @Nullable SessionRecord record() {
+    return record;
+  }
+
+  /** Returns the session's record, unless the session has ended. */
+  public @Nullable SessionRecord session() {
+    return record == null || record.state() == SessionRecord.State.ENDED ? null : record;
+  }
+
+  /** Returns the session's unfinished exchanges. */
+  public Progress progress() {
+    return progress;
+  }
+
+  /** Returns the number of queued messages. */
+  public int size() {
+    int size = 0;
+    for (Lane lane : lanes) {
+      size += lane.size();
+    }
+    return size;
+  }
+
+  /** Returns the size of the queued messages. */
+  public long bytes() {
+    return bytes;
+  }
+
+  /** Returns the oldest queued message that a position does not cover, or null. */
+  public @Nullable StoredMessage firstAfter(VersionVector position) {
+    StoredMessage oldest = null;
+    for (Lane lane : lanes) {
+      int index = lane.indexAfter(position.get(lane.origin()));
+      if (index < lane.size() && (oldest == null || lane.get(index).stamp() < oldest.stamp())) {
+        oldest = lane.get(index);
+      }
+    }
+    return oldest;
+  }
+
+  /** Returns a queued message, or null. */
+  public @Nullable StoredMessage find(long origin, long sequence) {
+    Lane lane = lane(origin);
+    int index = lane == null ? -1 : lane.indexAfter(sequence) - 1;
+    return lane != null && index >= 0 && lane.get(index).sequence() == sequence
+        ? lane.get(index)
+        : null;
+  }
+
+  /** Returns the position of the last queued message of each origin. */
+  public VersionVector end() {
+    VersionVector end = VersionVector.EMPTY;
+    for (Lane lane : lanes) {
+      end = end.with(lane.origin(), lane.get(lane.size() - 1).sequence());
+    }
+    return end;
+  }
+
+  /** Returns how far the queue is done, where that differs from what the table has seen. */
+  VersionVector done(VersionVector seen) {
+    VersionVector done = doneAhead.beyond(seen);
+    for (Lane lane : lanes) {
+      long before = Math.min(lane.get(0).sequence() - 1, seen.get(lane.origin()));
+      done = done.with(lane.origin(), before);
+    }
+    return done;
+  }
+
+  void forEachAfter(VersionVector position, Consumer<StoredMessage> action) {
+    for (Lane lane : lanes) {
+      for (int i = lane.indexAfter(position.get(lane.origin())); i < lane.size(); i++) {
+        action.accept(lane.get(i));
+      }
+    }
+  }
+
+  void setRecord(SessionRecord newer) {
+    record = newer;
+  }
+
+  /** Returns whether anything has changed. */
+  boolean merge(Progress other) {
+    Progress merged = progress.merge(other);
+    boolean isChanged = !merged.equals(progress);
+    progress = isChanged ? merged : progress;
+    return isChanged;
+  }
+
+  /** Returns false if the message is already queued or done. */
+  boolean add(StoredMessage message) {
+    if (message.sequence() <= doneAhead.get(message.origin())) {
+      return false;
+    }
+    Lane lane = lane(message.origin());
+    if (lane == null) {
+      lane = new Lane(message.origin());
+      lanes = Arrays.copyOf(lanes, lanes.length + 1);
+      lanes[lanes.length - 1] = lane;
+    }
+    boolean isAdded = lane.add(message);
+    bytes += isAdded ? message.size() : 0;
+    return isAdded;
+  }
+
+  /** Removes the messages up to a position, and returns whether anything has changed. */
+  boolean advance(VersionVector done, VersionVector seen, Consumer<StoredMessage> removed) {
+    long before = bytes;
+    boolean hasEmptyLane = false;
+    for (Lane lane : lanes) {
+      for (int count = lane.indexAfter(done.get(lane.origin())); count > 0; count--) {
+        StoredMessage message = lane.removeFirst();
+        bytes -= message.size();
+        removed.accept(message);
+      }
+      hasEmptyLane |= lane.size() == 0;
+    }
+    if (hasEmptyLane) {
+      lanes = Arrays.stream(lanes).filter(lane -> lane.size() > 0).toList().toArray(NO_LANES);
+    }
+    VersionVector ahead = done.beyond(seen);
+    boolean isFurther = !doneAhead.covers(ahead);
+    doneAhead = doneAhead.beyond(seen).max(ahead);
+    return isFurther || bytes != before;
+  }
+
+  private @Nullable Lane lane(long origin) {
+    for (Lane lane : lanes) {
+      if (lane.origin() == origin) {
+        return lane;
+      }
+    }
+    return null;
+  }
+}

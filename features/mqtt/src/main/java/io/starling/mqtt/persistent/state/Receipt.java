@@ -1,0 +1,28 @@
+package io.starling.mqtt.persistent.state;
+
+import io.starling.mqtt.packet.MqttMessage;
+import java.util.zip.CRC32C;
+
+/**
+ * Identifies a QoS 2 message that a persistent session has published.
+ *
+ * @param number counts the session's QoS 2 messages. A client repeats messages in order, so a node
+ *     that never saw the first attempt gives the repetition the same number
+ * @param checksum of the topic and payload
+ * @param epoch of the connection on which the message arrived
+ */
+public record Receipt(long number, int packetId, int checksum, long epoch) {
+
+  /** Returns the checksum of a message. */
+  public static int checksum(MqttMessage message) {
+    CRC32C crc = new CRC32C();
+    crc.update(message.topic().utf8());
+    crc.update(message.payload());
+    return (int) crc.getValue();
+  }
+
+  /** Returns whether both receipts are for the same message, on whichever connection. */
+  public boolean isSameMessage(Receipt other) {
+    return number == other.number && packetId == other.packetId && checksum == other.checksum;
+  }
+}

@@ -1,0 +1,118 @@
+package io.starling.mqtt.persistent.state;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A session without its queue. Of two records for one session, the higher version wins.
+ *
+ * @param node the name of the node that has or last had the connection
+ * @param routerSession the connection's session id in the router
+ * @param sinceMillis when the session entered its state
+ * @param expirySeconds how long the session is kept while offline, or {@link #NEVER}
+ */
+public record SessionRecord(
+    Owner owner,
+    Version version,
+    State state,
+    String node,
+    long routerSession,
+    long sinceMillis,
+    long expirySeconds,
+    List<Subscription> subscriptions,
+    @Nullable DelayedWill will) {
+
+  /** The expiry interval of a session that does not expire. */
+  public static final long NEVER = 0xFFFF_FFFFL;
+
+  private static final int SESSION_BYTES = 400;
+  private static final int SUBSCRIPTION_BYTES = 300;
+
+  /** An ended session is a tombstone, which is kept until all nodes know of it. */
+  public enum State {
+    ONLINE,
+    OFFLINE,
+    ENDED
+  }
+
+  /**
+   * Orders the records of one session.
+   *
+   * @param epoch the stamp of the connection's claim
+   * @param writer the origin that wrote the record. It has the connection of an online session
+   */
+  public record Version(long epoch, long revision, long writer) {
+
+    /** Is above all revisions that other nodes can add while they take a session for offline. */
+    private static final int HOLDER_STEP = 16;
+
+    /** Returns the version of a change by the node that has the connection. */
+    public Version byHolder() {
+      return new Version(epoch, revision + HOLDER_STEP, writer);
+    }
+
+    /** Returns the version of a change by any other origin. */
+    public Version by(long origin) {
+      return new Version(epoch, revision + 1, origin);
+    }
+
+    boolean isAfter(Version other) {
+      if (epoch != other.epoch) {
+        return epoch > other.epoch;
+      }
+      return revision == other.revision ? writer > other.writer : revision > other.revision;
+    }
+  }
+
+  /** Makes the record compact. */
+  public SessionRecord {
+    node = node.intern();
+    subscriptions = List.copyOf(subscriptions);
+  }
+
+  /** Returns the record with other subscriptions. */
+  public SessionRecord with(Version next, List<Subscription> others) {
+    return new SessionRecord(
+        owner, next, state, node, routerSession, sinceMillis, expirySeconds, others, will);
+  }
+
+  /** Returns the record without its will. */
+  public SessionRecord withoutWill(Version next) {
+    return new SessionRecord(
+        owner, next, state, node, routerSession, sinceMillis, expirySeconds, subscriptions, null);
+  }
+
+  /** Returns the record of the session after its connection has ended. */
+  public SessionRecord offline(Version next, long millis, long expiry) {
+    return new SessionRecord(
+        owner, next, State.OFFLINE, node, 0, millis, expiry, subscriptions, will);
+  }
+
+  /** Returns the session's tombstone. */
+  public SessionRecord ended(Version next, long millis) {
+    return new SessionRecord(owner, next, State.ENDED, node, 0, millis, 0, List.of(), null);
+  }
+
+  /** Returns when an offline session expires, or {@link Long#MAX_VALUE}. */
+  public long expiresMillis() {
+    return state == State.OFFLINE && expirySeconds != NEVER
+        ? sinceMillis + 1000 * expirySeconds
+        : Long.MAX_VALUE;
+  }
+
+  /** Returns when the will of an offline session is due, or {@link Long#MAX_VALUE}. */
+  public long willMillis() {
+    return state == State.OFFLINE && will != null
+        ? Math.min(expiresMillis(), sinceMillis + 1000 * will.delaySeconds())
+        : Long.MAX_VALUE;
+  }
+
+  /** Returns the approximate heap that the session takes, including its routes. */
+  public long memory() {
+    long bytes = SESSION_BYTES + 2L * owner.clientId().length();
+    for (Subscription subscription : subscriptions) {
+      bytes += SUBSCRIPTION_BYTES + 4L * subscription.filter().length();
+    }
+    return will == null ? bytes : bytes + will.message().memory();
+  }
+}

@@ -1,0 +1,257 @@
+package io.starling.mqtt.persistent.state;
+
+import io.starling.router.loop.LongMap;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** All sessions, groups and queues of the cluster, as far as this node has seen their changes. */
+public final class SessionTable {
+
+  private static final int MESSAGE_BYTES = 72;
+  private static final int QUEUE_ENTRY_BYTES = 16;
+
+  /** Learns of the changes that have an effect. It must not change the table. */
+  public interface Listener {
+
+    /** Ignores all changes. */
+    Listener NONE =
+        new Listener() {
+          @Override
+          public void updated(Mailbox mailbox, @Nullable SessionRecord before) {}
+
+          @Override
+          public void enqueued(Mailbox mailbox) {}
+        };
+
+    /** A session has a new record. */
+    void updated(Mailbox mailbox, @Nullable SessionRecord before);
+
+    /** A queue has a new message. */
+    void enqueued(Mailbox mailbox);
+  }
+
+  /** The routes and usage of one realm. */
+  public record RealmSessions(Routes routes, Usage usage) {}
+
+  private final LongMap<Mailbox> mailboxes = new LongMap<>();
+  private final LongMap<Group> groups = new LongMap<>();
+  private final Map<String, RealmSessions> realms = new ConcurrentHashMap<>();
+  private final Usage total = new Usage(null);
+  private VersionVector seen = VersionVector.EMPTY;
+  private Listener listener = Listener.NONE;
+
+  /** Creates an empty table. */
+  public SessionTable() {}
+
+  /** Sets the only listener. */
+  public void listen(Listener changes) {
+    listener = changes;
+  }
+
+  /** Returns up to where the table has applied all changes of each origin. */
+  public VersionVector seen() {
+    return seen;
+  }
+
+  /** Goes back to an earlier position, so that other nodes send the later changes again. */
+  public void rewind(VersionVector position) {
+    seen = position;
+  }
+
+  /** Returns the mailbox of a session or group, or null. */
+  public @Nullable Mailbox find(long id) {
+    return mailboxes.get(id);
+  }
+
+  /** Returns the mailbox of a session or group, and creates it if necessary. */
+  public Mailbox mailbox(long id) {
+    Mailbox mailbox = mailboxes.get(id);
+    if (mailbox == null) {
+      mailbox = new Mailbox(id);
+      mailboxes.put(id, mailbox);
+    }
+    return mailbox;
+  }
+
+  /** Returns a copy of the list of mailboxes. */
+  public List<Mailbox> mailboxes() {
+    List<Mailbox> all = new ArrayList<>(mailboxes.size());
+    mailboxes.forEach((_, mailbox) -> all.add(mailbox));
+    return all;
+  }
+
+  /** Returns a group that has members, or null. */
+  public @Nullable Group group(long id) {
+    return groups.get(id);
+  }
+
+  /** Returns a copy of the list of groups. */
+  public List<Group> groups() {
+    List<Group> all = new ArrayList<>(groups.size());
+    groups.forEach((_, group) -> all.add(group));
+    return all;
+  }
+
+  /** Returns the realms that have had sessions, by URI. Safe for all threads. */
+  public Map<String, RealmSessions> realms() {
+    return realms;
+  }
+
+  /** Returns a realm's routes and usage, and creates them if necessary. */
+  public RealmSessions realm(String uri) {
+    return realms.computeIfAbsent(uri, _ -> new RealmSessions(new Routes(), new Usage(total)));
+  }
+
+  /** Returns the usage of all realms. Safe for all threads. */
+  public Usage total() {
+    return total;
+  }
+
+  /** Applies a batch. Returns the part that had an effect, or null if nothing had one. */
+  public @Nullable Batch apply(Batch batch) {
+    List<Change> effective = new ArrayList<>();
+    for (Change change : batch.changes()) {
+      if (apply(change, batch.floor())) {
+        effective.add(change);
+      }
+    }
+    if (effective.isEmpty() && seen.covers(batch.reached())) {
+      return null;
+    }
+    seen = seen.max(batch.reached());
+    return new Batch(effective, batch.floor(), batch.reached());
+  }
+
+  /** Applies a change of this node. */
+  public void apply(Change change, long origin, long sequence) {
+    apply(change, VersionVector.EMPTY);
+    seen = seen.with(origin, sequence);
+  }
+
+  private boolean apply(Change change, VersionVector floor) {
+    return switch (change) {
+      case Change.Update update -> update(mailbox(update.id()), update.record());
+      case Change.Enqueue enqueue -> enqueue(enqueue.message(), enqueue.targets());
+      case Change.Advance advance -> {
+        Mailbox mailbox = mailbox(advance.id());
+        boolean hasMoved = mailbox.advance(floor.withAll(advance.done()), seen, this::dequeued);
+        yield mailbox.merge(advance.progress()) || hasMoved;
+      }
+    };
+  }
+
+  private boolean enqueue(StoredMessage message, long[] targets) {
+    if (message.sequence() <= seen.get(message.origin())) {
+      return false;
+    }
+    seen = seen.with(message.origin(), message.sequence());
+    for (long target : targets) {
+      Mailbox mailbox = mailbox(target);
+      if (mailbox.add(message)) {
+        count(message, 1, message.addQueues(1) == 1);
+        listener.enqueued(mailbox);
+      }
+    }
+    return true;
+  }
+
+  private void dequeued(StoredMessage message) {
+    count(message, -1, message.addQueues(-1) == 0);
+  }
+
+  private void count(StoredMessage message, int sign, boolean isOnlyEntry) {
+    realm(message.realm())
+        .usage()
+        .count(
+            sign,
+            isOnlyEntry ? message.size() : 0,
+            QUEUE_ENTRY_BYTES + (isOnlyEntry ? MESSAGE_BYTES : 0));
+  }
+
+  /** Adds routes before it removes any, so that other threads never miss a kept subscription. */
+  private boolean update(Mailbox mailbox, SessionRecord record) {
+    SessionRecord before = mailbox.record();
+    if (before != null && !record.version().isAfter(before.version())) {
+      return false;
+    }
+    mailbox.setRecord(record);
+    realm(record.owner().realm()).usage().count(record, 1);
+    List<Subscription> old = before == null ? List.of() : before.subscriptions();
+    missingFrom(old, record.subscriptions()).forEach(added -> link(mailbox, record.owner(), added));
+    if (before != null) {
+      realm(before.owner().realm()).usage().count(before, -1);
+      missingFrom(record.subscriptions(), old).forEach(gone -> unlink(mailbox, record, gone));
+    }
+    listener.updated(mailbox, before);
+    return true;
+  }
+
+  /** A subscription at QoS 0 queues nothing, unless it is shared. */
+  private static Stream<Subscription> missingFrom(List<Subscription> some, List<Subscription> all) {
+    Set<Subscription> present = new HashSet<>(some);
+    return all.stream()
+        .filter(each -> !present.contains(each) && (each.isShared() || each.options().qos() > 0));
+  }
+
+  private void link(Mailbox mailbox, Owner owner, Subscription subscription) {
+    Routes routes = realm(owner.realm()).routes();
+    if (!subscription.isShared()) {
+      routes.put(mailbox.id(), subscription);
+      return;
+    }
+    long id = owner.groupId(subscription);
+    Group group = groups.get(id);
+    if (group == null) {
+      group = new Group(id, owner, subscription);
+      groups.put(id, group);
+      routes.put(id, subscription);
+      routes.countGroups(1);
+    }
+    group.add(mailbox);
+  }
+
+  private void unlink(Mailbox mailbox, SessionRecord record, Subscription subscription) {
+    Routes routes = realm(record.owner().realm()).routes();
+    if (!subscription.isShared()) {
+      routes.remove(mailbox.id(), subscription);
+      return;
+    }
+    boolean hasOtherOptions =
+        record.subscriptions().stream()
+            .anyMatch(
+                kept ->
+                    kept.filter().equals(subscription.filter())
+                        && kept.excludesParent() == subscription.excludesParent());
+    if (!hasOtherOptions) {
+      Group group = Objects.requireNonNull(groups.get(record.owner().groupId(subscription)));
+      group.remove(mailbox);
+      if (group.size() == 0) {
+        groups.remove(group.id());
+        routes.remove(group.id(), group.subscription());
+        routes.countGroups(-1);
+      }
+    }
+  }
+
+  /** Returns whether a mailbox belongs to a session or a group that exists. */
+  public boolean isInUse(Mailbox mailbox) {
+    return mailbox.session() != null || groups.containsKey(mailbox.id());
+  }
+
+  /** Removes an unused mailbox from this node only. */
+  public void purge(Mailbox mailbox) {
+    mailbox.advance(mailbox.end(), seen, this::dequeued);
+    SessionRecord tombstone = mailbox.record();
+    if (tombstone != null) {
+      realm(tombstone.owner().realm()).usage().count(tombstone, -1);
+    }
+    mailboxes.remove(mailbox.id());
+  }
+}

@@ -1,0 +1,101 @@
+package io.starling.mqtt.persistent.state;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.IdentityHashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
+
+/**
+ * The state of a table as a series of batches: first all sessions, then the queued messages. It
+ * serves a node that catches up, and a checkpoint. The table can change while the snapshot is read.
+ */
+public final class Snapshot {
+
+  private static final int PAGE_BYTES = 512 << 10;
+  private static final int FLIGHT_BYTES = 24;
+
+  private final SessionTable table;
+  private final VersionVector reached;
+  private final Iterator<Mailbox> mailboxes;
+  private final Iterator<StoredMessage> messages;
+  private final IdentityHashMap<StoredMessage, long[]> targets = new IdentityHashMap<>();
+  private boolean isFinished;
+
+  /** Starts a snapshot for a reader that has seen everything up to a position. */
+  public Snapshot(SessionTable table, VersionVector position) {
+    this.table = table;
+    this.reached = table.seen();
+    List<Mailbox> all = position.covers(reached) ? List.of() : table.mailboxes();
+    for (Mailbox mailbox : all) {
+      mailbox.forEachAfter(position, message -> addTarget(message, mailbox.id()));
+    }
+    List<StoredMessage> ordered = new ArrayList<>(targets.keySet());
+    ordered.sort(
+        Comparator.comparingLong(StoredMessage::origin).thenComparingLong(StoredMessage::sequence));
+    this.mailboxes = all.iterator();
+    this.messages = ordered.iterator();
+  }
+
+  /** The first element of each array is the number of targets that follow it. */
+  private void addTarget(StoredMessage message, long id) {
+    long[] ids = targets.get(message);
+    if (ids == null || ids[0] + 1 == ids.length) {
+      ids = ids == null ? new long[2] : Arrays.copyOf(ids, 2 * ids.length);
+      targets.put(message, ids);
+    }
+    ids[0]++;
+    ids[(int) ids[0]] = id;
+  }
+
+  /** Returns whether all sessions have been read. */
+  public boolean isPastSessions() {
+    return !mailboxes.hasNext();
+  }
+
+  /** Returns whether the last batch has been read. */
+  public boolean isFinished() {
+    return isFinished;
+  }
+
+  /**
+   * Returns the next batch.
+   *
+   * @param load puts a message's content in memory, and returns false if it is unreadable
+   */
+  public Batch next(Predicate<StoredMessage> load) {
+    return mailboxes.hasNext() ? nextSessions() : nextMessages(load);
+  }
+
+  private Batch nextSessions() {
+    List<Change> changes = new ArrayList<>();
+    for (long bytes = 0; bytes < PAGE_BYTES && mailboxes.hasNext(); ) {
+      Mailbox mailbox = mailboxes.next();
+      SessionRecord record = mailbox.record();
+      if (record != null) {
+        changes.add(new Change.Update(mailbox.id(), record));
+        bytes += record.memory();
+      }
+      changes.add(new Change.Advance(mailbox.id(), mailbox.done(table.seen()), mailbox.progress()));
+      bytes += FLIGHT_BYTES * (1L + mailbox.progress().flights().size());
+    }
+    return new Batch(changes, table.seen(), VersionVector.EMPTY);
+  }
+
+  private Batch nextMessages(Predicate<StoredMessage> load) {
+    List<Change> changes = new ArrayList<>();
+    for (long bytes = 0; bytes < PAGE_BYTES && messages.hasNext(); ) {
+      StoredMessage message = messages.next();
+      long[] ids = Objects.requireNonNull(targets.remove(message));
+      if (message.isQueued() && load.test(message)) {
+        changes.add(new Change.Enqueue(message, Arrays.copyOfRange(ids, 1, 1 + (int) ids[0])));
+        bytes += message.size() + Long.BYTES * ids[0];
+      }
+    }
+    isFinished = !messages.hasNext();
+    return new Batch(changes, VersionVector.EMPTY, isFinished ? reached : VersionVector.EMPTY);
+  }
+}

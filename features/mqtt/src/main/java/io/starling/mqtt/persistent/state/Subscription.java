@@ -1,0 +1,51 @@
+package io.starling.mqtt.persistent.state;
+
+import io.starling.mqtt.packet.Packet;
+import io.starling.mqtt.topic.TopicFilter;
+import java.util.Objects;
+
+/**
+ * A stored subscription.
+ *
+ * @param filter as the client wrote it, including a {@code $share/GROUP/} prefix
+ * @param excludesParent whether {@code a/#} was granted without the topic {@code a}
+ */
+public record Subscription(
+    String filter, boolean excludesParent, Packet.SubscriptionOptions options) {
+
+  /** The prefix of a shared subscription's filter. */
+  public static final String SHARED = "$share/";
+
+  /** Drops Retain Handling, because a restored subscription gets no retained messages. */
+  public Subscription {
+    options =
+        new Packet.SubscriptionOptions(
+            options.qos(),
+            options.noLocal(),
+            options.retainAsPublished(),
+            Packet.RetainHandling.NEVER,
+            options.identifier());
+  }
+
+  /** Returns whether the subscriber is a member of a group. */
+  public boolean isShared() {
+    return filter.startsWith(SHARED);
+  }
+
+  /** Returns the group's name, or an empty string if there is none. */
+  public String group() {
+    int end = filter.indexOf('/', SHARED.length());
+    return isShared() && end > 0 ? filter.substring(SHARED.length(), end) : "";
+  }
+
+  /** Returns the filter without a group. */
+  public String topicFilter() {
+    return group().isEmpty() ? filter : filter.substring(SHARED.length() + group().length() + 1);
+  }
+
+  /** Returns the pattern of the topics that the subscription matches. */
+  public TopicFilter pattern() {
+    TopicFilter whole = TopicFilter.of(topicFilter());
+    return excludesParent ? Objects.requireNonNull(whole.withoutParent()) : whole;
+  }
+}

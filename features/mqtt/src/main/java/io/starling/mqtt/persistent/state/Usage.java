@@ -1,0 +1,68 @@
+package io.starling.mqtt.persistent.state;
+
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the sessions of a realm or of all realms take.
+ *
+ * <p>Threads: one thread writes, and all can read.
+ */
+public final class Usage {
+
+  private final @Nullable Usage total;
+  private final AtomicLong sessions = new AtomicLong();
+  private final AtomicLong wills = new AtomicLong();
+  private final AtomicLong messages = new AtomicLong();
+  private final AtomicLong bytes = new AtomicLong();
+  private final AtomicLong memory = new AtomicLong();
+
+  Usage(@Nullable Usage total) {
+    this.total = total;
+  }
+
+  /** Returns the number of sessions. */
+  public long sessions() {
+    return sessions.get();
+  }
+
+  /** Returns the number of wills that wait for their delay. */
+  public long wills() {
+    return wills.get();
+  }
+
+  /** Returns the sum of all queue lengths. */
+  public long messages() {
+    return messages.get();
+  }
+
+  /** Returns the size of the queued messages. A message in several queues counts once. */
+  public long bytes() {
+    return bytes.get();
+  }
+
+  /** Returns the approximate heap for sessions and queue indexes. */
+  public long memory() {
+    return memory.get();
+  }
+
+  /** Adds a record with the sign 1, or removes it with -1. */
+  void count(SessionRecord record, int sign) {
+    sessions.addAndGet(record.state() == SessionRecord.State.ENDED ? 0 : sign);
+    wills.addAndGet(record.willMillis() == Long.MAX_VALUE ? 0 : sign);
+    memory.addAndGet(sign * record.memory());
+    if (total != null) {
+      total.count(record, sign);
+    }
+  }
+
+  /** Adds a queue entry with the sign 1, or removes it with -1. */
+  void count(int sign, long size, long heap) {
+    messages.addAndGet(sign);
+    bytes.addAndGet(sign * size);
+    memory.addAndGet(sign * heap);
+    if (total != null) {
+      total.count(sign, size, heap);
+    }
+  }
+}

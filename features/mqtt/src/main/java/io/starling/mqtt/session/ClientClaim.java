@@ -1,0 +1,78 @@
+package io.starling.mqtt.session;
+
+import io.starling.mqtt.persistent.Attachment;
+import io.starling.mqtt.persistent.Client;
+import io.starling.mqtt.persistent.SessionStore;
+import io.starling.mqtt.persistent.replica.PeerMessage;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Connects an MQTT connection to the session store, which holds its client id in the cluster.
+ *
+ * <p>Threads: the store calls the methods of {@link Client}, which continue on the session's loop.
+ */
+final class ClientClaim implements Client {
+
+  private final MqttSession session;
+  private final Attachment attachment;
+  private @Nullable Arrival arrival;
+
+  /** Creates a claim that reports to {@code arrival} when the connection has the client id. */
+  ClientClaim(MqttSession session, Arrival arrival, Attachment.Request request) {
+    this.session = session;
+    this.arrival = arrival;
+    this.attachment = new Attachment(request.owner().id(), session.handle().id(), this);
+  }
+
+  Attachment attachment() {
+    return attachment;
+  }
+
+  void execute(Consumer<SessionStore> command) {
+    session.realm().service().sessions().execute(command);
+  }
+
+  /** Returns an action for the store's thread that continues on the session's loop. */
+  Runnable onLoop(Runnable action) {
+    return () -> session.link().execute(action);
+  }
+
+  /** Frees the client id. A new connection waits for that, and so for any will. */
+  void release(boolean hasPublishedWill) {
+    Runnable release = () -> execute(store -> store.connections().release(attachment));
+    if (hasPublishedWill) {
+      session.router().afterDelivery(release);
+    } else {
+      release.run();
+    }
+  }
+
+  @Override
+  public void admitted(Welcome welcome) {
+    session
+        .link()
+        .execute(
+            () -> {
+              Objects.requireNonNull(arrival).admitted(welcome);
+              arrival = null;
+            });
+  }
+
+  @Override
+  public void evicted(Eviction reason) {
+    session.link().execute(() -> session.evict(reason));
+  }
+
+  @Override
+  public void send(List<Outgoing> packets) {
+    session.link().execute(() -> Objects.requireNonNull(session.persistent()).send(packets));
+  }
+
+  @Override
+  public void offer(String steward, PeerMessage.Offer offer) {
+    session.link().execute(() -> session.stored().offered(steward, offer));
+  }
+}

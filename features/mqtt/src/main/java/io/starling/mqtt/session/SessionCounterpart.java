@@ -1,0 +1,75 @@
+package io.starling.mqtt.session;
+
+import io.starling.mqtt.persistent.Host;
+import io.starling.mqtt.persistent.StoreExecutor;
+import io.starling.mqtt.persistent.state.DelayedWill;
+import io.starling.mqtt.persistent.state.Owner;
+import io.starling.router.port.Principal;
+import io.starling.router.port.SessionPeers;
+import io.starling.wamp.message.Ids;
+import io.starling.wamp.uri.Uri;
+import java.util.Map;
+
+/**
+ * Passes the other nodes' messages to the session store, and tells the router which wills are void.
+ *
+ * <p>Threads: safe for all.
+ */
+public final class SessionCounterpart implements SessionPeers {
+
+  private final StoreExecutor sessions;
+
+  /** Creates the counterpart of a store. */
+  public SessionCounterpart(StoreExecutor sessions) {
+    this.sessions = sessions;
+  }
+
+  /** Publishes a delayed will with the permissions of its client. */
+  public static void publishWill(Services router, Owner owner, DelayedWill will, Runnable then) {
+    String user = owner.user();
+    Principal.Rights rights =
+        will.isVouched()
+            ? Principal.Rights.vouched(will.subject(), will.roles())
+            : new Principal.Rights(will.subject(), will.roles());
+    Principal client =
+        new Principal(
+            user == null ? will.subject() : user,
+            owner.role(),
+            "",
+            "",
+            Map.of(),
+            user == null ? Principal.Rights.ANONYMOUS : rights);
+    router.publishTestament(
+        Uri.of(owner.realm()),
+        client.withClientId(owner.clientId()),
+        Publications.of(Ids.MAX, will.message(), false, false),
+        then);
+  }
+
+  /** Returns the owner of an MQTT client's session. */
+  static Owner ownerOf(Host host, Uri realm, Principal client, String clientId) {
+    boolean isAnonymous = client.rights().shared().equals(Principal.Rights.ANONYMOUS);
+    return new Owner(
+        realm.text(),
+        host.incarnation(realm.text()),
+        isAnonymous ? null : client.authid(),
+        clientId,
+        client.createdMillis(),
+        client.authrole());
+  }
+
+  @Override
+  public void received(String node, byte[] message) {
+    sessions.execute(store -> store.received(node, message));
+  }
+
+  @Override
+  public boolean isReplaced(Uri realm, long session, Principal client) {
+    String clientId = client.rights().clientId();
+    return clientId != null
+        && sessions
+            .store()
+            .claims()
+            .isReplaced(ownerOf(sessions.host(), realm, client, clientId).id(), session);
+  }
+}

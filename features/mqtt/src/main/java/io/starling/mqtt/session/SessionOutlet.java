@@ -1,0 +1,133 @@
+package io.starling.mqtt.session;
+
+import io.starling.mqtt.packet.MqttMessage;
+import io.starling.mqtt.payload.Attributes;
+import io.starling.mqtt.payload.MqttPayload;
+import io.starling.mqtt.persistent.Loss;
+import io.starling.mqtt.persistent.Publication;
+import io.starling.mqtt.persistent.StoreExecutor;
+import io.starling.mqtt.persistent.state.Routes;
+import io.starling.mqtt.persistent.state.SessionTable;
+import io.starling.mqtt.topic.Topic;
+import io.starling.router.port.Outlet;
+import io.starling.wamp.message.WampUris;
+import io.starling.wamp.uri.Uri;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Passes publications that match stored subscriptions to the session store, on the publisher's
+ * node. The publisher's acknowledgement waits until they are committed.
+ *
+ * <p>Threads: safe for all.
+ */
+public final class SessionOutlet implements Outlet {
+
+  /** The size of the messages that can wait for the disk and for other nodes. */
+  private static final long PENDING_BYTES_MAX = 64 << 20;
+
+  private static final Failure FULL =
+      new Failure(WampUris.LIMIT_EXCEEDED, "the queue of a persistent MQTT session is full");
+  private static final Failure UNAVAILABLE =
+      new Failure(WampUris.UNAVAILABLE, "the message could not be stored for MQTT sessions");
+
+  private final StoreExecutor sessions;
+  private final Predicate<Uri> isServed;
+  private final long pendingMax;
+  private final AtomicLong pendingBytes = new AtomicLong();
+
+  /** The persistent sessions that publish at QoS 2, by their session id in the router. */
+  private final Map<Long, PersistentSession> publishers = new ConcurrentHashMap<>();
+
+  SessionOutlet(StoreExecutor sessions, Predicate<Uri> isServed) {
+    this.sessions = sessions;
+    this.isServed = isServed;
+    this.pendingMax = Math.min(PENDING_BYTES_MAX, sessions.host().memoryMax() / 2);
+  }
+
+  void register(long routerSession, PersistentSession publisher) {
+    publishers.put(routerSession, publisher);
+  }
+
+  void unregister(long routerSession) {
+    publishers.remove(routerSession);
+  }
+
+  @Override
+  public boolean wants(Uri realm, Uri topic) {
+    Routes routes = routesOf(realm);
+    if (sessions.store().isCaughtUp()) {
+      return routes != null && routes.matchesAny(topic);
+    }
+    return routes != null || isServed.test(realm);
+  }
+
+  private @Nullable Routes routesOf(Uri realm) {
+    SessionTable.RealmSessions stored = sessions.store().table().realms().get(realm.text());
+    return stored == null ? null : stored.routes();
+  }
+
+  @Override
+  public boolean wantsRelayed(Uri realm, Uri topic) {
+    return wants(realm, topic);
+  }
+
+  @Override
+  public Taken take(Outgoing event, Consumer<@Nullable Failure> then) {
+    Routes routes = routesOf(event.realm());
+    if (Attributes.qos(event.told().attributes()) == 0 && (routes == null || !routes.hasGroups())) {
+      return Taken.AT_ONCE;
+    }
+    MqttMessage message = messageOf(event);
+    if (message == null) {
+      return Taken.AT_ONCE;
+    }
+    String realm = event.realm().text();
+    int size = message.memory();
+    if (pendingBytes.get() > pendingMax) {
+      sessions.host().lost(realm, Loss.STORAGE_FAILED, 1);
+      return event.isAcknowledged() ? Taken.REFUSED : Taken.AT_ONCE;
+    }
+    pendingBytes.addAndGet(size);
+    PersistentSession publisher = message.qos() == 2 ? publishers.get(event.session()) : null;
+    Publication publication =
+        new Publication(
+            realm,
+            message,
+            event.receivers(),
+            event.session(),
+            event.source() == Source.OLDER_NODE,
+            publisher == null ? null : publisher.senderOf(message));
+    Consumer<Publication.Result> finished =
+        result -> {
+          pendingBytes.addAndGet(-size);
+          then.accept(failureOf(result));
+        };
+    sessions.execute(store -> store.intake().publish(publication, finished));
+    return Taken.LATER;
+  }
+
+  private static @Nullable Failure failureOf(Publication.Result result) {
+    return switch (result) {
+      case STORED -> null;
+      case FULL -> FULL;
+      case UNAVAILABLE -> UNAVAILABLE;
+    };
+  }
+
+  /** Returns null if MQTT cannot express the event's URI or payload. */
+  private static @Nullable MqttMessage messageOf(Outgoing event) {
+    if (event.payload() instanceof MqttPayload original
+        && original.message().topic().uri().equals(event.topic())) {
+      return original.message();
+    }
+    Topic topic = Topic.of(event.topic());
+    return topic == null
+        ? null
+        : Attributes.toMessage(topic, event.told().attributes(), event.payload(), false);
+  }
+}

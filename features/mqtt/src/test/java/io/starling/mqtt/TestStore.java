@@ -1,0 +1,100 @@
+package io.starling.mqtt;
+
+import io.starling.mqtt.persistent.Host;
+import io.starling.mqtt.persistent.SessionSettings;
+import io.starling.mqtt.persistent.SessionStore;
+import io.starling.mqtt.persistent.SimulatedHost;
+import io.starling.mqtt.persistent.StoreExecutor;
+import io.starling.mqtt.persistent.state.DelayedWill;
+import io.starling.mqtt.persistent.state.Owner;
+import io.starling.mqtt.session.SessionCounterpart;
+import io.starling.router.Router;
+import io.starling.router.port.SessionPeers;
+import io.starling.store.disk.SimulatedDisk;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayDeque;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** The session store of a {@link TestBroker}, on a simulated disk and in the broker's thread. */
+final class TestStore extends SimulatedHost implements StoreExecutor {
+
+  private static final AtomicLong STARTS = new AtomicLong();
+
+  private final long origin = STARTS.incrementAndGet();
+  private final SessionStore store;
+  private final Executor tasks;
+  private final Queue<Consumer<SessionStore>> commands = new ArrayDeque<>();
+  private SessionPeers.@Nullable Services router;
+  private boolean hasPower = true;
+
+  TestStore(
+      SessionSettings settings, SimulatedDisk disk, Executor tasks, LongSupplier elapsedNanos) {
+    super(disk, () -> elapsedNanos.getAsLong() / 1_000_000);
+    this.store = new SessionStore(settings, this, 1 << 20);
+    this.tasks = tasks;
+  }
+
+  void start(Router started) {
+    router = started.keepSessions(new SessionCounterpart(this));
+    try {
+      store.load();
+    } catch (IOException failure) {
+      throw new UncheckedIOException(failure);
+    }
+    store.start(Set.of());
+  }
+
+  /** Stops without writing anything, and returns what is on the disk. */
+  SimulatedDisk cutPower() {
+    hasPower = false;
+    return disk().restart();
+  }
+
+  @Override
+  public long origin() {
+    return origin;
+  }
+
+  @Override
+  public void execute(Consumer<SessionStore> command) {
+    commands.add(command);
+    tasks.execute(this::turn);
+  }
+
+  private void turn() {
+    if (commands.isEmpty() || !hasPower) {
+      return;
+    }
+    store.beginTurn();
+    while (!commands.isEmpty()) {
+      commands.remove().accept(store);
+    }
+    if (store.endTurn()) {
+      execute(_ -> {});
+    }
+  }
+
+  @Override
+  public SessionStore store() {
+    return store;
+  }
+
+  @Override
+  public Host host() {
+    return this;
+  }
+
+  @Override
+  public void publishWill(Owner owner, DelayedWill will, Runnable then) {
+    SessionCounterpart.publishWill(
+        Objects.requireNonNull(router), owner, will, () -> execute(_ -> then.run()));
+  }
+}

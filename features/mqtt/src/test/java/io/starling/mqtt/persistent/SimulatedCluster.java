@@ -1,0 +1,298 @@
+package io.starling.mqtt.persistent;
+
+import io.starling.store.disk.SimulatedDisk;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Three session stores in virtual time, with a network, failure detection and disks that fail. */
+final class SimulatedCluster {
+
+  private static final int DETECTION_MILLIS = 5000;
+
+  private record Event(long millis, long order, Runnable action) {}
+
+  private final Random random;
+  private final Queue<Event> events =
+      new PriorityQueue<>(Comparator.comparingLong(Event::millis).thenComparingLong(Event::order));
+  private final List<Node> nodes = new ArrayList<>();
+  private long now;
+  private long order;
+  private @Nullable Node isolated;
+
+  SimulatedCluster(Random random) {
+    this.random = random;
+    List.of("a", "b", "c").forEach(name -> nodes.add(new Node(name)));
+    nodes.forEach(Node::start);
+  }
+
+  List<Node> nodes() {
+    return nodes;
+  }
+
+  Node anyNode() {
+    return nodes.get(random.nextInt(nodes.size()));
+  }
+
+  long now() {
+    return now;
+  }
+
+  void after(long millis, Runnable action) {
+    events.add(new Event(now + millis, order++, action));
+  }
+
+  void run(long millis) {
+    long end = now + millis;
+    while (!events.isEmpty() && events.element().millis() <= end) {
+      Event next = events.remove();
+      now = next.millis();
+      next.action().run();
+    }
+    now = end;
+  }
+
+  /** Cuts a node off from the other two, or heals the partition with null. */
+  void isolate(@Nullable Node node) {
+    isolated = node;
+    nodes.forEach(Node::breakLinks);
+    detect();
+  }
+
+  /** Lets each node notice, after a while, which nodes it reaches. */
+  private void detect() {
+    for (Node node : nodes) {
+      for (Node other : nodes) {
+        boolean isUp = node.reaches(other);
+        if (!node.equals(other)) {
+          after(
+              isUp ? random.nextInt(300) : random.nextInt(DETECTION_MILLIS / 2, DETECTION_MILLIS),
+              () -> node.notice(other, isUp));
+        }
+      }
+    }
+  }
+
+  /** An ordered channel with random delays. */
+  final class Pipe {
+    private long lastMillis;
+    private boolean isBroken;
+
+    void send(Runnable arrival) {
+      int delay = random.nextInt(50) == 0 ? random.nextInt(200) : random.nextInt(4);
+      lastMillis = Math.max(lastMillis, now + delay);
+      after(
+          lastMillis - now,
+          () -> {
+            if (!isBroken) {
+              arrival.run();
+            }
+          });
+    }
+
+    void destroy() {
+      isBroken = true;
+    }
+  }
+
+  /** A machine, which runs one process after another. */
+  final class Node {
+    private final String name;
+    private final Map<Node, Pipe> links = new HashMap<>();
+    private SimulatedDisk disk = new SimulatedDisk(random);
+    private @Nullable Process process;
+    private boolean isFrozen;
+
+    Node(String name) {
+      this.name = name;
+    }
+
+    @Nullable Process process() {
+      return process;
+    }
+
+    private boolean reaches(Node other) {
+      return other.process != null
+          && !other.isFrozen
+          && !equals(isolated)
+          && !other.equals(isolated);
+    }
+
+    private void notice(Node other, boolean isUp) {
+      Process running = process;
+      if (running == null || reaches(other) != isUp) {
+        return;
+      }
+      if (isUp ? running.live.add(other.name) : running.live.remove(other.name)) {
+        Set<String> names = Set.copyOf(running.live);
+        running.execute(store -> store.setNodes(names));
+        if (!isUp) {
+          breakLink(other);
+          other.breakLink(this);
+          if (other.isFrozen && other.process != null) {
+            other.process.live.remove(name);
+            Set<String> left = Set.copyOf(other.process.live);
+            other.process.execute(store -> store.setNodes(left));
+          }
+        }
+      }
+    }
+
+    private void breakLink(Node to) {
+      Pipe pipe = links.remove(to);
+      if (pipe != null) {
+        pipe.destroy();
+      }
+    }
+
+    /** Loses what this node has sent and has not arrived. */
+    void breakLinks() {
+      nodes.forEach(this::breakLink);
+    }
+
+    void start() {
+      disk = disk.restart();
+      process = new Process(this);
+      isFrozen = false;
+      process.start();
+      detect();
+    }
+
+    /** Cuts the power now. */
+    void kill() {
+      process = null;
+      breakLinks();
+      detect();
+    }
+
+    /** Cuts the power in the middle of one of the next writes. */
+    void killWhileWriting() {
+      disk.losePowerAfter(1 + random.nextInt(6));
+    }
+
+    void wipe() {
+      kill();
+      disk = new SimulatedDisk(random);
+    }
+
+    void freeze(boolean frozen) {
+      isFrozen = frozen;
+      detect();
+    }
+  }
+
+  /** One start of a node. */
+  final class Process extends SimulatedHost {
+    private final Node node;
+    private final long origin = random.nextLong(1, Long.MAX_VALUE);
+    private final long skewMillis = random.nextInt(-2000, 2000);
+    private final Set<String> live = new TreeSet<>();
+    private final Queue<Consumer<SessionStore>> commands = new ArrayDeque<>();
+    private final SessionStore store;
+    private boolean isScheduled;
+
+    private Process(Node node) {
+      super(node.disk, () -> now);
+      this.node = node;
+      this.store = new SessionStore(SessionSettings.DEFAULT, this, 16 << 10);
+    }
+
+    SessionStore store() {
+      return store;
+    }
+
+    boolean isRunning() {
+      return equals(node.process);
+    }
+
+    private void start() {
+      try {
+        store.load();
+      } catch (IOException failure) {
+        throw new UncheckedIOException(failure);
+      }
+      store.start(Set.of());
+      tick();
+    }
+
+    private void tick() {
+      if (isRunning()) {
+        schedule();
+        after(SessionStore.TICK_MILLIS, this::tick);
+      }
+    }
+
+    void execute(Consumer<SessionStore> command) {
+      commands.add(command);
+      schedule();
+    }
+
+    private void schedule() {
+      if (!isScheduled) {
+        isScheduled = true;
+        after(random.nextInt(3), this::turn);
+      }
+    }
+
+    private void turn() {
+      isScheduled = false;
+      if (!isRunning() || node.isFrozen) {
+        return;
+      }
+      try {
+        store.beginTurn();
+        while (!commands.isEmpty()) {
+          commands.remove().accept(store);
+        }
+        if (store.endTurn()) {
+          schedule();
+        }
+      } catch (SimulatedDisk.PowerLost _) {
+        node.kill();
+      }
+    }
+
+    @Override
+    public String nodeName() {
+      return node.name;
+    }
+
+    @Override
+    public long origin() {
+      return origin;
+    }
+
+    @Override
+    public long latestMillis() {
+      return super.latestMillis() + skewMillis;
+    }
+
+    @Override
+    public boolean isClusterComplete() {
+      return live.size() == nodes.size() - 1;
+    }
+
+    @Override
+    public void send(String name, byte[] message) {
+      Node to = nodes.stream().filter(each -> each.name.equals(name)).findAny().orElseThrow();
+      Process receiver = to.process;
+      if (receiver != null && !node.equals(isolated) && !to.equals(isolated)) {
+        node.links
+            .computeIfAbsent(to, _ -> new Pipe())
+            .send(() -> receiver.execute(other -> other.received(node.name, message)));
+      }
+    }
+  }
+}

@@ -1,0 +1,107 @@
+package io.starling.mqtt.persistent;
+
+import io.starling.mqtt.persistent.state.DelayedWill;
+import io.starling.mqtt.persistent.state.Owner;
+import io.starling.store.disk.SimulatedDisk;
+import io.starling.store.log.Journal;
+import io.starling.store.log.JournalSettings;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** A node that is alone, with a simulated disk and clock. Subclasses add a network. */
+public class SimulatedHost implements Host {
+
+  private static final long EPOCH_MILLIS = 1_800_000_000_000L;
+
+  private final SimulatedDisk disk;
+  private final LongSupplier elapsedMillis;
+  private final Map<Loss, Long> losses = new EnumMap<>(Loss.class);
+
+  public SimulatedHost(SimulatedDisk disk, LongSupplier elapsedMillis) {
+    this.disk = disk;
+    this.elapsedMillis = elapsedMillis;
+  }
+
+  public SimulatedDisk disk() {
+    return disk;
+  }
+
+  public Map<Loss, Long> losses() {
+    return losses;
+  }
+
+  @Override
+  public String nodeName() {
+    return "node";
+  }
+
+  @Override
+  public long origin() {
+    return 1;
+  }
+
+  @Override
+  public long uptimeMillis() {
+    return elapsedMillis.getAsLong();
+  }
+
+  @Override
+  public long latestMillis() {
+    return EPOCH_MILLIS + uptimeMillis();
+  }
+
+  @Override
+  public long earliestMillis() {
+    return latestMillis();
+  }
+
+  @Override
+  public boolean isClusterComplete() {
+    return true;
+  }
+
+  @Override
+  public void send(String node, byte[] message) {
+    throw new IllegalStateException("there is no node " + node);
+  }
+
+  @Override
+  public boolean hasJournal() {
+    return !disk.list().isEmpty();
+  }
+
+  @Override
+  public Journal openJournal() throws IOException {
+    return Journal.open(
+        disk,
+        new JournalSettings(
+            256 << 10, 0, Long.MAX_VALUE, Duration.ofDays(10_000), true, new UUID(0, origin())));
+  }
+
+  @Override
+  public long memoryMax() {
+    return 256 << 20;
+  }
+
+  @Override
+  public int incarnation(String realm) {
+    return 0;
+  }
+
+  @Override
+  public void publishWill(Owner owner, DelayedWill will, Runnable then) {
+    throw new IllegalStateException("there is no router for a will");
+  }
+
+  @Override
+  public void lost(@Nullable String realm, Loss cause, long messages) {
+    if (messages > 0) {
+      losses.merge(cause, messages, Long::sum);
+    }
+  }
+}
