@@ -232,7 +232,7 @@ public final class Http2Connection extends ChannelInboundHandlerAdapter {
       HttpHeaders request =
           HttpConversionUtil.toHttpRequest(stream.stream().id(), headers, true).headers();
       String path = headers.path() == null ? "" : path(headers.path());
-      StreamProtocol other = service.routes().webSocketAt(path);
+      StreamProtocol other = service.routes().upgradeAt(path);
       if (!WEB_SOCKET.contentEquals(protocol)) {
         refuse(HttpResponseStatus.NOT_IMPLEMENTED, "CONNECT is supported only for WebSocket");
       } else if (other == null && (path.isEmpty() || !path.equals(settings.webSocketPath()))) {

@@ -10,6 +10,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,6 +67,8 @@ public final class HttpRoutes {
   private final Map<String, Map<String, Handler>> exact = new ConcurrentHashMap<>();
 
   private final Map<String, StreamProtocol> streams = new ConcurrentHashMap<>();
+  private final List<Function<String, @Nullable StreamProtocol>> upgrades =
+      new CopyOnWriteArrayList<>();
 
   /** Longest first; replaced as a whole. */
   private volatile List<Prefix> prefixes = List.of();
@@ -112,6 +116,25 @@ public final class HttpRoutes {
   public HttpRoutes addWebSocket(String path, StreamProtocol protocol) {
     streams.put(path, protocol);
     return this;
+  }
+
+  /**
+   * Accepts WebSocket handshakes at paths whose other requests go to ordinary routes.
+   *
+   * @param protocols returns the protocol for a path, or null; it must not block
+   */
+  public HttpRoutes addUpgrades(Function<String, @Nullable StreamProtocol> protocols) {
+    upgrades.add(protocols);
+    return this;
+  }
+
+  /** Returns the protocol for a request that is a WebSocket handshake, or null. */
+  @Nullable StreamProtocol upgradeAt(String path) {
+    StreamProtocol found = webSocketAt(path);
+    for (int i = 0; found == null && i < upgrades.size(); i++) {
+      found = upgrades.get(i).apply(path);
+    }
+    return found;
   }
 
   /** Returns the protocol that {@link #addWebSocket} added for a path, or null. */

@@ -89,7 +89,11 @@ final class RequestDispatcher {
       refuse(HttpResponseStatus.BAD_REQUEST, MALFORMED, "malformed target", false);
       return;
     }
-    if (listenerContext.isSuspended() && opensSession(path)) {
+    StreamProtocol protocol =
+        request.headers().containsValue(HttpHeaderNames.UPGRADE, HttpHeaderValues.WEBSOCKET, true)
+            ? routes.upgradeAt(path)
+            : routes.webSocketAt(path);
+    if (listenerContext.isSuspended() && (protocol != null || opensSession(path))) {
       connection.sendAway();
       refuse(HttpResponseStatus.SERVICE_UNAVAILABLE, "suspended", HttpConnection.SUSPENDED, false);
       return;
@@ -105,7 +109,6 @@ final class RequestDispatcher {
       }
       return;
     }
-    StreamProtocol protocol = routes.webSocketAt(path);
     if (protocol != null) {
       upgrade(request, connectionInfo, protocol);
       return;
@@ -153,9 +156,7 @@ final class RequestDispatcher {
   }
 
   private boolean opensSession(String path) {
-    return isOfWebSocket(path)
-        || routes.webSocketAt(path) != null
-        || transports.stream().anyMatch(kind -> kind.opens(path));
+    return isOfWebSocket(path) || transports.stream().anyMatch(kind -> kind.opens(path));
   }
 
   private static void call(HttpRoutes.Handler handler, HttpExchange exchange) {

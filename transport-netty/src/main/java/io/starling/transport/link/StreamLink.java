@@ -1,6 +1,7 @@
 package io.starling.transport.link;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.starling.router.port.CloseCause;
@@ -10,6 +11,7 @@ import io.starling.router.session.Connection;
 import io.starling.transport.metrics.TransportCounter;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +32,7 @@ public final class StreamLink extends ChannelLink {
   /** The listener, until the client has sent something. TLS is established by then. */
   private @Nullable ListenerContext listener;
 
+  private @Nullable Origin origin;
   private @Nullable ByteBuf partial;
   private int framingMemory;
   private boolean isInputHeld;
@@ -61,13 +64,19 @@ public final class StreamLink extends ChannelLink {
       ConnectionInfo client,
       Map<String, String> headers) {
     StreamLink link = new StreamLink(loop, channel, protocol);
-    channel.pipeline().addLast(new WebSocketStream(link), link);
+    channel.pipeline().addLast(new WebSocketStream(link, protocol), link);
     link.begin(client.origin(protocol.name() + "-websocket", headers));
   }
 
-  private void begin(Origin origin) {
+  /** Returns where the client comes from, once its handler is connected. */
+  public Origin origin() {
+    return Objects.requireNonNull(origin);
+  }
+
+  private void begin(Origin from) {
+    origin = from;
     unschedule();
-    establish(handler, origin);
+    establish(handler, from);
     Connection client = connection();
     if (client != null) {
       handler.connected(client);
@@ -216,6 +225,25 @@ public final class StreamLink extends ChannelLink {
   public void endPacket(ByteBuf out) {
     loop.counters().add(TransportCounter.FRAMES_OUT);
     output.appended(out);
+  }
+
+  /** Queues one message of a {@linkplain StreamProtocol#isText text protocol}. */
+  public void sendText(byte[] utf8) {
+    if (isOpen()) {
+      framing().append(WebSocketDecoder.TEXT, Unpooled.wrappedBuffer(utf8));
+    }
+  }
+
+  /** Closes a WebSocket after its queued output. A reason is truncated to fit the close frame. */
+  public void closeWebSocket(int code, String reason) {
+    if (isOpen()) {
+      framing().closeWith(code, reason);
+      close(CloseCause.REFUSED);
+    }
+  }
+
+  private WebSocketStream framing() {
+    return channel.pipeline().get(WebSocketStream.class);
   }
 
   /** Queues the rest of the last packet, from a copy that all receivers on this loop share. */

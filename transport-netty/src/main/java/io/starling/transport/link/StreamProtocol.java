@@ -16,6 +16,14 @@ public interface StreamProtocol {
   /** Returns the names that clients offer as WebSocket subprotocol. */
   List<String> subprotocols();
 
+  /**
+   * Returns whether each packet is one WebSocket text message. The handler then gets whole
+   * messages, and sends with {@link StreamLink#sendText}.
+   */
+  default boolean isText() {
+    return false;
+  }
+
   /** Creates the protocol's side of a new connection, on the connection's loop. */
   StreamHandler open(StreamLink link);
 }

@@ -7,12 +7,17 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
 import io.netty.util.ReferenceCountUtil;
 import io.starling.transport.metrics.TransportCounter;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Carries the bytes of a {@link StreamLink} in binary WebSocket messages. The boundaries of
- * messages mean nothing: a message can hold several packets, or a part of one.
+ * messages mean nothing: a message can hold several packets, or a part of one. For a {@linkplain
+ * StreamProtocol#isText text protocol}, each message is one packet, and the link's output already
+ * consists of frames.
  *
  * <p>Threads: confined to its loop.
  */
@@ -21,15 +26,19 @@ final class WebSocketStream extends ChannelDuplexHandler implements WebSocketDec
 
   private static final int FINAL = 0x80;
   private static final int HEADER_MAX = 10;
+  private static final int REASON_MAX = 123;
 
   private final StreamLink link;
+  private final boolean isText;
   private final WebSocketDecoder decoder;
   private @Nullable ChannelHandlerContext context;
   private int closeCode = WebSocketCodes.NORMAL;
+  private String closeReason = "";
 
-  WebSocketStream(StreamLink link) {
+  WebSocketStream(StreamLink link, StreamProtocol protocol) {
     this.link = link;
-    this.decoder = new WebSocketDecoder(this, link.loop.allocator(), false, false);
+    this.isText = protocol.isText();
+    this.decoder = new WebSocketDecoder(this, link.loop.allocator(), isText, false);
   }
 
   @Override
@@ -56,14 +65,18 @@ final class WebSocketStream extends ChannelDuplexHandler implements WebSocketDec
 
   @Override
   public void write(ChannelHandlerContext next, Object message, ChannelPromise promise) {
-    if (message instanceof ByteBuf bytes && bytes.isReadable()) {
+    if (!isText && message instanceof ByteBuf bytes && bytes.isReadable()) {
       next.write(header(WebSocketDecoder.BINARY, bytes.readableBytes()), next.voidPromise());
     }
     next.write(message, promise);
   }
 
   private ByteBuf header(int opcode, int length) {
-    ByteBuf header = link.loop.newBuffer(HEADER_MAX).writeByte(FINAL | opcode);
+    return writeHeader(link.loop.newBuffer(HEADER_MAX), opcode, length);
+  }
+
+  private static ByteBuf writeHeader(ByteBuf header, int opcode, int length) {
+    header.writeByte(FINAL | opcode);
     if (length < 126) {
       return header.writeByte(length);
     }
@@ -72,11 +85,24 @@ final class WebSocketStream extends ChannelDuplexHandler implements WebSocketDec
         : header.writeByte(127).writeLong(length);
   }
 
+  /** Queues a whole frame after the link's other output. */
+  void append(int opcode, ByteBuf payload) {
+    ByteBuf out = link.beginPacket(HEADER_MAX + payload.readableBytes());
+    link.endPacket(writeHeader(out, opcode, payload.readableBytes()).writeBytes(payload));
+  }
+
+  void closeWith(int code, String reason) {
+    closeCode = code;
+    closeReason = reason;
+  }
+
   /** Sends the last frame, after all data. */
   ChannelFuture sendClose() {
     link.loop.counters().addCloseCode(closeCode);
-    return context()
-        .writeAndFlush(header(WebSocketDecoder.CLOSE, Short.BYTES).writeShort(closeCode));
+    ByteBuffer reason = ByteBuffer.allocate(REASON_MAX); // Encoding stops at a whole character.
+    StandardCharsets.UTF_8.newEncoder().encode(CharBuffer.wrap(closeReason), reason, true);
+    ByteBuf frame = header(WebSocketDecoder.CLOSE, Short.BYTES + reason.position());
+    return context().writeAndFlush(frame.writeShort(closeCode).writeBytes(reason.flip()));
   }
 
   @Override
@@ -118,7 +144,12 @@ final class WebSocketStream extends ChannelDuplexHandler implements WebSocketDec
   @Override
   public void ping(ByteBuf in, int start, int length) {
     // A client that does not read gets an answer to a later ping (RFC 6455, section 5.5.3).
-    if (link.channel.isWritable()) {
+    if (!link.channel.isWritable()) {
+      return;
+    }
+    if (isText) { // The link may have written only a part of a frame.
+      append(WebSocketDecoder.PONG, in.slice(start, length));
+    } else {
       context().writeAndFlush(header(WebSocketDecoder.PONG, length).writeBytes(in, start, length));
     }
   }

@@ -163,7 +163,7 @@ public record Credential(Uri realm, List<String> methods, @Nullable String authi
    *
    * @param longest for what does not say
    */
-  Duration timeLeft(Duration longest) {
+  public Duration timeLeft(Duration longest) {
     boolean isToken = methods.contains("ticket") || methods.contains("oauth2");
     Instant now = Instant.now();
     Instant last = now.plus(longest);
@@ -211,12 +211,12 @@ public record Credential(Uri realm, List<String> methods, @Nullable String authi
   }
 
   /** Returns whether the answer takes as long as deriving a key does. */
-  static boolean takesLong(Challenge challenge) {
+  public static boolean takesLong(Challenge challenge) {
     return challenge.authMethod().equals("wampcra") && challenge.extra().containsKey("salt");
   }
 
   /** Returns the signature of AUTHENTICATE. */
-  String answer(Challenge challenge) {
+  public String answer(Challenge challenge) {
     return challenge.authMethod().equals("wampcra") ? signed(challenge.extra()) : secret;
   }
 

@@ -10,9 +10,10 @@ import io.starling.wamp.message.Message;
  *
  * @param ended is run when something has
  */
-record Unheard<T extends Message>(Runnable ended) implements RequestListener<T> {
+public record Unheard<T extends Message>(Runnable ended) implements RequestListener<T> {
 
-  Unheard() {
+  /** Creates a listener that does nothing. */
+  public Unheard() {
     this(() -> {});
   }
 
