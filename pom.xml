@@ -37,6 +37,7 @@
     <module>features/agents</module>
     <module>features/kafka</module>
     <module>kafka-bridge</module>
+    <module>features/graphql</module>
     <module>features/mqtt</module>
     <module>features/rabbitmq</module>
     <module>features/router-bridge</module>
@@ -72,6 +73,7 @@
     <jctools.version>4.0.7</jctools.version>
     <jcstress.version>0.16</jcstress.version>
     <jmh.version>1.37</jmh.version>
+    <graphql-java.version>26.2</graphql-java.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
     <amqp-client.version>5.38.0</amqp-client.version>
@@ -215,6 +217,11 @@
       </dependency>
       <dependency>
         <groupId>io.starling</groupId>
+        <artifactId>starling-graphql</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.starling</groupId>
         <artifactId>starling-rabbitmq</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -325,6 +332,11 @@
         <groupId>org.msgpack</groupId>
         <artifactId>msgpack-core</artifactId>
         <version>${msgpack.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.graphql-java</groupId>
+        <artifactId>graphql-java</artifactId>
+        <version>${graphql-java.version}</version>
       </dependency>
       <dependency>
         <groupId>com.rabbitmq</groupId>

@@ -23,6 +23,7 @@
       java.net.http: traces.
     -->
     <signed.artifacts>bcpkix-jdk18on,bcprov-jdk18on,bcutil-jdk18on</signed.artifacts>
+    <graphql.artifacts>graphql-java,java-dataloader,reactive-streams</graphql.artifacts>
     <kafka.artifacts>starling-kafka-bridge,kafka-clients,lz4-java,snappy-java,zstd-jni</kafka.artifacts>
     <rabbitmq.artifacts>amqp-client</rabbitmq.artifacts>
     <telemetry.artifacts>opentelemetry-api,opentelemetry-common,opentelemetry-context,opentelemetry-exporter-common,opentelemetry-exporter-otlp,opentelemetry-exporter-otlp-common,opentelemetry-sdk,opentelemetry-sdk-common,opentelemetry-sdk-extension-autoconfigure,opentelemetry-sdk-extension-autoconfigure-spi,opentelemetry-sdk-logs,opentelemetry-sdk-metrics,opentelemetry-sdk-trace</telemetry.artifacts>
@@ -120,6 +121,12 @@
     <dependency>
       <groupId>io.starling</groupId>
       <artifactId>starling-mqtt</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <!-- graphql-java is in lib/graphql, which is not on the class path. -->
+      <groupId>io.starling</groupId>
+      <artifactId>starling-graphql</artifactId>
       <scope>runtime</scope>
     </dependency>
     <dependency>
@@ -278,7 +285,7 @@
             <configuration>
               <includeScope>runtime</includeScope>
               <excludeClassifiers>osx-aarch_64,osx-x86_64,windows-x86_64</excludeClassifiers>
-              <excludeArtifactIds>${kafka.artifacts},${rabbitmq.artifacts},${telemetry.artifacts},${signed.artifacts}</excludeArtifactIds>
+              <excludeArtifactIds>${graphql.artifacts},${kafka.artifacts},${rabbitmq.artifacts},${telemetry.artifacts},${signed.artifacts}</excludeArtifactIds>
               <outputDirectory>${starling.tree}/lib</outputDirectory>
               <overWriteSnapshots>true</overWriteSnapshots>
             </configuration>
@@ -300,6 +307,19 @@
               <includeScope>runtime</includeScope>
               <includeArtifactIds>${kafka.artifacts}</includeArtifactIds>
               <outputDirectory>${starling.tree}/lib/kafka</outputDirectory>
+              <overWriteSnapshots>true</overWriteSnapshots>
+            </configuration>
+          </execution>
+          <execution>
+            <id>lib-graphql</id>
+            <phase>package</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <includeArtifactIds>${graphql.artifacts}</includeArtifactIds>
+              <outputDirectory>${starling.tree}/lib/graphql</outputDirectory>
               <overWriteSnapshots>true</overWriteSnapshots>
             </configuration>
           </execution>

@@ -1,13 +1,13 @@
 #!/usr/bin/env bash
 # Runs the end-to-end suites against the packaged daemon.
 #
-#   dev/e2e/run.sh [js] [python] [java] [wire] [pages] [restart] [cluster] [network] [agents] [gateway] [rabbitmq] [mqtt] [containers] [pressure] [packages]        all without arguments
+#   dev/e2e/run.sh [js] [python] [java] [wire] [pages] [restart] [cluster] [network] [agents] [gateway] [graphql] [rabbitmq] [mqtt] [containers] [pressure] [packages]        all without arguments
 #   dev/e2e/run.sh [docker] [kubernetes]        by name only, after changes of the compose file and the Helm chart; dev/e2e/setup.sh engines brings what they need
 #
 # STARLING_HOME   the packaged tree (default: distribution/target/starling)
 # CI=true         a missing tool is a failure instead of a skipped suite
 #
-# Each suite gets a daemon of its own on ports that the daemon chooses, but for pages, restart, cluster, network, agents, gateway, rabbitmq, mqtt, containers, pressure, packages, docker and kubernetes, which start their own. Reports (JUnit XML) are left in dev/e2e/target/results.
+# Each suite gets a daemon of its own on ports that the daemon chooses, but for pages, restart, cluster, network, agents, gateway, graphql, rabbitmq, mqtt, containers, pressure, packages, docker and kubernetes, which start their own. Reports (JUnit XML) are left in dev/e2e/target/results.
 # shellcheck disable=SC2317 # functions are called by traps and by name
 set -uo pipefail
 here=$(cd "$(dirname "$0")" && pwd)
@@ -25,7 +25,7 @@ python=/usr/bin/python3 # the one that sees Debian's packages
 
 # The suites mostly wait, so two lanes run at once. Where possible, suites run in a network namespace of their own,
 # in which no other process can take the port of a node that restarts.
-clients=(js python wire network restart rabbitmq mqtt)
+clients=(js python wire network restart graphql rabbitmq mqtt)
 nodes=(pages cluster gateway)
 on_host=(java agents containers pressure packages) # these download libraries or start containers
 engines=(docker kubernetes)
@@ -224,6 +224,11 @@ run_gateway() {
   run_pytest gateway gateway test_gateway.py test_strangers.py
 }
 
+run_graphql() {
+  [[ -d $here/js/node_modules/graphql-ws ]] || { missing graphql "no npm packages"; return; }
+  run_several graphql
+}
+
 run_rabbitmq() {
   [[ -x $here/target/rabbitmq/bin/rabbitmq-server ]] || { missing rabbitmq "no RabbitMQ"; return; }
   "$python" -c 'import cbor2, msgpack, pika, pytest' 2>/dev/null || { missing rabbitmq "no pika for $python"; return; }
@@ -311,7 +316,7 @@ for suite in "${suites[@]}"; do
   if [[ $suite =~ ^(restart|cluster)$ ]]; then
     run_several "$suite"
     status=$?
-  elif [[ $suite =~ ^(pages|network|agents|gateway|rabbitmq|mqtt|containers|pressure|packages|docker|kubernetes)$ ]]; then
+  elif [[ $suite =~ ^(pages|network|agents|gateway|graphql|rabbitmq|mqtt|containers|pressure|packages|docker|kubernetes)$ ]]; then
     "run_$suite"
     status=$?
   elif start_daemon "$suite"; then

@@ -455,6 +455,17 @@ kafka:
   topics: {}                           # like {orders: shop.orders}, for rules
   rules: []                            # files with rules
 
+# The GraphQL gateway: docs/graphql.md.
+graphql:
+  path: /graphql                       # the realm is appended
+  aliases: []                          # further paths, like /api=shop
+  request-size: 1MiB
+  depth: 20
+  fields: 1000
+  calls: 100                           # for one request or event
+  subscriptions: 100                   # on one WebSocket
+  call-timeout: 30s
+
 # HTTP services as procedures, and webhooks: docs/connectors.md.
 connectors:
   per-realm: 1000

@@ -54,6 +54,7 @@ class CliPageTest {
               "ticket",
               "key",
               "api",
+              "graphql",
               "tool",
               "kafka",
               "rabbitmq",

@@ -82,6 +82,7 @@ public final class KnownErrors {
                   no_such_realm
                   no_such_resource_owner
                   no_such_rules
+                  no_such_schema
                   no_such_session
                   no_such_source
                   no_such_tool

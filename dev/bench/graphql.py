@@ -1,0 +1,76 @@
+"""Measures the CPU time of a one-field GraphQL query, and of the same call through the HTTP API gateway.
+
+    dev/run graphql [REQUESTS]
+
+Needs wrk. One node serves both with the same callee. After a warm-up, the two take turns for five rounds of at least REQUESTS (100,000) requests
+on 64 connections. It prints the medians of the node's CPU time per request, and fails if the query costs more than twice the gateway request.
+"""
+
+import contextlib
+import json
+import os
+import pathlib
+import re
+import statistics
+import subprocess
+import sys
+import urllib.request
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / 'e2e/wire'))
+
+from node import COMMAND, Node, run_command
+
+ROUNDS = 5
+WARM_UP = 2
+RATIO_MAX = 2
+SCHEMA = 'type Query { echo(id: ID!): String @call(procedure: "com.example.echo", args: ["{{args.id}}"]) }'
+QUERY = json.dumps({'query': 'query ($id: ID!) { echo(id: $id) }', 'variables': {'id': 'tea'}})
+API = {'id': 'bench', 'realm_uri': 'realm1', 'versions': {'1': {'base_path': '/bench', 'paths': {'/echo': {'post': {
+    'action': {'type': 'wamp_call', 'procedure': 'com.example.echo', 'args': ['{{request.body.id}}']},
+    'response': {'on_result': {'body': '{{action.result.args |> head}}'}}}}}}}}
+CASES = {'gateway': ('/bench/echo', '{"id": "tea"}', '"tea"'), 'GraphQL': ('/graphql/realm1', QUERY, '{"data":{"echo":"tea"}}')}
+
+
+def cpu_seconds(node: Node) -> float:
+    fields = pathlib.Path(f'/proc/{node.pid}/stat').read_text(encoding='utf-8').rsplit(')', 1)[1].split()
+    return (int(fields[11]) + int(fields[12])) / os.sysconf('SC_CLK_TCK')
+
+
+def load(node: Node, text: str, *command: str) -> None:
+    file = node.directory / 'document'
+    file.write_text(text, encoding='utf-8')
+    run_command(*command, file, '--url', node.url, '--data-dir', node.data, check=True)
+
+
+def microseconds(node: Node, case: str, requests: int) -> float:
+    path, body, expected = CASES[case]
+    url = f"http://{node.ready['listeners']['http']}{path}"
+    with urllib.request.urlopen(urllib.request.Request(url, body.encode(), {'Content-Type': 'application/json'})) as response:
+        assert response.read().decode().strip() == expected
+    script = node.directory / 'post.lua'
+    script.write_text(f'wrk.method = "POST"\nwrk.headers["Content-Type"] = "application/json"\nwrk.body = [[{body}]]\n', encoding='utf-8')
+    before, done = cpu_seconds(node), 0
+    while done < requests:
+        report = subprocess.run(['wrk', '-t1', '-c64', '-d2s', '--timeout', '20s', '-s', script, url], capture_output=True, text=True, check=True).stdout
+        assert 'Non-2xx' not in report, report
+        done += int(re.findall(r'(\d+) requests in', report)[0])
+    return (cpu_seconds(node) - before) / done * 1e6
+
+
+def main(requests: int) -> int:
+    with Node() as node, contextlib.ExitStack() as running:
+        callee = running.enter_context(subprocess.Popen(
+            [COMMAND, 'register', 'com.example.echo', '--echo', '--concurrency', '256', '--url', node.url], stdout=subprocess.DEVNULL, stderr=subprocess.PIPE, text=True))
+        running.callback(callee.terminate)
+        assert callee.stderr
+        assert any('registered' in line for line in callee.stderr)
+        load(node, json.dumps(API), 'api', 'load')
+        load(node, SCHEMA, 'graphql', 'load', 'realm1')
+        rounds = [[microseconds(node, case, requests) for case in CASES] for _ in range(WARM_UP + ROUNDS)]
+    gateway, graphql = map(statistics.median, zip(*rounds[WARM_UP:], strict=True))
+    print(f'wamp_call request: {gateway:.1f} µs\nGraphQL query: {graphql:.1f} µs, {graphql / gateway:.2f} times as much')
+    return 0 if graphql <= RATIO_MAX * gateway else 1
+
+
+if __name__ == '__main__':
+    sys.exit(main(int(sys.argv[1]) if sys.argv[1:] else 100_000))

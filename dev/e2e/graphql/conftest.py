@@ -1,0 +1,64 @@
+"""Two nodes with 192 MiB of heap, which serve the realm `shop` as GraphQL."""
+
+import json
+import os
+import pathlib
+import signal
+import sys
+
+import pytest
+
+sys.path += [str(pathlib.Path(__file__).resolve().parents[1] / folder) for folder in ('wire', 'pages')]
+
+from node import Node, await_converged  # noqa: E402 (the path is set above)
+from wire import CALL, HELLO, RESULT, WELCOME, RawSocket, Session  # noqa: E402
+
+# If the suite is terminated, its fixtures still stop what they have started.
+signal.signal(signal.SIGTERM, signal.default_int_handler)
+
+DEADLINE = 60
+REALMS = [
+    {'uri': 'starling.master', 'authmethods': ['trust'], 'users': [{'username': 'root'}],
+     'grants': [{'permissions': ['wamp.call'], 'uri': 'starling.', 'match': 'prefix', 'roles': ['root']}],
+     'sources': [{'usernames': 'all', 'authmethod': 'trust', 'cidr': '127.0.0.0/8'}]},
+    {'uri': 'shop', 'security_enabled': False, 'event_history': [{'uri': 'com.shop.sold', 'durable': True}]},
+]
+SCHEMA = """
+type Query {
+  price(id: Int!): Float @call(procedure: "com.shop.price", args: ["{{args.id}}"])
+  sales(count: Int!, text: JSON): [Sale] @call(procedure: "com.shop.sales")
+}
+type Mutation { sell(id: Int!): Boolean @publish(topic: "com.shop.sold") }
+type Subscription { sold: Sale @events(topic: "com.shop.sold") }
+type Sale {
+  id: Int
+  text: JSON
+  position: String @position
+  price: Float @call(procedure: "com.shop.price", args: ["{{parent.id}}"])
+}
+"""
+
+
+class Member(Node):
+    def __init__(self, name, **settings):
+        super().__init__(None, None, realms=json.dumps(REALMS), node__name=name, cluster__name='shop', cluster__secret='only-for-this-suite',
+                         listeners__cluster__bind='127.0.0.1:0', **settings)
+        self.environment = {**os.environ, 'STARLING_JAVA_OPTS': f"-Xmx192m {os.environ.get('STARLING_E2E_NODE_OPTS', '')}"}
+
+    def call(self, procedure, *args):
+        """Calls an administrative procedure, and returns its result."""
+        with Session(RawSocket(self.address('raw-tcp')), join=False) as session:
+            session.send(HELLO, 'starling.master', {'roles': {'caller': {}}, 'authmethods': ['trust'], 'authid': 'root'})
+            assert session.receive(DEADLINE)[0] == WELCOME
+            session.send(CALL, session.next(), {}, f'starling.{procedure}', args)
+            answer = session.receive(DEADLINE)
+        assert answer[0] == RESULT, answer
+        return answer[3][0]
+
+
+@pytest.fixture(scope='module')
+def nodes():
+    with Member('a') as a, Member('b', cluster__join=a.ready['listeners']['cluster']) as b:
+        a.call('graphql.load', 'shop', SCHEMA)
+        await_converged(lambda: a.call('cluster.status'), ['a', 'b'])
+        yield a, b

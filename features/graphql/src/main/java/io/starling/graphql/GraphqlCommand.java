@@ -1,0 +1,44 @@
+package io.starling.graphql;
+
+import io.starling.cli.AdminOptions;
+import io.starling.cli.DocumentCommand;
+import io.starling.cli.Terminal;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code starling graphql}. */
+@Command(name = "graphql", description = "Serves procedures and topics as GraphQL schemas.")
+final class GraphqlCommand extends DocumentCommand {
+
+  GraphqlCommand(Terminal terminal) {
+    super(terminal, new SchemaKind());
+  }
+
+  @Override
+  protected Map<String, String> descriptions() {
+    return Map.of(
+        "load", "Creates or replaces a schema from a .graphql file.",
+        "get", "Prints one schema. A realm's unnamed schema is called default.");
+  }
+
+  @Command(
+      name = "init",
+      description = "Prints a first schema for a realm's procedures and described topics.")
+  int init(@Mixin AdminOptions admin, @Parameters(paramLabel = "REALM") String realm) {
+    try (AdminOptions.Session session = admin.session()) {
+      Object draft = session.call("graphql.init", List.of(realm), Map.of());
+      if (!admin.isJson()
+          && draft instanceof Map<?, ?> parts
+          && parts.get("warnings") instanceof List<?> warnings) {
+        terminal().print(String.valueOf(parts.get("schema")).stripTrailing());
+        warnings.forEach(warning -> terminal().complain("warning: " + warning));
+      } else {
+        admin.print(draft);
+      }
+    }
+    return 0;
+  }
+}

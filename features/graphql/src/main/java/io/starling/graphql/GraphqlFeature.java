@@ -1,0 +1,218 @@
+package io.starling.graphql;
+
+import io.netty.handler.codec.http.HttpMethod;
+import io.starling.administration.AdminCall;
+import io.starling.administration.AdminException;
+import io.starling.administration.AdminProcedure;
+import io.starling.graphql.engine.QueryLimits;
+import io.starling.graphql.execution.Counts;
+import io.starling.graphql.execution.Gateway;
+import io.starling.graphql.execution.OperationCache;
+import io.starling.graphql.socket.SocketProtocol;
+import io.starling.kit.Feature;
+import io.starling.kit.FeatureContext;
+import io.starling.kit.Metric;
+import io.starling.kit.Metrics;
+import io.starling.kit.document.DocumentEditor;
+import io.starling.kit.document.DocumentStore;
+import io.starling.kit.report.NodeAnswers;
+import io.starling.kit.report.Status;
+import io.starling.kit.report.Subject;
+import io.starling.kit.session.Door;
+import io.starling.router.Router;
+import io.starling.router.port.CallOutcome;
+import io.starling.transport.http.HttpRoutes;
+import io.starling.wamp.message.Payload;
+import io.starling.wamp.uri.Uri;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Connects the schemas to the node's listeners, procedures and metrics. */
+final class GraphqlFeature implements Feature {
+
+  static final Metrics METRICS = new Metrics("starling.graphql");
+
+  private static final String[] LABELS = {"realm", "schema"};
+  private static final Map<Counts.Of, Metric> BY_COUNT =
+      Map.of(
+          Counts.Of.OPERATIONS,
+          METRICS.counter("operations", "Queries, mutations and subscriptions received.", LABELS),
+          Counts.Of.ERRORS,
+          METRICS.counter("errors", "Operations and events that had errors.", LABELS),
+          Counts.Of.CALLS,
+          METRICS.counter("calls", "Calls and publications made for GraphQL fields.", LABELS),
+          Counts.Of.EVENTS,
+          METRICS.counter("events", "Events sent to GraphQL subscribers.", LABELS),
+          Counts.Of.CONNECTIONS,
+          METRICS.gauge("connections", "Open GraphQL WebSockets.", LABELS),
+          Counts.Of.SUBSCRIPTIONS,
+          METRICS.gauge("subscriptions", "Open GraphQL subscriptions.", LABELS));
+  private static final Metric LIMITS_REACHED =
+      METRICS.counter(
+          "limits.reached",
+          "Operations and events refused at a limit.",
+          "realm",
+          "schema",
+          "limit");
+
+  private static final String REPORT = "graphql.status";
+
+  private final GraphqlSettings settings;
+  private final FeatureContext node;
+  private final Door door;
+  private final Endpoints endpoints;
+  private final CompletableFuture<Router> router = new CompletableFuture<>();
+
+  GraphqlFeature(GraphqlSettings settings, FeatureContext node) {
+    this.settings = settings;
+    this.node = node;
+    this.door = node.newDoor();
+    this.endpoints =
+        new Endpoints(
+            settings,
+            new Gateway(
+                node,
+                door,
+                new QueryLimits(settings.depth(), settings.fields(), settings.calls()),
+                settings.requestSize().toIntBytes(),
+                settings.subscriptions(),
+                settings.callTimeout(),
+                new OperationCache()));
+  }
+
+  @Override
+  public void start(Router started) {
+    router.complete(started);
+  }
+
+  @Override
+  public void addTo(HttpRoutes routes) {
+    HttpRoutes.Handler handler = exchange -> HttpOperation.handle(exchange, endpoints, door);
+    for (HttpMethod method : HttpOperation.METHODS) {
+      if (!settings.path().isEmpty()) {
+        routes.addPrefix(method, settings.path(), handler);
+      }
+      settings.targets().keySet().forEach(alias -> routes.add(method, alias, handler));
+    }
+    routes.addUpgrades(this::protocolAt);
+  }
+
+  private @Nullable SocketProtocol protocolAt(String path) {
+    Endpoints.Served served = endpoints.at(path);
+    return served == null || served.isPaused() ? null : new SocketProtocol(served.endpoint());
+  }
+
+  @Override
+  public void credentialsChanged(String authid) {
+    door.sessions().forget(authid);
+  }
+
+  @Override
+  public List<DocumentStore<?>> documents() {
+    return List.of(endpoints.store());
+  }
+
+  @Override
+  public List<AdminProcedure> procedures() {
+    return endpoints
+        .store()
+        .procedures(
+            AdminProcedure.ofRealm("graphql.status", this::status)
+                .at("GET /realms/{realm}/services/graphql_status"),
+            AdminProcedure.ofRealm("graphql.init", this::draft)
+                .at("GET /realms/{realm}/services/graphql_init"));
+  }
+
+  private Object draft(AdminCall call) {
+    Uri realm = call.realm().uri();
+    return SchemaDraft.of(
+        list(realm, "starling.procedure.list", Map.of("prefix", "")),
+        list(realm, "starling.topic.list", Map.of()));
+  }
+
+  private List<?> list(Uri realm, String procedure, Map<String, ?> kwargs) {
+    CompletableFuture<CallOutcome> done = new CompletableFuture<>();
+    Payload payload = Payload.of(List.of(), kwargs);
+    router.join().call(realm, Uri.of(procedure), payload, settings.callTimeout(), done::complete);
+    return switch (done.join()) {
+      case CallOutcome.Result result -> (List<?>) Objects.requireNonNull(result.args().getFirst());
+      case CallOutcome.Failure failed -> throw AdminException.invalid(failed.text());
+    };
+  }
+
+  /** Adds the counts of all nodes to the standard rows. */
+  private Object status(AdminCall call) {
+    NodeAnswers answers = node.ask(REPORT);
+    answers.warnings().forEach(call::warn);
+    var rows = endpoints.store().status(DocumentEditor.Request.of(call));
+    for (Map<String, @Nullable Object> row : rows) {
+      Subject subject =
+          new Subject(call.realm().uri(), SchemaKind.NAME, String.valueOf(row.get("name")));
+      for (Counts.Of count : Counts.Of.values()) {
+        long sum = 0;
+        for (Object answer : answers.byNode().values()) {
+          if (answer instanceof Map<?, ?> report
+              && report.get(subject.toString()) instanceof Map<?, ?> counts
+              && counts.get(count.label()) instanceof Number value) {
+            sum += value.longValue();
+          }
+        }
+        row.put(count.label(), sum);
+      }
+      row.put("dropped", node.losses().byCause(subject).values().stream().reduce(0L, Long::sum));
+    }
+    return rows;
+  }
+
+  @Override
+  public Map<String, Supplier<Object>> reports() {
+    return Map.of(REPORT, this::report);
+  }
+
+  private Object report() {
+    Map<String, Object> report = new HashMap<>();
+    for (Endpoints.Served served : endpoints.all()) {
+      Counts counts = served.endpoint().counts();
+      report.put(
+          served.subject().toString(),
+          Stream.of(Counts.Of.values()).collect(Collectors.toMap(Counts.Of::label, counts::get)));
+    }
+    return report;
+  }
+
+  @Override
+  public List<Status> statuses() {
+    return endpoints.all().stream().map(it -> new Status(it.subject(), state(it), "")).toList();
+  }
+
+  private static Status.State state(Endpoints.Served served) {
+    if (served.isPaused()) {
+      return Status.State.PAUSED;
+    }
+    boolean hasSubscribers = served.endpoint().counts().get(Counts.Of.SUBSCRIPTIONS) > 0;
+    return hasSubscribers ? Status.State.FLOWING : Status.State.IDLE;
+  }
+
+  @Override
+  public List<Measure> measures() {
+    List<Measure> all = new ArrayList<>();
+    for (Endpoints.Served served : endpoints.all()) {
+      String realm = served.subject().realm().text();
+      String name = served.subject().name();
+      Counts counts = served.endpoint().counts();
+      BY_COUNT.forEach((count, metric) -> all.add(metric.of(counts.get(count), realm, name)));
+      counts
+          .limitsReached()
+          .forEach((limit, times) -> all.add(LIMITS_REACHED.of(times, realm, name, limit)));
+    }
+    return all;
+  }
+}

@@ -1,0 +1,146 @@
+package io.starling.graphql;
+
+import io.starling.documents.DocumentText;
+import io.starling.documents.Findings;
+import io.starling.documents.expression.Compiler;
+import io.starling.graphql.engine.Engine;
+import io.starling.graphql.engine.Schema;
+import io.starling.kit.FeatureException;
+import io.starling.kit.FeatureLibrary;
+import io.starling.kit.document.DocumentKind;
+import io.starling.kit.document.Reading;
+import io.starling.kit.endpoint.Answer;
+import io.starling.settings.Suggestion;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** The document: a GraphQL schema, alone or as the key {@code schema} of an object. */
+final class SchemaKind implements DocumentKind<SchemaKind.Stored> {
+
+  static final String NAME = "graphql";
+  static final String DEFAULT = "default";
+
+  record Stored(String name, String source, Schema schema) {}
+
+  private static final List<String> KEYS = List.of("name", "schema");
+  private static final Pattern NAMES = Pattern.compile("[a-z0-9][a-z0-9_-]{0,63}");
+
+  /** How JSON and YAML documents start. A GraphQL schema starts with a keyword or a string. */
+  private static final Pattern STRUCTURED =
+      Pattern.compile("\uFEFF?(?:\\s++|#.*+)*+(?:[\\[{/-]|\\w++:)");
+
+  private static @Nullable Engine engine;
+
+  private static synchronized Engine engine() {
+    if (engine == null) {
+      try {
+        engine = FeatureLibrary.load(NAME, Engine.class, "GraphQL");
+      } catch (FeatureException missing) {
+        throw new IllegalArgumentException(missing.getMessage(), missing);
+      }
+    }
+    return engine;
+  }
+
+  @Override
+  public String name() {
+    return NAME;
+  }
+
+  @Override
+  public String noun() {
+    return "schema";
+  }
+
+  @Override
+  public String argument() {
+    return "schema";
+  }
+
+  @Override
+  public String section() {
+    return "graphql_schemas";
+  }
+
+  @Override
+  public String missingError() {
+    return "no_such_schema";
+  }
+
+  @Override
+  public Scope scope() {
+    return Scope.REALM;
+  }
+
+  @Override
+  public @Nullable Object read(String text) {
+    return STRUCTURED.matcher(text).lookingAt() ? DocumentText.read(text) : Map.of("schema", text);
+  }
+
+  @Override
+  public @Nullable Stored parse(Map<String, @Nullable Object> document, Reading reading) {
+    Findings findings = reading.findings();
+    for (String key : document.keySet()) {
+      if (!KEYS.contains(key)) {
+        String hint = Suggestion.of(key, KEYS).orElse("known keys: " + String.join(", ", KEYS));
+        findings.fault(Compiler.pointer("", key), "unknown key; " + hint);
+      }
+    }
+    if (!(document.get("schema") instanceof String source)) {
+      findings.fault("/schema", "expected a GraphQL schema as a string");
+      return null;
+    }
+    Schema schema = engine().compile(source, error -> findings.fault("/schema", error));
+    if (schema == null) {
+      return null;
+    }
+    String declared = Objects.requireNonNullElse(schema.name(), DEFAULT);
+    if (!(document.getOrDefault("name", declared) instanceof String name
+        && NAMES.matcher(name).matches())) {
+      findings.fault("/name", "expected up to 64 lower-case letters, digits, - and _");
+      return null;
+    }
+    if (schema.name() != null && !name.equals(declared)) {
+      findings.fault("/name", "differs from the name in the schema's @endpoint");
+    }
+    return new Stored(name, source, schema);
+  }
+
+  @Override
+  public String id(Stored stored) {
+    return stored.name();
+  }
+
+  @Override
+  public Map<String, @Nullable Object> write(Stored stored) {
+    return Answer.object("name", stored.name(), "schema", stored.source());
+  }
+
+  @Override
+  public Set<String> statusKeys() {
+    return Set.of("path");
+  }
+
+  @Override
+  public List<String> columns() {
+    return List.of("name", "path");
+  }
+
+  @Override
+  public List<String> examples() {
+    return List.of(
+        """
+        type Query {
+          price(id: ID!): Float @call(procedure: "com.shop.price", args: ["{{args.id}}"])
+        }
+
+        type Subscription {
+          sold: JSON @events(topic: "com.shop.sold")
+        }
+        """);
+  }
+}

@@ -1,0 +1,16 @@
+package io.starling.graphql.engine;
+
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Compiles schemas. Safe for all threads. */
+public interface Engine {
+
+  /**
+   * Compiles a schema that is written in the GraphQL schema definition language.
+   *
+   * @param errors receives each error, with its line
+   * @return null if there were errors
+   */
+  @Nullable Schema compile(String source, Consumer<String> errors);
+}

@@ -1,0 +1,22 @@
+package io.starling.graphql.execution;
+
+import io.starling.graphql.engine.QueryLimits;
+import io.starling.kit.FeatureContext;
+import io.starling.kit.session.Door;
+import java.time.Duration;
+
+/**
+ * What all schemas of a node share.
+ *
+ * @param door provides the users' sessions, and the worker threads
+ * @param requestSize the largest request body or WebSocket message, in bytes
+ * @param subscriptions the maximum number of open operations on one WebSocket
+ */
+public record Gateway(
+    FeatureContext node,
+    Door door,
+    QueryLimits limits,
+    int requestSize,
+    int subscriptions,
+    Duration callTimeout,
+    OperationCache operations) {}

@@ -1,0 +1,140 @@
+package io.starling.graphql.library;
+
+import graphql.GraphQL;
+import graphql.GraphQLError;
+import graphql.ParseAndValidate;
+import graphql.execution.preparsed.PreparsedDocumentEntry;
+import graphql.language.Document;
+import graphql.language.FragmentDefinition;
+import graphql.language.OperationDefinition;
+import graphql.parser.InvalidSyntaxException;
+import graphql.parser.Parser;
+import graphql.parser.ParserEnvironment;
+import graphql.parser.ParserOptions;
+import graphql.schema.GraphQLSchema;
+import graphql.validation.QueryComplexityLimits;
+import graphql.validation.ValidationError;
+import io.starling.graphql.engine.Failure;
+import io.starling.graphql.engine.Operation;
+import io.starling.graphql.engine.QueryLimits;
+import io.starling.graphql.engine.Schema;
+import io.starling.wamp.message.WampUris;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/** A schema of graphql-java, which validates queries. */
+final class CompiledSchema implements Schema {
+
+  private static final int ERRORS_MAX = 20;
+
+  /** The heap that a parsed query needs for each of its tokens, at most. */
+  private static final int TOKEN_BYTES = 200;
+
+  /** The arguments of the directive {@code @endpoint}. */
+  record Options(@Nullable String name, boolean allowsIntrospection) {}
+
+  private final GraphQLSchema schema;
+  private final Options options;
+  private final long size;
+  private final GraphQL executor;
+
+  CompiledSchema(GraphQLSchema schema, Options options, long size) {
+    this.schema = schema;
+    this.options = options;
+    this.size = size;
+    this.executor = PreparedOperation.executor(schema);
+  }
+
+  static Document parse(String source, ParserOptions options) {
+    return Parser.parse(
+        ParserEnvironment.newParserEnvironment()
+            .document(source)
+            .parserOptions(options)
+            .locale(Locale.ENGLISH)
+            .build());
+  }
+
+  @Override
+  public @Nullable String name() {
+    return options.name();
+  }
+
+  @Override
+  public long size() {
+    return size;
+  }
+
+  @Override
+  public Operation prepare(String query, @Nullable String operationName, QueryLimits limits) {
+    AtomicLong tokens = new AtomicLong();
+    Document document = parseQuery(query, tokens);
+    OperationDefinition chosen = choose(document, operationName);
+    QueryShape shape = measure(document, chosen, limits);
+    if (shape.isIntrospection() && !options.allowsIntrospection()) {
+      throw Failure.of(WampUris.NOT_AUTHORIZED, "introspection is disabled for this schema");
+    }
+    List<ValidationError> errors =
+        ParseAndValidate.validate(
+            schema, document, _ -> true, Locale.ENGLISH, QueryComplexityLimits.NONE);
+    if (!errors.isEmpty()) {
+      throw invalid(errors);
+    }
+    return new PreparedOperation(
+        executor,
+        new PreparsedDocumentEntry(document),
+        chosen,
+        tokens.get() * TOKEN_BYTES + 4L * query.length(),
+        shape.isIntrospection() ? Integer.MAX_VALUE : shape.selections());
+  }
+
+  private static Document parseQuery(String query, AtomicLong tokens) {
+    try {
+      return parse(
+          query,
+          ParserOptions.getDefaultOperationParserOptions()
+              .transform(
+                  options ->
+                      options
+                          .readerTrackData(false)
+                          .parsingListener(_ -> tokens.incrementAndGet())));
+    } catch (InvalidSyntaxException wrong) {
+      throw invalid(List.of(wrong.toInvalidSyntaxError()));
+    }
+  }
+
+  private static OperationDefinition choose(Document document, @Nullable String name) {
+    List<OperationDefinition> found =
+        document.getDefinitionsOfType(OperationDefinition.class).stream()
+            .filter(operation -> name == null || name.equals(operation.getName()))
+            .toList();
+    if (found.size() == 1) {
+      return found.getFirst();
+    }
+    throw Failure.of(
+        WampUris.INVALID_ARGUMENT,
+        name == null
+            ? "without operationName, the query must have exactly one operation"
+            : "the query must have exactly one operation named " + name);
+  }
+
+  /** Applies the limits to all definitions, because validation visits unused ones too. */
+  private QueryShape measure(Document document, OperationDefinition chosen, QueryLimits limits) {
+    List<FragmentDefinition> all = document.getDefinitionsOfType(FragmentDefinition.class);
+    Map<String, FragmentDefinition> fragments = new HashMap<>();
+    all.forEach(fragment -> fragments.put(fragment.getName(), fragment));
+    all.forEach(fragment -> new QueryShape(schema, fragments, limits).check(fragment));
+    document
+        .getDefinitionsOfType(OperationDefinition.class)
+        .forEach(operation -> new QueryShape(schema, fragments, limits).of(operation));
+    return new QueryShape(schema, fragments, limits).of(chosen);
+  }
+
+  private static Failure invalid(List<? extends GraphQLError> errors) {
+    return Failure.invalid(
+        errors.stream().limit(ERRORS_MAX).map(PreparedOperation::describe).toList());
+  }
+}

@@ -1,0 +1,218 @@
+package io.starling.graphql.socket;
+
+import io.starling.graphql.engine.Failure;
+import io.starling.graphql.engine.Operation;
+import io.starling.graphql.execution.Counts;
+import io.starling.graphql.execution.Endpoint;
+import io.starling.graphql.execution.Execution;
+import io.starling.graphql.execution.Failures;
+import io.starling.graphql.execution.Memory;
+import io.starling.wamp.message.Event;
+import io.starling.wamp.message.Payload;
+import io.starling.wamp.message.TraceContext;
+import io.starling.wamp.message.WampUris;
+import io.starling.wamp.retry.Backoff;
+import io.starling.wamp.serializer.PayloadReader;
+import io.starling.wamp.serializer.Serializers;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The events of one GraphQL subscription. They are executed one at a time, so they keep their order
+ * even if nested fields make calls. The others wait in their encoded form.
+ *
+ * <p>Threads: confined to the socket's loop.
+ */
+final class Subscription {
+
+  /** The heap that a waiting event needs in addition to its payload. */
+  private static final int EVENT_BYTES = 200;
+
+  /** Larger events are parsed on a worker thread. */
+  private static final int LOOP_PAYLOAD_MAX = 16 << 10;
+
+  /** For events that find the node busy. After the last attempt, the client must reconnect. */
+  private static final Backoff BACKOFF =
+      Backoff.doubling(Duration.ofMillis(50), Duration.ofSeconds(2));
+
+  private static final int ATTEMPTS_MAX = 10;
+
+  private record Waiting(Payload payload, Map<String, Object> details) {
+
+    long size() {
+      return (long) payload.size() + EVENT_BYTES;
+    }
+  }
+
+  private final OpenOperation owner;
+  private final Operation operation;
+  private final Source source;
+  private final Transport transport;
+  private final Endpoint endpoint;
+  private final Queue<Waiting> queue = new ArrayDeque<>(2);
+  private final boolean isDurable;
+  private final Runnable unsubscribe;
+  private @Nullable Failure end;
+  private int attempts;
+  private boolean isBusy;
+  private boolean isClosed;
+
+  Subscription(OpenOperation owner, Operation operation, Source source, Transport transport) {
+    this.owner = owner;
+    this.operation = operation;
+    this.source = source;
+    this.transport = transport;
+    this.endpoint = transport.endpoint();
+    this.isDurable = source.after() != null;
+    this.unsubscribe = transport.sessionFor(source).subscribe(source, this);
+    endpoint.counts().add(Counts.Of.SUBSCRIPTIONS, 1);
+  }
+
+  void add(Event event) {
+    Waiting waiting = new Waiting(event.payload().onHeap(), event.details().attributes());
+    queue.add(waiting);
+    transport.hold(waiting.size());
+    proceed();
+  }
+
+  void revoked(@Nullable String reason) {
+    boolean hasLostHistory =
+        isDurable && !Source.isDurable(endpoint, source.topic(), source.match());
+    end(
+        Failure.of(
+            hasLostHistory ? WampUris.NO_SUCH_HISTORY : WampUris.NOT_AUTHORIZED,
+            "the subscription was revoked" + (reason == null ? "" : ": " + reason)));
+  }
+
+  /** Ends the subscription with an error, after the events that it has already received. */
+  void end(Failure failure) {
+    end = failure;
+    proceed();
+  }
+
+  /** Continues with the next event, unless the client has not read the earlier ones. */
+  void proceed() {
+    if (isBusy || isClosed) {
+      return;
+    }
+    if (queue.isEmpty() && end != null) {
+      owner.fail(end);
+    } else if (!queue.isEmpty() && transport.isWritable()) {
+      isBusy = true;
+      transport.link().execute(this::execute);
+    }
+  }
+
+  private void execute() {
+    if (isClosed) {
+      return;
+    }
+    Waiting event = queue.element();
+    Memory memory = endpoint.openMemory();
+    Supplier<Execution> reading = () -> read(event, memory);
+    var _ =
+        (event.payload().size() > LOOP_PAYLOAD_MAX
+                ? endpoint.onWorker(memory, reading)
+                : CompletableFuture.supplyAsync(reading, Runnable::run))
+            .thenCompose(it -> it.start(owner.variables(), TraceContext.of(event.details())))
+            .thenApply(response -> memory.json(next(response, event)))
+            .whenComplete(
+                (message, thrown) -> {
+                  memory.close();
+                  transport.link().execute(() -> executed(event, message, thrown));
+                });
+  }
+
+  private Execution read(Waiting event, Memory memory) {
+    memory.accept(owner.requestSize()); // Each execution copies the variables.
+    PayloadReader reader = new PayloadReader(Serializers.NESTING_LIMIT);
+    Object value =
+        Execution.valueOf(
+            reader.args(event.payload(), memory), reader.kwargs(event.payload(), memory));
+    return new Execution(endpoint, operation, transport.caller(), memory)
+        .of(new Execution.Event(value, position(event)));
+  }
+
+  /** Publishers can set custom attributes, so only those of durable events are trusted. */
+  private @Nullable String position(Waiting event) {
+    return isDurable && event.details().get("x_place") instanceof String at ? at : null;
+  }
+
+  private long missedBefore(Waiting event) {
+    return isDurable && event.details().get("x_missed") instanceof Long missed ? missed : 0;
+  }
+
+  private Object next(Map<String, ?> response, Waiting event) {
+    Map<String, Object> payload = new LinkedHashMap<>(response);
+    String position = position(event);
+    if (position != null) {
+      long missed = missedBefore(event);
+      payload.put(
+          "extensions",
+          missed == 0
+              ? Map.of("position", position)
+              : Map.of("position", position, "missed", missed));
+    }
+    return owner.message("next", payload);
+  }
+
+  private void executed(Waiting event, byte @Nullable [] message, @Nullable Throwable thrown) {
+    if (isClosed || !transport.link().isConnected()) {
+      return;
+    }
+    if (message != null) {
+      transport.link().sendText(message);
+      endpoint.counts().add(Counts.Of.EVENTS, 1);
+    } else {
+      Failure failure = Failures.of(Objects.requireNonNull(thrown));
+      endpoint.counts().failed(failure);
+      if (failure.isTransient()) {
+        retry(failure);
+        return;
+      }
+      transport.send(next(Map.of("errors", failure.errors()), event));
+      endpoint.lost(EventLosses.FAILED, 1);
+    }
+    if (missedBefore(event) > 0) {
+      endpoint.lost(EventLosses.EXPIRED, missedBefore(event));
+    }
+    transport.hold(-queue.remove().size());
+    attempts = 0;
+    isBusy = false;
+    proceed();
+  }
+
+  private void retry(Failure failure) {
+    if (++attempts == ATTEMPTS_MAX) {
+      transport.close(CloseCode.TRY_AGAIN_LATER, String.valueOf(failure.getMessage()));
+      return;
+    }
+    long delay = BACKOFF.delay(attempts, ThreadLocalRandom.current()).toNanos();
+    var _ =
+        transport.link().loop().eventLoop().schedule(this::execute, delay, TimeUnit.NANOSECONDS);
+  }
+
+  /** Counts the waiting events as lost, unless the client can read them from a history. */
+  void disconnected() {
+    if (!isDurable && !queue.isEmpty()) {
+      endpoint.lost(EventLosses.DISCONNECTED, queue.size());
+    }
+  }
+
+  void close() {
+    isClosed = true;
+    unsubscribe.run();
+    transport.hold(-queue.stream().mapToLong(Waiting::size).sum());
+    queue.clear();
+    endpoint.counts().add(Counts.Of.SUBSCRIPTIONS, -1);
+  }
+}
