@@ -1,5 +1,7 @@
 package io.starling.events.consumer;
 
+import org.jspecify.annotations.Nullable;
+import java.util.function.BiFunction;
 import io.starling.router.history.api.Place;
 import io.starling.router.history.api.Place.Mark;
 import io.starling.router.history.api.PlacedEvent;
@@ -198,23 +200,27 @@ final class Acknowledgements {
     return retries.getOrDefault(event, Retry.NONE);
   }
 
-  /** Returns the position after the last event that has arrived. */
+  /**
+   * Returns the position after the last event that has arrived, with that event's mark. A replica
+   * that began after an older mark would pass for a restored log.
+   */
   Place received() {
-    return at(sequence -> sequence.received);
+    return at(sequence -> sequence.received, (_, sequence) -> sequence.marks.at(sequence.received));
   }
 
-  /** Returns the current state. */
+  /** Returns the current state, whose marks precede the open events. */
   Acknowledged now() {
-    return new Acknowledged(at(sequence -> sequence.read), open.copy(), retries, readMillis);
+    Place read = at(sequence -> sequence.read, (id, sequence) -> sequence.marks.advanceTo(open.first(id) - 1));
+    return new Acknowledged(read, open.copy(), retries, readMillis);
   }
 
-  private Place at(ToLongFunction<Sequence> number) {
+  private Place at(ToLongFunction<Sequence> number, BiFunction<Long, Sequence, @Nullable Mark> mark) {
     SortedMap<Long, Long> numbers = new TreeMap<>();
     SortedMap<Long, Mark> marks = new TreeMap<>();
     sequences.forEach(
         (id, sequence) -> {
           numbers.put(id, number.applyAsLong(sequence));
-          marks.compute(id, (_, _) -> sequence.marks.advanceTo(open.first(id) - 1));
+          marks.compute(id, (_, _) -> mark.apply(id, sequence));
         });
     return new Place(passed.since(), numbers, marks, passed.scope());
   }

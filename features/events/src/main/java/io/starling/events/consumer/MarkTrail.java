@@ -37,6 +37,12 @@ final class MarkTrail {
     add(event.number(), Mark.of(event));
   }
 
+  /** Returns the latest mark at or before a number. */
+  @Nullable Mark at(long number) {
+    Map.Entry<Long, @Nullable Mark> floor = marks.floorEntry(number);
+    return floor == null ? null : floor.getValue();
+  }
+
   /** Returns the latest mark at or before a number, and drops the earlier ones. */
   @Nullable Mark advanceTo(long number) {
     Map.Entry<Long, @Nullable Mark> floor = marks.floorEntry(number);

@@ -58,4 +58,17 @@ class AcknowledgedTest {
     assertThat(merged.limitedBy(RetrySchedule.DEFAULT.backoff(), 0).retries())
         .containsEntry(fourth, new Retry(3, 800, 0, true));
   }
+
+  /** A replica that began after the marked event lacks it, and would pass for a restored log. */
+  @Test
+  void aReadThatContinuesIsMarkedWithItsLastEventEvenIfEarlierOnesAreOpen() {
+    Acknowledgements progress = new Acknowledgements(Acknowledged.upTo(Place.START));
+    for (long number = 1; number <= 5; number++) {
+      progress.isNew(WindowTest.event(1, number));
+    }
+    progress.done(new EventNumber(1, 1));
+
+    assertThat(progress.received().marks()).containsEntry(1L, Place.Mark.of(WindowTest.event(1, 5)));
+    assertThat(progress.now().place().marks()).containsEntry(1L, Place.Mark.of(WindowTest.event(1, 1)));
+  }
 }
