@@ -52,8 +52,8 @@ def pids(hosts: Sequence[Host]) -> list[int]:
     return [host.node.pid for host in hosts]
 
 
-def join(host: Host) -> Any:
-    session = Session(RawSocket(host.node.address('raw-tcp'), MSGPACK), REALM)
+def join(host: Host, realm: str = REALM) -> Any:
+    session = Session(RawSocket(host.node.address('raw-tcp'), MSGPACK), realm)
     session.connection.socket.settimeout(DEADLINE)
     return session
 
@@ -144,6 +144,25 @@ def consumers(options: argparse.Namespace) -> None:
         print(f'=> {options.consumers:,} consumers: {seconds:.1f} s; the second half takes {second.cpu / first.cpu:.2f} times the CPU of the first')
 
 
+def histories(options: argparse.Namespace) -> None:
+    """Creates a realm's maximum number of histories, and compares the last tenth with the first. A first realm warms the node up."""
+    def create(realm: str, count: int) -> int:
+        for _ in range(count):
+            root.call('starling.history.set', [realm, {'uri': f'com.example.topic{root.request}', 'durable': True}])
+            expect(root, RESULT)
+        return count
+
+    tenth = options.histories // 10
+    with cluster(1) as hosts, hosts[0].join('starling.master', 'root') as root:
+        for realm in 'warm', 'measured':
+            hosts[0].call('realm.create', {'uri': realm, 'security_enabled': False})
+            with join(hosts[0], realm):
+                first = measure(f'create histories, {realm}, first tenth', pids(hosts), functools.partial(create, realm, tenth), 1, 0)
+                create(realm, 8 * tenth)
+                last = measure(f'create histories, {realm}, last tenth', pids(hosts), functools.partial(create, realm, tenth), 1, 0)
+        print(f'=> {options.histories:,} histories: the last tenth takes {last.cpu / first.cpu:.2f} times the CPU of the first')
+
+
 def bridge(options: argparse.Namespace) -> None:
     """Compares the CPU time of the publisher's node, with a subscriber there and with one across a bridge."""
     def cost(title: str, host: Host, topic: str) -> Cost:
@@ -176,7 +195,7 @@ def sync_seconds() -> float:
 
 
 def main() -> None:
-    parts = {part.__name__: part for part in (replication, jetstream, topic_index, consumers, bridge)}
+    parts = {part.__name__: part for part in (replication, jetstream, topic_index, consumers, histories, bridge)}
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument('seconds', type=float, nargs='?', default=3, help='length of a round')
     parser.add_argument('rounds', type=int, nargs='?', default=3, help='number of measured rounds')
@@ -184,6 +203,7 @@ def main() -> None:
     parser.add_argument('--events', type=int, default=1_000_000, help='size of the history with many topics')
     parser.add_argument('--topic-reads', type=int, default=TOPIC_READS, help='number of topics read in a round')
     parser.add_argument('--consumers', type=int, default=10_000, help='number of consumers to create')
+    parser.add_argument('--histories', type=int, default=1_000, help='number of histories to create')
     parser.add_argument('--only', choices=parts, action='append', help='run only this part')
     options = parser.parse_args()
     print(f'the disk writes and syncs {IN_FLIGHT} events in {sync_seconds() * 1e3:.2f} ms', flush=True)

@@ -16,6 +16,7 @@ import io.starling.security.model.Histories;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -85,9 +86,14 @@ final class HistoryProcedures {
   private HistorySettings set(AdminCall call, SecurityDirectory draft) {
     Realm in = call.realm(draft);
     HistorySettings history = context.documents(call, in).history(call.dict(0));
-    Map<String, HistorySettings> all = Histories.byName(in.definition().histories());
-    all.put(Histories.name(history.match(), history.uri()), history);
-    draft.define(in.definition().withHistories(List.copyOf(all.values())));
+    List<HistorySettings> all = new ArrayList<>(in.definition().histories());
+    HistorySettings old = Histories.find(all, history.match(), history.uri());
+    if (old == null) {
+      all.add(history);
+    } else {
+      all.set(all.indexOf(old), history);
+    }
+    draft.define(in.definition().withHistories(all));
     return history;
   }
 

@@ -11,12 +11,12 @@ import io.starling.router.port.MemoryAccount;
 import io.starling.router.routing.PatternTable;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +31,9 @@ public final class Histories {
 
   private volatile PatternTable<History> byUri = PatternTable.empty();
   private volatile Map<Long, History> byId = Map.of();
+
+  /** Those that {@link #set} is adding, so that no two of them get the same id. */
+  private final Map<Long, History> opening = new ConcurrentHashMap<>();
 
   private final Uri realm;
   private final Stamps stamps;
@@ -66,22 +69,29 @@ public final class Histories {
    * @param ids the ids that subscriptions have or will have
    */
   public void set(List<HistorySettings> settings, BiFunction<MatchPolicy, Uri, Long> ids) {
-    List<History> unused = new ArrayList<>(all());
-    PatternTable<History> table = PatternTable.empty();
-    Map<Long, History> left = new LinkedHashMap<>();
+    PatternTable<History> table = byUri;
+    Map<Long, History> left = LinkedHashMap.newLinkedHashMap(settings.size());
     for (HistorySettings one : settings) {
       History history = find(one.match(), one.uri());
       if (history == null || history.isDurable() != one.durable()) {
-        history = add(one, ids.apply(one.match(), one.uri()));
+        history = open(one, ids.apply(one.match(), one.uri()));
+        opening.put(history.id(), history);
+        table = table.put(one.match(), one.uri(), history);
       } else {
         history.events().setBounds(one);
       }
-      table = table.put(one.match(), one.uri(), history);
       left.put(history.id(), history);
+    }
+    List<History> unused = all().stream().filter(old -> !old.equals(left.get(old.id()))).toList();
+    for (History old : unused) {
+      table =
+          old.equals(table.get(old.match(), old.uri()))
+              ? table.remove(old.match(), old.uri())
+              : table;
     }
     byUri = table;
     byId = Collections.unmodifiableMap(left);
-    unused.removeIf(history -> history.equals(left.get(history.id())));
+    opening.clear();
     unused.forEach(history -> history.events().release());
   }
 
@@ -90,19 +100,14 @@ public final class Histories {
     all().forEach(history -> history.events().release());
   }
 
-  /** Adds one at once, so that the next one does not get the same id. */
-  private History add(HistorySettings one, long id) {
+  private History open(HistorySettings one, long id) {
     EventHistory events =
         one.durable() ? storage.open(realm, one, stamps) : new HistoryInMemory(one, stamps, memory);
     events.tellNames(named);
-    History history = new History(id, one.match(), one.uri(), one.durable(), events);
-    Map<Long, History> next = new LinkedHashMap<>(byId);
-    next.put(id, history);
-    byId = Collections.unmodifiableMap(next);
-    return history;
+    return new History(id, one.match(), one.uri(), one.durable(), events);
   }
 
-  /** Returns the histories by topic or pattern; another table when the settings were changed. */
+  /** Returns the histories by topic or pattern; another table when one was added or removed. */
   public PatternTable<History> table() {
     return byUri;
   }
@@ -128,7 +133,8 @@ public final class Histories {
 
   /** Returns the history of an id, or null. */
   public @Nullable History get(long id) {
-    return byId.get(id);
+    History history = opening.get(id);
+    return history == null ? byId.get(id) : history;
   }
 
   /** Returns the history of exactly this topic or pattern, or null. */

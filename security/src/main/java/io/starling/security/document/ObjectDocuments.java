@@ -112,8 +112,7 @@ public final class ObjectDocuments {
   public HistorySettings history(Map<String, ?> document) {
     HistorySettings said = read(document, HistoryDocument::readPartial);
     HistorySettings present =
-        Histories.byName(realm.definition().histories())
-            .get(Histories.name(said.match(), said.uri()));
+        Histories.find(realm.definition().histories(), said.match(), said.uri());
     if (present == null) {
       return read(document, HistoryDocument::read);
     }

@@ -89,8 +89,13 @@ final class StoredHistories {
       List<HistorySettings> before,
       List<HistorySettings> after,
       BiConsumer<String, byte @Nullable []> writer) {
-    Map<String, HistorySettings> old = Histories.byName(before);
-    Map<String, HistorySettings> now = Histories.byName(after);
+    int unchanged = 0; // A new history comes last, so the others need no names.
+    while (unchanged < Math.min(before.size(), after.size())
+        && before.get(unchanged).equals(after.get(unchanged))) {
+      unchanged++;
+    }
+    Map<String, HistorySettings> old = Histories.byName(before.subList(unchanged, before.size()));
+    Map<String, HistorySettings> now = Histories.byName(after.subList(unchanged, after.size()));
     now.forEach(
         (name, history) -> {
           if (!history.equals(old.get(name))) {

@@ -1,7 +1,5 @@
 package io.starling.events.consumer;
 
-import org.jspecify.annotations.Nullable;
-import java.util.function.BiFunction;
 import io.starling.router.history.api.Place;
 import io.starling.router.history.api.Place.Mark;
 import io.starling.router.history.api.PlacedEvent;
@@ -9,7 +7,9 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Records which events of a history have been read, have failed, and are processed.
@@ -210,11 +210,15 @@ final class Acknowledgements {
 
   /** Returns the current state, whose marks precede the open events. */
   Acknowledged now() {
-    Place read = at(sequence -> sequence.read, (id, sequence) -> sequence.marks.advanceTo(open.first(id) - 1));
+    Place read =
+        at(
+            sequence -> sequence.read,
+            (id, sequence) -> sequence.marks.advanceTo(open.first(id) - 1));
     return new Acknowledged(read, open.copy(), retries, readMillis);
   }
 
-  private Place at(ToLongFunction<Sequence> number, BiFunction<Long, Sequence, @Nullable Mark> mark) {
+  private Place at(
+      ToLongFunction<Sequence> number, BiFunction<Long, Sequence, @Nullable Mark> mark) {
     SortedMap<Long, Long> numbers = new TreeMap<>();
     SortedMap<Long, Mark> marks = new TreeMap<>();
     sequences.forEach(

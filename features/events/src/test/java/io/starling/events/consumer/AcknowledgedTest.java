@@ -68,7 +68,9 @@ class AcknowledgedTest {
     }
     progress.done(new EventNumber(1, 1));
 
-    assertThat(progress.received().marks()).containsEntry(1L, Place.Mark.of(WindowTest.event(1, 5)));
-    assertThat(progress.now().place().marks()).containsEntry(1L, Place.Mark.of(WindowTest.event(1, 1)));
+    assertThat(progress.received().marks())
+        .containsEntry(1L, Place.Mark.of(WindowTest.event(1, 5)));
+    assertThat(progress.now().place().marks())
+        .containsEntry(1L, Place.Mark.of(WindowTest.event(1, 1)));
   }
 }
