@@ -1,0 +1,144 @@
+package io.starling.cluster.liveness;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** The node has the id 0, and its links lead to the ids from 1 on. */
+class RingMonitorTest {
+
+  private static final Duration SILENCE = Duration.ofSeconds(2);
+
+  private final RingMonitor monitor = new RingMonitor(new UUID(0, 0), 16, SILENCE);
+  private final List<FakeLink> links = new ArrayList<>();
+  private long now;
+
+  /** A link whose other end replies at once, unless it is broken. */
+  private final class FakeLink implements RingMonitor.Link {
+    final int number = links.size() + 1;
+    final Liveness liveness = new Liveness(SILENCE, now);
+    final List<UUID> suspects = new ArrayList<>();
+    boolean isUsed;
+    boolean isOld;
+    boolean isBroken;
+    int heartbeats;
+
+    @Override
+    public UUID id() {
+      return new UUID(0, number);
+    }
+
+    @Override
+    public Liveness liveness() {
+      return liveness;
+    }
+
+    @Override
+    public boolean wasUsed() {
+      return isUsed;
+    }
+
+    @Override
+    public boolean reportsSuspects() {
+      return !isOld;
+    }
+
+    @Override
+    public void sendHeartbeat() {
+      heartbeats++;
+      if (!isBroken) {
+        liveness.heard(now);
+      }
+    }
+
+    @Override
+    public void sendSuspects(List<UUID> nodes) {
+      suspects.addAll(nodes);
+    }
+  }
+
+  private void link(int nodes) {
+    for (int i = 0; i < nodes; i++) {
+      links.add(new FakeLink());
+      monitor.add(links.getLast());
+    }
+    tick(3);
+  }
+
+  private void tick(int times) {
+    for (int i = 0; i < times; i++) {
+      now += Liveness.interval(SILENCE);
+      monitor.tick(now);
+    }
+  }
+
+  private List<Integer> monitored() {
+    links.forEach(link -> link.heartbeats = 0);
+    tick(4);
+    return links.stream().filter(link -> link.heartbeats == 4).map(link -> link.number).toList();
+  }
+
+  @Test
+  void allLinksAreMonitoredUpToTheThreshold() {
+    link(16);
+
+    assertThat(monitored()).hasSize(16);
+  }
+
+  @Test
+  void aboveItOnlyNeighboursAndLinksInUseAreMonitored() {
+    link(40);
+    links.get(19).isUsed = true;
+
+    assertThat(monitored()).containsExactly(1, 2, 3, 4, 20, 37, 38, 39, 40);
+  }
+
+  @Test
+  void oneNodeOfAnOlderReleaseTurnsTheRingOff() {
+    link(40);
+    links.get(19).isOld = true;
+
+    assertThat(monitored()).hasSize(40);
+  }
+
+  @Test
+  void aBrokenQuietLinkIsFoundInItsTurnAndNotReported() {
+    link(40);
+    FakeLink broken = links.get(19);
+    broken.isBroken = true;
+
+    tick(32 + 9);
+
+    assertThat(links).filteredOn(link -> link.liveness.isDead(now)).containsExactly(broken);
+    assertThat(links).allMatch(link -> link.suspects.isEmpty());
+  }
+
+  @Test
+  void anOverdueNeighbourIsReportedOnce() {
+    link(40);
+    links.getFirst().isBroken = true;
+
+    tick(8);
+
+    assertThat(links).allMatch(link -> link.suspects.equals(List.of(links.getFirst().id())));
+  }
+
+  @Test
+  void aFloodOfWrongSuspicionsClosesNothingAndCostsAtMostAHeartbeatPerTick() {
+    link(40);
+    links.forEach(link -> link.heartbeats = 0);
+    List<UUID> all = links.stream().map(FakeLink::id).toList();
+
+    for (int i = 0; i < 20; i++) {
+      tick(1);
+      IntStream.range(0, 10).forEach(_ -> monitor.suspect(all, now));
+    }
+
+    assertThat(links).allMatch(link -> link.heartbeats <= 20 && !link.liveness.isSilent(now));
+  }
+}
