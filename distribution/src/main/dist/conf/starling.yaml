@@ -250,6 +250,8 @@ cluster:
   join: []                             # for example [node-1.example.com, node-2.example.com]
   # Where others reach this node; by default the address that its connections come from.
   # advertise: node-1.example.com:18086
+  # The availability zone or rack of this node. Replicas of durable events go to other zones.
+  # zone: eu-west-1a
   # How long a node that starts waits for the others before it lets clients in.
   wait: 10s
   # How many nodes have a change of realms, users or rights on disk when it is answered.
@@ -265,6 +267,7 @@ cluster:
     silence: 2s
     handshake-timeout: 5s
     tunnels: 64                        # links carried for nodes that cannot connect to each other
+    ring-threshold: 16                 # with more links, only neighbors and links in use get heartbeats
 
 # What one client, and all together, may take.
 limits:
