@@ -21,6 +21,7 @@ module io.starling.client {
   exports io.starling.client.auth;
   exports io.starling.client.session to
       io.starling.bridge,
+      io.starling.graphql,
       io.starling.kit,
       io.starling.rabbitmq;
   exports io.starling.client.transport to

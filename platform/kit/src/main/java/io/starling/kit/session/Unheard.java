@@ -6,10 +6,11 @@ import io.starling.wamp.message.Error;
 import io.starling.wamp.message.Message;
 
 /**
- * Nobody wants to know what comes of a request.
+ * A listener that ignores the outcome of a request.
  *
- * @param ended is run when something has
+ * @param ended runs when the request has ended
  */
+@SuppressWarnings("exports") // Only modules that can read client sessions use it.
 public record Unheard<T extends Message>(Runnable ended) implements RequestListener<T> {
 
   /** Creates a listener that does nothing. */
