@@ -58,6 +58,9 @@ class WampTest {
           ON           | ,['ON']]
           1,2          | ,['1,2']]
           {broken      | ,['{broken']]
+          1e999        | ,['1e999']]
+          [-1.5E+400]  | ,['[-1.5E+400]']]
+          [1e308,1e-999] | ,[[1e308,1e-999]]]
           ``           | }}]
           """)
   void payloadBecomesOneArgument(String payload, String end) {

@@ -39,6 +39,8 @@ public final class Conversion {
   private static final int CBOR_TEXT = 3 << 5;
   private static final int CBOR_INDEFINITE = 31;
   private static final String JSON_STARTS = "{[\"-0123456789tfn";
+  private static final int OVERFLOW_EXPONENT_DIGITS = 3;
+  private static final int OVERFLOW_DIGITS = 200;
 
   private static final ThreadLocal<Map<SerializerFormat, ValueCodec>> CODECS =
       ThreadLocal.withInitial(() -> new EnumMap<>(SerializerFormat.class));
@@ -109,10 +111,31 @@ public final class Conversion {
       return null;
     }
     try {
-      return (EncodedPayload) codec(format).argument(bytes);
-    } catch (ProtocolViolation _) {
+      EncodedPayload document = (EncodedPayload) codec(format).argument(bytes);
+      // A receiver with a binary serializer would miss a document that does not convert.
+      boolean overflows =
+          format == SerializerFormat.JSON
+              && mayOverflow(bytes)
+              && onlyArgument(document, SerializerFormat.MSGPACK) == null;
+      return overflows ? null : document;
+    } catch (ProtocolViolation | UnrepresentableException _) {
       return null;
     }
+  }
+
+  /** A number beyond the range of float64 has an exponent of three digits, or very many digits. */
+  private static boolean mayOverflow(byte[] json) {
+    int digits = 0;
+    boolean isExponent = false;
+    for (byte next : json) {
+      if (next < '0' || next > '9') {
+        digits = 0;
+        isExponent = next == 'e' || next == 'E' || (next == '+' && isExponent);
+      } else if (++digits >= (isExponent ? OVERFLOW_EXPONENT_DIGITS : OVERFLOW_DIGITS)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   // To MQTT.
