@@ -87,7 +87,7 @@ final class MosquittoImport {
   }
 
   void allowAllTopics() {
-    addGrant(ALL, "readwrite", TopicFilter.of("#"));
+    addGrant(ALL, "readwrite", "#", TopicFilter.of("#"));
   }
 
   void readAcl(String file, String text) {
@@ -130,7 +130,7 @@ final class MosquittoImport {
     if (filter.contains(Placeholders.AUTHID) || filter.contains(Placeholders.CLIENT_ID)) {
       throw new IllegalArgumentException("'" + filter + "' would be read as a placeholder");
     }
-    addGrant(who, access, TopicFilter.of(isPattern ? withPlaceholders(filter) : filter));
+    addGrant(who, access, filter, TopicFilter.of(isPattern ? withPlaceholders(filter) : filter));
   }
 
   private static String withPlaceholders(String filter) {
@@ -145,11 +145,10 @@ final class MosquittoImport {
     return String.join("/", levels);
   }
 
-  private void addGrant(String who, String access, TopicFilter filter) {
+  private void addGrant(String who, String access, String written, TopicFilter filter) {
     TopicFilter pattern = filter.asWampPattern();
     if (pattern == null) {
-      throw new IllegalArgumentException(
-          "a grant cannot have both + and #; name the levels before #, or list each depth with +");
+      throw new IllegalArgumentException(alternativesTo(written));
     }
     List<Map<String, Object>> resources = new ArrayList<>();
     String uri = pattern.uri().text();
@@ -169,6 +168,15 @@ final class MosquittoImport {
     }
     grant.put("resources", resources);
     grants.add(grant);
+  }
+
+  private static String alternativesTo(String filter) {
+    String parent = filter.substring(0, filter.length() - "/#".length());
+    return "a grant cannot have both + and #; write one line for each depth that you use ("
+        + String.join(", ", parent, parent + "/+", parent + "/+/+")
+        + "), or one line for each value of + ("
+        + filter.replace("+", "NAME")
+        + ")";
   }
 
   /** In a grant, these URIs would mean all topics. */

@@ -62,4 +62,14 @@ class MosquittoImportTest {
 
     assertThat(converted.errors()).singleElement().asString().startsWith("acl:2: ");
   }
+
+  @Test
+  void ruleWithBothWildcardsShowsWhatToWriteInstead() {
+    converted.readAcl("acl", "pattern read site/+/%u/#");
+
+    assertThat(converted.errors())
+        .singleElement()
+        .asString()
+        .contains("(site/+/%u, site/+/%u/+, site/+/%u/+/+)", "(site/NAME/%u/#)");
+  }
 }
