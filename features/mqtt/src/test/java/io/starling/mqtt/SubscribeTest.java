@@ -10,11 +10,14 @@ import static io.starling.mqtt.packet.PacketType.PUBREC;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.mqtt.Wire.Reply;
+import io.starling.wamp.uri.Uri;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -228,5 +231,25 @@ class SubscribeTest {
             "SUBACK 1 00",
             "$SYS/broker/clients/connected q0 retained: 1",
             "$SYS/broker/clients/connected q0: 2");
+  }
+
+  @Test
+  void subscribeWithManySlowFiltersYieldsTheLoop() {
+    TestClient client = broker.client(4);
+    Set<Uri> handled = new HashSet<>();
+    broker.deny(
+        uri -> {
+          handled.add(uri);
+          broker.spend(Duration.ofMillis(1));
+          return false;
+        });
+    Object[] filters = IntStream.range(0, 100).mapToObj(i -> bytes("+/" + i, 0)).toArray();
+
+    client.sendInOneTurn(packet(0x82, (short) 1, bytes(filters)));
+    assertThat(handled).hasSizeLessThan(4);
+
+    broker.settle();
+    assertThat(handled).hasSize(100);
+    assertThat(client.reply().rest()).hasSize(100).containsOnly(0);
   }
 }

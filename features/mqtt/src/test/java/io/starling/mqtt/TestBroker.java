@@ -205,6 +205,11 @@ final class TestBroker implements AutoCloseable {
     channels.removeIf(channel -> !channel.isOpen());
   }
 
+  /** Lets time pass within the work that is running. */
+  void spend(Duration time) {
+    elapsed += time.toNanos();
+  }
+
   Router router() {
     return router;
   }

@@ -54,6 +54,11 @@ final class TestClient {
     return this;
   }
 
+  /** Lets the loop read the bytes, but runs none of the work that it postpones. */
+  void sendInOneTurn(byte[] bytes) {
+    channel.writeInbound(Unpooled.wrappedBuffer(bytes));
+  }
+
   byte[] publishPacket(
       String topic, int flags, int packetId, byte[] payload, Object... properties) {
     byte[] id = (flags & 6) == 0 ? bytes() : bytes((short) packetId);
