@@ -1,6 +1,7 @@
 package io.starling.mqtt;
 
 import io.starling.administration.AdminProcedure;
+import io.starling.administration.Explainer;
 import io.starling.kit.Condition;
 import io.starling.kit.Feature;
 import io.starling.kit.Metric;
@@ -109,6 +110,11 @@ final class MqttFeature implements Feature {
     }
     sessions.activate();
     return service.realm(realm);
+  }
+
+  @Override
+  public Explainer explainer() {
+    return new TopicExplainer(service);
   }
 
   @Override

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds the sessions of one subscriber that would receive an event, or the reason why none would.
  *
- * @param subscriber a user name or a session id
+ * @param subscriber a user name, a session id or an MQTT client id
  */
 record WhyEvent(
     Uri topic, String subscriber, WhyAccess access, WhyEvidence evidence, WhyReport report) {
@@ -137,7 +137,11 @@ record WhyEvent(
 
   /** Returns what would happen to the event for one session. */
   private Fate check(Map<?, ?> session, Receivers receivers) {
-    String name = "session " + session.get("session");
+    Object clientId = session.get("client_id");
+    String name =
+        "session "
+            + session.get("session")
+            + (clientId == null ? "" : " (client " + clientId + ")");
     List<String> others = new ArrayList<>();
     String matching = null;
     for (Object each : (List<?>) Objects.requireNonNull(session.get("subscriptions"))) {
@@ -174,7 +178,9 @@ record WhyEvent(
   private static boolean excludesPublisher(Map<?, ?> options, String publisher, List<?> sessions) {
     return !Boolean.FALSE.equals(options.get("exclude_me"))
         && sessions.stream()
-            .anyMatch(session -> publisher.equals(((Map<?, ?>) session).get("authid")));
+            .map(session -> (Map<?, ?>) session)
+            .filter(session -> !session.containsKey("client_id")) // MQTT delivers own messages.
+            .anyMatch(session -> publisher.equals(session.get("authid")));
   }
 
   private void noteHistory() {

@@ -98,7 +98,7 @@ final class WhyCommand {
               names = "--to",
               required = true,
               paramLabel = "USER|SESSION",
-              description = "The subscriber: a user, or a session id.")
+              description = "The subscriber: a user, a session id, or an MQTT client id.")
           String subscriber,
       @Option(
               names = "--options",

@@ -138,7 +138,7 @@ public abstract class Peer {
 
   /** Returns who this is, for those who look on. */
   public final Party party() {
-    return new Party("", id, principal.authid(), address());
+    return new Party("", id, principal.authid(), address(), link.clientId());
   }
 
   /** Refuses a request, with an answer unless it is a PUBLISH that wants none; on the home loop. */

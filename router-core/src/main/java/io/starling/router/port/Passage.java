@@ -29,8 +29,19 @@ public record Passage(
    * @param session 0 when it is no session, or not known
    * @param authid empty when it is not known
    * @param address of the client; null when it has none, or is elsewhere
+   * @param clientId of an MQTT client; null for others
    */
-  public record Party(String node, long session, String authid, @Nullable String address) {
+  public record Party(
+      String node,
+      long session,
+      String authid,
+      @Nullable String address,
+      @Nullable String clientId) {
+
+    /** Creates a party that is not an MQTT client. */
+    public Party(String node, long session, String authid, @Nullable String address) {
+      this(node, session, authid, address, null);
+    }
 
     /** The router itself. */
     public static final Party ROUTER = new Party("", 0, "starling", null);
@@ -46,7 +57,8 @@ public record Passage(
     @Override
     public String toString() {
       if (session != 0) {
-        return session + (node.isEmpty() ? " (" + authid + ")" : " on " + node);
+        String client = clientId == null ? "" : ", client " + clientId;
+        return session + (node.isEmpty() ? " (" + authid + client + ")" : " on " + node);
       }
       if (equals(ROUTER)) {
         return "the router";

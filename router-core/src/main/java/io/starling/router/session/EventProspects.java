@@ -88,7 +88,9 @@ final class EventProspects {
   }
 
   static boolean isMeant(Peer session, String whom) {
-    return session.principal().authid().equals(whom) || whom.equals("" + session.id());
+    return session.principal().authid().equals(whom)
+        || whom.equals("" + session.id())
+        || whom.equals(session.link().clientId());
   }
 
   private Map<String, Object> told(Session session, Uri topic) {
@@ -98,6 +100,9 @@ final class EventProspects {
     told.put("authrole", session.principal().authrole());
     told.put("subscriptions", session.subscriptions(topic));
     told.put("is_slow", session.link().isAbove(rules.limits().outboundSoft()));
+    if (session.link().clientId() != null) {
+      told.put("client_id", session.link().clientId());
+    }
     return told;
   }
 }
