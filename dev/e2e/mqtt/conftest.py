@@ -26,6 +26,7 @@ listeners:
   cluster: {{bind: "127.0.0.1:0"}}
   mqtt: {{bind: "127.0.0.1:0", realm: realm1}}
   fleet: {{type: mqtt, bind: "127.0.0.1:0", realm: fleet}}
+  logins: {{type: mqtt, bind: "127.0.0.1:0", realm: logins}}
   certified:
     type: mqtt
     bind: "127.0.0.1:0"

@@ -27,8 +27,11 @@ def mosquitto(tool, node, *arguments, listener='mqtt'):
 
 
 class Paho:
-    def __init__(self, stack, address, protocol=paho.MQTTv5, will=None):
-        self.client = paho.Client(protocol=protocol)
+    def __init__(self, stack, address, protocol=paho.MQTTv5, will=None, login=None):
+        """`login` is a client id, a user name and a password."""
+        self.client = paho.Client(login[0] if login else '', protocol=protocol)
+        if login:
+            self.client.username_pw_set(*login[1:])
         self.messages, self.subscribed = queue.Queue(), queue.Queue()
         self.client.on_message = lambda _client, _data, message: self.messages.put(message)
         self.client.on_subscribe = lambda *answer: self.subscribed.put(answer)
@@ -127,6 +130,10 @@ def test_mqtt_js_in_node_and_chromium(node, stack):
     assert [observer.receive()[4] for _ in range(3)] == [[{'from': name}] for name in ('tcp', 'websocket', 'chromium')]
 
 
+def test_sparkplug_client(node):
+    subprocess.run(['node', HERE.parent / 'js/mqtt/sparkplug.mjs', node.ready['listeners']['mqtt']], check=True, timeout=DEADLINE)
+
+
 def test_hivemq_client(node, stack):
     mosquitto('pub', node, '-q', 2, '-r', '-t', 'hive/greeting', '-m', 'hello').check_returncode()
     callee = wamp(stack, node, [64, 1, {}, 'hive.shout'])
@@ -167,13 +174,6 @@ def test_mosquitto_bridge_dials_in(node, stack, tmp_path):
 def test_bytes_properties_and_wills_cross_nodes(node, second_node, stack):
     remote = Paho(stack, second_node.address('mqtt'), will=('far/will', b'{ "at": 1.50 }', 1)).subscribe('far/+/#')
     local = Paho(stack, node.address('mqtt')).subscribe('far/will')
-    for _ in range(DEADLINE * 5):
-        local.client.publish('far/ping', '')
-        try:
-            remote.messages.get(timeout=0.2)
-            break
-        except queue.Empty:
-            continue
     properties = Properties(PacketTypes.PUBLISH)
     properties.CorrelationData = b'\x00\xff'
     properties.UserProperty = [('z', '1'), ('a', '2'), ('z', '3')]
@@ -183,8 +183,8 @@ def test_bytes_properties_and_wills_cross_nodes(node, second_node, stack):
     sent.wait_for_publish()
 
     for reader in (remote, Paho(stack, second_node.address('mqtt')).subscribe('far/data/+')):
-        messages = (message for message in iter(reader.next, None) if message.topic != 'far/ping')
-        for payload, message in zip(payloads, messages, strict=False):
+        for payload in payloads:
+            message = reader.next()
             assert (message.payload, message.qos, message.properties.CorrelationData) == (payload, 2, b'\x00\xff')
             assert message.properties.UserProperty == properties.UserProperty
 

@@ -1,0 +1,87 @@
+"""Tickets, OAuth2 tokens and device secrets as MQTT passwords, and what `why` says about these clients."""
+
+import base64
+import json
+import time
+
+import nacl.signing
+import pytest
+
+from node import run_command
+from test_clients import Paho, mosquitto
+
+ISSUER_KEY = nacl.signing.SigningKey(bytes(range(32)))
+REFUSED = 'Bad User Name or Password'
+
+
+def base64url(data):
+    return base64.urlsafe_b64encode(data).rstrip(b'=').decode()
+
+
+def token(subject, lifetime=600):
+    claims = {'iss': 'https://login.example.com', 'aud': 'starling', 'sub': subject, 'exp': int(time.time()) + lifetime}
+    signed = '.'.join(base64url(json.dumps(part).encode()) for part in ({'alg': 'EdDSA', 'kid': 'k'}, claims))
+    return f'{signed}.{base64url(ISSUER_KEY.sign(signed.encode()).signature)}'
+
+
+def administer(node, *arguments):
+    return run_command(*arguments, '--data-dir', node.data, '--url', f"ws://{node.ready['listeners']['admin-http']}/ws")
+
+
+def publish(node, topic, *login):
+    """Returns mosquitto_pub's complaint."""
+    return mosquitto('pub', node, '-V', 5, '-q', 1, '-t', topic, '-n', *login, listener='logins').stderr
+
+
+@pytest.fixture(scope='module')
+def secret(node):
+    """Creates the realm `logins`, and returns the device secret of its user `pump1`."""
+    generated = run_command('user', 'secret', check=True).stdout.strip()
+    key = {'kty': 'OKP', 'crv': 'Ed25519', 'kid': 'k', 'x': base64url(bytes(ISSUER_KEY.verify_key))}
+    realm = {
+        'uri': 'logins',
+        'authmethods': ['password', 'ticket', 'oauth2'],
+        'oauth2_issuers': [{'issuer': 'https://login.example.com', 'audiences': ['starling'], 'jwks': {'keys': [key]}}],
+        'users': [{'username': 'pump1', 'password': generated}, {'username': 'pump2'}],
+        'sources': [{'usernames': 'all', 'authmethod': method} for method in ('password', 'ticket', 'oauth2')],
+        'grants': [
+            {'permissions': ['wamp.publish', 'wamp.subscribe'], 'roles': ['all'], 'uri': 'devices.{authid}.', 'match': 'prefix'},
+            {'permissions': ['wamp.call', 'starling.issue'], 'roles': ['all'], 'uri': 'starling.ticket.', 'match': 'prefix'},
+        ],
+    }
+    file = node.directory / 'logins.json'
+    file.write_text(json.dumps([realm]), encoding='utf-8')
+    applied = administer(node, 'apply', file)
+    assert applied.returncode == 0, applied.stderr
+    return generated
+
+
+def test_ticket_is_a_password_for_its_user_only(node, secret):
+    issued = run_command(
+        'call', 'starling.ticket.issue', '--url', node.url, '--realm', 'logins', '--authid', 'pump1', '--authmethod', 'password', '--secret', secret)
+    assert issued.returncode == 0, issued.stderr
+    ticket = json.loads(issued.stdout)['args'][0]['ticket']
+
+    assert publish(node, 'devices/pump1/temp', '-u', 'pump1', '-P', ticket) == ''
+    assert REFUSED in publish(node, 'devices/pump2/temp', '-u', 'pump2', '-P', ticket)
+
+
+@pytest.mark.usefixtures('secret')
+def test_token_names_the_user(node):
+    assert publish(node, 'devices/pump2/temp', '-u', 'pump2', '-P', token('pump2')) == ''
+    assert publish(node, 'devices/pump2/temp', '-u', '', '-P', token('pump2')) == ''
+    assert 'Not authorized' in publish(node, 'devices/pump1/temp', '-u', '', '-P', token('pump2'))
+    assert REFUSED in publish(node, 'devices/pump1/temp', '-u', 'pump1', '-P', token('pump2'))
+    assert REFUSED in publish(node, 'devices/pump2/temp', '-u', 'pump2', '-P', token('pump2', lifetime=-600))
+
+
+def test_why_knows_topics_and_client_ids(node, secret, stack):
+    Paho(stack, node.address('logins'), login=('panel-3', 'pump1', secret)).subscribe('devices/pump1/+/#')
+    assert 'Not authorized' in publish(node, 'devices/pump2/temp', '-i', 'sensor-9', '-u', 'pump1', '-P', secret)
+
+    def why(topic):
+        return administer(node, 'why', 'event', '--realm', 'logins', '--from', 'pump1', '--to', 'panel-3', topic).stdout
+
+    assert '(pump1, client sensor-9)' in administer(node, 'why', 'dropped', 'logins').stdout
+    assert why('devices/pump1/v1.0/Hall A').startswith('an event of devices.pump1.v1%2E0.Hall%20A by pump1 reaches panel-3\n')
+    assert 'name one topic that the filter matches' in why('devices/pump1/#')
