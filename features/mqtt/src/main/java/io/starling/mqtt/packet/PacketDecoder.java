@@ -8,7 +8,9 @@ import io.starling.mqtt.topic.Topic;
 import io.starling.mqtt.topic.TopicFilter;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 
@@ -49,6 +51,9 @@ public final class PacketDecoder {
       List.of(Packet.RetainHandling.values());
 
   private final FieldReader in = new FieldReader();
+
+  /** Subscriptions keep their options, and there are only 36 without an identifier. */
+  private final Map<Integer, Packet.SubscriptionOptions> sharedOptions = new HashMap<>();
 
   /** Creates a decoder. */
   public PacketDecoder() {}
@@ -206,10 +211,11 @@ public final class PacketDecoder {
     if (noLocal && filter.startsWith("$share/")) {
       throw protocolError("a shared subscription cannot have No Local");
     }
-    return new Packet.Subscription(
-        filter,
+    Packet.SubscriptionOptions read =
         new Packet.SubscriptionOptions(
-            qos, noLocal, (options & 0x08) != 0, RETAIN_HANDLINGS.get(handling), identifier));
+            qos, noLocal, (options & 0x08) != 0, RETAIN_HANDLINGS.get(handling), identifier);
+    return new Packet.Subscription(
+        filter, identifier == 0 ? sharedOptions.computeIfAbsent(options, _ -> read) : read);
   }
 
   private Packet.Unsubscribe unsubscribe(Version version) {

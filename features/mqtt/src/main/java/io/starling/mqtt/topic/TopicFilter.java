@@ -39,7 +39,8 @@ public record TopicFilter(MatchPolicy match, Uri uri) {
         levels[i] = UriEscapes.escape(levels[i], i);
       }
     }
-    return new TopicFilter(match, Uri.of(String.join(".", levels)));
+    Uri uri = Uri.of(String.join(".", levels));
+    return new TopicFilter(match, match == MatchPolicy.EXACT ? uri.compact() : uri);
   }
 
   /**
