@@ -1,9 +1,12 @@
 package io.starling.distribution.node;
 
+import io.starling.administration.AdminCall;
 import io.starling.administration.AdminException;
 import io.starling.administration.AdminProcedure;
 import io.starling.distribution.config.RealmEntry;
 import io.starling.kit.Condition;
+import io.starling.kit.document.Document;
+import io.starling.kit.document.DocumentEditor;
 import io.starling.kit.document.DocumentId;
 import io.starling.kit.document.DocumentKind;
 import io.starling.kit.document.DocumentStore;
@@ -14,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,13 +43,17 @@ final class NodeDocuments {
   void addTo(Administration administration) {
     List<DocumentKind<?>> kinds =
         stores.stream().<DocumentKind<?>>map(DocumentStore::kind).toList();
-    List<Map<String, Object>> views = kinds.stream().map(NodeDocuments::view).toList();
+    Uri masterRealm = administration.masterRealm();
     administration
         .procedures()
         .withSections(stores.stream().map(DocumentStore::section).toList())
         .with(
             List.of(
-                AdminProcedure.ofRealm("document.kinds", _ -> views).at("GET /document_kinds")));
+                AdminProcedure.ofRealm(
+                        "document.kinds",
+                        call ->
+                            stores.stream().map(store -> view(store, call, masterRealm)).toList())
+                    .at("GET /document_kinds")));
     List<String> observable = new ArrayList<>(List.of("starling.document.kinds"));
     kinds.stream()
         .filter(DocumentKind::isObservable)
@@ -53,7 +61,8 @@ final class NodeDocuments {
     administration.letObserversCall(observable);
   }
 
-  private static Map<String, Object> view(DocumentKind<?> kind) {
+  private static Map<String, Object> view(DocumentStore<?> store, AdminCall call, Uri masterRealm) {
+    DocumentKind<?> kind = store.kind();
     Map<String, Object> view = new LinkedHashMap<>();
     view.put("name", kind.name());
     view.put("noun", kind.noun());
@@ -63,6 +72,10 @@ final class NodeDocuments {
     view.put("section", kind.section());
     view.put("pausable", kind.isPausable());
     view.put("examples", kind.examples());
+    if (kind.scope() != DocumentKind.Scope.CLUSTER || call.call().realm().equals(masterRealm)) {
+      Predicate<Uri> realms = store.editor().realmsOf(DocumentEditor.Request.of(call));
+      view.put("documents", store.all().stream().map(Document::realm).filter(realms).count());
+    }
     return view;
   }
 

@@ -20,6 +20,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -170,6 +172,40 @@ class ConsoleProceduresTest {
         .contains("starling.user.disabled");
   }
 
+  @Test
+  void aBusyTopicsEventsAreShownOrCounted() {
+    List<String> events = new CopyOnWriteArrayList<>();
+    CompletableFuture<?> running = subscribe("olga", "ann", events);
+    soon().until(() -> events.toString().contains("payload-7"));
+
+    for (int i = 0; i < 300; i++) {
+      CompletableFuture<?> _ =
+          worker.publish(PublishRequest.to("com.shop.stock").withArgs("flood"));
+    }
+
+    soon().until(() -> events.stream().mapToInt(ConsoleProceduresTest::floodEvents).sum() == 300);
+    running.cancel(true);
+  }
+
+  private static int floodEvents(String progress) {
+    Matcher skipped = Pattern.compile("left_out=(\\d+)").matcher(progress);
+    if (skipped.find()) {
+      return Integer.parseInt(skipped.group(1));
+    }
+    return progress.contains("flood") ? 1 : 0;
+  }
+
+  @Test
+  void documentsAreCountedOnlyWhereTheCallerCanListThem() {
+    call(
+        "root", "tool.load", Map.of(), "com.open", Map.of("topic", "news", "description", "News."));
+
+    assertThat(call("root", "document.kinds", Map.of(), "com.open")).contains("\"documents\":1");
+    assertThat(call("olga", "document.kinds", Map.of(), SHOP))
+        .contains("\"documents\":0")
+        .doesNotContain("\"documents\":1");
+  }
+
   /** nina observes, olga administers the shop, blind lacks payloads, helper cannot update users. */
   @ParameterizedTest
   @CsvSource({
@@ -186,6 +222,7 @@ class ConsoleProceduresTest {
     "helper, try.call,      com.shop",
     "helper, try.publish,   com.shop",
     "olga,   retained.read, com.open",
+    "olga,   registration.describe, com.open",
   })
   void noUserGainsPayloadsOrAnotherRealm(String user, String procedure, String realm) {
     assertThat(call(user, procedure, Map.of(), realm, "com.shop.stock")).startsWith("403");

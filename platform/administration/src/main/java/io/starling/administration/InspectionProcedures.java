@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The procedures that show one session in detail, and retained events.
+ * The procedures that show one session in detail, a procedure's description, and retained events.
  *
  * @param node the name of this node
  */
@@ -31,6 +31,7 @@ public record InspectionProcedures(MetaApi meta, String node) {
     return List.of(
         ofRealm("session.inspect", this::inspect, number("id"))
             .at("GET /realms/{realm}/sessions/{id}/inspection"),
+        ofRealm("registration.describe", this::describe, text("procedure")),
         ofRealm("retained.read", this::readRetained, text("topic").optional())
             .keywords(text("match"), number("limit"), text("after"), text("search"))
             .showsPayloads()
@@ -47,6 +48,15 @@ public record InspectionProcedures(MetaApi meta, String node) {
       found.forEach((key, value) -> view.put(String.valueOf(key), value));
     }
     return view;
+  }
+
+  private Object describe(AdminCall call) {
+    return call(call, "starling.procedure.describe", call.text(0))
+                instanceof CallOutcome.Result result
+            && result.args().getFirst() instanceof Map<?, ?> found
+            && found.get("description") instanceof Map<?, ?> description
+        ? description
+        : Map.of();
   }
 
   private Object readRetained(AdminCall call) {
