@@ -19,7 +19,7 @@ from console import REALM, call, processor_seconds, start
 from daemon import COMMAND
 
 # What an overview asks for, each once in so many seconds.
-ASKED = 'node.status', 'alarm.list', 'node.last_hour', 'cluster.status', 'cluster.members'
+ASKED = 'alarm.list', 'cluster.overview', 'cluster.status', 'cluster.members'
 INTERVAL = 10
 
 TURN = 2
@@ -37,7 +37,7 @@ def turn(node, seconds, overviews):
     requests = overviews * len(ASKED) * seconds // INTERVAL
     for i, procedure in zip(range(requests), itertools.cycle(ASKED)):
         time.sleep(max(0, begin + seconds * i / requests - time.monotonic()))
-        call(node, procedure, **({'after': int((time.time() - INTERVAL) * 1000)} if procedure == 'node.last_hour' else {}))
+        call(node, procedure, **({'seconds': 3 * INTERVAL} if procedure == 'cluster.overview' else {}))
     time.sleep(max(0, begin + seconds - time.monotonic()))
     made = calls(node) - first
     return made / (time.monotonic() - begin), (processor_seconds(node) - used) / made

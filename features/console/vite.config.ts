@@ -5,7 +5,7 @@ import { defineConfig, type Plugin } from 'vite'
 function advice(): Plugin {
   const page = new URL('../../docs/alarms.md', import.meta.url)
   const row = /^\| `([a-z_]+)` \| [^|]* \| ([^|]*) \|$/gm
-  const text = (markdown: string) => markdown.replace(/\[([^\]]*)\]\([^)]*\)/g, '$1').replaceAll('`', '')
+  const text = (markdown: string) => markdown.replace(/\[([^\]]*)\]\([^)]*\)/g, '$1')
   return {
     name: 'advice',
     resolveId: (id) => (id === 'virtual:advice' ? id : undefined),
@@ -20,13 +20,15 @@ function advice(): Plugin {
   }
 }
 
-/** The page contains Preact, whose license has to come along. */
+/** The page contains Preact and uPlot, whose licenses have to come along. */
 function license(): Plugin {
   return {
     name: 'license',
     generateBundle() {
-      const source = readFileSync(new URL('node_modules/preact/LICENSE', import.meta.url))
-      this.emitFile({ type: 'asset', fileName: 'preact-license.txt', source })
+      for (const library of ['preact', 'uplot']) {
+        const source = readFileSync(new URL(`node_modules/${library}/LICENSE`, import.meta.url))
+        this.emitFile({ type: 'asset', fileName: `${library}-license.txt`, source })
+      }
     },
   }
 }

@@ -26,7 +26,7 @@ def cluster():
         def node(name, **settings):
             made = Daemon(
                 node__name=name, cluster__name='shop', cluster__secret='of the test of the console', listeners__cluster__bind='127.0.0.1:0',
-                cluster__link__silence='1m',  # No node ends here, so none is to count as lost because the machine is busy.
+                cluster__link__silence='1m',  # No node is to count as lost only because the machine is busy.
                 kafka__clients__default__brokers=silent, security__pbkdf_iterations=5000, **settings)
             stack.push(made)
             return made
@@ -37,6 +37,7 @@ def cluster():
             list(pool.map(Daemon.start, others))
         yield {'STARLING_E2E_CLUSTER': json.dumps({
             'nodes': [each.ready['listeners'] for each in (first, *others)],
+            'pids': [each.process.pid for each in (first, *others)],
             'token': str(first.data / 'bootstrap-token'),
             'silent': silent,
         })}

@@ -1,4 +1,5 @@
 // The administration of the node over HTTP: the same procedures, rights and audit log as for all others.
+import { parse } from './json'
 
 /** The node has refused a request, or could not be reached. */
 export class Refusal extends Error {
@@ -16,7 +17,10 @@ export interface Login {
   user: string
   /** Whose user it is; empty for the master realm. */
   realm: string
-  authorization: string
+  /** The `Authorization` header. Missing once the credential is in the cookie. */
+  authorization?: string
+  /** Lets the node decrypt the cookie. */
+  pageKey?: string
   /** Known when the node has let them in. */
   groups?: string[]
 }
@@ -36,6 +40,14 @@ interface Asked {
   kwargs: Keywords
 }
 
+/** A result, or an error with `code` and `message`. */
+interface Body {
+  args: Arguments
+  kwargs: { durability?: string; warnings?: string[] }
+  code?: string
+  message?: string
+}
+
 const EVENTS = 'text/event-stream'
 const DATA = 'data:'
 
@@ -43,7 +55,7 @@ const DATA = 'data:'
 const ALONE = 'The change is saved only on this node so far: too few other nodes are reachable.'
 
 /** The page lies in a folder beside the paths of administration, whatever a proxy has in front. */
-const SERVICE = new URL('../services/call', document.baseURI)
+export const SERVICES = new URL('../services/', document.baseURI)
 
 /** So many milliseconds the node has for an answer; it gives up a call itself after a minute. */
 const PATIENCE = 70_000
@@ -75,20 +87,24 @@ export async function request<T>(
   kwargs: Keywords = {},
 ): Promise<Answer<T>> {
   const asked = { procedure, args, kwargs }
-  return answerOf(await send(who, asked, 'application/json', AbortSignal.timeout(PATIENCE)))
+  return answerOf(await post(who, asked, 'application/json', AbortSignal.timeout(PATIENCE)))
 }
 
 /**
  * Calls a procedure that tells things while it runs, until it ends or is stopped.
  *
  * @param tell gets what has come at once, each as its JSON text; nothing when the call just goes on
- * @returns the remarks at its end
+ * @returns the final result
  */
-export function follow(asked: Asked, stop: AbortSignal, tell: (texts: string[]) => void): Promise<string[]> {
+export function follow(
+  asked: Asked,
+  stop: AbortSignal,
+  tell: (texts: string[]) => void,
+): Promise<Answer<unknown>> {
   return asUser(async (who) => {
-    const response = await send(who, asked, EVENTS, stop)
+    const response = await post(who, asked, EVENTS, stop)
     if (!response.body || !response.headers.get('Content-Type')?.startsWith(EVENTS)) {
-      return (await answerOf(response)).warnings
+      return answerOf(response)
     }
     for await (const texts of eventsOf(response.body)) {
       const end = JSON.parse(texts.at(-1) ?? '{}')
@@ -97,7 +113,7 @@ export function follow(asked: Asked, stop: AbortSignal, tell: (texts: string[]) 
         throw new Refusal(0, end.code, end.message)
       }
       if (end.details) {
-        return end.kwargs.warnings ?? []
+        return { value: end.args[0], warnings: end.kwargs.warnings ?? [] }
       }
     }
     throw unreachable()
@@ -134,21 +150,29 @@ async function asUser<T>(act: (who: Login) => Promise<T>): Promise<T> {
   }
 }
 
-async function send(who: Login, asked: Asked, accept: string, signal: AbortSignal): Promise<Response> {
+function post(who: Login, asked: Asked, accept: string, signal: AbortSignal): Promise<Response> {
   const { procedure, args, kwargs } = asked
+  return send(who, 'call', {
+    method: 'POST',
+    signal,
+    headers: { Accept: accept, 'Content-Type': 'application/json' },
+    body: JSON.stringify({ procedure: `starling.${procedure}`, args, kwargs: without(kwargs) }),
+  })
+}
+
+/** Sends a request with a user's credentials to a path below `/services/`. */
+export async function send(who: Login, path: string, init: RequestInit): Promise<Response> {
   try {
-    return await fetch(SERVICE, {
-      method: 'POST',
-      signal,
-      // With others, a browser would ask for a password itself.
-      credentials: 'omit',
+    return await fetch(new URL(path, SERVICES), {
+      ...init,
+      // Without a page key, a 401 has a challenge, for which the browser would ask for a password.
+      credentials: who.pageKey ? 'same-origin' : 'omit',
       headers: {
-        Accept: accept,
-        Authorization: who.authorization,
-        'Content-Type': 'application/json',
+        ...init.headers,
+        ...(who.authorization && { Authorization: who.authorization }),
+        ...(who.pageKey && { 'Starling-Console': who.pageKey }),
         ...(who.realm && { 'Starling-Realm': who.realm }),
       },
-      body: JSON.stringify({ procedure: `starling.${procedure}`, args, kwargs: without(kwargs) }),
     })
   } catch {
     throw unreachable()
@@ -159,7 +183,10 @@ const unreachable = () =>
   new Refusal(0, 'unreachable', 'The node is not responding. It may be stopped, or the network is down.')
 
 async function answerOf<T>(response: Response): Promise<Answer<T>> {
-  const body = await response.json().catch(() => undefined)
+  const body = await response
+    .text()
+    .then(parse<Body>)
+    .catch(() => undefined)
   if (!response.ok || !body) {
     const text = body?.message ?? `The node responded with status ${response.status} and no message.`
     throw new Refusal(response.status, body?.code ?? 'unknown', text)

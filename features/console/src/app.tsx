@@ -1,43 +1,47 @@
 import type { ComponentChildren } from 'preact'
 import { useErrorBoundary, useMemo, useState } from 'preact/hooks'
+import { ActiveAlarms, usePolledAlarms } from './alarms'
 import { actAs, call, type Login } from './api'
+import { integrationsOf } from './integrations'
 import { asRefusal, useLoad } from './load'
+import { BOOTSTRAP, logOut, storedLogin } from './login'
 import { Menu } from './menu'
 import type { Realm } from './model'
 import { FirstPage } from './pages/first'
-import { BOOTSTRAP, LoginPage } from './pages/login'
+import { LoginPage } from './pages/login'
 import { Failure } from './parts/page'
-import { pageOf } from './places'
+import { locate, pageOf } from './places'
 import { Who, whoIs } from './rights'
 import { usePlace } from './route'
+import { TopBar } from './topbar'
 
 export function App() {
-  const [login, setLogin] = useState<Login>()
+  const [login, setLogin] = useState(storedLogin)
   const [reason, setReason] = useState<string>()
 
   const leave = (why?: string) => {
-    actAs(undefined, () => {})
+    if (login) {
+      logOut(login)
+    }
     setReason(why)
     setLogin(undefined)
   }
-  const enter = (who: Login) => {
-    actAs(who, (refusal) => leave(`You have been logged out: ${refusal.message}.`))
-    setLogin(who)
-  }
+  // This must happen before the pages' effects send their first requests.
+  useMemo(() => actAs(login, (refusal) => leave(`You have been logged out: ${refusal.message}.`)), [login])
 
   if (!login) {
-    return <LoginPage reason={reason} onLogin={enter} />
+    return <LoginPage reason={reason} onLogin={setLogin} />
   }
   if (login.user === BOOTSTRAP) {
-    return <FirstPage onLogin={enter} />
+    return <FirstPage onLogin={setLogin} />
   }
   return <Console login={login} leave={leave} />
 }
 
 function Console({ login, leave }: { login: Login; leave: () => void }) {
-  const place = usePlace()
-  const { segments, visit } = place
-  // Who administers one realm only is not told of others.
+  const { segments, visit } = usePlace()
+  const located = locate(segments, login)
+  // The administrator of one realm cannot list the others.
   const realms = useLoad(
     async () =>
       login.realm
@@ -47,23 +51,33 @@ function Console({ login, leave }: { login: Login; leave: () => void }) {
   )
   const who = useMemo(() => whoIs(login), [login])
   const [last, setLast] = useState(login.realm)
-  const named = segments[0] === 'realms' ? segments[1] : undefined
-  if (named && named !== last) {
-    setLast(named)
+  if (located.realm && located.realm !== last) {
+    setLast(located.realm)
   }
   const all = realms.value ?? []
-  const realm = named ?? (last || all.find((uri) => uri !== 'starling.master') || all[0] || '')
+  const realm = located.realm || last || all.find((uri) => uri !== 'starling.master') || all[0] || ''
+  // A visit to an integration's page can add or remove a menu entry.
+  const integrations = useLoad(
+    async () => (realm ? integrationsOf(login, realm) : []),
+    [login, realm, located.entry?.group === 'Integrations' && visit],
+  )
+  const alarms = usePolledAlarms(!login.realm)
   return (
-    <Who.Provider value={{ ...who, realm, realms: all }}>
-      <div class="console">
-        <button type="button" class="skip" onClick={() => document.getElementById('content')?.focus()}>
-          Skip to content
-        </button>
-        <Menu key={visit} place={place} leave={leave} />
-        <main id="content" tabIndex={-1} key={`${visit}`}>
-          <Guard>{pageOf(segments, login)}</Guard>
-        </main>
-      </div>
+    <Who.Provider value={{ ...who, realm, realms: all, integrations }}>
+      <ActiveAlarms.Provider value={alarms}>
+        <div class="console">
+          <button type="button" class="skip" onClick={() => document.getElementById('content')?.focus()}>
+            Skip to content
+          </button>
+          <Menu located={located} visit={visit} leave={leave} />
+          <div>
+            <TopBar located={located} />
+            <main id="content" tabIndex={-1} key={`${visit}`}>
+              <Guard>{pageOf(located)}</Guard>
+            </main>
+          </div>
+        </div>
+      </ActiveAlarms.Provider>
     </Who.Provider>
   )
 }

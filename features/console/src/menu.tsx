@@ -1,20 +1,58 @@
-import { useState } from 'preact/hooks'
+import { useEffect, useState } from 'preact/hooks'
 import { Logo } from './parts/logo'
-import { type Kind, OF_CLUSTER, OF_REALM, QUESTIONS } from './places'
+import { entriesOf, GROUPS, type Group, type Located } from './places'
 import { useMay, useWho } from './rights'
-import { go, type Place, to } from './route'
+import { go, to } from './route'
 
-export function Menu({ place, leave }: { place: Place; leave: () => void }) {
-  const { login, realm, realms } = useWho()
+interface Item {
+  href: string
+  title: string
+  needs?: string | undefined
+}
+
+const EXPANDED: Group[] = ['Clients', 'Data']
+
+export function Menu({ located, visit, leave }: { located: Located; visit: number; leave: () => void }) {
+  const { login, realm, realms, integrations } = useWho()
   const [isOpen, setOpen] = useState(false)
-  const [root, named, kind] = place.segments
-  const isInRealm = root === 'realms' && named !== undefined
-  const here = to(...place.segments.slice(0, isInRealm ? 3 : root === 'why' ? 2 : 1))
-  const links = (kinds: Kind[], ...above: string[]) =>
-    kinds.map(({ name, title, needs }) => (
-      <Link key={name} href={to(...above, name)} title={title} here={here} needs={needs} />
-    ))
-  const choose = (uri: string) => go(isInRealm && kind ? to('realms', uri, kind) : to('realms', uri))
+  const { entry, rest } = located
+  // A group that the user has not toggled is expanded if it is a default or has the current page.
+  const [toggled, setToggled] = useState<Partial<Record<Group, boolean>>>({})
+  useEffect(() => {
+    setOpen(false)
+    setToggled((all) => Object.fromEntries(Object.entries(all).filter(([name]) => name !== entry?.group)))
+  }, [visit])
+
+  const here = entry?.name === 'documents' && rest[0] ? `${entry.href}/${rest[0]}` : entry?.href
+  const entries = entriesOf(login, realm).filter(({ isOptional }) => !isOptional)
+  const used = integrations.value?.filter(({ isUsed, href }) => isUsed || href === here) ?? []
+  const links = (items: Item[]) =>
+    items.map((item) => <Link key={item.href} {...item} isCurrent={item.href === here} />)
+  const choose = (uri: string) =>
+    go(located.realm && entry?.name ? to('realms', uri, entry.name) : to('realms', uri))
+
+  const group = (name: Group) => {
+    const items = [...(name === 'Integrations' ? used : []), ...entries.filter((it) => it.group === name)]
+    const isExpanded = toggled[name] ?? (EXPANDED.includes(name) || name === entry?.group)
+    return (
+      items.length > 0 && (
+        <div key={name}>
+          <button
+            type="button"
+            class="group"
+            aria-expanded={isExpanded}
+            onClick={() => setToggled({ ...toggled, [name]: !isExpanded })}
+          >
+            {name}
+          </button>
+          <ul aria-label={name} hidden={!isExpanded}>
+            {links(items)}
+          </ul>
+        </div>
+      )
+    )
+  }
+
   return (
     <header class="menu">
       <p class="brand">
@@ -31,41 +69,23 @@ export function Menu({ place, leave }: { place: Place; leave: () => void }) {
       </p>
       <div id="menu" class={isOpen ? 'open' : ''}>
         <nav aria-label="Pages">
-          {!login.realm && (
-            <ul>
-              <Link href={to()} title="Overview" here={here} />
-              {links(OF_CLUSTER)}
-            </ul>
-          )}
-          <div>
-            <p id="why" class="group">
-              Why?
-            </p>
-            <ul aria-labelledby="why">{links(QUESTIONS, 'why')}</ul>
-          </div>
+          {!login.realm && <ul>{links(entries.filter((it) => !it.group))}</ul>}
           {realm && (
-            <div>
-              <p class="field">
-                <label for="realm" class="group">
-                  In the realm
-                </label>
-                <select id="realm" value={realm} onChange={(event) => choose(event.currentTarget.value)}>
-                  {(realms.includes(realm) ? realms : [realm, ...realms]).map((uri) => (
-                    <option key={uri} value={uri}>
-                      {uri}
-                    </option>
-                  ))}
-                </select>
-              </p>
-              <ul>
-                {!login.realm && <Link href={to('realms', realm)} title="Realm details" here={here} />}
-                {links(OF_REALM, 'realms', realm)}
-              </ul>
-            </div>
+            <p class="field">
+              <label for="realm">In the realm</label>
+              <select id="realm" value={realm} onChange={(event) => choose(event.currentTarget.value)}>
+                {(realms.includes(realm) ? realms : [realm, ...realms]).map((uri) => (
+                  <option key={uri} value={uri}>
+                    {uri}
+                  </option>
+                ))}
+              </select>
+            </p>
           )}
+          {GROUPS.map(group)}
         </nav>
         <p class="who">
-          <span class="quiet">{login.user}</span>
+          <span>{login.user}</span>
           <button type="button" onClick={() => leave()}>
             Log out
           </button>
@@ -75,21 +95,11 @@ export function Menu({ place, leave }: { place: Place; leave: () => void }) {
   )
 }
 
-function Link({
-  href,
-  title,
-  here,
-  needs,
-}: {
-  href: string
-  title: string
-  here: string
-  needs?: string | undefined
-}) {
+function Link({ href, title, needs, isCurrent }: Item & { isCurrent: boolean }) {
   return (
     useMay(needs) && (
       <li>
-        <a href={href} aria-current={href === here ? 'page' : undefined}>
+        <a href={href} aria-current={isCurrent ? 'page' : undefined}>
           {title}
         </a>
       </li>

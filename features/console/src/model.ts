@@ -1,18 +1,17 @@
 // The objects of administration, as docs/administration.md has them.
 
-export interface Status {
+/** An item of `cluster.overview`. */
+export interface NodeOverview {
   node: string
   version: string
   state: string
   started_at: number
   time_ms: number
-  listeners: Record<string, string[]>
-  realms: number
-  connections: number
   sessions: number
   heap_used_bytes: number
   heap_max_bytes: number
   warnings: string[]
+  samples: Samples
 }
 
 /** Numbers of the last hour, a list for each; counts are those since the node's start. */
@@ -39,6 +38,69 @@ export interface Alarm {
   nodes: string[]
   raised_at: number
   text: string
+}
+
+export interface PastAlarm extends Omit<Alarm, 'nodes'> {
+  node: string
+  cleared_at: number
+}
+
+export interface Listener {
+  node: string
+  name: string
+  type: string
+  state: string
+  urls: string[]
+  for_clients: boolean
+}
+
+/** Entries that count refused calls or record removed files have only some of the fields. */
+export interface AuditEntry {
+  node: string
+  seq: number
+  time: string
+  who?: { realm: string; authid: string; authmethod: string; address: string | null }
+  procedure?: string
+  realm?: string
+  object?: string
+  error?: string | null
+  before?: Record<string, unknown> | null
+  after?: Record<string, unknown> | null
+  number?: number
+  omitted?: string
+}
+
+export interface Payload {
+  args?: unknown[]
+  kwargs?: Record<string, unknown>
+  /** Why the arguments are missing. */
+  omitted?: string
+}
+
+/** The result of `try.call` and `try.publish`. */
+export interface Outcome extends Payload {
+  error?: string
+}
+
+export type Schema = Record<string, unknown>
+
+/** What a callee or an administrator has written about a procedure. */
+export interface Description {
+  description?: unknown
+  arguments?: Schema
+  positional?: string[]
+}
+
+export interface DeadLetter extends Payload {
+  publication: number
+  dead_letter_publication: number
+  failed_at: string
+  topic: string
+  time: string
+  x_id: string | null
+  attempt: number
+  error: string | null
+  message: string | null
 }
 
 export interface ClusterNode {
@@ -92,14 +154,21 @@ export interface Session {
   [more: string]: unknown
 }
 
-/** A registration or a subscription. */
-/** A subscription of a session; it has no id until the node has heard of it. */
-export interface Subscribed {
-  id: number | null
-  uri: string
-  match: string
+/** The result of `session.inspect`. The lists can be shorter than their counts. */
+export interface Inspection {
+  node: string
+  listener: string
+  joined_at: number
+  queued_bytes: number
+  registration_count: number
+  registrations: SessionRoute[]
+  subscription_count: number
+  subscriptions: SessionRoute[]
 }
 
+export type SessionRoute = Pick<Route, 'id' | 'uri' | 'match'>
+
+/** A registration or a subscription. */
 export interface Route {
   id: number
   uri: string
@@ -265,7 +334,7 @@ export interface Verdict {
 }
 
 /** A message that passes, or was lost. */
-export interface Passage {
+export interface Passage extends Payload {
   time: number
   node: string
   realm: string
@@ -277,8 +346,10 @@ export interface Passage {
   outcome?: string
   cause?: string
   text?: string
-  args?: unknown[]
-  kwargs?: object
+  /** The URI of an ERROR. */
+  error?: string
+  /** The request id of a message that belongs to a call. */
+  request?: number
   /** In place of messages: so many were too many. */
   left_out?: number
 }

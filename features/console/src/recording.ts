@@ -17,17 +17,20 @@ export interface Recording {
   /** How many have come, with those that are forgotten. */
   total: number
   remarks: string[]
+  /** The final result, once it has ended. */
+  result?: unknown
   failure?: Refusal
 }
 
 export interface Wanted {
+  procedure: string
   args: string[]
   kwargs: Record<string, unknown>
 }
 
 const EMPTY: Recording = { state: 'starting', lines: [], total: 0, remarks: [] }
 
-/** Runs a trace until it ends or is stopped, another one is wanted, or the page is left. */
+/** Runs a trace or a subscription until it ends or is stopped, another one is wanted, or the page is left. */
 export function useRecording(wanted: Wanted | undefined): [Recording, stop: () => void] {
   const [shown, show] = useState(EMPTY)
   const running = useRef<AbortController>(undefined)
@@ -41,7 +44,7 @@ export function useRecording(wanted: Wanted | undefined): [Recording, stop: () =
     let isWanted = true
     show(now)
     const timer = setInterval(() => show(now), FRAME)
-    follow({ procedure: 'trace', ...wanted }, stop.signal, (texts) => {
+    follow(wanted, stop.signal, (texts) => {
       if (texts.length || now.state !== 'running') {
         now = {
           ...now,
@@ -52,7 +55,7 @@ export function useRecording(wanted: Wanted | undefined): [Recording, stop: () =
       }
     })
       .then(
-        (remarks) => ({ remarks }),
+        ({ value, warnings }) => ({ result: value, remarks: warnings }),
         (failure) => (stop.signal.aborted ? {} : { failure: asRefusal(failure) }),
       )
       .then((end) => {

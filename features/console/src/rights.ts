@@ -2,7 +2,8 @@
 import { createContext } from 'preact'
 import { useContext } from 'preact/hooks'
 import { call, type Login } from './api'
-import { useLoad } from './load'
+import type { Integration } from './integrations'
+import { type Loaded, useLoad } from './load'
 
 interface Viewer {
   login: Login
@@ -12,12 +13,14 @@ interface Viewer {
   realm: string
   /** Those that they can choose. */
   realms: string[]
+  integrations: Loaded<Integration[]>
 }
 
 export const Who = createContext<Viewer>({
-  login: { user: '', realm: '', authorization: '' },
+  login: { user: '', realm: '' },
   realm: '',
   realms: [],
+  integrations: { value: [], failure: undefined, isLoading: false, reload: () => {} },
 })
 
 export const useWho = () => useContext(Who)

@@ -2,6 +2,8 @@
 
 const whole = new Intl.NumberFormat('en', { maximumFractionDigits: 0 })
 const short = new Intl.NumberFormat('en', { maximumFractionDigits: 1 })
+const compact = new Intl.NumberFormat('en', { notation: 'compact', maximumFractionDigits: 1 })
+const day = new Intl.DateTimeFormat('en-GB', { dateStyle: 'medium' })
 const at = new Intl.DateTimeFormat('en-GB', { dateStyle: 'medium', timeStyle: 'long' }) // with its zone
 const clock = new Intl.DateTimeFormat('en-GB', { timeStyle: 'medium' })
 
@@ -10,15 +12,24 @@ export const count = (number: number) => whole.format(number)
 /** A number that may be small, such as a rate. */
 export const rate = (number: number) => (number < 10 ? short : whole).format(number)
 
+/** A number for a chart, such as 7.5, 950 or 12.5K. */
+export const brief = (number: number) => (number < 10_000 ? rate(number) : compact.format(number))
+
+export const counted = (number: number, noun: string) => `${count(number)} ${noun}${number === 1 ? '' : 's'}`
+
+export const capital = (text: string) => text.charAt(0).toUpperCase() + text.slice(1)
+
 export const time = (seconds: number) => at.format(seconds * 1000)
 
 export const timeOfDay = (millis: number) => clock.format(millis)
 
 /** A time that is mostly of today. */
 export const when = (millis: number) =>
-  new Date(millis).toDateString() === new Date().toDateString() ? timeOfDay(millis) : time(millis / 1000)
+  new Date(millis).toDateString() === new Date().toDateString()
+    ? timeOfDay(millis)
+    : `${day.format(millis)}, ${timeOfDay(millis)}`
 
-export const moment = (millis: number) => `${timeOfDay(millis)}.${String(millis % 1000).padStart(3, '0')}`
+export const moment = (millis: number) => `${when(millis)}.${String(millis % 1000).padStart(3, '0')}`
 
 /** A time as ISO 8601 has it. */
 export const instant = (text: string) => time(Date.parse(text) / 1000)

@@ -15,6 +15,8 @@ export const [a, b, c] = cluster.nodes;
 export const consoleUrl = `http://${a['admin-http']}/console`;
 export const bootstrapToken = () => readFileSync(cluster.token, 'utf8').trim();
 
+export const killNodeC = () => process.kill(cluster.pids[2], 'SIGKILL');
+
 /** An address where nobody answers. */
 export const silent = cluster.silent;
 
@@ -64,6 +66,7 @@ export async function join(node, authid, password = PASSWORD) {
     url: `ws://${node.http}/ws`,
     realm: REALM,
     max_retries: 0,
+    on_user_error: () => {}, // Callees fail on purpose.
     authid,
     authmethods: ['ticket'],
     onchallenge: () => password,
@@ -76,8 +79,14 @@ export async function join(node, authid, password = PASSWORD) {
     connection.onopen = resolve;
   });
   connection.open();
-  return { closed, session: await within(60_000, Promise.race([opened, closed.then(() => undefined)]), 'session') };
+  return {
+    closed,
+    session: await within(60_000, Promise.race([opened, closed.then(() => undefined)]), 'session'),
+    leave: () => connection.close(),
+  };
 }
+
+export const wampError = (uri, message) => new autobahn.Error(uri, [message]);
 
 export function leaveAll() {
   connections.filter((connection) => connection.isOpen).forEach((connection) => connection.close());

@@ -3,28 +3,21 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { createServer, request } from 'node:http';
-import { after, before, test } from 'node:test';
-import { launch } from '../lib/browser.mjs';
+import { after } from 'node:test';
 import { Inbox, within } from '../lib/wait.mjs';
 import {
-  a, administer, ADMINISTRATOR, b, bootstrapToken, c, consoleUrl, found, join, leaveAll, LONG, MARKUP, MASTER, PASSWORD, REALM, silent, until,
+  a, administer, ADMINISTRATOR, b, bootstrapToken, c, consoleUrl, found, join, LONG, MARKUP, MASTER, PASSWORD, REALM, silent, until,
 } from './cluster.mjs';
+import { repairDeadLetters, traceCalls, tryAsUser } from './data.mjs';
+import { reloadAndShare, seeAnotherNodesAlarm, seeAStoppedNode } from './operations.mjs';
 import { inspect } from './pages.mjs';
-import { Person } from './person.mjs';
+import { browser, person, step } from './steps.mjs';
 
 const ORDERS = 'com.shop.orders';
 const billed = new Inbox();
-const people = [];
 const servers = [];
-let browser;
 let night;
 let till;
-let hasFailed = false;
-
-async function person(url) {
-  people.push(await Person.at(browser, url));
-  return people.at(-1);
-}
 
 async function serve(handler) {
   const server = createServer(handler).listen(0, '127.0.0.1');
@@ -33,35 +26,9 @@ async function serve(handler) {
   return `http://127.0.0.1:${server.address().port}`;
 }
 
-/** A step that fails tells what was to be seen, and those behind it are left out. */
-function step(name, act) {
-  test(name, async (t) => {
-    if (hasFailed) {
-      t.skip('a step before has failed');
-      return;
-    }
-    try {
-      await act(t);
-      assert.deepEqual(people.flatMap(({ faults }) => faults), []);
-    } catch (failure) {
-      hasFailed = true;
-      t.diagnostic(await people.findLast(({ page }) => !page.isClosed()).main.innerText());
-      throw failure;
-    }
-  });
-}
-
 const publish = ({ session }, topic, ...args) => session.publish(topic, args, {}, { acknowledge: true });
 
-before(async () => {
-  browser = await launch();
-});
-
-after(async () => {
-  leaveAll();
-  await browser?.close();
-  servers.forEach((server) => server.close().closeAllConnections());
-});
+after(() => servers.forEach((server) => server.close().closeAllConnections()));
 
 step('a stranger is refused, and whoever has the token becomes the administrator', async () => {
   night = await person();
@@ -90,6 +57,10 @@ step('a stranger is refused, and whoever has the token becomes the administrator
   await night.follow(REALM);
 });
 
+step('a reload keeps the login and the page, and scripts see no credential', () => reloadAndShare(night));
+
+step('an alarm of node c appears on node a, and then among the past alarms', () => seeAnotherNodesAlarm(night));
+
 step('the session that floods is found, watched and disconnected', async (t) => {
   const web = await join(b, 'web');
   const views = new Inbox();
@@ -105,6 +76,7 @@ step('the session that floods is found, watched and disconnected', async (t) => 
   await night.follow('web');
   await night.sees('com.bank.withdraw');
   await night.sees('This session has no subscriptions.');
+  assert.equal(await night.main.locator('dt:text-is("Node") + dd').innerText(), 'b');
   await inspect(night, 'session');
 
   await night.follow('See its messages');
@@ -124,7 +96,6 @@ step('the session that floods is found, watched and disconnected', async (t) => 
   assert.equal(Math.min(lines.length, 100), paused.length);
   assert.ok(lines.some(({ type, node, args }) => type === 'PUBLISH' && node === 'b' && args[0] === MARKUP));
   await night.press('Stop');
-  await inspect(night, 'trace');
 
   await night.follow('web');
   await night.change('Disconnect', { 'Message to the client': 'Good night.' });
@@ -208,6 +179,12 @@ step('a consumer is made, paused, resumed, sent back and edited', async () => {
   assert.deepEqual([time, size], ['2d', '8MiB']);
 });
 
+step('a dead letter is found from its alarm, read, replayed and processed', () => repairDeadLetters(night, till.session));
+
+step('calls, events and subscriptions have the chosen user\'s permissions, and are audited', () => tryAsUser(night));
+
+step('a trace has one row for each call, even if the answers come out of order', () => traceCalls(night, till.session));
+
 step('an API is loaded and edited, and nobody overwrites what they have not seen', async () => {
   const api = (name, path = '/price') => ({
     id: 'shop',
@@ -215,7 +192,7 @@ step('an API is loaded and edited, and nobody overwrites what they have not seen
     realm_uri: REALM,
     versions: { '1.0': { base_path: '/api', paths: { [path]: { get: { action: { type: 'wamp_call', procedure: 'com.shop.price' } } } } } },
   });
-  await night.choose('APIs');
+  await night.chooseUnused('APIs');
   await night.press('Load an API');
   await night.fill({ Document: '{\n"id": shop}' }, night.dialog);
   await night.press('Load', night.dialog);
@@ -238,10 +215,10 @@ step('an API is loaded and edited, and nobody overwrites what they have not seen
 });
 
 step('a kind without a page of its own is loaded from its example, edited and deleted', async () => {
-  await night.choose('Documents');
-  await night.change('Load description', {}, 'Load');
-  await night.sees('com.shop.price');
-  await inspect(night, 'documents');
+  await night.chooseUnused('Agent tools');
+  await night.change('Add a description', {}, 'Load');
+  await night.follow('com.shop.price');
+  await inspect(night, 'document');
   await night.change('Edit', { Document: 'procedure: com.shop.price\ntitle: Cost' }, 'Save');
   assert.equal((await administer('tool.get', [REALM, 'com.shop.price'])).title, 'Cost');
   await night.change('Delete');
@@ -249,7 +226,7 @@ step('a kind without a page of its own is loaded from its example, edited and de
 });
 
 step('rules for Kafka and a bridge are loaded, paused and resumed', async () => {
-  await night.choose('Kafka rules');
+  await night.chooseUnused('Kafka rules');
   await night.change('Load rules', {}, 'Load');
   await night.follow('shop');
   await night.change('Pause');
@@ -258,7 +235,7 @@ step('rules for Kafka and a bridge are loaded, paused and resumed', async () => 
   await until('they are resumed', async () => !(await administer('kafka.status'))[0].paused);
 
   const realms = [{ uri: REALM, authid: 'shop-7', password: 'open sesame', topics: [{ uri: 'com.shop.sold' }] }];
-  await night.choose('Bridges');
+  await night.chooseUnused('Bridges');
   await night.change('Load a bridge', { Document: JSON.stringify({ name: 'centre', urls: [`ws://${silent}/ws`], realms }) }, 'Load');
   await night.follow('centre');
   await night.sees('"password": "(hidden)"');
@@ -290,9 +267,10 @@ step('each page fits, shows texts as texts, and passes the audit for people who 
   const inRealm = [
     'sessions', 'registrations', 'subscriptions', 'histories', `histories/${ORDERS}`, 'consumers', 'consumers/billing', 'apis', 'apis/shop',
     'users', `users/${encodeURIComponent(MARKUP)}`, 'groups', 'groups/services', 'grants', 'sources', 'tickets', 'users/nobody',
+    'documents', 'documents/connector', 'webhooks',
   ];
   const places = [
-    `realms/${REALM}`, '', 'realms', 'kafka', 'kafka/shop', 'bridges', 'bridges/centre', 'why/losses', 'why/slow',
+    `realms/${REALM}`, '', 'realms', 'kafka', 'kafka/shop', 'bridges', 'bridges/centre', 'why/losses', 'why/slow', 'documents/rabbitmq',
     ...inRealm.map((place) => `realms/${REALM}/${place}`),
   ];
   for (const place of places) {
@@ -328,6 +306,12 @@ step('an observer sees, and is offered no change and no payload', async () => {
     await nina.sees(text);
     assert.equal(await nina.page.locator('header.heading button, [role=alert], [type=checkbox], a[href$="/apis"]').count(), 0, place);
   }
+  const offered = await nina.page.locator('nav a').allTextContents();
+  assert.deepEqual(['Try it', 'Retained events', 'Dead letters', 'Configuration', 'Audit log'].filter((page) => offered.includes(page)), []);
+  for (const place of [`realms/${REALM}/retained`, 'audit', 'configuration']) {
+    await nina.go(place);
+    await nina.sees('You may not do this.');
+  }
   await nina.page.close();
 });
 
@@ -336,7 +320,7 @@ step('the administrator of a realm sees that realm only, and a user what is gran
   await olga.sees('till');
   await olga.choose('Lost messages');
   await olga.sees('com.bank.withdraw');
-  for (const place of ['realms/com.crowd/users', 'bridges', 'realms/com.crowd/consumers']) {
+  for (const place of ['realms/com.crowd/users', 'bridges', 'realms/com.crowd/consumers', 'realms/com.crowd/retained', 'audit']) {
     await olga.go(place);
     await olga.sees('You may not do this.');
   }
@@ -381,6 +365,14 @@ step('it works with a ticket below a path of a proxy, and says so when the node 
   isAway = true;
   servers.at(-1).closeAllConnections();
   await far.sees('The node is not responding.');
+  isAway = false;
+  await far.page.reload();
+  await far.choose('Overview');
+  await far.sees(/^ready$/);
+  isAway = true;
+  await far.page.evaluate(() => globalThis.document.dispatchEvent(new Event('visibilitychange')));
+  await far.page.getByRole('link', { name: 'Alarms unknown' }).waitFor();
+  await until('no node is shown as ready', async () => (await far.rows()).every((row) => row[1] === 'unknown'));
   await far.choose('Realms');
   await far.sees('The node is not responding.');
   await inspect(far, 'away');
@@ -419,3 +411,5 @@ step('what was made is deleted', async () => {
     await night.sees(empty);
   }
 });
+
+step('a stopped node is not shown as ready, and a logout outlasts a reload', () => seeAStoppedNode(night));

@@ -5,6 +5,9 @@ import { join } from 'node:path';
 /** Names a folder that gets pictures of all pages. */
 const pictures = process.env.STARLING_E2E_PICTURES;
 
+/** These pages together have every pair of text and background colours. */
+const WITH_ALL_COLOURS = ['login', 'overview', 'alarms', 'dead-letters', 'try', 'trace', 'api-edit', 'may', 'refused'];
+
 /** Looks at what a person has in front of them. */
 export async function inspect({ page, faults }, name) {
   await page.waitForFunction(() => !globalThis.document.body.innerText.includes('Loading …'));
@@ -20,7 +23,8 @@ export async function inspect({ page, faults }, name) {
   }
   // Themes differ in their colours only. The menu is the same everywhere.
   const part = name === 'overview' ? 'html' : 'main';
-  for (const [colorScheme, options] of [['dark', { runOnly: 'color-contrast' }], ['light', {}]]) {
+  const dark = WITH_ALL_COLOURS.includes(name) ? [['dark', { runOnly: 'color-contrast' }]] : [];
+  for (const [colorScheme, options] of [...dark, ['light', {}]]) {
     await page.emulateMedia({ colorScheme });
     assert.deepEqual(await page.evaluate(audit, [part, options]), [], `${name}, ${colorScheme}`);
   }

@@ -1,4 +1,5 @@
 // Somebody in front of the console.
+import assert from 'node:assert/strict';
 import { createRequire } from 'node:module';
 import { consoleUrl, PASSWORD } from './cluster.mjs';
 
@@ -42,9 +43,18 @@ export class Person {
     return this.page.getByRole('dialog');
   }
 
-  /** Chooses from the menu, and waits until the page before is gone. */
+  /** Chooses from the menu, opening the link's group if necessary, and waits until the page before is gone. */
   async choose(name) {
-    await this.#leaving(() => this.page.getByRole('navigation').getByRole('link', { name, exact: true }).click());
+    const link = this.page.getByRole('navigation').getByRole('link', { name, exact: true, includeHidden: true });
+    await link.evaluate((element) => element.closest('ul[hidden]')?.previousElementSibling.click());
+    await this.#leaving(() => link.click());
+  }
+
+  /** Opens an integration that the menu hides, because it is not in use. */
+  async chooseUnused(name) {
+    await this.choose('All integrations');
+    assert.equal(await this.page.getByRole('navigation').getByRole('link', { name, exact: true }).count(), 0);
+    await this.follow(name);
   }
 
   async follow(name) {
@@ -97,9 +107,15 @@ export class Person {
     });
   }
 
+  /** Expands the table row that contains a text, and returns its details. */
+  async expand(text, within = this.main) {
+    await within.getByRole('row').filter({ hasText: text }).first().getByRole('button', { name: 'Details' }).click();
+    return within.locator('tr.detail').first();
+  }
+
   /** The texts of the cells of each row of the first table. */
   async rows() {
     await this.main.locator('tbody tr').first().waitFor();
-    return this.main.locator('tbody').first().evaluate((body) => [...body.rows].map((row) => [...row.cells].map((cell) => cell.innerText)));
+    return this.main.locator('tbody').first().evaluate((body) => [...body.rows].map((row) => [...row.cells].map((cell) => cell.innerText.trim())));
   }
 }

@@ -7,6 +7,7 @@ import { Document, EditDocument } from '../parts/document'
 import { ListPage } from '../parts/list'
 import { Heading, Of, Remarks, Section, Tag } from '../parts/page'
 import { Table } from '../parts/table'
+import { Uri } from '../parts/uri'
 import { go, to } from '../route'
 import { count, plain } from '../text'
 
@@ -119,7 +120,7 @@ export function ApiPage({ realm, id }: { realm: string; id: string }) {
               <Table
                 rows={pathsOf(value)}
                 columns={[
-                  { title: 'Path', cell: ({ path }) => <span class="uri">{path}</span> },
+                  { title: 'Path', cell: ({ path }) => <Uri of={path} /> },
                   { title: 'Methods', cell: ({ methods }) => plain(methods) },
                   { title: 'Version', isMinor: true, cell: ({ version }) => version },
                 ]}

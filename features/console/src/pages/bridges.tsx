@@ -1,15 +1,16 @@
 import { useState } from 'preact/hooks'
 import { call } from '../api'
 import { find, present } from '../few'
-import { LIVE, useLoad } from '../load'
+import { FRESH, LIVE, useLoad } from '../load'
 import type { Bridge, Crossed, Span } from '../model'
 import { Act, Opener, Pause } from '../parts/change'
 import { Document, EditDocument } from '../parts/document'
 import { ListPage, type Part } from '../parts/list'
 import { Facts, Heading, type Mood, Of, Remarks, Section, Tag } from '../parts/page'
+import { Uri } from '../parts/uri'
 import { useWho } from '../rights'
 import { go, to } from '../route'
-import { count, instant, plain } from '../text'
+import { count, instant, plain, rate } from '../text'
 
 const MOODS: Record<string, Mood> = { open: 'good', down: 'bad', blocked: 'bad', paused: 'warning' }
 
@@ -53,6 +54,8 @@ export function Bridges() {
     const own = spans.filter(({ bridge }) => bridge === name)
     return own.find(({ state }) => state === 'down' || state === 'blocked') ?? own[0]
   }
+  const sum = ({ name }: Bridge, key: 'pending' | 'rate' | 'lost') =>
+    spans.filter(({ bridge }) => bridge === name).reduce((all, span) => all + (span[key] ?? 0), 0)
   const load = async (part: Part) => {
     setSpans(await allSpans())
     return call<Bridge[]>('bridge.list', [], { ...part })
@@ -63,6 +66,7 @@ export function Bridges() {
       about="Topics and procedures that this cluster shares with others."
       adder={(onDone) => <Edit onDone={onDone} />}
       of="bridges"
+      seconds={FRESH}
       columns={[
         {
           title: 'Name',
@@ -73,10 +77,13 @@ export function Bridges() {
           title: 'To',
           sort: 'urls',
           isMinor: true,
-          cell: ({ urls }) => <span class="uri">{plain(urls)}</span>,
+          cell: ({ urls }) => <Uri of={plain(urls)} />,
         },
         { title: 'State', cell: (bridge) => <State state={worst(bridge)?.state ?? 'new'} /> },
-        { title: 'Node', cell: (bridge) => plain(worst(bridge)?.node) },
+        { title: 'Backlog', isNumber: true, cell: (bridge) => count(sum(bridge, 'pending')) },
+        { title: 'Per second', isNumber: true, cell: (bridge) => rate(sum(bridge, 'rate')) },
+        { title: 'Lost', isNumber: true, cell: (bridge) => count(sum(bridge, 'lost')) },
+        { title: 'Node', isMinor: true, cell: (bridge) => plain(worst(bridge)?.node) },
       ]}
       load={load}
       name={(bridge) => bridge.name}
@@ -156,9 +163,9 @@ function Crossing({ span }: { span: Span }) {
           ['Node', span.node ?? undefined],
           ['Out', crossed(span.out)],
           ['In', crossed(span.in)],
-          ['Pending', span.pending === undefined ? undefined : count(span.pending)],
+          ['Backlog', span.pending === undefined ? undefined : count(span.pending)],
           ['In flight', span.in_flight === undefined ? undefined : count(span.in_flight)],
-          ['Events per second', span.rate?.toString()],
+          ['Events per second', span.rate === undefined ? undefined : rate(span.rate)],
           ['Lost', span.lost === undefined ? undefined : count(span.lost)],
           ['Events wait', waits.join(', ') || undefined],
         ]}

@@ -1,14 +1,17 @@
 import { useState } from 'preact/hooks'
 import { ask, call, Refusal } from '../api'
 import { find, present } from '../few'
-import { LIVE, useLoad } from '../load'
+import { FRESH, LIVE, useLoad } from '../load'
 import type { Consumer } from '../model'
 import { Change, Opener, Pause } from '../parts/change'
 import { Choice, Text } from '../parts/fields'
 import { ListPage } from '../parts/list'
 import { Facts, Heading, Of, Remarks, Section, Tag } from '../parts/page'
+import type { Column } from '../parts/table'
+import { Uri } from '../parts/uri'
+import { useMay } from '../rights'
 import { go, showing, to } from '../route'
-import { count, instant, plain } from '../text'
+import { count, counted, plain, rate, when } from '../text'
 import { MATCHES, resource } from './grants'
 
 const STARTS = 'now, earliest, a publication id, or a time such as 2026-11-20T10:30:00Z.'
@@ -51,7 +54,11 @@ const settingsOf = (consumer: Consumer): Record<string, unknown> =>
       .map(([key, value]) => [key, textOf(value)]),
   )
 
-function State({ of: { paused, waits, dead_letters, retrying, pending, delayed } }: { of: Consumer }) {
+export function ConsumerState({
+  of: { paused, waits, dead_letters, retrying, pending, delayed },
+}: {
+  of: Consumer
+}) {
   if (paused || waits) {
     return <Tag mood="warning">{paused ? 'paused' : 'waits'}</Tag>
   }
@@ -64,7 +71,28 @@ function State({ of: { paused, waits, dead_letters, retrying, pending, delayed }
   return <Tag mood="good">caught up</Tag>
 }
 
-const behind = ({ behind_since }: Consumer) => (behind_since ? instant(behind_since) : '–')
+const behind = ({ behind_since }: Consumer) => (behind_since ? when(Date.parse(behind_since)) : '–')
+
+/** The backlog, rate and dead letters of a consumer. */
+export const backlogColumns = (realm: string): Column<Consumer>[] => [
+  { title: 'Backlog', sort: 'pending', isNumber: true, cell: ({ pending }) => count(pending) },
+  { title: 'Per second', sort: 'rate', isNumber: true, cell: (consumer) => rate(consumer.rate) },
+  {
+    title: 'Dead letters',
+    sort: 'dead_letters',
+    isNumber: true,
+    cell: (consumer) => <DeadLetterCount realm={realm} of={consumer} />,
+  },
+]
+
+function DeadLetterCount({ realm, of: { name, dead_letters } }: { realm: string; of: Consumer }) {
+  const mayRead = useMay('consumer.dead_letter.replay')
+  return dead_letters && mayRead ? (
+    <a href={showing(to('realms', realm, 'dead-letters'), { consumer: name })}>{count(dead_letters)}</a>
+  ) : (
+    count(dead_letters)
+  )
+}
 
 export function Consumers({ realm }: { realm: string }) {
   return (
@@ -77,27 +105,22 @@ export function Consumers({ realm }: { realm: string }) {
         </Opener>
       )}
       of="consumers"
+      seconds={FRESH}
       columns={[
         {
           title: 'Name',
           sort: 'name',
           cell: ({ name }: Consumer) => <a href={to('realms', realm, 'consumers', name)}>{name}</a>,
         },
-        { title: 'Topic', sort: 'topic', cell: ({ topic }) => <span class="uri">{topic}</span> },
+        { title: 'Topic', sort: 'topic', cell: ({ topic }) => <Uri of={topic} /> },
         {
           title: 'Procedure',
           sort: 'procedure',
           isMinor: true,
-          cell: ({ procedure }) => <span class="uri">{procedure}</span>,
+          cell: ({ procedure }) => <Uri of={procedure} />,
         },
-        { title: 'State', sort: 'waits', cell: (consumer) => <State of={consumer} /> },
-        { title: 'Pending', sort: 'pending', isNumber: true, cell: ({ pending }) => count(pending) },
-        {
-          title: 'Dead letters',
-          sort: 'dead_letters',
-          isNumber: true,
-          cell: ({ dead_letters }) => count(dead_letters),
-        },
+        { title: 'State', sort: 'waits', cell: (consumer) => <ConsumerState of={consumer} /> },
+        ...backlogColumns(realm),
         { title: 'Behind since', sort: 'behind_since', isMinor: true, cell: behind },
       ]}
       load={(part) => call<Consumer[]>('consumer.list', [realm], { ...part })}
@@ -125,18 +148,18 @@ export function ConsumerPage({ realm, name }: { realm: string; name: string }) {
               of={[
                 value.waits && `it waits ${value.waits}`,
                 value.dead_letters
-                  ? `list its dead letters with: starling consumer dead-letters list ${realm} ${name}`
+                  ? `it has ${counted(value.dead_letters, 'dead letter')}; see starling consumer dead-letters list ${realm} ${name}`
                   : null,
                 value.last_error && `the last error: ${value.last_error}`,
               ].filter((text) => text !== null)}
             />
             <Facts
               of={[
-                ['State', <State of={value} />],
-                ['Pending', count(value.pending)],
+                ['State', <ConsumerState of={value} />],
+                ['Backlog', count(value.pending)],
                 ['In flight', count(value.in_flight)],
-                ['Dead letters', count(value.dead_letters)],
-                ['Events per second', plain(value.rate)],
+                ['Dead letters', <DeadLetterCount realm={realm} of={value} />],
+                ['Events per second', rate(value.rate)],
                 ['Behind since', behind(value)],
                 ['Missed events', count(value.missed)],
                 ['Node', plain(value.node)],
@@ -146,15 +169,13 @@ export function ConsumerPage({ realm, name }: { realm: string; name: string }) {
             <Section title="Settings">
               <Facts
                 of={[
-                  ['Topic', <span class="uri">{resource({ uri: value.topic, match: value.match })}</span>],
+                  ['Topic', <Uri of={resource({ uri: value.topic, match: value.match })} />],
                   [
                     'Procedure',
-                    <a
-                      class="uri"
+                    <Uri
+                      of={value.procedure}
                       href={showing(to('realms', realm, 'registrations'), { search: value.procedure })}
-                    >
-                      {value.procedure}
-                    </a>,
+                    />,
                   ],
                   ['Start', value.start],
                   ...OPTIONS.map(({ key, label }): [string, string] => [

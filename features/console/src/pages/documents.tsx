@@ -1,69 +1,99 @@
-// One page for every kind of document that has no page of its own.
+// The pages of every kind of document that has none of its own: a status table, and one document.
+import type { ComponentChildren } from 'preact'
 import { call } from '../api'
-import { FRESH, useLoad } from '../load'
+import { present } from '../few'
+import { type DocumentKind, textsOf } from '../integrations'
+import { isObject } from '../json'
+import { FRESH, LIVE, useLoad } from '../load'
 import { Act, Opener, Pause } from '../parts/change'
-import { EditDocument } from '../parts/document'
-import { Heading, Of, Section } from '../parts/page'
+import { Document, EditDocument } from '../parts/document'
+import { Facts, Heading, type Mood, Of, Remarks, Section, Tag } from '../parts/page'
 import { type Column, Table } from '../parts/table'
-import { plain } from '../text'
+import { Uri } from '../parts/uri'
+import { go, to } from '../route'
+import { capital, plain, rate } from '../text'
+import { EditSchema } from './graphql'
 
-/** An item of `document.kinds`. */
-interface Kind {
-  name: string
-  noun: string
-  per_realm: boolean
-  key: string
-  pausable: boolean
-  examples: string[]
-}
-
-/** An item of `KIND.status`. */
-type Status = Record<string, unknown>
+/** An item of `KIND.status`, or a document. */
+type Fields = Record<string, unknown>
 
 interface Place {
-  kind: Kind
-  /** The realm, for the procedures of a kind that realms have. */
+  kind: DocumentKind
+  /** The realm, for the procedures of a kind that belongs to realms. */
   args: string[]
-  onDone: () => void
+  /** The segments of the address of the kind's page. */
+  path: string[]
 }
 
-const WITH_OWN_PAGE = ['api', 'bridge', 'consumer', 'kafka']
+const MOODS: Record<string, Mood> = {
+  flowing: 'good',
+  idle: 'good',
+  active: 'good',
+  blocked: 'bad',
+  paused: 'warning',
+}
 
-const capital = (text: string) => text.charAt(0).toUpperCase() + text.slice(1)
+/** The table has room for this many of a status's fields. The document's page shows all. */
+const COLUMNS_MAX = 6
 
-/** Shows the documents of a realm, or those of the cluster if the realm is empty. */
-export function Documents({ realm }: { realm: string }) {
-  const kinds = useLoad(() => call<Kind[]>('document.kinds'), [])
+const PROBLEMS = ['problem', 'last_error']
+const PREFERRED = ['pending', 'rate']
+const LABELS: Record<string, string> = { pending: 'Backlog', rate: 'Per second' }
+
+const labelOf = (key: string) => LABELS[key] ?? capital(key.replaceAll('_', ' '))
+
+function State({ of: { state, paused, problem } }: { of: Fields }) {
+  const text = String(state ?? (paused ? 'paused' : problem ? 'blocked' : 'active'))
+  return <Tag mood={MOODS[text] ?? 'plain'}>{text}</Tag>
+}
+
+function shown(value: unknown): ComponentChildren {
+  if (isObject(value)) {
+    return plain(Object.entries(value).map(([key, each]) => `${key}: ${plain(each)}`))
+  }
+  if (typeof value === 'boolean') {
+    return value ? 'yes' : 'no'
+  }
+  return typeof value === 'number' ? rate(value) : plain(value)
+}
+
+const factsOf = (kind: DocumentKind, status: Fields) =>
+  Object.keys(status).filter((key) => ![kind.key, 'state', 'paused', ...PROBLEMS].includes(key))
+
+/** `name` is the kind's, and `below` names one of its documents. */
+export function KindPage({ realm, name, below }: { realm: string; name: string; below: string | undefined }) {
+  const kind = useLoad(
+    async () =>
+      present(
+        (await call<DocumentKind[]>('document.kinds')).find((each) => each.name === name),
+        `integration ${name}`,
+      ),
+    [name],
+  )
+  const args = realm ? [realm] : []
+  const path = [...(realm ? ['realms', realm] : []), 'documents', name]
   return (
-    <>
-      <Heading text={realm ? 'Documents' : 'Cluster documents'} />
-      <Of loaded={kinds}>
-        {(all) => {
-          const here = all.filter((kind) => kind.per_realm === !!realm && !WITH_OWN_PAGE.includes(kind.name))
-          return here.length ? (
-            here.map((kind) => <OfKind key={kind.name} kind={kind} realm={realm} />)
-          ) : (
-            <p class="quiet">Every kind of document has its own page.</p>
-          )
-        }}
-      </Of>
-    </>
+    <Of loaded={kind}>
+      {(value) =>
+        below === undefined ? (
+          <All kind={value} args={args} path={path} />
+        ) : (
+          <One kind={value} args={args} path={path} name={below} />
+        )
+      }
+    </Of>
   )
 }
 
-function OfKind({ kind, realm }: { kind: Kind; realm: string }) {
-  const args = realm ? [realm] : []
-  const statuses = useLoad(() => call<Status[]>(`${kind.name}.status`, args), [realm], FRESH)
-  const place = { kind, args, onDone: statuses.reload }
+function All(place: Place) {
+  const { kind, args } = place
+  const statuses = useLoad(() => call<Fields[]>(`${kind.name}.status`, args), [], FRESH)
+  const { title, about } = textsOf(kind.name, kind.noun)
   return (
-    <Section
-      title={`${capital(kind.noun)}s`}
-      actions={
-        <Opener label={`Load ${kind.noun}`} does={`${kind.name}.load`}>
-          {(close) => <Editor {...place} title={`Load ${kind.noun}`} close={close} />}
-        </Opener>
-      }
-    >
+    <>
+      <Heading text={title} about={about}>
+        <Edit {...place} onDone={statuses.reload} />
+      </Heading>
       <Of loaded={statuses}>
         {(rows) => (
           <Table
@@ -74,65 +104,145 @@ function OfKind({ kind, realm }: { kind: Kind; realm: string }) {
           />
         )}
       </Of>
-    </Section>
-  )
-}
-
-function columns(rows: Status[], place: Place): Column<Status>[] {
-  const keys = [...new Set(rows.flatMap(Object.keys))]
-  return [
-    ...keys.map((key, at) => ({
-      title: capital(key.replaceAll('_', ' ')),
-      isMinor: at > 0 && key !== 'problem',
-      cell: (row: Status) => plain(row[key]),
-    })),
-    { title: 'Actions', isAct: true, cell: (row) => <Actions {...place} status={row} /> },
-  ]
-}
-
-function Actions({ status, ...place }: Place & { status: Status }) {
-  const { kind, onDone } = place
-  const name = String(status[kind.key])
-  const args = [...place.args, name]
-  return (
-    <>
-      <Opener label="Edit" does={`${kind.name}.load`}>
-        {(close) => <StoredEditor {...place} name={name} close={close} />}
-      </Opener>
-      {kind.pausable && (
-        <Pause kind={kind.name} args={args} isPaused={status.paused === true} onDone={onDone}>
-          <p>The {kind.noun} stops on all nodes until it is resumed.</p>
-        </Pause>
-      )}
-      <Act
-        label="Delete"
-        does={`${kind.name}.delete`}
-        args={args}
-        title={`Delete the ${kind.noun} ${name}?`}
-        isDanger
-        before={{ [kind.key]: name }}
-        onDone={onDone}
-      />
     </>
   )
 }
 
-function StoredEditor({ name, close, ...place }: Place & { name: string; close: () => void }) {
-  const stored = useLoad(() => call<object>(`${place.kind.name}.get`, [...place.args, name]), [name])
+function columns(rows: Fields[], { kind, path }: Place): Column<Fields>[] {
+  const all = [...new Set(rows.flatMap((row) => factsOf(kind, row)))].filter((key) =>
+    rows.every((row) => !isObject(row[key]) && typeof row[key] !== 'boolean'),
+  )
+  const preferred = PREFERRED.filter((key) => all.includes(key))
+  const keys = [
+    ...all.filter((key) => !preferred.includes(key)).slice(0, COLUMNS_MAX - preferred.length),
+    ...preferred,
+  ]
+  return [
+    {
+      title: labelOf(kind.key),
+      cell: (row) => <Uri of={String(row[kind.key])} href={to(...path, String(row[kind.key]))} />,
+    },
+    {
+      title: 'State',
+      cell: (row) => (
+        <>
+          <State of={row} />
+          {!!row.problem && <div class="quiet words">{plain(row.problem)}</div>}
+        </>
+      ),
+    },
+    ...keys.map((key) => ({
+      title: labelOf(key),
+      isNumber: rows.some((row) => typeof row[key] === 'number'),
+      cell: (row: Fields) => shown(row[key]),
+    })),
+  ]
+}
+
+/** Observers can list documents, but cannot call `get`. */
+const findDocument = ({ kind, args }: Place, name: string) =>
+  call<Fields[]>(`${kind.name}.list`, args, { search: name }).then((found) =>
+    found.find((document) => [kind.key, 'procedure', 'topic'].some((key) => document[key] === name)),
+  )
+
+function One({ name, ...place }: Place & { name: string }) {
+  const { kind, args, path } = place
+  const document = useLoad(async () => (await findDocument(place, name)) ?? null, [name], FRESH)
+  const status = useLoad(
+    async () =>
+      present(
+        (await call<Fields[]>(`${kind.name}.status`, args)).find((row) => row[kind.key] === name),
+        `${kind.noun} ${name}`,
+      ),
+    [name],
+    LIVE,
+  )
   return (
-    <Of loaded={stored}>
-      {(present) => <Editor {...place} title={`Edit ${name}`} present={present} close={close} />}
-    </Of>
+    <>
+      <Heading text={name}>
+        {document.value && <Edit {...place} name={name} present={document.value} onDone={document.reload} />}
+        {status.value && kind.pausable && (
+          <Pause
+            kind={kind.name}
+            args={[...args, name]}
+            isPaused={status.value.paused === true}
+            onDone={status.reload}
+          >
+            <p>The {kind.noun} stops on all nodes until it is resumed.</p>
+          </Pause>
+        )}
+        {status.value && (
+          <Act
+            label="Delete"
+            does={`${kind.name}.delete`}
+            args={[...args, name]}
+            title={`Delete the ${kind.noun} ${name}?`}
+            isDanger
+            before={{ [kind.key]: name }}
+            onDone={() => go(to(...path))}
+          />
+        )}
+      </Heading>
+      <Of loaded={status}>
+        {(row) => (
+          <>
+            <Remarks
+              of={PROBLEMS.filter((key) => row[key]).map((key) => `${labelOf(key)}: ${plain(row[key])}`)}
+            />
+            <Facts
+              of={[
+                ['State', <State of={row} />],
+                ...factsOf(kind, row).map((key): [string, ComponentChildren] => [
+                  labelOf(key),
+                  shown(row[key]),
+                ]),
+              ]}
+            />
+          </>
+        )}
+      </Of>
+      <Of loaded={document}>
+        {(value) =>
+          value && (
+            <Section title={capital(kind.noun)}>
+              {kind.name === 'graphql' ? (
+                <pre class="document">{String(value.schema)}</pre>
+              ) : (
+                <Document of={value} />
+              )}
+            </Section>
+          )
+        }
+      </Of>
+    </>
   )
 }
 
-function Editor({ kind, ...editing }: Place & { title: string; present?: object; close: () => void }) {
+function Edit({ name, onDone, ...place }: Place & { name?: string; present?: Fields; onDone: () => void }) {
+  const { kind, args } = place
+  const title = name ? `Edit ${name}` : `Add ${/^[aeiou]/i.test(kind.noun) ? 'an' : 'a'} ${kind.noun}`
   return (
-    <EditDocument
-      {...editing}
-      does={`${kind.name}.load`}
-      nameKey={kind.key}
-      example={kind.examples[0] ?? ''}
-    />
+    <Opener label={name ? 'Edit' : title} does={`${kind.name}.load`}>
+      {(close) => {
+        const dialog = {
+          title,
+          args,
+          onDone,
+          close,
+          find: (wanted: string) => findDocument(place, wanted),
+          ...(place.present && { present: place.present }),
+        }
+        return kind.name === 'graphql' ? (
+          <EditSchema {...dialog} />
+        ) : (
+          <EditDocument
+            {...dialog}
+            does={`${kind.name}.load`}
+            nameKey={kind.key}
+            example={kind.examples[0] ?? ''}
+          />
+        )
+      }}
+    </Opener>
   )
 }

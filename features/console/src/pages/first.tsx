@@ -1,9 +1,9 @@
 import { useEffect, useState } from 'preact/hooks'
 import { call, type Login, type Refusal } from '../api'
 import { asRefusal } from '../load'
+import { logIn } from '../login'
 import { Text } from '../parts/fields'
 import { Failure, Heading } from '../parts/page'
-import { enter, loginOf } from './login'
 
 /** Makes the first administrator: the token that somebody has logged in with is good for once. */
 export function FirstPage({ onLogin }: { onLogin: (login: Login) => void }) {
@@ -22,7 +22,7 @@ export function FirstPage({ onLogin }: { onLogin: (login: Login) => void }) {
     setFailure(undefined)
     try {
       await call('user.add', [{ username, password, groups: ['administrators'] }])
-      onLogin(await enter(loginOf(username, password)))
+      onLogin(await logIn(username, password))
     } catch (refused) {
       setFailure(asRefusal(refused))
     }

@@ -6,6 +6,7 @@ import { Choice, Choices, Text } from '../parts/fields'
 import { List } from '../parts/list'
 import { Heading, Tag } from '../parts/page'
 import { type Column, Table } from '../parts/table'
+import { Uri } from '../parts/uri'
 import { plain } from '../text'
 
 /** What the router asks for. */
@@ -35,7 +36,7 @@ const columns = (realm: string, onChange: () => void): Column<Grant>[] => [
         {plain(permissions)}
         {resources.map(({ uri, match }) => (
           <div key={`${match} ${uri}`}>
-            <span class="uri">{uri || '(everything)'}</span> <span class="quiet">{match}</span>
+            <Uri of={uri} /> <span class="quiet">{match}</span>
           </div>
         ))}
       </>

@@ -7,11 +7,14 @@ import { Act, Change, changed, Opener } from '../parts/change'
 import { Choice, Text } from '../parts/fields'
 import { ListPage } from '../parts/list'
 import { Facts, Heading, Of, Section } from '../parts/page'
+import { Uri } from '../parts/uri'
+import { useMay } from '../rights'
 import { go, showing, to, useNoted } from '../route'
 import { bytes, count, plain, time } from '../text'
 import { MATCHES } from './grants'
+import { StoredEvents } from './stored'
 
-const USUAL = 'the usual'
+const USUAL = 'default'
 
 const PLACES: [string, string][] = [
   ['true', 'on disk'],
@@ -46,9 +49,7 @@ export function Histories({ realm }: { realm: string }) {
           title: 'Topic',
           sort: 'uri',
           cell: ({ uri, match }: History) => (
-            <a class="uri" href={showing(to('realms', realm, 'histories', uri), { match })}>
-              {uri || '(everything)'}
-            </a>
+            <Uri of={uri} href={showing(to('realms', realm, 'histories', uri), { match })} />
           ),
         },
         { title: 'Match', sort: 'match', isMinor: true, cell: ({ match }) => match },
@@ -75,6 +76,7 @@ export function Histories({ realm }: { realm: string }) {
 
 export function HistoryPage({ realm, name: uri }: { realm: string; name: string }) {
   const [match] = useNoted('match', 'exact')
+  const mayRead = useMay('history.read')
   const history = useLoad(
     async () => present(await findHistory(realm, uri, match), `history ${uri}`),
     [realm, uri],
@@ -94,22 +96,25 @@ export function HistoryPage({ realm, name: uri }: { realm: string; name: string 
                 ['Size', bytes(value.stored_bytes)],
                 ['Oldest', value.oldest_at ? time(value.oldest_at) : '–'],
                 ['Latest', value.latest_at ? time(value.latest_at) : '–'],
+                ['Match', value.match],
+                ['Kept', place(value)],
+                ['Maximum events', value.events ? count(value.events) : USUAL],
+                ['Maximum size', value.size || USUAL],
+                ['Maximum age', value.time ?? USUAL],
+                ['When full', value.durable ? new Map(WHEN_FULL).get(value.full) : undefined],
+                ['Replicas', value.durable ? value.copies : undefined],
+                ['While replicas are missing', value.durable ? plain(value.copies_missing) : undefined],
               ]}
             />
-            <Section title="Settings">
-              <Facts
-                of={[
-                  ['Match', value.match],
-                  ['Kept', place(value)],
-                  ['Maximum events', value.events ? count(value.events) : USUAL],
-                  ['Maximum size', value.size || USUAL],
-                  ['Maximum age', value.time ?? USUAL],
-                  ['When full', value.durable ? new Map(WHEN_FULL).get(value.full) : undefined],
-                  ['Replicas', value.durable ? value.copies : undefined],
-                  ['While replicas are missing', value.durable ? plain(value.copies_missing) : undefined],
-                ]}
-              />
-            </Section>
+            {mayRead && (
+              <Section title="Events">
+                {value.durable ? (
+                  <StoredEvents realm={realm} history={value} />
+                ) : (
+                  <p class="empty">Only histories on disk can be browsed.</p>
+                )}
+              </Section>
+            )}
           </>
         )}
       </Of>

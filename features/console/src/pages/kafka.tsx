@@ -8,6 +8,7 @@ import { Document, EditDocument } from '../parts/document'
 import { ListPage, type Part } from '../parts/list'
 import { Facts, Heading, Of, Remarks, Section, Tag } from '../parts/page'
 import { Table } from '../parts/table'
+import { Uri } from '../parts/uri'
 import { useWho } from '../rights'
 import { go, to } from '../route'
 import { bytes, count, plain } from '../text'
@@ -60,7 +61,7 @@ export function KafkaRules() {
   return (
     <ListPage
       title="Kafka rules"
-      about="Rules for writing to and reading from Kafka. The counts are for this node only."
+      about="Rules for writing to and reading from Kafka."
       adder={(onDone) => <Edit onDone={onDone} />}
       of="rules"
       columns={[
@@ -156,7 +157,7 @@ function Status({ status }: { status: RulesStatus }) {
       <Table
         rows={status.consumers}
         columns={[
-          { title: 'Reads', cell: ({ topics }) => <span class="uri">{plain(topics)}</span> },
+          { title: 'Reads', cell: ({ topics }) => <Uri of={plain(topics)} /> },
           { title: 'Group', isMinor: true, cell: ({ group }) => group },
           { title: 'State', cell: ({ state }) => state },
           { title: 'Lag', isNumber: true, cell: ({ lag }) => count(lag) },

@@ -1,34 +1,11 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
-import { type Login, Refusal, request } from '../api'
+import type { Login, Refusal } from '../api'
 import { asRefusal } from '../load'
+import { BOOTSTRAP, logIn } from '../login'
 import { Text } from '../parts/fields'
 import { Logo } from '../parts/logo'
 import { Heading } from '../parts/page'
 import { sentence } from '../text'
-
-/** Who administers a node before anybody else can. */
-export const BOOTSTRAP = 'bootstrap'
-
-const base64 = (text: string) => btoa(String.fromCharCode(...new TextEncoder().encode(text)))
-
-/** Returns who logs in with a password, or without a name with a ticket. */
-export function loginOf(user: string, secret: string, realm = ''): Login {
-  return { user, realm, authorization: user ? `Basic ${base64(`${user}:${secret}`)}` : `Bearer ${secret}` }
-}
-
-/** Proves who somebody is, and returns who the node says it is. */
-export async function enter(login: Login): Promise<Login> {
-  try {
-    const { value } = await request<{ authid: string; x_authroles: string[] }>(login, 'session.self')
-    return { ...login, user: value.authid, groups: value.x_authroles }
-  } catch (failure) {
-    // The login was right then, and they may have a grant on something else.
-    if (failure instanceof Refusal && failure.code === 'not_authorized') {
-      return login
-    }
-    throw failure
-  }
-}
 
 export function LoginPage({
   reason,
@@ -54,7 +31,7 @@ export function LoginPage({
     setBusy(true)
     setFailure(undefined)
     try {
-      onLogin(await enter(loginOf(isByTicket ? '' : user, secret, realm)))
+      onLogin(await logIn(isByTicket ? '' : user, secret, realm))
     } catch (refused) {
       setFailure(asRefusal(refused))
       setBusy(false)

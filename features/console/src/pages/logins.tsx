@@ -36,8 +36,10 @@ export function RefusedLogins() {
     [authid, address].join(' ').toLowerCase().includes(who.toLowerCase())
   return (
     <>
-      <Heading text="Refused logins" />
-      <p class="quiet">Failed logins on all nodes, newest first. Clients never see these reasons.</p>
+      <Heading
+        text="Refused logins"
+        about="Failed logins on all nodes, newest first. Clients never see these reasons."
+      />
       <div class="tools">
         {scope.choice}
         <Text label="User or address" value={who} onInput={setWho} isOptional />

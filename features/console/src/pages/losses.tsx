@@ -1,21 +1,25 @@
-import { useState } from 'preact/hooks'
 import { type Answer, ask } from '../api'
 import { FRESH, useLoad } from '../load'
 import type { Loss, Passage } from '../model'
+import { Advice } from '../parts/advice'
 import { Choice } from '../parts/fields'
-import { Advice, Heading, Of, Remarks } from '../parts/page'
+import { Heading, Of, Remarks } from '../parts/page'
 import { Party, sessionOf, useScope } from '../parts/scope'
 import { type Column, Table } from '../parts/table'
+import { Uri } from '../parts/uri'
+import { useNoted } from '../route'
 import { count, sentence, when } from '../text'
 
 /** So many are shown: the latest. */
 const ROWS = 200
 
+const FOLLOWING = ['starling.trace', 'starling.try.subscribe']
+
 /** Whoever stops a trace cancels a call, and has lost nothing. */
 async function lost(args: string[]): Promise<Answer<Loss[]>> {
   const { value, warnings } = await ask<Loss[]>('why.dropped', args)
   return {
-    value: value.filter(({ uri, cause }) => uri !== 'starling.trace' || cause !== 'canceled'),
+    value: value.filter(({ uri, cause }) => !FOLLOWING.includes(uri ?? '') || cause !== 'canceled'),
     warnings,
   }
 }
@@ -24,7 +28,7 @@ async function lost(args: string[]): Promise<Answer<Loss[]>> {
 export function Message({ of, hasRealm }: { of: Passage; hasRealm: boolean }) {
   return (
     <>
-      <span class="quiet">{of.type}</span> <span class="uri">{of.uri}</span>
+      <span class="quiet">{of.type}</span> <Uri of={of.uri} />
       <div>
         <Party realm={of.realm} party={of.from} /> to <Party realm={of.realm} party={of.to} />
         {hasRealm && <span class="quiet"> in {of.realm}</span>}
@@ -39,11 +43,12 @@ const columns = (hasRealm: boolean): Column<Loss>[] => [
   { title: 'Message', cell: (loss) => <Message of={loss} hasRealm={hasRealm} /> },
   {
     title: 'Cause and remedy',
+    isWide: true,
     cell: (loss) => (
       <div class="words">
         {sentence(loss.text ?? '')}
         <div class="quiet">
-          <Advice text={sentence(loss.remedy)} />
+          <Advice realm={loss.realm} text={sentence(loss.remedy)} />
         </div>
       </div>
     ),
@@ -54,13 +59,15 @@ const columns = (hasRealm: boolean): Column<Loss>[] => [
 /** Who has missed events, and whose requests were refused. */
 export function Losses() {
   const scope = useScope()
-  const [cause, setCause] = useState('')
+  const [cause, setCause] = useNoted('cause')
   const losses = useLoad(() => lost(scope.args), [scope.realm], FRESH)
   const causes = new Set([...(losses.value?.value.map((loss) => loss.cause ?? '') ?? []), cause])
   return (
     <>
-      <Heading text="Lost messages" />
-      <p class="quiet">Sessions that missed events or had requests refused, on all nodes, newest first.</p>
+      <Heading
+        text="Lost messages"
+        about="Sessions that missed events or had requests refused, on all nodes, newest first."
+      />
       <div class="tools">
         {scope.choice}
         <Choice

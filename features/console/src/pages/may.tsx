@@ -1,12 +1,15 @@
 // Whether something would work, and which rule decides. Nothing is sent.
+
 import type { ComponentChildren } from 'preact'
 import { useState } from 'preact/hooks'
 import { call } from '../api'
 import { useLoad } from '../load'
 import type { Explanation, Grant, Source, Verdict } from '../model'
+import { Advice } from '../parts/advice'
 import { Choice, Text } from '../parts/fields'
-import { Advice, Heading, Of, Tag } from '../parts/page'
+import { Heading, Of, Tag } from '../parts/page'
 import { Table } from '../parts/table'
+import { Uri } from '../parts/uri'
 import { useMay, useWho } from '../rights'
 import { useNoted } from '../route'
 import { plain } from '../text'
@@ -39,15 +42,24 @@ export function MayPage() {
   const [address, setAddress] = useNoted('address')
   const maySeeSources = useMay('source.match')
   const realm = chosen || who.realm
-  const [asked, setAsked] = useState<Question>()
+  const question = { realm, user, action, uri, receiver, address }
+  // A link with a complete question shows its answer.
+  const [asked, setAsked] = useState(
+    chosen && user && uri && (action === 'call' || receiver) ? question : undefined,
+  )
   const answer = useLoad(async () => (asked ? await judge(asked) : null), [asked])
   return (
     <>
-      <Heading text="Would it work?" />
-      <p class="quiet">
-        Checks rule by rule, on all nodes, whether a call or an event would be delivered now. Nothing is sent.
-      </p>
-      <Form onAsk={() => setAsked({ realm, user, action, uri, receiver, address })}>
+      <Heading
+        text="Would it work?"
+        about="Checks rule by rule, on all nodes, whether a call or an event would be delivered now. Nothing is sent."
+      />
+      <Form
+        onAsk={() => {
+          setRealm(realm)
+          setAsked(question)
+        }}
+      >
         {!who.login.realm && <Choice label="Realm" of={who.realms} value={realm} onChoose={setRealm} />}
         <Text label="User" value={user} onInput={setUser} />
         {maySeeSources && (
@@ -59,7 +71,11 @@ export function MayPage() {
           <Text label="For the user or session" value={receiver} onInput={setReceiver} />
         )}
       </Form>
-      {asked && <Of loaded={answer}>{(verdict) => verdict && !answer.failure && <Rules {...verdict} />}</Of>}
+      {asked && (
+        <Of loaded={answer}>
+          {(verdict) => verdict && !answer.failure && <Rules {...verdict} realm={asked.realm} />}
+        </Of>
+      )}
     </>
   )
 }
@@ -109,7 +125,7 @@ async function admission({ realm, user, address }: Question): Promise<Verdict['r
       }
 }
 
-function Rules({ arrives, verdict, rules }: Verdict) {
+function Rules({ arrives, verdict, rules, realm }: Verdict & { realm: string }) {
   return (
     <>
       <p class={`note ${arrives ? 'good' : 'warning'}`} role="status">
@@ -129,7 +145,7 @@ function Rules({ arrives, verdict, rules }: Verdict) {
               <div class="words">
                 {text}
                 <div class="quiet">
-                  <Advice text={remedy} />
+                  <Advice realm={realm} text={remedy} />
                 </div>
               </div>
             ),
@@ -185,8 +201,7 @@ function Decision({ why, asked }: { why: Explanation; asked: string[] }) {
   return (
     <div class={`note ${mood}`} role="status">
       <p>
-        <Tag mood={mood}>{why.allowed ? 'allowed' : 'refused'}</Tag>{' '}
-        <span class="uri">{asked.join(' ')}</span>
+        <Tag mood={mood}>{why.allowed ? 'allowed' : 'refused'}</Tag> <Uri of={asked.join(' ')} />
       </p>
       {OUTCOMES[why.outcome] && <p>{OUTCOMES[why.outcome]}</p>}
       {why.rule && <p>The rule: {rule(why.rule.grant)}.</p>}

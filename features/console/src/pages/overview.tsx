@@ -1,115 +1,87 @@
-import advice from 'virtual:advice'
 import { useMemo } from 'preact/hooks'
+import { useAlarms } from '../alarms'
 import { call } from '../api'
-import { useLoad } from '../load'
-import type { Alarm, Cluster, ClusterNode, Member, Samples, Status } from '../model'
+import { FRESH, useLoad } from '../load'
+import type { Cluster, ClusterNode, Member, NodeOverview, Samples } from '../model'
 import { Links } from '../parts/links'
-import { Facts, Heading, type Mood, Of, Section, Tag } from '../parts/page'
+import { useNodeFilter } from '../parts/nodes'
+import { Heading, type Mood, Of, Remarks, Section, Tag } from '../parts/page'
 import { Plot } from '../parts/plot'
-import { Table } from '../parts/table'
-import { LastHour, rates } from '../samples'
-import { count, duration, mebibytes, millis, rate, sentence, time, timeOfDay } from '../text'
+import { type Column, Table } from '../parts/table'
+import { showing, to } from '../route'
+import { LastHour, type Measured, Series } from '../samples'
+import { brief, count, duration, mebibytes, millis } from '../text'
+import { AlarmList } from './alarms'
 
-const SECONDS = 10
+/** More alarms would push the charts off the screen. */
+const ALARMS_SHOWN = 3
 
-/** How the node is: what is wrong first. */
+/** The health of the cluster, or of one node. Problems come first. */
 export function Overview() {
-  const status = useLoad(() => call<Status>('node.status'), [], SECONDS)
-  const alarms = useLoad(() => call<Alarm[]>('alarm.list'), [], SECONDS)
+  const alarms = useAlarms().value?.value ?? []
   const hour = useMemo(() => new LastHour(), [])
-  const samples = useLoad(() => hour.next(), [hour], SECONDS)
+  const measured = useLoad(() => hour.next(), [hour], FRESH)
+  const cluster = useLoad(() => call<Cluster>('cluster.status'), [], FRESH)
+  const members = useLoad(() => call<Member[]>('cluster.members'), [], FRESH)
+  const isCurrent = !measured.failure && !cluster.failure
+  const rows = rowsOf(measured.value?.value ?? [], cluster.value?.nodes ?? [], isCurrent)
+  const [node, nodeChoice] = useNodeFilter(rows.map(({ name }) => name))
+  const shown = alarms.filter(({ nodes, subject }) => !node || nodes.includes(node) || subject === node)
+  const linked = (isCurrent && members.value) || []
   return (
     <>
-      <Heading text="Overview">
-        {status.value && (
-          <span class="quiet">
-            of the node {status.value.node}, at {timeOfDay(status.value.time_ms)}
-          </span>
-        )}
-      </Heading>
-      <Of loaded={alarms}>
-        {(wrong) => (
-          <Wrong
-            alarms={wrong}
-            warnings={status.value?.warnings ?? []}
-            isKnown={!!status.value && !status.failure && !alarms.failure}
-          />
+      <Heading text="Overview">{nodeChoice}</Heading>
+      <AlarmList alarms={shown.slice(0, ALARMS_SHOWN)} isBrief />
+      {shown.length > ALARMS_SHOWN && (
+        <p>
+          <a href={showing(to('alarms'), { node })}>See all {shown.length} alarms</a>
+        </p>
+      )}
+      <Of loaded={measured}>
+        {(value) => (
+          <>
+            <Remarks of={warningsOf(value, node)} />
+            <Plots samples={value.samples} node={node} isCurrent={isCurrent} />
+            <Section title="Nodes">
+              <div class={linked.length > 1 ? 'beside' : ''}>
+                <Table rows={rows} columns={COLUMNS} keyOf={({ name }) => name} />
+                {linked.length > 1 && <Links members={linked} />}
+              </div>
+            </Section>
+          </>
         )}
       </Of>
-      <Of loaded={status}>{(node) => <Node status={node} />}</Of>
-      <Of loaded={samples}>{(numbers) => <Plots samples={numbers} heap={status.value?.heap_max_bytes} />}</Of>
-      <Nodes />
     </>
   )
 }
 
-function Wrong({
-  alarms,
-  warnings,
-  isKnown,
+const warningsOf = ({ value, warnings }: Measured, node: string) => [
+  ...warnings,
+  ...value
+    .filter((status) => !node || status.node === node)
+    .flatMap((status) => status.warnings.map((text) => `on node ${status.node}: ${text}`)),
+]
+
+function Plots({
+  samples,
+  node,
+  isCurrent,
 }: {
-  alarms: Alarm[]
-  warnings: string[]
-  /** Whether the node has just told all of them. */
-  isKnown: boolean
+  samples: Map<string, Samples>
+  node: string
+  isCurrent: boolean
 }) {
-  const others = warnings.filter((text) => !alarms.some((alarm) => text.endsWith(alarm.text)))
-  if (!alarms.length && !others.length) {
-    return isKnown ? <p class="note good">No node has an alarm.</p> : null
-  }
-  return (
-    <ul class="alarms" aria-label="Alarms">
-      {alarms.map((alarm) => (
-        <li key={`${alarm.name} ${alarm.subject} ${alarm.nodes}`} class={`note ${mood(alarm.severity)}`}>
-          <p>
-            <Tag mood={mood(alarm.severity)}>{alarm.severity}</Tag> <strong>{sentence(alarm.text)}</strong>
-          </p>
-          <p>{advice[alarm.name]}</p>
-          <p class="quiet">
-            {alarm.name} of {alarm.subject} on {alarm.nodes.join(', ')}, since {time(alarm.raised_at)}
-          </p>
-        </li>
-      ))}
-      {others.map((text) => (
-        <li key={text} class="note plain">
-          {sentence(text)}
-        </li>
-      ))}
-    </ul>
+  const { times, sum, highest, perSecond, nodes } = useMemo(
+    () => new Series([...samples].filter(([name]) => !node || name === node).map(([, each]) => each)),
+    [samples, node],
   )
-}
-
-const mood = (severity: string): Mood => (severity === 'critical' ? 'bad' : 'warning')
-
-function Node({ status }: { status: Status }) {
   return (
-    <Facts
-      of={[
-        ['State', <Tag mood={status.state === 'ready' ? 'good' : 'warning'}>{status.state}</Tag>],
-        ['Uptime', duration(status.time_ms / 1000 - status.started_at)],
-        ['Version', status.version],
-        ['Realms', count(status.realms)],
-        ['Connections', count(status.connections)],
-      ]}
-    />
-  )
-}
-
-function Plots({ samples, heap }: { samples: Samples; heap: number | undefined }) {
-  const times = samples.time_ms
-  const perSecond = (name: keyof Samples) => rates(times, samples[name])
-  return (
-    <div class="plots">
-      <Plot
-        title="Sessions"
-        times={times}
-        text={count}
-        lines={[{ name: 'open', values: samples.sessions }]}
-      />
+    <div class={isCurrent ? 'plots' : 'plots stale'}>
+      <Plot title="Sessions" times={times} text={brief} lines={[{ name: 'open', values: sum('sessions') }]} />
       <Plot
         title="Messages per second"
         times={times}
-        text={rate}
+        text={brief}
         lines={[
           { name: 'received', values: perSecond('messages_received') },
           { name: 'sent', values: perSecond('messages_sent') },
@@ -118,7 +90,7 @@ function Plots({ samples, heap }: { samples: Samples; heap: number | undefined }
       <Plot
         title="Calls per second"
         times={times}
-        text={rate}
+        text={brief}
         lines={[
           { name: 'calls', values: perSecond('calls') },
           { name: 'errors', values: perSecond('errors') },
@@ -127,92 +99,93 @@ function Plots({ samples, heap }: { samples: Samples; heap: number | undefined }
       <Plot
         title="Events per second"
         times={times}
-        text={rate}
+        text={brief}
         lines={[
           { name: 'delivered', values: perSecond('events') },
           { name: 'published', values: perSecond('publications') },
         ]}
       />
       <Plot
-        title="p99 call latency"
+        title={nodes.length > 1 ? 'p99 call latency, slowest node' : 'p99 call latency'}
         times={times}
         text={millis}
-        isWide
+        unit={100}
         lines={[
-          { name: 'in the service', values: samples.callee_p99_us },
-          { name: 'in the router', values: samples.router_p99_us },
+          { name: 'callee', values: highest('callee_p99_us') },
+          { name: 'router', values: highest('router_p99_us') },
         ]}
       />
       <Plot
         title="Memory"
         times={times}
         text={mebibytes}
-        lines={[{ name: heap ? `of ${mebibytes(heap)}` : 'in use', values: samples.heap_used_bytes }]}
-        {...(heap && { most: heap })}
+        unit={2 ** 20}
+        lines={[{ name: 'heap in use', values: sum('heap_used_bytes') }]}
       />
     </div>
   )
 }
 
-function Nodes() {
-  const cluster = useLoad(() => call<Cluster>('cluster.status'), [], SECONDS)
-  const members = useLoad(() => call<Member[]>('cluster.members'), [], SECONDS)
-  return (
-    <Section title="Cluster">
-      <Of loaded={cluster}>
-        {(seen) =>
-          seen.nodes.length ? (
-            <div class={(members.value?.length ?? 0) > 1 ? 'beside' : ''}>
-              {members.value && members.value.length > 1 && <Links members={members.value} />}
-              <NodeTable nodes={seen.nodes} />
-            </div>
-          ) : (
-            <p class="quiet">This node has no peers. See docs/cluster.md to set up a cluster.</p>
-          )
-        }
-      </Of>
-    </Section>
-  )
+interface Row {
+  name: string
+  state: string
+  /** Missing if the node has not answered. */
+  status: NodeOverview | undefined
+  /** Missing on a node without a cluster. */
+  link: ClusterNode | undefined
 }
 
-function NodeTable({ nodes }: { nodes: ClusterNode[] }) {
-  return (
-    <Table
-      rows={nodes}
-      columns={[
-        {
-          title: 'Node',
-          cell: (node) => (
-            <>
-              {node.name} {node.self && <span class="quiet">(this one)</span>}
-            </>
-          ),
-        },
-        {
-          title: 'State',
-          cell: (node) => (
-            <>
-              <Tag mood={node.state === 'up' ? 'good' : 'bad'}>{node.state}</Tag> {node.refused}
-            </>
-          ),
-        },
-        {
-          title: 'Sessions',
-          isNumber: true,
-          cell: (node) => (node.sessions === null ? '–' : count(node.sessions)),
-        },
-        {
-          title: 'Link',
-          isNumber: true,
-          cell: (node) => (node.round_trip_us === null ? '–' : millis(node.round_trip_us)),
-        },
-        {
-          title: 'Uptime',
-          isMinor: true,
-          cell: (node) => (node.started_at ? duration(Date.now() / 1000 - node.started_at) : '–'),
-        },
-        { title: 'Version', isMinor: true, cell: (node) => node.version ?? '–' },
-      ]}
-    />
-  )
+/** A node is "ready" only if it has said so in the latest answer. */
+function rowsOf(statuses: NodeOverview[], links: ClusterNode[], isCurrent: boolean): Row[] {
+  const names = new Set([...statuses.map(({ node }) => node), ...links.map(({ name }) => name)])
+  return [...names].sort().map((name) => {
+    const status = isCurrent ? statuses.find(({ node }) => node === name) : undefined
+    const link = isCurrent ? links.find((each) => each.name === name) : undefined
+    return {
+      name,
+      status,
+      link,
+      state: status?.state ?? (link && link.state !== 'up' ? link.state : 'unknown'),
+    }
+  })
 }
+
+const MOODS: Record<string, Mood> = { ready: 'good', down: 'bad', refused: 'bad' }
+
+const COLUMNS: Column<Row>[] = [
+  {
+    title: 'Node',
+    cell: ({ name, link }) => (
+      <>
+        <a href={showing(to(), { node: name })}>{name}</a>{' '}
+        {link?.self && <span class="quiet">(this one)</span>}
+      </>
+    ),
+  },
+  {
+    title: 'State',
+    cell: ({ state, link }) => (
+      <>
+        <Tag mood={MOODS[state] ?? 'warning'}>{state}</Tag> {link?.refused}
+      </>
+    ),
+  },
+  { title: 'Sessions', isNumber: true, cell: ({ status }) => (status ? count(status.sessions) : '–') },
+  {
+    title: 'Heap',
+    isNumber: true,
+    cell: ({ status }) =>
+      status ? `${count(status.heap_used_bytes / 2 ** 20)} of ${mebibytes(status.heap_max_bytes)}` : '–',
+  },
+  {
+    title: 'Link',
+    isNumber: true,
+    cell: ({ link }) => (link?.round_trip_us ? millis(link.round_trip_us) : '–'),
+  },
+  {
+    title: 'Uptime',
+    isNumber: true,
+    cell: ({ status }) => (status ? duration(status.time_ms / 1000 - status.started_at) : '–'),
+  },
+  { title: 'Version', isMinor: true, cell: ({ status, link }) => status?.version ?? link?.version ?? '–' },
+]

@@ -6,6 +6,7 @@ import { Act, Change, changed, Opener } from '../parts/change'
 import { Choice, Choices, Text } from '../parts/fields'
 import { ListPage } from '../parts/list'
 import { Facts, Heading, Of, Section, Tag } from '../parts/page'
+import { Uri } from '../parts/uri'
 import { go, to } from '../route'
 import { count, plain } from '../text'
 import { METHODS } from './sources'
@@ -31,11 +32,7 @@ export function Realms() {
         {
           title: 'URI',
           sort: 'uri',
-          cell: (realm: Realm) => (
-            <a class="uri" href={to('realms', realm.uri)}>
-              {realm.uri}
-            </a>
-          ),
+          cell: (realm: Realm) => <Uri of={realm.uri} href={to('realms', realm.uri)} />,
         },
         { title: 'Description', sort: 'description', isMinor: true, cell: (realm) => realm.description },
         { title: 'Security', sort: 'security_status', cell: security },

@@ -1,9 +1,12 @@
 // Registrations and subscriptions: both are a URI with sessions behind it.
+
 import { call } from '../api'
 import { useLoad } from '../load'
 import type { Route, Session } from '../model'
 import { List } from '../parts/list'
 import { Facts, Heading, Of, Section } from '../parts/page'
+import { Uri } from '../parts/uri'
+import { useMay } from '../rights'
 import { showing, to } from '../route'
 import { count, instant } from '../text'
 
@@ -58,9 +61,7 @@ function Routes({ realm, kind }: { realm: string; kind: Kind }) {
             title: 'URI',
             sort: 'uri',
             cell: (route: Route) => (
-              <a class="uri" href={to('realms', realm, `${kind.name}s`, route.id)}>
-                {route.uri || '(everything)'}
-              </a>
+              <Uri of={route.uri} href={to('realms', realm, `${kind.name}s`, route.id)} />
             ),
           },
           { title: 'Match', sort: 'match', isMinor: true, cell: (route) => route.match },
@@ -97,6 +98,7 @@ function starred({ uri, match }: Route): string {
 
 function RoutePage({ realm, id, kind }: { realm: string; id: string; kind: Kind }) {
   const route = useLoad(() => call<Route>(`${kind.name}.get`, [realm, Number(id)]), [realm, id])
+  const mayTry = useMay('try.call')
   const members = useLoad(async () => {
     const ids = await call<number[]>(`${kind.name}.${kind.member}.list`, [realm, Number(id)], {
       limit: MEMBERS + 1,
@@ -113,6 +115,19 @@ function RoutePage({ realm, id, kind }: { realm: string; id: string; kind: Kind 
   return (
     <>
       <Heading text={route.value?.uri || (route.value ? '(everything)' : kind.title)}>
+        {route.value && mayTry && (
+          <a
+            class="button"
+            href={showing(
+              to('realms', realm, 'try'),
+              kind === REGISTRATIONS
+                ? { procedure: route.value.uri }
+                : { action: 'publish', topic: route.value.uri },
+            )}
+          >
+            Try it
+          </a>
+        )}
         {route.value && (
           <a class="button" href={showing(to('why', 'trace'), { realm, uri: starred(route.value) })}>
             See its messages

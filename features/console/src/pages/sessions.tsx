@@ -1,14 +1,15 @@
 import { useState } from 'preact/hooks'
 import { ask, call } from '../api'
 import { FRESH, useLoad } from '../load'
-import type { Session, Subscribed } from '../model'
+import type { Inspection, Session, SessionRoute } from '../model'
 import { Change, Opener } from '../parts/change'
 import { Text } from '../parts/fields'
-import { List } from '../parts/list'
+import { List, type Part } from '../parts/list'
 import { Facts, Heading, Of, Section } from '../parts/page'
-import { type Column, Table } from '../parts/table'
+import type { Column } from '../parts/table'
+import { Uri } from '../parts/uri'
 import { go, showing, to } from '../route'
-import { count, plain } from '../text'
+import { bytes, capital, count, duration, plain, time } from '../text'
 import { LossesOf } from './losses'
 
 const address = (session: Session) => session.transport.peer ?? `${session.transport.type}, on this machine`
@@ -56,6 +57,7 @@ export function SessionList({ realm, user }: { realm: string; user?: string }) {
 
 export function SessionPage({ realm, id }: { realm: string; id: string }) {
   const session = useLoad(() => call<Session>('session.get', [realm, Number(id)]), [realm, id])
+  const inspection = useLoad(() => call<Inspection>('session.inspect', [realm, Number(id)]), [realm, id])
   return (
     <>
       <Heading text={session.value ? `Session of ${session.value.authid}` : 'Session'}>
@@ -70,11 +72,28 @@ export function SessionPage({ realm, id }: { realm: string; id: string }) {
           </Opener>
         )}
       </Heading>
-      <Of loaded={session}>{(value) => <Details realm={realm} session={value} />}</Of>
+      <Of loaded={session}>
+        {(value) => <Details realm={realm} session={value} inspection={inspection.value} />}
+      </Of>
       {session.value && (
-        <Section title="Subscriptions">
-          <SubscriptionsOf realm={realm} session={Number(id)} />
-        </Section>
+        <Of loaded={inspection}>
+          {(value) => (
+            <div class="panels">
+              <Routes
+                realm={realm}
+                kind="registrations"
+                rows={value.registrations}
+                total={value.registration_count}
+              />
+              <Routes
+                realm={realm}
+                kind="subscriptions"
+                rows={value.subscriptions}
+                total={value.subscription_count}
+              />
+            </div>
+          )}
+        </Of>
       )}
       <Section title="Lost and refused messages">
         <LossesOf realm={realm} session={Number(id)} />
@@ -86,7 +105,15 @@ export function SessionPage({ realm, id }: { realm: string; id: string }) {
 /** Where the sessions are listed that have a text in them. */
 const found = (realm: string, search: string) => showing(to('realms', realm, 'sessions'), { search })
 
-function Details({ realm, session }: { realm: string; session: Session }) {
+function Details({
+  realm,
+  session,
+  inspection,
+}: {
+  realm: string
+  session: Session
+  inspection: Inspection | undefined
+}) {
   const { session: id, authid, authrole: _, authmethod, authprovider, transport, ...more } = session
   const { peer } = transport
   return (
@@ -94,11 +121,22 @@ function Details({ realm, session }: { realm: string; session: Session }) {
       <Facts
         of={[
           ['User', <a href={to('realms', realm, 'users', authid)}>{authid}</a>],
+          ['Node', inspection?.node],
+          [
+            'Connected',
+            inspection && (
+              <span title={time(inspection.joined_at)}>
+                for {duration(Math.max(0, Date.now() / 1000 - inspection.joined_at))}
+              </span>
+            ),
+          ],
           ['Address', address(session)],
           ['Transport', transport.type],
+          ['Listener', inspection?.listener],
+          ['Outbound queue', inspection && bytes(inspection.queued_bytes)],
           ['Groups', groups(session)],
           ['Login', `${authmethod}, by ${authprovider}`],
-          ['Session', <span class="uri">{id}</span>],
+          ['Session', id],
           ...Object.entries(more).map(([name, value]): [string, string] => [name, plain(value)]),
         ]}
       />
@@ -116,35 +154,41 @@ function Details({ realm, session }: { realm: string; session: Session }) {
   )
 }
 
-/** The node tells no more subscriptions of a session than these. */
-const SUBSCRIPTIONS = 20
-
-function SubscriptionsOf({ realm, session }: { realm: string; session: number }) {
-  const loaded = useLoad(
-    () => call<Subscribed[]>('session.subscription.list', [realm, session]),
-    [realm, session],
-  )
-  const topic = ({ id, uri }: Subscribed) => (
-    <a class="uri" href={to('realms', realm, 'subscriptions', ...(id ? [id] : []))}>
-      {uri || '(everything)'}
-    </a>
-  )
+function Routes({
+  realm,
+  kind,
+  rows,
+  total,
+}: {
+  realm: string
+  kind: string
+  rows: SessionRoute[]
+  total: number
+}) {
+  const sorted = rows.toSorted((a, b) => a.uri.localeCompare(b.uri))
+  const load = async ({ search = '', limit, after }: Part) => {
+    const found = sorted.filter(({ uri }) => uri.toLowerCase().includes(search.toLowerCase()))
+    const start = found.findIndex(({ id }) => id === after) + 1
+    return found.slice(start, start + limit)
+  }
   return (
-    <Of loaded={loaded}>
-      {(rows) => (
-        <>
-          <Table
-            columns={[
-              { title: 'Topic', cell: topic },
-              { title: 'Match', cell: ({ match }) => match },
-            ]}
-            rows={rows}
-            empty="This session has no subscriptions."
-          />
-          {rows.length >= SUBSCRIPTIONS && <p class="quiet">It may have more than these {rows.length}.</p>}
-        </>
-      )}
-    </Of>
+    <Section title={`${capital(kind)} (${count(total)})`}>
+      <List
+        of={kind}
+        isInside
+        columns={[
+          {
+            title: 'URI',
+            cell: ({ id, uri }: SessionRoute) => <Uri of={uri} href={to('realms', realm, kind, id)} />,
+          },
+          { title: 'Match', isTight: true, cell: ({ match }) => match },
+        ]}
+        load={load}
+        name={({ id }) => id}
+        empty={`This session has no ${kind}.`}
+      />
+      {total > rows.length && <p class="quiet">The node reports only {count(rows.length)} of them.</p>}
+    </Section>
   )
 }
 

@@ -12,8 +12,7 @@ const ALL = 'all'
 
 export const Tickets = ({ realm }: { realm: string }) => (
   <>
-    <Heading text="Tickets" />
-    <p class="quiet">Users who have logged in can issue a ticket, and log in with it later.</p>
+    <Heading text="Tickets" about="Users who have logged in can issue a ticket, and log in with it later." />
     <TicketList realm={realm} name={ALL} />
   </>
 )

@@ -1,18 +1,24 @@
 import { useState } from 'preact/hooks'
+import { type Exchange, exchanges, type Line } from '../calls'
+import { parse } from '../json'
 import type { Passage } from '../model'
 import { Text } from '../parts/fields'
 import { Failure, Heading, Remarks, Tag } from '../parts/page'
+import { PayloadViewer, Preview, payloadText } from '../parts/payload'
 import { useScope } from '../parts/scope'
 import { type Column, Table } from '../parts/table'
+import { Uri } from '../parts/uri'
 import { type Recording, useRecording, type Wanted } from '../recording'
 import { useMay } from '../rights'
 import { useNoted } from '../route'
 import { count, moment } from '../text'
 import { Message } from './losses'
 
-/** So many messages are shown, and so many characters of a payload. The export has all. */
+/** The number of calls and other messages that are shown. The export has all. */
 const ROWS = 100
-const PAYLOAD = 500
+
+/** A call has up to five lines. */
+const LINES = 5 * ROWS
 
 /** Messages as they pass, on all nodes. */
 export function TracePage() {
@@ -24,6 +30,7 @@ export function TracePage() {
   const [payload, setPayload] = useState(false)
   const maySeePayloads = useMay('trace.payload')
   const chosen = (): Wanted => ({
+    procedure: 'trace',
     args: scope.args,
     // What is no number goes as it is, and the node says so.
     kwargs: { uri, user, address, session: Number(session) || session, payload: payload || undefined },
@@ -103,9 +110,10 @@ function Messages({
   hasRealm: boolean
 }) {
   const { lines, total } = paused ?? recording
-  const rows = lines
-    .slice(-ROWS)
-    .map((line, at, all) => ({ ...JSON.parse(line), nth: total - all.length + at }))
+  const all = exchanges(
+    lines.slice(-LINES).map((line, at, kept) => ({ ...parse<Passage>(line), nth: total - kept.length + at })),
+  )
+  const rows = all.slice(-ROWS)
   const isLive = !paused && recording.state === 'running'
   return (
     <div class="list">
@@ -117,50 +125,90 @@ function Messages({
         </span>{' '}
         <span class="quiet">
           {total === 1 ? '1 line' : `${count(total)} lines`}
-          {total > ROWS && `, of which you see the latest ${ROWS}`}
-          {total > lines.length && ` and export ${count(lines.length)}`}
+          {(all.length > ROWS || total > LINES) && `; the table shows the latest ${rows.length} rows`}
+          {total > lines.length && `; an export has the latest ${count(lines.length)} lines`}
           {paused && `; ${count(recording.total - total)} more since the pause`}
         </span>
       </p>
-      <Table columns={columns(hasRealm)} rows={rows.toReversed()} keyOf={(row) => row.nth} />
+      <Table
+        columns={columns(hasRealm)}
+        rows={rows.toReversed()}
+        keyOf={({ first }) => first.nth}
+        detail={(row) => <Steps of={row} />}
+      />
     </div>
   )
 }
 
-const columns = (hasRealm: boolean): Column<Passage & { nth: number }>[] => [
-  { title: 'Time', isMinor: true, cell: (passage) => moment(passage.time) },
-  { title: 'Node', isMinor: true, cell: (passage) => passage.node },
+const columns = (hasRealm: boolean): Column<Exchange>[] => [
+  { title: 'Time', isTight: true, cell: ({ first }) => moment(first.time) },
   {
     title: 'Message',
-    cell: (passage) =>
-      passage.left_out ? (
-        `${count(passage.left_out)} messages were skipped: narrow the filter, or raise limits.trace-rate.`
+    isWide: true,
+    cell: ({ first, invocation, answer }) =>
+      first.left_out ? (
+        `${count(first.left_out)} messages were skipped: narrow the filter, or raise limits.trace-rate.`
       ) : (
         <>
-          <Message of={passage} hasRealm={hasRealm} />
-          <Payload of={passage} />
+          <Message
+            of={{
+              ...first,
+              to: invocation?.to ?? (answer && answer !== first && answer.from ? answer.from : first.to),
+            }}
+            hasRealm={hasRealm}
+          />
+          {payloadText(first) && <Preview of={first} />}
         </>
       ),
   },
   {
     title: 'Outcome',
-    cell: ({ outcome, text }) =>
-      text ? (
-        <div class="words">
-          <Tag mood="warning">{outcome}</Tag> {text}
-        </div>
-      ) : (
-        outcome
-      ),
+    cell: ({ first, call, answer, reply }) =>
+      call && !answer && !reply ? <Tag mood="plain">waiting</Tag> : <Outcome of={answer ?? reply ?? first} />,
+  },
+  {
+    title: 'Duration',
+    isNumber: true,
+    cell: ({ call, answer }) => call && answer && `${count(answer.time - call.time)} ms`,
   },
 ]
 
-function Payload({ of: { args = [], kwargs = {} } }: { of: Passage }) {
-  const text = [args, kwargs]
-    .filter((part) => Object.keys(part).length)
-    .map((part) => JSON.stringify(part))
-    .join(' ')
-  return text && <pre>{text.length > PAYLOAD ? `${text.slice(0, PAYLOAD)}…` : text}</pre>
+function Outcome({ of: { type, outcome, text, error } }: { of: Line }) {
+  if (text || error) {
+    return (
+      <div class="words">
+        <Tag mood={text ? 'warning' : 'bad'}>{outcome}</Tag> {text ?? <Uri of={error ?? ''} />}
+      </div>
+    )
+  }
+  return type === 'RESULT' ? <Tag mood="good">result</Tag> : outcome
+}
+
+/** Each line of a call, with the node that has seen it, and then the payloads. */
+function Steps({ of: { first, lines, answer, reply } }: { of: Exchange }) {
+  const result = answer ?? reply
+  return (
+    <>
+      <ol class="steps">
+        {lines.map((line) => (
+          <li key={line.nth}>
+            <span class="quiet">
+              +{line.time - first.time} ms on node {line.node}
+            </span>{' '}
+            <code>{line.type}</code> from {line.from ?? 'an unknown session'} to {line.to}:{' '}
+            {line.text ?? line.error ?? line.outcome}
+          </li>
+        ))}
+      </ol>
+      {payloadText(first) && <PayloadViewer of={first} />}
+      {result && result !== first && payloadText(result) && (
+        <>
+          <h2>{result.error ? 'Error' : 'Result'}</h2>
+          <PayloadViewer of={result} />
+        </>
+      )}
+    </>
+  )
 }
 
 /** Has the browser save a file with a message in each line. */

@@ -1,4 +1,5 @@
 // Who had the most traffic in the last minute: what is slow, and who floods.
+
 import type { ComponentChildren } from 'preact'
 import { useState } from 'preact/hooks'
 import { call } from '../api'
@@ -7,6 +8,7 @@ import type { Busy, Measure, Top } from '../model'
 import { Heading, Of, Remarks, Section } from '../parts/page'
 import { useScope } from '../parts/scope'
 import { type Column, Table } from '../parts/table'
+import { Uri } from '../parts/uri'
 import { showing, to } from '../route'
 import { bytes, count, millis } from '../text'
 
@@ -34,11 +36,7 @@ const REALM: Column<Busy> = { title: 'Realm', isMinor: true, cell: (row) => row.
 
 const uri = (title: string): Column<Busy> => ({
   title,
-  cell: ({ realm, uri = '' }) => (
-    <a class="uri" href={showing(to('why', 'trace'), { realm, uri })}>
-      {uri}
-    </a>
-  ),
+  cell: ({ realm, uri = '' }) => <Uri of={uri} href={showing(to('why', 'trace'), { realm, uri })} />,
 })
 
 const SESSION: Column<Busy> = {
@@ -143,8 +141,7 @@ function Traffic({ title, children }: { title: string; children: (top: Top) => C
   const top = useLoad(() => call<Top>('top', scope.args, { limit: ROWS }), [scope.realm], SECONDS)
   return (
     <>
-      <Heading text={title} />
-      <p class="quiet">Totals for the last minute, across all nodes.</p>
+      <Heading text={title} about="Totals for the last minute, across all nodes." />
       {scope.choice && <div class="tools">{scope.choice}</div>}
       <Of loaded={top}>
         {(value) => (

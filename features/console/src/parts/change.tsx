@@ -52,7 +52,15 @@ export function Act({
 }) {
   return (
     <Opener label={label} does={does} isDanger={change.isDanger ?? false}>
-      {(close) => <Change {...change} verb={label} apply={() => ask(does, args)} close={close} />}
+      {(close) => (
+        <Change
+          {...change}
+          onDone={() => change.onDone()}
+          verb={label}
+          apply={() => ask(does, args)}
+          close={close}
+        />
+      )}
     </Opener>
   )
 }
@@ -91,7 +99,7 @@ export function Pause({
 }
 
 /** A change that is not made until one has seen what it does. */
-export function Change({
+export function Change<T>({
   title,
   verb,
   isDanger = false,
@@ -113,14 +121,15 @@ export function Change({
   after?: object
   /** Shows what changes, in place of these two. */
   difference?: ComponentChildren
-  apply: () => Promise<Answer<unknown>>
-  onDone: () => void
+  apply: () => Promise<Answer<T>>
+  onDone: (result?: T) => void
   close: () => void
   children?: ComponentChildren
 }) {
   const dialog = useRef<HTMLDialogElement>(null)
   const [failure, setFailure] = useState<Refusal>()
-  const [warnings, setWarnings] = useState<string[]>([])
+  const [answered, setAnswered] = useState<Answer<T>>()
+  const warnings = answered?.warnings ?? []
   const [isBusy, setBusy] = useState(false)
   useEffect(() => dialog.current?.showModal(), [])
 
@@ -130,10 +139,10 @@ export function Change({
     setFailure(undefined)
     try {
       const answer = await apply()
-      setWarnings(answer.warnings)
+      setAnswered(answer)
       if (!answer.warnings.length) {
         dialog.current?.close() // It gives the focus back to its button.
-        onDone()
+        onDone(answer.value)
         close()
       }
     } catch (refused) {
@@ -145,7 +154,7 @@ export function Change({
   // What is done may take the dialog away with it, so remarks are read first.
   const leave = () => {
     if (warnings.length) {
-      onDone()
+      onDone(answered?.value)
     }
     close()
   }

@@ -1,16 +1,18 @@
 // Shows and edits documents, such as APIs and bridges.
 import type { ComponentChildren } from 'preact'
-import { useId, useMemo, useState } from 'preact/hooks'
+import { useMemo, useState } from 'preact/hooks'
 import { type Answer, ask, Refusal } from '../api'
 import { compare } from '../lines'
 import { Change } from './change'
+import { Code } from './fields'
+import { Json } from './payload'
 
 /** So many lines are shown around those that change. */
 const AROUND = 2
 
 const written = (document: object) => JSON.stringify(document, null, 2)
 
-export const Document = ({ of }: { of: object }) => <pre class="document">{written(of)}</pre>
+export const Document = ({ of }: { of: object }) => <Json title="JSON" of={of} />
 
 /** Loads a document that somebody writes: a new one, or one in place of another. */
 export function EditDocument({
@@ -40,7 +42,6 @@ export function EditDocument({
   close: () => void
   children?: ComponentChildren
 }) {
-  const id = useId()
   const [before, setBefore] = useState(present ? written(present) : '')
   const [text, setText] = useState(before || (typeof example === 'string' ? example : written(example)))
 
@@ -64,23 +65,13 @@ export function EditDocument({
     <Change
       title={title}
       verb={present ? 'Save' : 'Load'}
-      difference={before && <Difference before={before} after={text} />}
+      difference={before && <LineDifference before={before} after={text} />}
       apply={apply}
       onDone={onDone}
       close={close}
     >
       {children}
-      <p class="field">
-        <label for={id}>Document</label>
-        <textarea
-          id={id}
-          rows={14}
-          required
-          spellcheck={false}
-          value={text}
-          onInput={(event) => setText(event.currentTarget.value)}
-        />
-      </p>
+      <Code label="Document" rows={14} value={text} onInput={setText} isOptional={false} />
     </Change>
   )
 }
@@ -93,7 +84,7 @@ function parsed(text: string): Record<string, unknown> | undefined {
   }
 }
 
-function Difference({ before, after }: { before: string; after: string }) {
+export function LineDifference({ before, after }: { before: string; after: string }) {
   const lines = useMemo(() => {
     const document = parsed(after) // How it is laid out makes no difference.
     return compare(before.split('\n'), (document ? written(document) : after).split('\n'))

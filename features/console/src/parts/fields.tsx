@@ -11,6 +11,7 @@ export function Text({
   isSecret = false,
   isOptional = false,
   autocomplete = 'off',
+  suggestions,
 }: {
   label: string
   hint?: string
@@ -20,6 +21,7 @@ export function Text({
   isSecret?: boolean
   isOptional?: boolean
   autocomplete?: string
+  suggestions?: string[]
 }) {
   const id = useId()
   return (
@@ -27,7 +29,7 @@ export function Text({
       <label for={id}>{label}</label>
       <input
         id={id}
-        {...(isSecret ? { type: 'password' } : {})}
+        {...(isSecret ? { type: 'password' } : suggestions && { list: `${id}-list` })}
         value={value}
         placeholder={placeholder}
         required={!isOptional}
@@ -37,11 +39,86 @@ export function Text({
         aria-describedby={hint ? `${id}-hint` : undefined}
         onInput={(event) => onInput(event.currentTarget.value)}
       />
-      {hint && (
-        <small id={`${id}-hint`} class="quiet">
-          {hint}
-        </small>
+      {suggestions && (
+        <datalist id={`${id}-list`}>
+          {suggestions.map((suggestion) => (
+            <option key={suggestion} value={suggestion} />
+          ))}
+        </datalist>
       )}
+      <Hint of={id} text={hint} />
+    </p>
+  )
+}
+
+const Hint = ({ of, text }: { of: string; text: string | undefined }) =>
+  text && (
+    <small id={`${of}-hint`} class="quiet">
+      {text}
+    </small>
+  )
+
+/** Several lines of JSON or other code. */
+export function Code({
+  label,
+  hint,
+  placeholder = '',
+  rows = 2,
+  value,
+  onInput,
+  isOptional = true,
+}: {
+  label: string
+  hint?: string
+  placeholder?: string
+  rows?: number
+  value: string
+  onInput: (value: string) => void
+  isOptional?: boolean
+}) {
+  const id = useId()
+  return (
+    <p class="field">
+      <label for={id}>{label}</label>
+      <textarea
+        id={id}
+        rows={rows}
+        value={value}
+        placeholder={placeholder}
+        required={!isOptional}
+        spellcheck={false}
+        aria-describedby={hint ? `${id}-hint` : undefined}
+        onInput={(event) => onInput(event.currentTarget.value)}
+      />
+      <Hint of={id} text={hint} />
+    </p>
+  )
+}
+
+/** An optional time. It is shown in the browser's time zone, and its value is ISO 8601 in UTC. */
+export function Time({
+  label,
+  value,
+  onInput,
+}: {
+  label: string
+  value: string
+  onInput: (value: string) => void
+}) {
+  const id = useId()
+  const time = new Date(value)
+  const local = new Date(time.getTime() - time.getTimezoneOffset() * 60_000).toJSON()?.slice(0, 19) ?? ''
+  return (
+    <p class="field">
+      <label for={id}>{label}</label>
+      <input
+        id={id}
+        type="datetime-local"
+        step={1}
+        max="9999-12-31T23:59:59"
+        value={local}
+        onChange={(event) => onInput(new Date(event.currentTarget.value).toJSON() ?? '')}
+      />
     </p>
   )
 }
@@ -52,8 +129,12 @@ export function Choice({
   of,
   value,
   onChoose,
+  hint,
+  isRequired = false,
 }: {
   label: string
+  hint?: string
+  isRequired?: boolean
   of: (string | [string, string])[]
   value: string
   onChoose: (value: string) => void
@@ -62,7 +143,13 @@ export function Choice({
   return (
     <p class="field">
       <label for={id}>{label}</label>
-      <select id={id} value={value} onChange={(event) => onChoose(event.currentTarget.value)}>
+      <select
+        id={id}
+        required={isRequired}
+        aria-describedby={hint ? `${id}-hint` : undefined}
+        value={value}
+        onChange={(event) => onChoose(event.currentTarget.value)}
+      >
         {of.map((each) => {
           const [key, text] = typeof each === 'string' ? [each, each] : each
           return (
@@ -72,6 +159,7 @@ export function Choice({
           )
         })}
       </select>
+      <Hint of={id} text={hint} />
     </p>
   )
 }

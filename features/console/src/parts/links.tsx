@@ -1,13 +1,13 @@
 import type { Member } from '../model'
 
 const SIZE = 300
-const RADIUS = 105
+const RADIUS = 95
 
 /** The nodes of a cluster as a picture: a line for each link, a dashed one where it is missing. */
 export function Links({ members }: { members: Member[] }) {
   const places = members.map((member, i) => {
     const angle = (2 * Math.PI * i) / members.length - Math.PI / 2
-    return { member, x: SIZE / 2 + RADIUS * Math.cos(angle), y: SIZE / 2 + RADIUS * Math.sin(angle) }
+    return { member, x: SIZE / 2 + RADIUS * Math.cos(angle), y: SIZE / 2 + 8 + RADIUS * Math.sin(angle) }
   })
   const pairs = places.flatMap((one, i) => places.slice(i + 1).map((other) => ({ one, other })))
   const isMissing = (one: Member, other: Member) =>
@@ -36,7 +36,7 @@ export function Links({ members }: { members: Member[] }) {
       {places.map(({ member, x, y }) => (
         <g key={member.id} class={member.state === 'up' ? '' : 'missing'}>
           <circle cx={x} cy={y} r={9} />
-          <text x={x} y={y > SIZE / 2 ? y + 26 : y - 16}>
+          <text x={x} y={y > SIZE / 2 ? y + 32 : y - 18}>
             {member.name.length > 18 ? `${member.name.slice(0, 17)}…` : member.name}
           </text>
         </g>

@@ -26,6 +26,9 @@ interface Listed<T> {
   version?: number
   /** Whether it is a part of a page, which may have other lists. */
   isInside?: boolean
+  /** How often a list of changing numbers reloads itself. */
+  seconds?: number
+  detail?: (row: T) => ComponentChildren
 }
 
 const ROWS = 50
@@ -45,8 +48,9 @@ export function ListPage<T extends object>({
   const [version, setVersion] = useState(0)
   return (
     <>
-      <Heading text={title}>{adder(() => setVersion(version + 1))}</Heading>
-      {about && <p class="quiet">{about}</p>}
+      <Heading text={title} about={about}>
+        {adder(() => setVersion(version + 1))}
+      </Heading>
       <List {...list} version={version} />
     </>
   )
@@ -61,6 +65,8 @@ export function List<T extends object>({
   empty,
   version = 0,
   isInside = false,
+  seconds = 0,
+  detail,
 }: Listed<T>) {
   const [search, setSearch] = useNoted(isInside ? `${of}.search` : 'search')
   const [sort, setSort] = useNoted(isInside ? `${of}.sort` : 'sort')
@@ -70,11 +76,13 @@ export function List<T extends object>({
   const page = useLoad(
     () => load({ search: wanted, sort, limit: ROWS + 1, after }),
     [of, wanted, sort, after, version],
+    seconds,
   )
   const rows = page.value?.slice(0, ROWS) ?? []
   const last = rows.at(-1)
   const first = before.length * ROWS
 
+  const isLoading = page.isLoading && !(seconds && page.value)
   const hasMore = (page.value?.length ?? 0) > ROWS
   /** A few rows among other things need no tools. */
   const isPlain = isInside && !hasMore && !search && !before.length
@@ -85,13 +93,10 @@ export function List<T extends object>({
   }
 
   const summary = () => {
-    if (page.isLoading || page.failure) {
-      return page.isLoading ? 'Loading …' : ''
+    if (isLoading || page.failure) {
+      return isLoading ? 'Loading …' : ''
     }
-    if (rows.length) {
-      return isPlain ? '' : `${count(first + 1)} to ${count(first + rows.length)}`
-    }
-    return wanted ? `No matches for “${wanted}”.` : empty
+    return isPlain || !rows.length ? '' : `${count(first + 1)} to ${count(first + rows.length)}`
   }
 
   return (
@@ -115,7 +120,10 @@ export function List<T extends object>({
         columns={columns}
         rows={rows}
         order={{ sort, onSort: fromStart(setSort) }}
-        isBusy={page.isLoading}
+        isBusy={isLoading}
+        detail={detail}
+        keyOf={(seconds && name) || JSON.stringify}
+        empty={isLoading || page.failure ? '' : wanted ? `No matches for “${wanted}”.` : empty}
       />
       <div class="tools" role="status">
         <span class="quiet">{summary()}</span>
@@ -138,7 +146,7 @@ export function List<T extends object>({
 }
 
 /** Returns a text when it has not changed for a moment, so that not each letter is a request. */
-function usePause(text: string): string {
+export function usePause(text: string): string {
   const [settled, setSettled] = useState(text)
   const timer = useRef<ReturnType<typeof setTimeout>>(undefined)
   useEffect(() => {

@@ -3,20 +3,33 @@ import { useLayoutEffect, useRef } from 'preact/hooks'
 import type { Refusal } from '../api'
 import type { Loaded } from '../load'
 import { sentence } from '../text'
+import { setTitle } from '../title'
+import { Advice } from './advice'
 
 /** The heading of a place, which whoever cannot see hears first. */
-export function Heading({ text, children }: { text: string; children?: ComponentChildren }) {
+export function Heading({
+  text,
+  about,
+  children,
+}: {
+  text: string
+  about?: string | undefined
+  children?: ComponentChildren
+}) {
   const heading = useRef<HTMLHeadingElement>(null)
   // At once: a frame later it would take the focus from somebody who has begun to type.
   useLayoutEffect(() => {
-    document.title = `${text} · Starling`
+    setTitle({ page: text })
     heading.current?.focus({ preventScroll: true })
   }, [text])
   return (
     <header class="heading">
-      <h1 ref={heading} tabIndex={-1}>
-        {text}
-      </h1>
+      <div>
+        <h1 ref={heading} tabIndex={-1}>
+          {text}
+        </h1>
+        {about && <p class="quiet">{about}</p>}
+      </div>
       <div class="actions">{children}</div>
     </header>
   )
@@ -24,17 +37,22 @@ export function Heading({ text, children }: { text: string; children?: Component
 
 export function Section({
   title,
+  about,
   actions,
   children,
 }: {
   title: string
+  about?: string
   actions?: ComponentChildren
   children: ComponentChildren
 }) {
   return (
     <section>
       <div class="heading">
-        <h2>{title}</h2>
+        <div>
+          <h2>{title}</h2>
+          {about && <p class="quiet">{about}</p>}
+        </div>
         <div class="actions">{actions}</div>
       </div>
       {children}
@@ -73,15 +91,10 @@ export const Remarks = ({ of }: { of: string[] }) => (
   <>
     {of.map((text) => (
       <p key={text} class="note warning" role="status">
-        {sentence(text)}
+        <Advice text={sentence(text)} />
       </p>
     ))}
   </>
-)
-
-/** A text of the node, which has commands and keys in backquotes. */
-export const Advice = ({ text }: { text: string }) => (
-  <>{text.split('`').map((part, i) => (i % 2 ? <code key={i}>{part}</code> : part))}</>
 )
 
 /** Shows what was asked for, or why it is not there. */

@@ -1,92 +1,123 @@
-import { useState } from 'preact/hooks'
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
+import UPlot from 'uplot'
+import 'uplot/dist/uPlot.min.css'
 import { timeOfDay } from '../text'
 
 export interface Line {
   name: string
-  values: number[]
+  /** One for each time; null leaves a gap. */
+  values: (number | null)[]
 }
 
-const MINUTE = 60_000
-const WIDTH = 360
-const HEIGHT = 80
-
-/** In wide plots, values below this one are near the ground. */
-const SMALL = 100
-
-/** How some numbers went in the last hour. */
-export function Plot({
-  title,
-  times,
-  lines,
-  text,
-  most,
-  isWide = false,
-}: {
+interface Chart {
   title: string
-  /** In milliseconds, one for each value. */
+  /** In milliseconds. */
   times: number[]
   lines: Line[]
+  /** Formats a value with its unit, for the legend and the axis. */
   text: (value: number) => string
-  /** The most that there can be, when it is known. */
-  most?: number
-  /** Whether values differ so much that a high one would hide all others. */
-  isWide?: boolean
-}) {
-  const [pointed, setPointed] = useState<number>()
-  const end = times.at(-1) ?? 0
-  // A node that has just started has less than an hour to show.
-  const minutes = Math.min(60, Math.max(5, Math.ceil((end - (times[0] ?? end)) / MINUTE)))
-  const span = minutes * MINUTE
-  const highest = Math.max(...lines.flatMap((line) => line.values), 0)
-  const top = most ?? (highest || 1)
-  const x = (time: number) => WIDTH - ((end - time) / span) * WIDTH
-  const height = (value: number) => (isWide ? Math.log10(1 + value / SMALL) : value)
-  const y = (value: number) => HEIGHT - (height(Math.min(value, top)) / height(top)) * HEIGHT
+  /** The axis has ticks at round multiples of this, such as 2 ** 20 for MiB. */
+  unit?: number
+}
+
+const HEIGHT = 130
+const SPAN_MIN = 120_000
+const MINUTES = [1, 2, 5, 10, 15, 30].map((minutes) => minutes * 60_000)
+const ROUND = Array.from({ length: 12 }, (_, power) => [1, 2, 5].map((digit) => digit * 10 ** power)).flat()
+const DARK = matchMedia('(prefers-color-scheme: dark)')
+
+/** A time series chart. Its legend shows the latest values, or the values under the pointer. */
+export function Plot(chart: Chart) {
+  const { title, times, lines, text } = chart
+  const canvas = useRef<HTMLDivElement>(null)
+  const plot = useRef<UPlot>(undefined)
+  const [pointed, setPointed] = useState<number | null>(null)
+
+  useLayoutEffect(() => {
+    const element = canvas.current as HTMLElement
+    const made = new UPlot(options(chart, element, setPointed), [[]], element)
+    plot.current = made
+    const resizing = new ResizeObserver(() => made.setSize({ width: element.clientWidth, height: HEIGHT }))
+    resizing.observe(element)
+    const redraw = () => made.redraw(false, true)
+    DARK.addEventListener('change', redraw)
+    return () => {
+      DARK.removeEventListener('change', redraw)
+      resizing.disconnect()
+      made.destroy()
+    }
+  }, [])
+  useEffect(() => plot.current?.setData([times, ...lines.map(({ values }) => values)]), [times])
+
   const shown = pointed ?? times.length - 1
-
-  const point = (event: PointerEvent & { currentTarget: SVGSVGElement }) => {
-    const box = event.currentTarget.getBoundingClientRect()
-    const time = end - span * (1 - (event.clientX - box.left) / box.width)
-    const next = times.findIndex((each) => each >= time)
-    setPointed(next < 0 ? undefined : next)
-  }
-
+  const highest = Math.max(0, ...lines.flatMap(({ values }) => values.map((value) => value ?? 0)))
   return (
     <figure class="plot">
       <figcaption>
-        <h2>{title}</h2>
-        {lines.map((line, i) => (
-          <p key={line.name} class={`line${i}`}>
-            <strong>{text(line.values[shown] ?? 0)}</strong> <span>{line.name}</span>
+        <h2>
+          {title} <span>{pointed !== null && timeOfDay(times[pointed] ?? 0)}</span>
+        </h2>
+        {lines.map(({ name, values: { [shown]: value } }, at) => (
+          <p key={name} class={`line${at}`}>
+            <strong>{typeof value === 'number' ? text(value) : '–'}</strong> <span>{name}</span>
           </p>
         ))}
       </figcaption>
-      <svg
-        viewBox={`0 0 ${WIDTH} ${HEIGHT}`}
-        preserveAspectRatio="none"
-        role="img"
-        aria-label={`${title}: at most ${text(highest)} in the last ${minutes} minutes`}
-        onPointerMove={point}
-        onPointerLeave={() => setPointed(undefined)}
-      >
-        {lines.map((line, i) => (
-          <polyline
-            key={line.name}
-            class={`line${i}`}
-            points={line.values
-              .map((value, at) => `${x(times[at] ?? 0).toFixed(1)},${y(value).toFixed(1)}`)
-              .join(' ')}
-          />
-        ))}
-        {pointed !== undefined && (
-          <line class="pointer" x1={x(times[pointed] ?? 0)} x2={x(times[pointed] ?? 0)} y1={0} y2={HEIGHT} />
-        )}
-      </svg>
-      <p class="axis quiet" aria-hidden="true">
-        <span>{minutes} min ago</span>
-        <span>{pointed === undefined ? `at most ${text(highest)}` : timeOfDay(times[pointed] ?? 0)}</span>
-        <span>now</span>
-      </p>
+      <div ref={canvas} class="canvas" role="img" aria-label={`${title}: at most ${text(highest)}`} />
     </figure>
   )
+}
+
+function options(
+  { lines, text, unit = 1 }: Chart,
+  element: HTMLElement,
+  onPoint: (index: number | null) => void,
+): UPlot.Options {
+  // A canvas cannot use CSS variables, so the colours are read from the elements around it.
+  const colourOf = (selector: string) => () =>
+    getComputedStyle(element.parentElement?.querySelector(selector) ?? element).color
+  const axis = {
+    font: '11px system-ui, sans-serif',
+    stroke: colourOf('h2'),
+    grid: { stroke: colourOf('.canvas'), width: 1 },
+    ticks: { show: false },
+    gap: 4,
+  }
+  return {
+    width: element.clientWidth,
+    height: HEIGHT,
+    ms: 1,
+    padding: [8, 14, 0, 0],
+    legend: { show: false },
+    cursor: { y: false, drag: { x: false } },
+    hooks: { setCursor: [({ cursor }) => onPoint(cursor.idx ?? null)] },
+    scales: {
+      x: { range: (_, first, last) => [Math.min(first, last - SPAN_MIN), last] },
+      y: { range: (_, __, highest) => [0, Math.max(2 * unit, (highest ?? 0) * 1.15)] },
+    },
+    axes: [
+      {
+        ...axis,
+        size: 22,
+        space: 56,
+        incrs: MINUTES,
+        values: (_, ticks) => ticks.map((tick) => timeOfDay(tick).slice(0, 5)),
+      },
+      {
+        ...axis,
+        size: (_, labels) => 10 + 6.5 * Math.max(2, ...(labels ?? []).map((label) => label.length)),
+        space: 24,
+        incrs: ROUND.map((step) => step * unit),
+        values: (_, ticks) => ticks.map(text),
+      },
+    ],
+    series: [
+      {},
+      ...lines.map((_, at) => {
+        const stroke = colourOf(`.line${at}`)
+        const fill = () => stroke().replace(')', ', 0.12)')
+        return { stroke, width: 1.75, points: { show: false }, ...(at ? { dash: [5, 3] } : { fill }) }
+      }),
+    ],
+  }
 }

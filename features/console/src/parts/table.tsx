@@ -1,4 +1,5 @@
 import type { ComponentChildren } from 'preact'
+import { useState } from 'preact/hooks'
 
 export interface Column<T> {
   title: string
@@ -7,6 +8,10 @@ export interface Column<T> {
   /** Left out where there is no room for it. */
   isMinor?: boolean
   isNumber?: boolean
+  /** It is as narrow as its content, which does not wrap. */
+  isTight?: boolean
+  /** It takes the remaining width, and a line of its own on a phone. */
+  isWide?: boolean
   /** It has buttons, which say themselves what they are for. */
   isAct?: boolean
   cell: (row: T) => ComponentChildren
@@ -18,8 +23,10 @@ interface Order {
   onSort: (sort: string) => void
 }
 
-const kindOf = <T,>({ isMinor, isNumber, isAct }: Column<T>) =>
-  [isMinor && 'minor', isNumber && 'number', isAct && 'act'].filter(Boolean).join(' ')
+const kindOf = <T,>({ isMinor, isNumber, isAct, isTight, isWide }: Column<T>) =>
+  [isTight && 'tight', isWide && 'wide', isMinor && 'minor', isNumber && 'number', isAct && 'act']
+    .filter(Boolean)
+    .join(' ')
 
 /** Rows as they are given; without any, there is at most a text. */
 export function Table<T>({
@@ -28,6 +35,7 @@ export function Table<T>({
   keyOf = JSON.stringify,
   order,
   empty,
+  detail,
   isBusy = false,
 }: {
   columns: Column<T>[]
@@ -36,15 +44,29 @@ export function Table<T>({
   keyOf?: (row: T) => string | number
   order?: Order
   empty?: string
+  /** Makes rows expandable, and returns what an expanded row shows. */
+  detail?: ((row: T) => ComponentChildren) | undefined
   isBusy?: boolean
 }) {
   if (!rows.length) {
-    return empty && <p class="quiet">{empty}</p>
+    return empty && <p class="empty">{empty}</p>
   }
   return (
-    <table aria-busy={isBusy}>
+    <table
+      class={
+        detail || columns.some(({ isWide }) => isWide) || columns.filter(({ isMinor }) => !isMinor).length > 2
+          ? 'stacked'
+          : ''
+      }
+      aria-busy={isBusy}
+    >
       <thead>
         <tr>
+          {detail && (
+            <th scope="col" class="expander">
+              <span class="unseen">Details</span>
+            </th>
+          )}
           {columns.map((column) => (
             <Title key={column.title} column={column} order={order} />
           ))}
@@ -52,16 +74,53 @@ export function Table<T>({
       </thead>
       <tbody>
         {rows.map((row) => (
-          <tr key={keyOf(row)}>
-            {columns.map((column) => (
-              <td key={column.title} class={kindOf(column)}>
-                {column.cell(row)}
-              </td>
-            ))}
-          </tr>
+          <Row key={keyOf(row)} columns={columns} row={row} detail={detail} />
         ))}
       </tbody>
     </table>
+  )
+}
+
+function Row<T>({
+  columns,
+  row,
+  detail,
+}: {
+  columns: Column<T>[]
+  row: T
+  detail: ((row: T) => ComponentChildren) | undefined
+}) {
+  const [isExpanded, setExpanded] = useState(false)
+  // The whole row is a target for the pointer. Its button serves the keyboard.
+  const onClick = ({ target }: Event) =>
+    (target as Element).closest('a, button, dialog') || getSelection()?.toString() || setExpanded(!isExpanded)
+  return (
+    <>
+      <tr {...(detail && { class: 'expandable', onClick })}>
+        {detail && (
+          <td class="expander">
+            <button
+              type="button"
+              aria-label="Details"
+              aria-expanded={isExpanded}
+              onClick={() => setExpanded(!isExpanded)}
+            />
+          </td>
+        )}
+        {columns.map((column) => (
+          <td key={column.title} class={kindOf(column)} data-label={column.isAct ? undefined : column.title}>
+            {column.cell(row)}
+          </td>
+        ))}
+      </tr>
+      {detail && isExpanded && (
+        <tr class="detail">
+          <td colSpan={columns.length + 1}>
+            <div>{detail(row)}</div>
+          </td>
+        </tr>
+      )}
+    </>
   )
 }
 

@@ -1,0 +1,43 @@
+// The browser, and the steps that share it. Each step continues where the previous one has ended.
+import assert from 'node:assert/strict';
+import { after, before, test } from 'node:test';
+import { launch } from '../lib/browser.mjs';
+import { leaveAll } from './cluster.mjs';
+import { Person } from './person.mjs';
+
+const people = [];
+let hasFailed = false;
+
+export let browser;
+
+before(async () => {
+  browser = await launch();
+});
+
+after(async () => {
+  leaveAll();
+  await browser?.close();
+});
+
+export async function person(url) {
+  people.push(await Person.at(browser, url));
+  return people.at(-1);
+}
+
+/** A step that fails prints the page's text, and the later steps are skipped. */
+export function step(name, act) {
+  test(name, async (t) => {
+    if (hasFailed) {
+      t.skip('an earlier step has failed');
+      return;
+    }
+    try {
+      await act(t);
+      assert.deepEqual(people.flatMap(({ faults }) => faults), []);
+    } catch (failure) {
+      hasFailed = true;
+      t.diagnostic(await people.findLast(({ page }) => !page.isClosed()).main.innerText());
+      throw failure;
+    }
+  });
+}

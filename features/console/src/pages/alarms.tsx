@@ -1,0 +1,118 @@
+import advice from 'virtual:advice'
+import { useEffect } from 'preact/hooks'
+import { useAlarms } from '../alarms'
+import { ask, call } from '../api'
+import { FRESH, useLoad } from '../load'
+import type { Alarm, Member, PastAlarm } from '../model'
+import { Advice } from '../parts/advice'
+import { useNodeFilter } from '../parts/nodes'
+import { Heading, type Mood, Of, Remarks, Section, Tag } from '../parts/page'
+import { type Column, Table } from '../parts/table'
+import { to } from '../route'
+import { duration, sentence, when } from '../text'
+
+const mood = (severity: string): Mood => (severity === 'critical' ? 'bad' : 'warning')
+
+/** The pages about an alarm's subject, by the first word of its name. */
+const PAGES = new Map([
+  ['bridge', to('bridges')],
+  ['certificate', to('listeners')],
+  ['config', to('configuration')],
+  ['kafka', to('kafka')],
+  ['rabbitmq', to('documents', 'rabbitmq')],
+])
+
+function Subject({ name, subject }: { name: string; subject: string }) {
+  const href = PAGES.get(name.replace(/_.*/, ''))
+  return href ? <a href={href}>{subject}</a> : subject
+}
+
+export function AlarmsPage() {
+  const active = useAlarms()
+  useEffect(active.reload, [])
+  const past = useLoad(() => ask<PastAlarm[]>('alarm.history'), [active.value?.value.length], FRESH)
+  const members = useLoad(() => call<Member[]>('cluster.members'), [])
+  const [node, nodeChoice] = useNodeFilter(members.value?.map(({ name }) => name) ?? [])
+  return (
+    <>
+      <Heading text="Alarms">{nodeChoice}</Heading>
+      <Of loaded={active}>
+        {(answer) => {
+          const alarms = answer?.value.filter(({ nodes }) => !node || nodes.includes(node)) ?? []
+          const isClear = answer && !alarms.length && !answer.warnings.length && !active.failure
+          return (
+            <>
+              <Remarks of={answer?.warnings ?? []} />
+              <AlarmList alarms={alarms} />
+              {isClear && (
+                <p class="note good">{node ? `Node ${node} has no alarm.` : 'No node has an alarm.'}</p>
+              )}
+            </>
+          )
+        }}
+      </Of>
+      <Section title="Past alarms" about="Each node remembers its last 100 alarms until it restarts.">
+        <Of loaded={past}>
+          {({ value }) => (
+            <Table
+              rows={value.filter((alarm) => !node || alarm.node === node)}
+              columns={PAST}
+              empty="No alarm has cleared since the nodes started."
+            />
+          )}
+        </Of>
+      </Section>
+    </>
+  )
+}
+
+/** A brief list leaves out the remedies. */
+export function AlarmList({ alarms, isBrief = false }: { alarms: Alarm[]; isBrief?: boolean }) {
+  return (
+    alarms.length > 0 && (
+      <ul class="alarms" aria-label="Alarms">
+        {alarms.map(({ name, subject, nodes, severity, text, raised_at }) => (
+          <li key={`${name} ${subject} ${nodes}`} class={`note ${mood(severity)}`}>
+            <p>
+              <strong>
+                <Advice text={sentence(text)} />
+              </strong>
+            </p>
+            {!isBrief && (
+              <p>
+                <Advice text={advice[name] ?? ''} />
+              </p>
+            )}
+            <p class="quiet">
+              {severity} · <code>{name}</code> · <Subject name={name} subject={subject} /> · on{' '}
+              {nodes.length > 1 ? 'nodes' : 'node'} {nodes.join(', ')} · since {when(raised_at * 1000)}
+            </p>
+          </li>
+        ))}
+      </ul>
+    )
+  )
+}
+
+const PAST: Column<PastAlarm>[] = [
+  { title: 'Raised', isTight: true, cell: ({ raised_at }) => when(raised_at * 1000) },
+  {
+    title: 'Lasted',
+    isTight: true,
+    cell: ({ raised_at, cleared_at }) => duration(cleared_at - raised_at + 1),
+  },
+  { title: 'Node', isTight: true, cell: ({ node }) => node },
+  { title: 'Severity', isTight: true, cell: ({ severity }) => <Tag mood={mood(severity)}>{severity}</Tag> },
+  {
+    title: 'Alarm',
+    isWide: true,
+    cell: ({ name, text }) => (
+      <div class="words">
+        <Advice text={sentence(text)} />
+        <div class="quiet">
+          <code>{name}</code>
+        </div>
+      </div>
+    ),
+  },
+]

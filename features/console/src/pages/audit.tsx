@@ -1,0 +1,81 @@
+import { useState } from 'preact/hooks'
+import { ask } from '../api'
+import type { AuditEntry } from '../model'
+import { List, type Part } from '../parts/list'
+import { Facts, Heading, Remarks, Tag } from '../parts/page'
+import { Json } from '../parts/payload'
+import type { Column } from '../parts/table'
+import { Uri } from '../parts/uri'
+import { instant, plain, when } from '../text'
+
+export function AuditLog() {
+  const [warnings, setWarnings] = useState<string[]>([])
+  const load = async ({ search, limit, after }: Part) => {
+    const answer = await ask<AuditEntry[]>('audit.read', [], { search, limit, before: after })
+    setWarnings(answer.warnings)
+    return answer.value
+  }
+  return (
+    <>
+      <Heading
+        text="Audit log"
+        about="Changes, payload reads and actions in a user's name, from all nodes, newest first."
+      />
+      <Remarks of={warnings} />
+      <List
+        of="entries"
+        columns={COLUMNS}
+        load={load}
+        name={({ time }) => time}
+        detail={detail}
+        empty="The audit log is empty."
+      />
+    </>
+  )
+}
+
+const COLUMNS: Column<AuditEntry>[] = [
+  { title: 'Time', isTight: true, cell: ({ time }) => when(Date.parse(time)) },
+  { title: 'User', cell: ({ who }) => <span class="words">{who?.authid ?? '–'}</span> },
+  {
+    title: 'Action',
+    cell: ({ procedure = 'old files removed', number, error }) => (
+      <>
+        <Uri of={procedure.replace(/^starling\./, '')} /> {number && `× ${number}`}{' '}
+        {error && <Tag mood="bad">{error}</Tag>}
+      </>
+    ),
+  },
+  {
+    title: 'Object',
+    cell: ({ object, procedure, after }) => (
+      <>
+        {object ? <Uri of={object} /> : '–'}{' '}
+        {procedure?.includes('.try.') && after && <span class="quiet words">as {plain(after.user)}</span>}
+      </>
+    ),
+  },
+  { title: 'Realm', isMinor: true, cell: ({ realm }) => realm && <Uri of={realm} /> },
+  { title: 'Node', isMinor: true, cell: ({ node }) => node },
+]
+
+const detail = ({ time, seq, node, who, before, after, omitted }: AuditEntry) => (
+  <>
+    <Facts
+      of={[
+        ['Time', instant(time)],
+        ['Entry', `${seq} on node ${node}`],
+        ["User's realm", who?.realm],
+        ['Address', who && plain(who.address)],
+        ['Login', who?.authmethod],
+        ['Not shown', omitted],
+      ]}
+    />
+    {(before || after) && (
+      <div class="payloads">
+        {before && <Json title="Before" of={before} />}
+        {after && <Json title="After" of={after} />}
+      </div>
+    )}
+  </>
+)

@@ -1,0 +1,254 @@
+import { useState } from 'preact/hooks'
+import { useAlarms } from '../alarms'
+import { ask, call } from '../api'
+import { LIVE, useLoad } from '../load'
+import type { Consumer, DeadLetter } from '../model'
+import { Change, Opener } from '../parts/change'
+import { contains } from '../parts/events'
+import { Choice, Text, Time } from '../parts/fields'
+import { Facts, Heading, Of, Remarks } from '../parts/page'
+import { PayloadViewer, Preview } from '../parts/payload'
+import { Table } from '../parts/table'
+import { Uri } from '../parts/uri'
+import { to, useNoted } from '../route'
+import { count, counted, instant, rate, when } from '../text'
+import { ConsumerState } from './consumers'
+import type { EventPage } from './stored'
+
+/** The node lists this in place of a large payload. */
+const TOO_LARGE = /^\(larger than /
+
+export function DeadLetters({ realm }: { realm: string }) {
+  const consumers = useLoad(() => call<Consumer[]>('consumer.list', [realm]), [realm], LIVE)
+  const [chosen, choose] = useNoted('consumer')
+  const all = consumers.value?.filter(({ dead_letter }) => dead_letter) ?? []
+  const consumer = chosen
+    ? all.find(({ name }) => name === chosen)
+    : (all.find((it) => it.dead_letters) ?? all[0])
+  if (consumer && !chosen) {
+    choose(consumer.name)
+  }
+  return (
+    <>
+      <Heading
+        text="Dead letters"
+        about="Events that a consumer has given up on. Replay them once the cause is fixed."
+      >
+        {all.length > 0 && (
+          <Choice
+            label="Consumer"
+            of={all.map(({ name, dead_letters }): [string, string] => [
+              name,
+              `${name} (${count(dead_letters)})`,
+            ])}
+            value={chosen}
+            onChoose={choose}
+          />
+        )}
+      </Heading>
+      <Of loaded={consumers}>
+        {() =>
+          consumer ? (
+            <Letters key={consumer.name} realm={realm} consumer={consumer} onChange={consumers.reload} />
+          ) : (
+            <p class="empty">
+              No consumer {chosen && `named ${chosen} `}has a dead-letter topic. Set one under{' '}
+              <a href={to('realms', realm, 'consumers')}>Consumers</a>.
+            </p>
+          )
+        }
+      </Of>
+    </>
+  )
+}
+
+interface Source {
+  realm: string
+  consumer: Consumer
+}
+
+function Letters({ realm, consumer, onChange }: Source & { onChange: () => void }) {
+  const [since, setSince] = useNoted('since')
+  const [until, setUntil] = useNoted('until')
+  const [text, setText] = useNoted('contains')
+  const [outcome, setOutcome] = useState('')
+  const alarms = useAlarms()
+  const letters = useLoad(
+    () => ask<DeadLetter[]>('consumer.dead_letter.list', [realm, consumer.name], { since, until }),
+    [since, until, consumer.dead_letters, consumer.pending === 0],
+  )
+  const onDone = (done: string) => {
+    setOutcome(done)
+    letters.reload()
+    alarms.reload()
+    onChange()
+  }
+  const isRange = !!(since || until)
+  const matches = (letter: DeadLetter) =>
+    contains(letter, text) || `${letter.error} ${letter.message}`.toLowerCase().includes(text.toLowerCase())
+  return (
+    <>
+      <Facts
+        of={[
+          ['Consumer', <a href={to('realms', realm, 'consumers', consumer.name)}>{consumer.name}</a>],
+          ['State', <ConsumerState of={consumer} />],
+          ['Dead letters', count(consumer.dead_letters)],
+          ['Backlog', count(consumer.pending)],
+          ['Events per second', rate(consumer.rate)],
+        ]}
+      />
+      <div class="tools">
+        <Time label="Failed since" value={since} onInput={setSince} />
+        <Time label="Failed before" value={until} onInput={setUntil} />
+        <Text label="Filter this page" value={text} onInput={setText} isOptional />
+        {/* The node cannot select by text, so these would affect dead letters that are not shown. */}
+        {!text && !!letters.value?.value.length && (
+          <Repair
+            realm={realm}
+            consumer={consumer}
+            suffix={isRange ? ' these' : ' all'}
+            what={isRange ? 'all dead letters of this period' : `all dead letters of ${consumer.name}`}
+            selection={isRange ? { since, until } : { all: true }}
+            onDone={onDone}
+          />
+        )}
+      </div>
+      {outcome && (
+        <p class="note good" role="status">
+          {outcome}
+        </p>
+      )}
+      <Of loaded={letters}>
+        {({ value, warnings }) => (
+          <>
+            <Remarks
+              of={warnings.map((warning) => warning.replace('use since or limit', 'set “Failed since”'))}
+            />
+            <Table
+              rows={value.filter(matches)}
+              keyOf={(letter) => letter.dead_letter_publication}
+              empty={text || isRange ? 'No dead letters match.' : `${consumer.name} has no dead letters.`}
+              detail={(letter) => <Detail realm={realm} consumer={consumer} letter={letter} />}
+              columns={[
+                { title: 'Failed', isTight: true, cell: ({ failed_at }) => when(Date.parse(failed_at)) },
+                {
+                  title: 'Error',
+                  cell: ({ error, message }) => (
+                    <>
+                      <Uri of={error} />
+                      <div class="quiet words">{message?.replace(`${error}: `, '')}</div>
+                    </>
+                  ),
+                },
+                {
+                  title: 'Payload',
+                  isWide: true,
+                  cell: (letter) => <Preview of={withoutPlaceholder(letter)} />,
+                },
+                {
+                  title: 'Actions',
+                  isAct: true,
+                  cell: ({ publication }) => (
+                    <Repair
+                      realm={realm}
+                      consumer={consumer}
+                      suffix=""
+                      what={`publication ${publication}`}
+                      selection={{ publication }}
+                      onDone={onDone}
+                    />
+                  ),
+                },
+              ]}
+            />
+          </>
+        )}
+      </Of>
+    </>
+  )
+}
+
+const isLarge = ({ args }: DeadLetter) =>
+  args?.length === 1 && typeof args[0] === 'string' && TOO_LARGE.test(args[0])
+
+const withoutPlaceholder = (letter: DeadLetter) =>
+  isLarge(letter) ? { omitted: 'the payload is large' } : letter
+
+function Detail({ letter, ...source }: Source & { letter: DeadLetter }) {
+  return (
+    <>
+      <Facts
+        of={[
+          ['Topic', <Uri of={letter.topic} />],
+          ['Published', instant(letter.time)],
+          ['Attempts', letter.attempt],
+          ['Publication', letter.publication],
+          ['Deduplication id', letter.x_id ?? undefined],
+        ]}
+      />
+      {isLarge(letter) ? <LargePayload {...source} letter={letter} /> : <PayloadViewer of={letter} />}
+    </>
+  )
+}
+
+/** Reads the payload from the dead-letter topic's history. */
+function LargePayload({ realm, consumer, letter }: Source & { letter: DeadLetter }) {
+  const loaded = useLoad(async () => {
+    const after = new Date(Date.parse(letter.failed_at) - 1).toISOString()
+    const { events } = await call<EventPage>('history.read', [realm, consumer.dead_letter], {
+      after,
+      limit: 20,
+    })
+    const event = events.find(({ publication }) => publication === letter.dead_letter_publication)
+    const { dead_letter: _, ...kwargs } = event?.kwargs ?? {}
+    return event ? { ...event, kwargs } : { omitted: `look for it in the history ${consumer.dead_letter}` }
+  }, [letter.dead_letter_publication])
+  return <Of loaded={loaded}>{(payload) => <PayloadViewer of={payload} />}</Of>
+}
+
+const REPAIRS = [
+  {
+    verb: 'Replay',
+    done: 'replayed',
+    effect: 'The consumer retries each event. If it fails again, it becomes a dead letter again.',
+  },
+  {
+    verb: 'Discard',
+    done: 'discarded',
+    effect: 'The consumer will never process these events. This cannot be undone.',
+  },
+]
+
+function Repair({
+  realm,
+  consumer,
+  suffix,
+  what,
+  selection,
+  onDone,
+}: Source & {
+  suffix: string
+  what: string
+  selection: Record<string, unknown>
+  onDone: (outcome: string) => void
+}) {
+  return REPAIRS.map(({ verb, done, effect }) => {
+    const does = `consumer.dead_letter.${verb.toLowerCase()}`
+    const isDanger = verb === 'Discard'
+    return (
+      <Opener key={verb} label={verb + suffix} does={does} isDanger={isDanger}>
+        {(close) => (
+          <Change
+            title={`${verb} ${what}?`}
+            verb={verb}
+            isDanger={isDanger}
+            difference={<p>{effect}</p>}
+            apply={() => ask<Record<string, number>>(does, [realm, consumer.name], selection)}
+            onDone={(result) => onDone(`${counted(result?.[done] ?? 0, 'dead letter')} ${done}.`)}
+            close={close}
+          />
+        )}
+      </Opener>
+    )
+  })
+}

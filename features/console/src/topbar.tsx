@@ -1,0 +1,63 @@
+import { useLayoutEffect } from 'preact/hooks'
+import { useAlarms } from './alarms'
+import { Uri } from './parts/uri'
+import type { Located } from './places'
+import { useWho } from './rights'
+import { to } from './route'
+import { counted } from './text'
+import { setTitle } from './title'
+
+/** Shows which realm a page is about, the list that it belongs to, and the alarm badge. */
+export function TopBar({ located: { realm, entry, rest } }: { located: Located }) {
+  const { login, integrations } = useWho()
+  useLayoutEffect(() => {
+    setTitle({ realm })
+    return () => setTitle({ realm: '' })
+  }, [realm])
+  const parent =
+    rest.length > 1 ? integrations.value?.find(({ href }) => href === `${entry?.href}/${rest[0]}`) : entry
+  const scope = realm || login.realm
+  return (
+    <section class="topbar" aria-label="Location and alarms">
+      <ol class="crumbs">
+        <li>
+          {scope ? (
+            <>
+              Realm <Uri of={scope} />
+            </>
+          ) : (
+            'Cluster'
+          )}
+        </li>
+        {parent && rest.length > 0 ? (
+          <li>
+            <a href={parent.href}>{parent.title}</a>
+          </li>
+        ) : (
+          entry?.group && entry.group !== 'Cluster' && <li>{entry.group}</li>
+        )}
+      </ol>
+      <AlarmBadge />
+    </section>
+  )
+}
+
+function AlarmBadge() {
+  const { value, failure } = useAlarms()
+  const badge = (mood: string, text: string) => (
+    <a class={`tag badge ${mood}`} href={to('alarms')}>
+      {text}
+    </a>
+  )
+  if (failure) {
+    return failure.status === 403 ? null : badge('bad', 'Alarms unknown')
+  }
+  if (!value) {
+    return null
+  }
+  const isCritical = value.value.some(({ severity }) => severity === 'critical')
+  if (value.value.length) {
+    return badge(isCritical ? 'bad' : 'warning', counted(value.value.length, 'alarm'))
+  }
+  return value.warnings.length ? badge('warning', 'Alarms incomplete') : badge('good', 'No alarms')
+}
