@@ -89,7 +89,7 @@ public final class Histories {
               ? table.remove(old.match(), old.uri())
               : table;
     }
-    byUri = table;
+    byUri = left.isEmpty() ? PatternTable.empty() : table;
     byId = Collections.unmodifiableMap(left);
     opening.clear();
     unused.forEach(history -> history.events().release());
