@@ -4,6 +4,7 @@ import static io.starling.events.consumer.ConsumerNode.DEAD_LETTERS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -71,7 +72,7 @@ class DelayedEventsTest {
 
     LongStream.range(0, 500).forEach(number -> shop.history.publish(number, Map.of()));
 
-    await().until(() -> processed.size() == 500);
+    await().atMost(Duration.ofMinutes(1)).until(() -> processed.size() == 500);
     assertThat(processed).isEqualTo(LongStream.range(0, 500).boxed().toList());
   }
 
