@@ -6,6 +6,7 @@ import io.starling.kit.endpoint.ApiError;
 import io.starling.router.port.MemoryRefusal;
 import io.starling.wamp.message.ProtocolViolation;
 import io.starling.wamp.message.WampUris;
+import io.starling.wamp.text.FailureText;
 import io.starling.wamp.uri.Uri;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
@@ -21,7 +22,7 @@ public final class Failures {
 
   /** Returns the failure for an exception. An unexpected one is logged, and hidden from clients. */
   public static Failure of(Throwable thrown) {
-    String message = String.valueOf(thrown.getMessage());
+    String message = FailureText.of(thrown);
     return switch (thrown) {
       case Failure failure -> failure;
       case CompletionException later when later.getCause() != null -> of(later.getCause());

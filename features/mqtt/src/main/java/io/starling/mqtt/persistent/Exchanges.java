@@ -2,6 +2,7 @@ package io.starling.mqtt.persistent;
 
 import io.starling.mqtt.packet.MqttMessage;
 import io.starling.mqtt.persistent.replica.Replica;
+import io.starling.wamp.text.FailureText;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -117,7 +118,9 @@ public final class Exchanges {
     try {
       work.run();
     } catch (UncheckedIOException unreadable) {
-      LOG.atWarn().addKeyValue("error", unreadable.toString()).log("an MQTT queue is unreadable");
+      LOG.atWarn()
+          .addKeyValue("error", FailureText.of(unreadable))
+          .log("an MQTT queue is unreadable");
       failed.accept(attachment);
     }
   }

@@ -5,6 +5,7 @@ import io.starling.mqtt.persistent.replica.Replica;
 import io.starling.mqtt.persistent.state.Group;
 import io.starling.mqtt.persistent.state.SessionRecord;
 import io.starling.mqtt.persistent.state.Subscription;
+import io.starling.wamp.text.FailureText;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -124,7 +125,9 @@ public final class Groups {
               id, _ -> new Distributor(host, replica, id, () -> ++lastLease, this::send))
           .run(group);
     } catch (UncheckedIOException unreadable) {
-      LOG.atWarn().addKeyValue("error", unreadable.toString()).log("an MQTT queue is unreadable");
+      LOG.atWarn()
+          .addKeyValue("error", FailureText.of(unreadable))
+          .log("an MQTT queue is unreadable");
     }
   }
 

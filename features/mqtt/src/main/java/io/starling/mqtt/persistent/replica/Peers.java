@@ -4,6 +4,7 @@ import io.starling.mqtt.persistent.state.Batch;
 import io.starling.mqtt.persistent.state.SessionTable;
 import io.starling.mqtt.persistent.state.Snapshot;
 import io.starling.mqtt.persistent.state.VersionVector;
+import io.starling.wamp.text.FailureText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -166,7 +167,7 @@ public final class Peers {
     } catch (IllegalArgumentException | IndexOutOfBoundsException | ArithmeticException malformed) {
       LOG.atWarn()
           .addKeyValue("node", node)
-          .addKeyValue("error", malformed.toString())
+          .addKeyValue("error", FailureText.of(malformed))
           .log("another node's message about MQTT sessions cannot be read");
       return null;
     }

@@ -6,6 +6,7 @@ import io.starling.mqtt.persistent.state.Content;
 import io.starling.mqtt.persistent.state.SessionTable;
 import io.starling.mqtt.persistent.state.StoredMessage;
 import io.starling.mqtt.persistent.state.VersionVector;
+import io.starling.wamp.text.FailureText;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -221,7 +222,7 @@ public final class Replica implements Closeable {
     try {
       return log.compact();
     } catch (IOException | UncheckedIOException trouble) {
-      LOG.atWarn().addKeyValue("error", trouble.toString()).log("an MQTT checkpoint failed");
+      LOG.atWarn().addKeyValue("error", FailureText.of(trouble)).log("an MQTT checkpoint failed");
       compactionMillis = environment.uptimeMillis() + COMPACTION_RETRY_MILLIS;
       return false;
     }
