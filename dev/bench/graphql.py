@@ -11,6 +11,7 @@ import json
 import os
 import pathlib
 import re
+import signal
 import statistics
 import subprocess
 import sys
@@ -66,11 +67,15 @@ def main(requests: int) -> int:
         assert any('registered' in line for line in callee.stderr)
         load(node, json.dumps(API), 'api', 'load')
         load(node, SCHEMA, 'graphql', 'load', 'realm1')
-        rounds = [[microseconds(node, case, requests) for case in CASES] for _ in range(WARM_UP + ROUNDS)]
+        rounds = []
+        for _ in range(WARM_UP + ROUNDS):
+            rounds.append([microseconds(node, case, requests) for case in CASES])
+            print(*(f'{case} {cost:.1f} µs' for case, cost in zip(CASES, rounds[-1], strict=True)), sep=', ', file=sys.stderr)
     gateway, graphql = map(statistics.median, zip(*rounds[WARM_UP:], strict=True))
     print(f'wamp_call request: {gateway:.1f} µs\nGraphQL query: {graphql:.1f} µs, {graphql / gateway:.2f} times as much')
     return 0 if graphql <= RATIO_MAX * gateway else 1
 
 
 if __name__ == '__main__':
+    signal.signal(signal.SIGTERM, signal.default_int_handler)
     sys.exit(main(int(sys.argv[1]) if sys.argv[1:] else 100_000))

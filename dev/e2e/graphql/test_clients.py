@@ -2,6 +2,9 @@
 
 import pathlib
 import subprocess
+import urllib.request
+
+import pytest
 
 PROGRAMS = pathlib.Path(__file__).resolve().parents[1] / 'js/graphql'
 
@@ -15,6 +18,18 @@ def run(program, nodes, *arguments):
 
 def test_all_audits_of_graphql_http_pass(nodes):
     assert 'MUST: 13 of 13\nSHOULD: 23 of 23' in run('audit.mjs', nodes)
+
+
+def test_an_http_api_can_use_the_bare_path_but_no_path_of_a_realm(nodes):
+    def load(path):
+        get = {'action': {'type': 'static', 'body': 'mine'}, 'response': {'on_result': {'body': '{{action.result.body}}'}}}
+        nodes[0].call('api.load', {'id': 'own', 'realm_uri': 'shop', 'versions': {'1': {'base_path': '/', 'paths': {path: {'get': get}}}}})
+
+    with pytest.raises(AssertionError, match='served by the listener'):
+        load('/graphql/other')
+    load('/graphql')
+    with urllib.request.urlopen(f"http://{nodes[0].ready['listeners']['http']}/graphql") as response:
+        assert b'mine' in response.read()
 
 
 def test_huge_requests_fail_alone(nodes):

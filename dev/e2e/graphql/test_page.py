@@ -22,8 +22,7 @@ def test_a_query_a_mutation_and_a_subscription():
 
         now = datetime.datetime.now(datetime.UTC).isoformat()
         (terminal.home / 'sold.js').write_text(program.replace('new Date()', f"new Date('{now}')"), encoding='utf-8')
-        printed = terminal.start(f'env NODE_PATH={PACKAGES} node sold.js')
         assert terminal.type(sell) == ['{"data":{"sell":true}}']
-        terminal.expect(printed, "{ item: 'tea', price: 2.5 }")
+        terminal.start(f'env NODE_PATH={PACKAGES} node sold.js', until="{ item: 'tea', price: 2.5 }")
 
         assert 'comShopPrice' in terminal.run('starling graphql init realm1 | tee first.graphql && starling graphql check first.graphql')

@@ -98,7 +98,7 @@ final class GraphqlFeature implements Feature {
     HttpRoutes.Handler handler = exchange -> HttpOperation.handle(exchange, endpoints, door);
     for (HttpMethod method : HttpOperation.METHODS) {
       if (!settings.path().isEmpty()) {
-        routes.addPrefix(method, settings.path(), handler);
+        routes.addPrefix(method, settings.prefix(), handler);
       }
       settings.targets().keySet().forEach(alias -> routes.add(method, alias, handler));
     }

@@ -28,7 +28,7 @@ public final class GraphqlProvider implements FeatureProvider<GraphqlSettings> {
 
   @Override
   public List<String> paths(GraphqlSettings settings) {
-    return Stream.concat(Stream.of(settings.path()), settings.targets().keySet().stream())
+    return Stream.concat(Stream.of(settings.prefix()), settings.targets().keySet().stream())
         .filter(path -> !path.isEmpty())
         .distinct()
         .toList();

@@ -70,6 +70,11 @@ public record GraphqlSettings(
     }
   }
 
+  /** Returns how all realms' paths start, or nothing. An HTTP API can still use {@link #path}. */
+  String prefix() {
+    return path.isEmpty() ? "" : path + "/";
+  }
+
   /** Returns the target of each alias, as {@code REALM} or {@code REALM/SCHEMA}, by its path. */
   Map<String, String> targets() {
     return aliases.stream()

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.starling.client.CallRequest;
 import io.starling.client.auth.Authentication;
 import io.starling.graphql.Shop.Socket;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -140,6 +141,19 @@ class SubscriptionTest {
       assertThat(socket.next()).contains("'id':'d'", "graphql.subscriptions");
       socket.subscribe("a", "{slow}");
       assertThat(socket.next()).startsWith("closed 4409");
+    }
+  }
+
+  @Test
+  void handlesFragmentsAndPingFrames() throws InterruptedException {
+    try (Socket socket = shop.join("open", "")) {
+      socket.peer.sendText("{\"type\":", false).join();
+      socket.peer.sendPing(ByteBuffer.allocate(3)).join();
+      socket.peer.sendText("\"ping\"}", true).join();
+      assertThat(socket.next()).isEqualTo("pong frame of 3");
+      assertThat(socket.next()).isEqualTo("{'type':'pong'}");
+      socket.send("{'type':'" + "\u00e4".repeat(200) + "'}");
+      assertThat(socket.next()).as("a truncated reason").matches("closed 4400 .*\u00e4");
     }
   }
 

@@ -61,8 +61,7 @@ public final class GatewayFeature implements Feature {
         new HttpGateway(
             new HttpGateway.Surroundings(
                 node.directory(),
-                path ->
-                    served.stream().anyMatch(own -> path.equals(own) || path.startsWith(own + "/")),
+                path -> served.stream().anyMatch(own -> isReserved(path, own)),
                 node.outbound().allowing(settings.forward().allow()),
                 node::description,
                 node.documents(),
@@ -71,6 +70,12 @@ public final class GatewayFeature implements Feature {
                 settings.bodySize().toIntBytes(),
                 settings.answerSize().toIntBytes(),
                 tracer));
+  }
+
+  /** A reserved path that ends with a slash leaves the path without the slash to APIs. */
+  private static boolean isReserved(String path, String reserved) {
+    boolean isOpenEnded = reserved.length() > 1 && reserved.endsWith("/");
+    return path.equals(reserved) || path.startsWith(isOpenEnded ? reserved : reserved + "/");
   }
 
   private static TokenIssuer tokens(OAuthTokenSettings settings, FeatureContext node) {

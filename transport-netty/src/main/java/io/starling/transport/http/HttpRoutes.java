@@ -93,7 +93,7 @@ public final class HttpRoutes {
   /**
    * Adds a route for a path and all below it, which applies where no longer one does.
    *
-   * @param path begins with a slash and does not end with one, but for the root
+   * @param path begins with a slash; if it also ends with one, the path without it is not included
    * @throws IllegalStateException when there is one already
    */
   public synchronized HttpRoutes addPrefix(HttpMethod method, String path, Handler handler) {
@@ -241,6 +241,8 @@ public final class HttpRoutes {
   private static boolean isBelow(String path, String prefix) {
     return prefix.equals("/")
         || (path.startsWith(prefix)
-            && (path.length() == prefix.length() || path.charAt(prefix.length()) == '/'));
+            && (prefix.endsWith("/")
+                || path.length() == prefix.length()
+                || path.charAt(prefix.length()) == '/'));
   }
 }
