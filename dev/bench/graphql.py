@@ -61,7 +61,8 @@ def microseconds(node: Node, case: str, requests: int) -> float:
 def main(requests: int) -> int:
     with Node() as node, contextlib.ExitStack() as running:
         callee = running.enter_context(subprocess.Popen(
-            [COMMAND, 'register', 'com.example.echo', '--echo', '--concurrency', '256', '--url', node.url], stdout=subprocess.DEVNULL, stderr=subprocess.PIPE, text=True))
+            [COMMAND, 'register', 'com.example.echo', '--echo', '--concurrency', '256', '--url', node.url],
+            stdout=subprocess.DEVNULL, stderr=subprocess.PIPE, text=True))
         running.callback(callee.terminate)
         assert callee.stderr
         assert any('registered' in line for line in callee.stderr)

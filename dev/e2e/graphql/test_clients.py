@@ -11,7 +11,8 @@ PROGRAMS = pathlib.Path(__file__).resolve().parents[1] / 'js/graphql'
 
 def run(program, nodes, *arguments):
     addresses = [node.ready['listeners']['http'] for node in nodes]
-    done = subprocess.run(['node', '--no-deprecation', PROGRAMS / program, *addresses, *map(str, arguments)], capture_output=True, text=True, timeout=200, check=False)
+    command = ['node', '--no-deprecation', PROGRAMS / program, *addresses, *map(str, arguments)]
+    done = subprocess.run(command, capture_output=True, text=True, timeout=200, check=False)
     assert done.returncode == 0, done.stdout + done.stderr + nodes[0].log()
     return done.stdout
 

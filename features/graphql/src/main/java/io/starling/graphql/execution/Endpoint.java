@@ -54,9 +54,9 @@ public final class Endpoint {
   }
 
   /** Counts events that subscribers did not receive. */
-  public void lost(LossCause cause, long events) {
+  public void lost(LossCause cause, long events, Uri topic) {
     if (!isDeleted) {
-      gateway.node().losses().count(subject, cause, events);
+      gateway.node().losses().count(subject, cause, events, topic.text());
     }
   }
 

@@ -180,10 +180,10 @@ final class Subscription {
         return;
       }
       transport.send(next(Map.of("errors", failure.errors()), event));
-      endpoint.lost(EventLosses.FAILED, 1);
+      endpoint.lost(EventLosses.FAILED, 1, source.topic());
     }
     if (missedBefore(event) > 0) {
-      endpoint.lost(EventLosses.EXPIRED, missedBefore(event));
+      endpoint.lost(EventLosses.EXPIRED, missedBefore(event), source.topic());
     }
     transport.hold(-queue.remove().size());
     attempts = 0;
@@ -204,7 +204,7 @@ final class Subscription {
   /** Counts the waiting events as lost, unless the client can read them from a history. */
   void disconnected() {
     if (!isDurable && !queue.isEmpty()) {
-      endpoint.lost(EventLosses.DISCONNECTED, queue.size());
+      endpoint.lost(EventLosses.DISCONNECTED, queue.size(), source.topic());
     }
   }
 
