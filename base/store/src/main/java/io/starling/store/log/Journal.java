@@ -36,6 +36,7 @@ public final class Journal implements Closeable {
 
   private static final int SEALED = 2;
 
+  static final int READ_BYTES = 64 << 10;
   private static final int ENTRY_HEADER = 2 * Long.BYTES;
 
   private final Disk disk;
@@ -351,7 +352,12 @@ public final class Journal implements Closeable {
    * @param from its number
    */
   public JournalReader read(long from) {
-    return new JournalReader(this, disk, from, redaction);
+    return read(from, READ_BYTES);
+  }
+
+  /** Like {@link #read(long)}, with a buffer size. A small one suits scattered entries. */
+  public JournalReader read(long from, int bufferBytes) {
+    return new JournalReader(this, disk, from, redaction, bufferBytes);
   }
 
   /** Returns the number of the first entry that is there at or behind a number. */

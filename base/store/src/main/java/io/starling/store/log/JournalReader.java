@@ -19,11 +19,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class JournalReader implements Closeable {
 
-  private static final int BUFFER = 64 << 10;
-
   private final Journal journal;
   private final Disk disk;
   private final Redaction redaction;
+  private final int bufferBytes;
   private long next;
 
   /** Where it can go on after damage that it has told. */
@@ -38,7 +37,8 @@ public final class JournalReader implements Closeable {
 
   private long framesLast;
 
-  JournalReader(Journal journal, Disk disk, long from, Redaction redaction) {
+  JournalReader(Journal journal, Disk disk, long from, Redaction redaction, int bufferBytes) {
+    this.bufferBytes = bufferBytes;
     this.redaction = redaction;
     this.journal = journal;
     this.disk = disk;
@@ -134,7 +134,7 @@ public final class JournalReader implements Closeable {
       FrameReader reader = frames;
       if (reader == null || next > framesLast) {
         framesLast = journal.last(); // Before the size: the file may end with a part of an entry.
-        reader = new FrameReader(open, position, BUFFER);
+        reader = new FrameReader(open, position, bufferBytes);
         frames = reader;
       }
       Frame frame = reader.next(next);

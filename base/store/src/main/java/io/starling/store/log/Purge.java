@@ -76,7 +76,8 @@ final class Purge {
   /** Returns which entries before a number still have content that is redacted. */
   private SortedSet<Long> changed(Redaction redaction, long first, long end) throws IOException {
     SortedSet<Long> numbers = new TreeSet<>();
-    try (JournalReader reader = new JournalReader(journal, disk, first, Redaction.NONE)) {
+    try (JournalReader reader =
+        new JournalReader(journal, disk, first, Redaction.NONE, Journal.READ_BYTES)) {
       while (reader.number() < end) {
         long number = reader.number();
         for (JournalEntry entry : next(reader, Math.toIntExact(end - number))) {
