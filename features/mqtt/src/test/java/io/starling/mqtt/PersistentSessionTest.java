@@ -308,6 +308,7 @@ class PersistentSessionTest {
     assertThat(publish(1, "a/2", "y".repeat(200))).containsExactly("PUBACK 1");
 
     assertThat(losses()).isEqualTo(Map.of(Loss.QUEUE_FULL, 1L));
+    assertThat(broker.store().victims()).containsExactly("device");
     assertThat(resume(5, "device").replies()).extracting(Reply::topic).containsExactly("", "a/1");
     assertThat(resume(5, "other").replies()).extracting(Reply::topic).containsExactly("", "a/2");
   }

@@ -98,7 +98,6 @@ class SharedSubscriptionTest {
     publish(1, "queued");
 
     TestClient sleeper = persistent("sleeper");
-    broker.advance(Duration.ofSeconds(2));
 
     assertThat(sleeper.received()).containsExactly("CONNACK 0x100", "jobs/1 q1: queued");
   }
@@ -122,6 +121,61 @@ class SharedSubscriptionTest {
     first.send(packet(PUBACK.firstByte(), (short) 1, 0x80)).drop();
 
     assertThat(second.received()).isEmpty();
+  }
+
+  @Test
+  void messageThatIsTooLargeForOneMemberWaitsForAnother() {
+    persistent("sleeper").request("$share/g/jobs/+", 1).drop();
+    String large = "x".repeat(200);
+    publish(1, large, "small");
+
+    TestClient small = broker.client(5, Wire.PACKET_SIZE, 100L).request("$share/g/jobs/+", 1);
+
+    assertThat(small.received()).containsExactly("SUBACK 1 01", "jobs/1 q1: small");
+    assertThat(persistent("sleeper").received())
+        .containsExactly("CONNACK 0x100", "jobs/1 q1: " + large);
+    assertThat(broker.store().losses()).isEmpty();
+  }
+
+  @Test
+  void messageThatIsTooLargeForAllMembersIsDiscarded() {
+    TestClient small = broker.client(5, Wire.PACKET_SIZE, 100L).subscribe("$share/g/jobs/+", 1);
+
+    publish(1, "x".repeat(200), "small");
+
+    assertThat(small.received()).containsExactly("jobs/1 q1: small");
+    assertThat(broker.store().losses()).isEqualTo(Map.of(Loss.TOO_LARGE, 1L));
+    assertThat(broker.store().victims()).containsExactly("$share/g/jobs/+");
+  }
+
+  @Test
+  void membersWithAndWithoutTheParentTopicFormOneGroup() {
+    TestClient whole = broker.client(5).subscribe("$share/g/jobs/#", 1);
+    broker.deny(uri -> uri.text().equals("jobs.#"));
+    TestClient narrow = broker.client(5).subscribe("$share/g/jobs/#", 1);
+
+    publish(1, "a", "b");
+    broker.client(5).publish(2, 1, "jobs", "c").publish(2, 2, "jobs", "d");
+
+    assertThat(whole.received()).containsExactly("jobs/1 q1: a", "jobs q1: c", "jobs q1: d");
+    assertThat(narrow.received()).containsExactly("jobs/1 q1: b");
+  }
+
+  @Test
+  void membershipOutlastsATemporaryDenial() {
+    persistent("sleeper").request("$share/g/jobs/+", 1).drop();
+    publish(1, "forbidden");
+    broker.deny(uri -> uri.text().startsWith("jobs"));
+    TestClient denied = persistent("sleeper");
+    assertThat(denied.received()).containsExactly("CONNACK 0x100");
+    denied.drop();
+    broker.deny(_ -> false);
+
+    publish(1, "allowed");
+
+    assertThat(persistent("sleeper").received())
+        .containsExactly("CONNACK 0x100", "jobs/1 q1: allowed");
+    assertThat(broker.store().losses()).isEqualTo(Map.of(Loss.NOT_AUTHORIZED, 1L));
   }
 
   @Test

@@ -101,7 +101,9 @@ final class TestBroker implements AutoCloseable {
       long elapsedNanos) {
     elapsed = elapsedNanos;
     RealmDirectory realms = RealmDirectory.of(List.of(RealmSettings.lenient(REALM)));
-    sessions = new TestStore(settings.sessions(), disk, tasks.eventLoop(), () -> elapsed);
+    sessions =
+        new TestStore(
+            "node" + nodes.tag(), settings.sessions(), disk, tasks.eventLoop(), () -> elapsed);
     service = new MqttService(settings, "1.2.3", sessions, (_, messages) -> discarded += messages);
     Ports ports =
         new Ports(

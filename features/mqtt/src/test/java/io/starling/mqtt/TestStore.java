@@ -30,15 +30,22 @@ final class TestStore extends SimulatedHost implements StoreExecutor {
 
   private final long origin = STARTS.incrementAndGet();
   private final SessionStore store;
+  private final String name;
   private final Executor tasks;
   private final Queue<Consumer<SessionStore>> commands = new ArrayDeque<>();
   private SessionPeers.@Nullable Services router;
   private boolean hasPower = true;
+  private boolean isClusterComplete = true;
 
   TestStore(
-      SessionSettings settings, SimulatedDisk disk, Executor tasks, LongSupplier elapsedNanos) {
+      String name,
+      SessionSettings settings,
+      SimulatedDisk disk,
+      Executor tasks,
+      LongSupplier elapsedNanos) {
     super(disk, () -> elapsedNanos.getAsLong() / 1_000_000);
     this.store = new SessionStore(settings, this, 1 << 20);
+    this.name = name;
     this.tasks = tasks;
   }
 
@@ -56,6 +63,27 @@ final class TestStore extends SimulatedHost implements StoreExecutor {
   SimulatedDisk cutPower() {
     hasPower = false;
     return disk().restart();
+  }
+
+  /** Sets the other live nodes, and whether no member is missing. */
+  void follow(Set<String> others, boolean isComplete) {
+    isClusterComplete = isComplete;
+    execute(running -> running.setNodes(others));
+  }
+
+  @Override
+  public boolean isClusterComplete() {
+    return isClusterComplete;
+  }
+
+  @Override
+  public void send(String node, byte[] message) {
+    Objects.requireNonNull(router).send(node, message);
+  }
+
+  @Override
+  public String nodeName() {
+    return name;
   }
 
   @Override

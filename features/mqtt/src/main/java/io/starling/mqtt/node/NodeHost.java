@@ -20,8 +20,12 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LongSummaryStatistics;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -35,6 +39,11 @@ final class NodeHost implements Host {
   /** Sessions and queue indexes can take this fraction of the heap. */
   private static final int HEAP_DIVISOR = 3;
 
+  private static final int NAMED_QUEUES_MAX = 100;
+  private static final int NAME_CHARS_MAX = 200;
+  private static final String OTHER_QUEUES = "sessions";
+
+  private final Map<Uri, Set<String>> namedQueues = new HashMap<>();
   private final FeatureContext node;
   private final Executor storeThread;
   private final Path folder;
@@ -145,11 +154,24 @@ final class NodeHost implements Host {
   }
 
   @Override
-  public void lost(@Nullable String realm, Loss cause, long messages) {
+  public void lost(@Nullable String realm, @Nullable String queue, Loss cause, long messages) {
     if (messages > 0) {
       Uri uri = realm == null ? node.masterRealm() : Uri.of(realm);
-      node.losses().count(new Subject(uri, "mqtt", "sessions"), describe(cause), messages);
+      node.losses()
+          .count(new Subject(uri, "mqtt", subjectName(uri, queue)), describe(cause), messages);
     }
+  }
+
+  /** Each name is an entry in the replicated store, so only the first queues get their own. */
+  private synchronized String subjectName(Uri realm, @Nullable String queue) {
+    Set<String> names = namedQueues.computeIfAbsent(realm, _ -> new HashSet<>());
+    if (queue == null || queue.length() > NAME_CHARS_MAX) {
+      return OTHER_QUEUES;
+    }
+    if (names.size() < NAMED_QUEUES_MAX) {
+      names.add(queue);
+    }
+    return names.contains(queue) ? "queue " + queue : OTHER_QUEUES;
   }
 
   private static LossCause describe(Loss cause) {
@@ -181,11 +203,6 @@ final class NodeHost implements Host {
               "session_ended",
               "a session expired or was deleted, or a group lost its last member",
               "connect with a longer session expiry interval, up to mqtt.sessions.max-expiry");
-      case UNSUBSCRIBED ->
-          LossCause.live(
-              "unsubscribed",
-              "the client unsubscribed while messages were queued",
-              "read the queue before unsubscribing");
       case NOT_AUTHORIZED ->
           LossCause.live(
               "not_authorized",

@@ -6,6 +6,7 @@ import static io.starling.administration.Argument.text;
 import io.starling.administration.AdminCall;
 import io.starling.administration.AdminException;
 import io.starling.administration.AdminProcedure;
+import io.starling.administration.HttpPath;
 import io.starling.administration.Pages;
 import io.starling.mqtt.persistent.Host;
 import io.starling.mqtt.persistent.SessionStore;
@@ -81,7 +82,7 @@ public final class SessionProcedures {
         ofRealm("mqtt.session.list", this::list)
             .inPages()
             .keywords(text("user"), text("client_id"))
-            .at("GET " + SESSIONS),
+            .at("GET " + SESSIONS + HttpPath.LIST + "&user&client_id"),
         ofRealm("mqtt.session.get", this::get, text("id")).at("GET " + SESSIONS + "/{id}"),
         ofRealm("mqtt.session.delete", this::delete, text("id"))
             .tells("mqtt.session.deleted")

@@ -16,6 +16,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -71,7 +72,7 @@ public final class Connections {
 
   private void claim(Attachment attachment, Attachment.Request request) {
     attachment.stamp = replica.clock().next();
-    if (!replica.peers().isAlone()) {
+    if (!replica.peers().isAlone() || !replica.peers().isComplete()) {
       claims.remember(attachment.claim());
     }
     replica.peers().announce(attachment.claim());
@@ -138,7 +139,8 @@ public final class Connections {
     if (earlier != null) {
       long discarded = end(attachment.id, earlier, firstVersion(attachment));
       if (!request.isCleanStart()) {
-        host.lost(earlier.owner().realm(), Loss.SESSION_ENDED, discarded);
+        host.lost(
+            earlier.owner().realm(), earlier.owner().clientId(), Loss.SESSION_ENDED, discarded);
       }
     }
     if (request.expirySeconds() > 0) {
@@ -155,7 +157,9 @@ public final class Connections {
   private void store(
       Attachment attachment, Attachment.Request request, @Nullable SessionRecord resumed) {
     SessionRecord record =
-        online(attachment, request, resumed == null ? List.of() : resumed.subscriptions());
+        resumed == null
+            ? online(attachment, request, attachment.stamp, List.of())
+            : online(attachment, request, resumed.subscribed(), resumed.subscriptions());
     long growth = record.memory() - (resumed == null ? 0 : resumed.memory());
     if (growth > 0 && !quotas.hasMemory(request.owner().realm(), growth)) {
       evict(attachment, Client.Eviction.QUOTA_EXCEEDED);
@@ -178,7 +182,10 @@ public final class Connections {
   }
 
   private SessionRecord online(
-      Attachment attachment, Attachment.Request request, List<Subscription> subscriptions) {
+      Attachment attachment,
+      Attachment.Request request,
+      long subscribed,
+      List<Subscription> subscriptions) {
     return new SessionRecord(
         request.owner(),
         firstVersion(attachment).byHolder(),
@@ -187,6 +194,7 @@ public final class Connections {
         attachment.routerSession,
         host.latestMillis(),
         request.expirySeconds(),
+        subscribed,
         subscriptions,
         request.will());
   }
@@ -212,10 +220,11 @@ public final class Connections {
       List<Subscription> all,
       Consumer<Client.@Nullable Eviction> then) {
     SessionRecord before = attachment.record;
+    long stamp = replica.clock().next();
     SessionRecord after =
         before == null
-            ? online(attachment, new Attachment.Request(owner, true, 0, 0, null), all)
-            : before.with(before.version().byHolder(), all);
+            ? online(attachment, new Attachment.Request(owner, true, 0, 0, null), stamp, all)
+            : before.with(before.version().byHolder(), stamp, all);
     long growth = after.memory() - (before == null ? 0 : before.memory());
     if (attachment.isClosed() || replica.failure() != null) {
       then.accept(Client.Eviction.UNAVAILABLE);
@@ -311,7 +320,7 @@ public final class Connections {
     Receipts receipts =
         new Receipts(old.receipts().count(), List.of(), List.of(), old.receipts().repeats());
     long revision = old.epoch() == epoch ? old.revision() + 1 : 0;
-    Progress empty = new Progress(epoch, revision, List.of(), receipts);
+    Progress empty = new Progress(epoch, revision, List.of(), Set.of(), receipts);
     replica.write(new Change.Advance(mailbox.id(), mailbox.end(), empty));
   }
 
@@ -341,7 +350,8 @@ public final class Connections {
   /** A session has a new record. The table must not change during this call. */
   void updated(Mailbox mailbox) {
     Attachment attachment = attached.get(mailbox.id());
-    if (attachment != null && !attachment.isClosed() && isOverwritten(attachment)) {
+    SessionRecord own = attachment == null || attachment.isClosed() ? null : attachment.record;
+    if (attachment != null && own != null && !own.equals(mailbox.record())) {
       overwritten.add(attachment);
     }
   }
@@ -352,7 +362,7 @@ public final class Connections {
     return own != null && (current == null || !current.version().equals(own.version()));
   }
 
-  /** Closes the connections whose sessions another node has ended or taken for offline. */
+  /** Closes the connections whose sessions another node has changed. */
   void evictOverwritten() {
     while (!overwritten.isEmpty()) {
       Attachment attachment = overwritten.remove();

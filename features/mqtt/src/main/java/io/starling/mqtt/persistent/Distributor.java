@@ -12,7 +12,9 @@ import io.starling.mqtt.persistent.state.StoredMessage;
 import io.starling.mqtt.persistent.state.VersionVector;
 import io.starling.router.loop.LongMap;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
@@ -60,6 +62,11 @@ final class Distributor {
     long sinceMillis;
     boolean isDone;
 
+    /** The members that cannot take the message, and the latest one's reason. */
+    final List<Member> unfit = new ArrayList<>(0);
+
+    Loss objection = Loss.TOO_LARGE;
+
     Lease(StoredMessage message) {
       this.message = message;
     }
@@ -83,6 +90,9 @@ final class Distributor {
   private final Window<Lease> window = new Window<>();
   private final LongMap<Lease> leased = new LongMap<>();
   private final Queue<Lease> returned = new ArrayDeque<>();
+
+  /** Messages that no online member can take, and that wait for another. */
+  private final Queue<Lease> parked = new ArrayDeque<>();
 
   /** The online members, by the stamps of their connections. */
   private Map<Long, Member> members = Map.of();
@@ -109,7 +119,7 @@ final class Distributor {
   void settle(PeerMessage.Settle settle) {
     Lease lease = leased.get(settle.lease());
     if (lease != null) {
-      end(lease, settle.isDone());
+      end(lease, settle.verdict());
     }
   }
 
@@ -126,20 +136,27 @@ final class Distributor {
   private void revoke(Predicate<Lease> which) {
     for (Lease lease : window.entries()) {
       if (lease.member != null && which.test(lease)) {
-        end(lease, false);
+        end(lease, PeerMessage.Verdict.RETURNED);
       }
     }
   }
 
-  private void end(Lease lease, boolean isDone) {
+  private void end(Lease lease, PeerMessage.Verdict verdict) {
     Member member = Objects.requireNonNull(lease.member);
     member.leases--;
     member.bytes -= lease.message.size();
     leased.remove(lease.number);
     lease.member = null;
-    lease.isDone = isDone;
-    if (!isDone) {
-      member.pausedUntilMillis = host.uptimeMillis() + PAUSE_MILLIS;
+    switch (verdict) {
+      case DONE -> lease.isDone = true;
+      case TOO_LARGE, FORBIDDEN -> {
+        lease.unfit.add(member);
+        lease.objection =
+            verdict == PeerMessage.Verdict.TOO_LARGE ? Loss.TOO_LARGE : Loss.NOT_AUTHORIZED;
+      }
+      case RETURNED -> member.pausedUntilMillis = host.uptimeMillis() + PAUSE_MILLIS;
+    }
+    if (!lease.isDone) {
       returned.add(lease);
     }
   }
@@ -149,19 +166,38 @@ final class Distributor {
     if (areMembersStale) {
       refreshMembers(group);
     }
+    while (window.entries().size() >= SPAN_MAX && !parked.isEmpty()) {
+      discard(group, parked.element(), parked.remove().objection);
+    }
     save();
     Mailbox mailbox = replica.table().mailbox(id);
-    for (Member member = idlest(); member != null && hasNext(mailbox); member = idlest()) {
-      Lease lease = returned.element();
-      boolean isQueued = mailbox.find(lease.message.origin(), lease.message.sequence()) != null;
-      if (isQueued) {
-        offer(lease, member);
-      } else {
-        lease.isDone = true;
-      }
+    while (!members.isEmpty() && hasNext(mailbox) && place(group, mailbox, returned.element())) {
       returned.remove();
     }
     save();
+  }
+
+  /** Returns false if the message must wait until a member has room. */
+  private boolean place(Group group, Mailbox mailbox, Lease lease) {
+    if (mailbox.find(lease.message.origin(), lease.message.sequence()) == null) {
+      lease.isDone = true;
+    } else if (!lease.unfit.containsAll(members.values())) {
+      Member member = idlest(lease);
+      if (member == null) {
+        return false;
+      }
+      offer(group, lease, member);
+    } else if (members.size() < group.size()) {
+      parked.add(lease);
+    } else {
+      discard(group, lease, lease.objection);
+    }
+    return true;
+  }
+
+  private void discard(Group group, Lease lease, Loss cause) {
+    host.lost(lease.message.realm(), group.subscription().filter(), cause, 1);
+    lease.isDone = true;
   }
 
   private boolean hasNext(Mailbox mailbox) {
@@ -187,17 +223,20 @@ final class Distributor {
               current.put(record.version().epoch(), known == null ? new Member(record) : known);
             });
     members = current;
+    returned.addAll(parked);
+    parked.clear();
     revoke(lease -> !current.containsKey(Objects.requireNonNull(lease.member).stamp));
   }
 
-  private @Nullable Member idlest() {
+  private @Nullable Member idlest(Lease lease) {
     long now = host.uptimeMillis();
     Member best = null;
     for (Member member : members.values()) {
       boolean hasRoom =
           member.leases < LEASES_PER_MEMBER
               && member.bytes < BYTES_PER_MEMBER
-              && member.pausedUntilMillis <= now;
+              && member.pausedUntilMillis <= now
+              && !lease.unfit.contains(member);
       if (hasRoom
           && (best == null
               || member.leases < best.leases
@@ -208,12 +247,11 @@ final class Distributor {
     return best;
   }
 
-  private void offer(Lease lease, Member member) {
+  private void offer(Group group, Lease lease, Member member) {
     Content content = replica.contentOf(lease.message);
     long age = Expiry.ageMillis(host, lease.message);
     if (content == null || Expiry.hasPassed(content.message(), age)) {
-      host.lost(lease.message.realm(), content == null ? Loss.DAMAGED : Loss.MESSAGE_EXPIRED, 1);
-      lease.isDone = true;
+      discard(group, lease, content == null ? Loss.DAMAGED : Loss.MESSAGE_EXPIRED);
       return;
     }
     lease.member = member;

@@ -5,6 +5,7 @@ import io.starling.mqtt.persistent.replica.Replica;
 import io.starling.mqtt.persistent.state.Change;
 import io.starling.mqtt.persistent.state.Content;
 import io.starling.mqtt.persistent.state.Mailbox;
+import io.starling.mqtt.persistent.state.Owner;
 import io.starling.mqtt.persistent.state.Progress;
 import io.starling.mqtt.persistent.state.Receipt;
 import io.starling.mqtt.persistent.state.StoredMessage;
@@ -13,6 +14,8 @@ import io.starling.router.loop.LongMap;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,8 +29,6 @@ final class Exchange {
 
   /** Limits how far delivery continues past a message that the client does not acknowledge. */
   private static final int SPAN_MAX = 4096;
-
-  private static final int[] NO_IDS = {};
 
   private static final class Sent implements Window.Entry {
     final StoredMessage message;
@@ -60,6 +61,11 @@ final class Exchange {
   private final Inbox inbox;
   private final Window<Sent> window = new Window<>();
   private final LongMap<Sent> open = new LongMap<>();
+
+  /** The stale packet ids that wait for PUBCOMP, and those that need not be adopted again. */
+  private final Set<Integer> stale = new TreeSet<>();
+
+  private Set<Integer> knownStale = Set.of();
   private List<Client.Outgoing> output = new ArrayList<>(0);
   private @Nullable Matcher matcher;
   private long openBytes;
@@ -112,7 +118,9 @@ final class Exchange {
 
   /** Repeats what the previous connection left unfinished. */
   void start() {
+    adoptStaleIds();
     isStarted = true;
+    stale.forEach(this::sendRelease);
     for (Sent sent : window.entries()) {
       if (sent.step == Progress.Step.PUBCOMP) {
         release(sent);
@@ -122,11 +130,24 @@ final class Exchange {
     }
   }
 
+  /** Takes over the ids that a merge with another node's progress has added. */
+  private void adoptStaleIds() {
+    Set<Integer> stored = mailbox.progress().staleIds();
+    if (!knownStale.containsAll(stored)) {
+      for (int id : new TreeSet<>(stored)) {
+        if (!knownStale.contains(id) && !open.containsKey(id) && stale.add(id) && isStarted) {
+          sendRelease(id);
+        }
+      }
+      knownStale = stored;
+    }
+  }
+
   private void repeat(Sent sent) {
     sent.isRepeated = true;
     Content content = replica.contentOf(sent.message);
     if (content == null) {
-      host.lost(sent.message.realm(), Loss.DAMAGED, 1);
+      lost(Loss.DAMAGED);
       skip(sent.packetId);
       return;
     }
@@ -135,13 +156,14 @@ final class Exchange {
         new Delivery(
             content.message(),
             sent.step == Progress.Step.PUBACK ? 1 : 2,
-            now != null && now.retain(),
-            now == null ? NO_IDS : now.subscriptionIds());
+            now.retain(),
+            now.subscriptionIds());
     output.add(new Client.Outgoing(sent.packetId, again, true, ageOf(sent.message)));
   }
 
   /** Handles an acknowledgement that ends an exchange: PUBACK, PUBCOMP or a failed PUBREC. */
   void completed(int packetId) {
+    isChanged |= stale.remove(packetId);
     Sent sent = open.remove(packetId);
     if (sent != null) {
       sent.step = Progress.Step.DONE;
@@ -161,7 +183,11 @@ final class Exchange {
   private void release(Sent sent) {
     isChanged |= sent.step != Progress.Step.PUBCOMP;
     sent.step = Progress.Step.PUBCOMP;
-    output.add(new Client.Outgoing(sent.packetId, null, false, 0));
+    sendRelease(sent.packetId);
+  }
+
+  private void sendRelease(int packetId) {
+    output.add(new Client.Outgoing(packetId, null, false, 0));
   }
 
   /** Gives up a message. The client may hold the id of a repeated QoS 2 message until PUBREL. */
@@ -176,6 +202,7 @@ final class Exchange {
 
   /** Takes messages from the queue, and returns whether it must be called again soon. */
   boolean fill() {
+    adoptStaleIds();
     while (isStarted && open.size() < openMax && openBytes < OPEN_BYTES_MAX) {
       StoredMessage message = window.next(mailbox);
       if (message == null) {
@@ -211,7 +238,7 @@ final class Exchange {
   /** Returns null if the message is not to be delivered. */
   private @Nullable Delivery deliveryOf(StoredMessage message, @Nullable Content content) {
     if (content == null || Expiry.hasPassed(content.message(), ageOf(message))) {
-      host.lost(message.realm(), content == null ? Loss.DAMAGED : Loss.MESSAGE_EXPIRED, 1);
+      lost(content == null ? Loss.DAMAGED : Loss.MESSAGE_EXPIRED);
       return null;
     }
     Receipt receipt = content.receipt();
@@ -221,18 +248,19 @@ final class Exchange {
         && publisher.progress().receipts().isReplaced(receipt)) {
       return null;
     }
-    Delivery delivery = matcher().deliveryOf(content);
-    if (delivery == null) {
-      host.lost(message.realm(), Loss.UNSUBSCRIBED, 1);
-    }
-    return delivery;
+    return matcher().deliveryOf(content);
+  }
+
+  private void lost(Loss cause) {
+    Owner owner = Objects.requireNonNull(mailbox.record()).owner();
+    host.lost(owner.realm(), owner.clientId(), cause, 1);
   }
 
   private int nextPacketId() {
     int id = lastPacketId;
     do {
       id = id % Connections.PACKET_ID_MAX + 1;
-    } while (open.containsKey(id));
+    } while (open.containsKey(id) || stale.contains(id));
     return id;
   }
 
@@ -251,6 +279,8 @@ final class Exchange {
   void save() {
     if (isChanged) {
       isChanged = false;
+      adoptStaleIds();
+      knownStale = Set.copyOf(stale);
       VersionVector done = window.removeDone();
       List<Progress.Flight> flights = new ArrayList<>(window.entries().size());
       for (Sent sent : window.entries()) {
@@ -258,7 +288,7 @@ final class Exchange {
         flights.add(
             new Progress.Flight(message.origin(), message.sequence(), sent.packetId, sent.step));
       }
-      Progress progress = new Progress(epoch, ++revision, flights, inbox.toReceipts());
+      Progress progress = new Progress(epoch, ++revision, flights, knownStale, inbox.toReceipts());
       replica.write(new Change.Advance(mailbox.id(), done, progress));
     }
   }

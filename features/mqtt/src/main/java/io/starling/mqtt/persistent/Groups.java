@@ -60,7 +60,9 @@ public final class Groups {
     if (member != null && member.stamp == offer.stamp() && !member.isClosed()) {
       member.client.offer(steward, offer);
     } else {
-      settle(steward, new PeerMessage.Settle(offer.group(), offer.lease(), false));
+      settle(
+          steward,
+          new PeerMessage.Settle(offer.group(), offer.lease(), PeerMessage.Verdict.RETURNED));
     }
   }
 

@@ -21,6 +21,8 @@ public interface Host extends Environment {
    * Counts lost messages. Safe for all threads.
    *
    * @param realm null if it is unknown
+   * @param queue the client id or the shared filter that they were for; null if there is no single
+   *     one
    */
-  void lost(@Nullable String realm, Loss cause, long messages);
+  void lost(@Nullable String realm, @Nullable String queue, Loss cause, long messages);
 }

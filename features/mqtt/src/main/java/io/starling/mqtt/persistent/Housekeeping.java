@@ -136,7 +136,11 @@ final class Housekeeping {
       } else if (record.will() != null) {
         publishWill(id, record, record.will());
       } else {
-        host.lost(record.owner().realm(), Loss.SESSION_ENDED, connections.end(id, record, next));
+        host.lost(
+            record.owner().realm(),
+            record.owner().clientId(),
+            Loss.SESSION_ENDED,
+            connections.end(id, record, next));
       }
     }
   }
@@ -174,7 +178,7 @@ final class Housekeeping {
     }
     StoredMessage first = mailbox.firstAfter(VersionVector.EMPTY);
     if (first != null && replica.peers().isSteward(mailbox.id())) {
-      host.lost(first.realm(), Loss.SESSION_ENDED, mailbox.size());
+      host.lost(first.realm(), null, Loss.SESSION_ENDED, mailbox.size());
       replica.write(new Change.Advance(mailbox.id(), mailbox.end(), Progress.NONE));
     }
     if (mailbox.size() > 0) {

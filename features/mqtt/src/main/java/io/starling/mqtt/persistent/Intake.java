@@ -4,6 +4,7 @@ import io.starling.mqtt.packet.Delivery;
 import io.starling.mqtt.packet.MqttMessage;
 import io.starling.mqtt.persistent.replica.Replica;
 import io.starling.mqtt.persistent.state.Content;
+import io.starling.mqtt.persistent.state.Group;
 import io.starling.mqtt.persistent.state.Owner;
 import io.starling.mqtt.persistent.state.Receipt;
 import io.starling.mqtt.persistent.state.SessionRecord;
@@ -68,20 +69,33 @@ public final class Intake {
     } else if (sender != null && sender.attachment().isClosed()) {
       then.accept(Publication.Result.UNAVAILABLE); // The client repeats it on its next connection.
     } else if (replica.failure() != null) {
-      host.lost(realm, Loss.STORAGE_FAILED, 1);
+      host.lost(realm, null, Loss.STORAGE_FAILED, 1);
       then.accept(Publication.Result.UNAVAILABLE);
     } else if (targets.length < matching.length
         && settings.overflow() == SessionSettings.Overflow.REFUSE) {
-      host.lost(realm, Loss.REFUSED, 1);
+      host.lost(realm, nameOf(full(matching, targets).findFirst().orElseThrow()), Loss.REFUSED, 1);
       then.accept(Publication.Result.FULL);
     } else {
-      host.lost(realm, Loss.QUEUE_FULL, matching.length - targets.length);
+      if (targets.length < matching.length) {
+        full(matching, targets).forEach(id -> host.lost(realm, nameOf(id), Loss.QUEUE_FULL, 1));
+      }
       Content content = sender == null ? contentOf(publication) : receive(publication, sender);
       if (content != null && targets.length > 0) {
         replica.enqueue(realm, content, targets);
       }
       replica.whenCommitted(isCommitted -> finish(publication, isCommitted, then));
     }
+  }
+
+  private static LongStream full(long[] matching, long[] sortedTargets) {
+    return Arrays.stream(matching).filter(id -> Arrays.binarySearch(sortedTargets, id) < 0);
+  }
+
+  private String nameOf(long id) {
+    Group group = replica.table().group(id);
+    return group == null
+        ? Objects.requireNonNull(replica.table().mailbox(id).record()).owner().clientId()
+        : group.subscription().filter();
   }
 
   /** A sender is closed before it learns of a failure, so that its receipt stays for the retry. */
@@ -113,7 +127,7 @@ public final class Intake {
     return new Content(publication.message(), null, attachment.id, receipt);
   }
 
-  /** Returns the ids of the matching sessions and groups, each once. */
+  /** Returns the ids of the matching sessions and groups, sorted and each once. */
   private long[] match(Publication publication) {
     SessionTable.RealmSessions realm = replica.table().realms().get(publication.realm());
     LongStream.Builder ids = LongStream.builder();
@@ -182,7 +196,11 @@ public final class Intake {
             original.payload());
     long[] targets = admitted(realm, new long[] {attachment.id}, message);
     if (replica.failure() != null || targets.length == 0) {
-      host.lost(realm, targets.length == 0 ? Loss.QUEUE_FULL : Loss.STORAGE_FAILED, 1);
+      host.lost(
+          realm,
+          record.owner().clientId(),
+          targets.length == 0 ? Loss.QUEUE_FULL : Loss.STORAGE_FAILED,
+          1);
     } else {
       replica.enqueue(realm, new Content(message, delivery.subscriptionIds(), 0, null), targets);
     }

@@ -10,7 +10,6 @@ import io.starling.router.routing.Matches;
 import io.starling.router.routing.PatternTable;
 import java.util.Arrays;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** Determines how a session's subscriptions deliver a message. */
 final class Matcher {
@@ -26,8 +25,11 @@ final class Matcher {
     }
   }
 
-  /** Returns one copy for all matching subscriptions, or null if none matches. */
-  @Nullable Delivery deliveryOf(Content content) {
+  /**
+   * Returns one copy for all matching subscriptions. If the subscription that queued the message is
+   * gone, the copy has QoS 1, which any such subscription allowed.
+   */
+  Delivery deliveryOf(Content content) {
     MqttMessage message = content.message();
     int[] fixed = content.subscriptionIds();
     if (fixed != null) {
@@ -47,12 +49,10 @@ final class Matcher {
         ids[count++] = options.identifier();
       }
     }
-    return matches.isEmpty()
-        ? null
-        : new Delivery(
-            message,
-            Math.min(message.qos(), granted),
-            message.retain() && keepsRetain,
-            Arrays.copyOf(ids, count));
+    return new Delivery(
+        message,
+        Math.min(message.qos(), matches.isEmpty() ? 1 : granted),
+        message.retain() && keepsRetain,
+        Arrays.copyOf(ids, count));
   }
 }

@@ -66,7 +66,7 @@ public final class SessionStore implements Closeable {
 
   /** Reads the sessions from the disk. */
   public void load() throws IOException {
-    host.lost(null, Loss.DAMAGED, replica.load());
+    host.lost(null, null, Loss.DAMAGED, replica.load());
   }
 
   /** Starts to look for the other nodes. It precedes the first turn. */
@@ -156,7 +156,7 @@ public final class SessionStore implements Closeable {
       discarded =
           connections.end(
               id, record, new SessionRecord.Version(replica.clock().next(), 0, host.origin()));
-      host.lost(record.owner().realm(), Loss.SESSION_ENDED, discarded);
+      host.lost(record.owner().realm(), record.owner().clientId(), Loss.SESSION_ENDED, discarded);
     }
     replica.whenEverywhere(then);
     return discarded;
@@ -193,7 +193,7 @@ public final class SessionStore implements Closeable {
     @Override
     public void updated(Mailbox mailbox, @Nullable SessionRecord before) {
       SessionRecord record = Objects.requireNonNull(mailbox.record());
-      replica.clock().observe(record.version().epoch());
+      replica.clock().observe(Math.max(record.version().epoch(), record.subscribed()));
       connections.updated(mailbox);
       housekeeping.updated(mailbox, record, before);
       groups.updated(record);

@@ -108,21 +108,18 @@ final class Arrival {
     FilterRequest.restore(
         session,
         welcome.subscriptions(),
-        (subscription, refusal) -> refused(persistent, subscription, refusal),
+        this::refused,
         () -> {
           accept(welcome.isPresent());
           persistent.start();
         });
   }
 
-  /** A forbidden subscription stays stored, so that it works again if the permission returns. */
-  private void refused(PersistentSession persistent, Subscription subscription, Outcome refusal) {
-    if (!refusal.isPermanent()) {
-      session.close(refusal.reason(), refusal.text());
-    } else if (subscription.isShared()) {
-      session.stored().remove(subscription.filter());
+  private void refused(Subscription subscription, Outcome refusal) {
+    if (refusal.isPermanent()) {
+      session.stored().refuse(subscription.filter());
     } else {
-      persistent.filterRefused();
+      session.close(refusal.reason(), refusal.text());
     }
   }
 

@@ -1,6 +1,5 @@
 package io.starling.mqtt.session;
 
-import io.starling.mqtt.persistent.Loss;
 import io.starling.router.port.Principal;
 import io.starling.transport.link.StreamHandler;
 import io.starling.transport.link.StreamLink;
@@ -81,10 +80,5 @@ public final class MqttRealm implements StreamProtocol {
     Principal who = session.handle().principal();
     boolean isAnonymous = who.rights().shared().equals(Principal.Rights.ANONYMOUS);
     return new ClientKey(isAnonymous ? null : who.authid(), session.clientId());
-  }
-
-  /** Counts a queued message that a connection could not send. */
-  void lost(Loss cause) {
-    service.sessions().host().lost(uri.text(), cause, 1);
   }
 }

@@ -29,8 +29,6 @@ final class PersistentSession {
   /** The QoS 2 messages that the router has not passed to the store or confirmed yet. */
   private @Nullable IdentityHashMap<MqttMessage, Publication.Sender> publishing;
 
-  private boolean hasRefusedFilter;
-
   PersistentSession(MqttSession session, List<Receipt> unreleased) {
     this.session = session;
     this.claim = session.claim();
@@ -39,11 +37,6 @@ final class PersistentSession {
   }
 
   // Messages to the client.
-
-  /** The client has lost the permission for a stored subscription. */
-  void filterRefused() {
-    hasRefusedFilter = true;
-  }
 
   /** Starts the delivery of the queue. */
   void start() {
@@ -73,11 +66,16 @@ final class PersistentSession {
   /** A dynamic authorizer was asked about the filters, and is not asked about each topic. */
   private boolean mayReceive(Uri topic) {
     return session.handle().may(Action.SUBSCRIBE, topic)
-        && (!hasRefusedFilter || session.subscriptions().matches(topic));
+        && (!session.stored().hasRefused() || session.subscriptions().matches(topic));
   }
 
   private void skip(int packetId, Loss cause) {
-    session.realm().lost(cause);
+    session
+        .realm()
+        .service()
+        .sessions()
+        .host()
+        .lost(session.realm().uri().text(), session.clientId(), cause, 1);
     claim.execute(store -> store.exchanges().skip(attachment, packetId));
   }
 

@@ -89,7 +89,7 @@ public final class SessionOutlet implements Outlet {
     String realm = event.realm().text();
     int size = message.memory();
     if (pendingBytes.get() > pendingMax) {
-      sessions.host().lost(realm, Loss.STORAGE_FAILED, 1);
+      sessions.host().lost(realm, null, Loss.STORAGE_FAILED, 1);
       return event.isAcknowledged() ? Taken.REFUSED : Taken.AT_ONCE;
     }
     pendingBytes.addAndGet(size);

@@ -5,17 +5,19 @@ import io.starling.mqtt.packet.MqttMessage;
 import io.starling.mqtt.packet.Packet;
 import io.starling.mqtt.packet.ReasonCode;
 import io.starling.mqtt.persistent.Client;
-import io.starling.mqtt.persistent.Loss;
 import io.starling.mqtt.persistent.replica.PeerMessage;
 import io.starling.mqtt.persistent.state.Owner;
 import io.starling.mqtt.persistent.state.Subscription;
 import io.starling.mqtt.topic.Topic;
 import io.starling.mqtt.topic.TopicFilter;
 import io.starling.router.port.Authorizer.Action;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +33,16 @@ final class StoredSubscriptions {
   private final MqttSession session;
   private final Map<String, Subscription> byFilter = new LinkedHashMap<>(2);
   private Map<Long, Subscription> byGroup = Map.of();
+
+  /** The stored filters that the client was not allowed when it connected. */
+  private Set<String> refused = Set.of();
+
   private boolean isChanged;
+
+  /** Offers can arrive while a session's subscriptions are still being restored. */
+  private final List<Runnable> earlyOffers = new ArrayList<>(0);
+
+  private boolean isRestored;
 
   StoredSubscriptions(MqttSession session) {
     this.session = session;
@@ -42,7 +53,20 @@ final class StoredSubscriptions {
     subscriptions.forEach(subscription -> byFilter.put(subscription.filter(), subscription));
   }
 
+  /** A forbidden subscription stays stored, so that it works again if the permission returns. */
+  void refuse(String filter) {
+    refused = refused.isEmpty() ? new HashSet<>() : refused;
+    refused.add(filter);
+  }
+
+  boolean hasRefused() {
+    return !refused.isEmpty();
+  }
+
   void put(Subscription subscription) {
+    if (hasRefused()) {
+      refused.remove(subscription.filter());
+    }
     isChanged |= !subscription.equals(byFilter.put(subscription.filter(), subscription));
   }
 
@@ -101,6 +125,9 @@ final class StoredSubscriptions {
     List<Subscription> all = List.copyOf(byFilter.values());
     byGroup = new HashMap<>();
     all.stream().filter(Subscription::isShared).forEach(it -> byGroup.put(owner.groupId(it), it));
+    isRestored = true;
+    earlyOffers.forEach(session.link()::execute);
+    earlyOffers.clear();
     if (!isChanged) {
       then.run();
       return;
@@ -116,23 +143,31 @@ final class StoredSubscriptions {
   void offered(String steward, PeerMessage.Offer offer) {
     MqttMessage message = offer.message();
     Subscription via = byGroup.get(offer.group());
-    if (via == null || !session.isConnected()) {
-      settle(steward, offer, false);
+    if (!isRestored && session.isConnected()) {
+      earlyOffers.add(() -> offered(steward, offer));
+    } else if (via == null || !session.isConnected()) {
+      settle(steward, offer, PeerMessage.Verdict.RETURNED);
+    } else if (refused.contains(via.filter()) || isExcludedParent(via, message.topic())) {
+      settle(steward, offer, PeerMessage.Verdict.FORBIDDEN);
     } else if (!session.handle().may(Action.SUBSCRIBE, message.topic().uri())) {
-      settle(steward, offer, false);
+      settle(steward, offer, PeerMessage.Verdict.RETURNED);
       session.close(ReasonCode.NOT_AUTHORIZED, "a subscription was revoked");
     } else {
       Delivery delivery = Subscriptions.through(via.options(), message, false);
-      Outbound.Ticket ticket = new Outbound.Ticket(0, false, () -> settle(steward, offer, true));
+      Outbound.Ticket ticket =
+          new Outbound.Ticket(0, false, () -> settle(steward, offer, PeerMessage.Verdict.DONE));
       if (!session.outbound().send(delivery, ticket, offer.ageMillis())) {
-        session.realm().lost(Loss.TOO_LARGE);
-        settle(steward, offer, true);
+        settle(steward, offer, PeerMessage.Verdict.TOO_LARGE);
       }
     }
   }
 
-  private void settle(String steward, PeerMessage.Offer offer, boolean isDone) {
-    PeerMessage.Settle settle = new PeerMessage.Settle(offer.group(), offer.lease(), isDone);
+  private static boolean isExcludedParent(Subscription subscription, Topic topic) {
+    return subscription.excludesParent() && subscription.topicFilter().equals(topic.name() + "/#");
+  }
+
+  private void settle(String steward, PeerMessage.Offer offer, PeerMessage.Verdict verdict) {
+    PeerMessage.Settle settle = new PeerMessage.Settle(offer.group(), offer.lease(), verdict);
     session.claim().execute(store -> store.groups().settle(steward, settle));
   }
 }

@@ -243,7 +243,8 @@ final class SimulatedDevice {
 
     @Override
     public void offer(String steward, PeerMessage.Offer offer) {
-      PeerMessage.Settle done = new PeerMessage.Settle(offer.group(), offer.lease(), true);
+      PeerMessage.Settle done =
+          new PeerMessage.Settle(offer.group(), offer.lease(), PeerMessage.Verdict.DONE);
       down.send(
           () -> {
             received.add(text(offer.message()));

@@ -8,7 +8,9 @@ import io.starling.store.log.JournalSettings;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +24,8 @@ public class SimulatedHost implements Host {
   private final LongSupplier elapsedMillis;
   private final Map<Loss, Long> losses = new EnumMap<>(Loss.class);
 
+  private final Set<@Nullable String> victims = new HashSet<>();
+
   public SimulatedHost(SimulatedDisk disk, LongSupplier elapsedMillis) {
     this.disk = disk;
     this.elapsedMillis = elapsedMillis;
@@ -29,6 +33,11 @@ public class SimulatedHost implements Host {
 
   public SimulatedDisk disk() {
     return disk;
+  }
+
+  /** Returns the names under which losses were counted. */
+  public Set<@Nullable String> victims() {
+    return victims;
   }
 
   public Map<Loss, Long> losses() {
@@ -99,8 +108,9 @@ public class SimulatedHost implements Host {
   }
 
   @Override
-  public void lost(@Nullable String realm, Loss cause, long messages) {
+  public void lost(@Nullable String realm, @Nullable String queue, Loss cause, long messages) {
     if (messages > 0) {
+      victims.add(queue);
       losses.merge(cause, messages, Long::sum);
     }
   }

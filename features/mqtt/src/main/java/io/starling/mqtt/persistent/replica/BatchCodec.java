@@ -130,6 +130,7 @@ final class BatchCodec {
     writeNumber(out, record.routerSession());
     writeNumber(out, record.sinceMillis());
     writeNumber(out, record.expirySeconds());
+    out.writeLong(record.subscribed());
     writeList(out, record.subscriptions(), BatchCodec::writeSubscription);
     writeOptional(out, record.will(), BatchCodec::writeWill);
   }
@@ -143,6 +144,7 @@ final class BatchCodec {
         readNumber(in),
         readNumber(in),
         readNumber(in),
+        in.readLong(),
         readList(in, BatchCodec::readSubscription),
         readOptional(in, BatchCodec::readWill));
   }
@@ -219,6 +221,7 @@ final class BatchCodec {
           writeNumber(to, flight.sequence());
           to.writeShort(flight.packetId()).writeByte(STEPS.indexOf(flight.step()));
         });
+    writeList(out, progress.staleIds(), ByteBuf::writeShort);
     Receipts receipts = progress.receipts();
     writeNumber(out, receipts.count());
     writeList(out, receipts.unreleased(), ContentCodec::writeReceipt);
@@ -239,6 +242,7 @@ final class BatchCodec {
                     readNumber(from),
                     from.readUnsignedShort(),
                     STEPS.get(from.readByte())));
+    Set<Integer> staleIds = Set.copyOf(readList(in, ByteBuf::readUnsignedShort));
     Receipts receipts =
         new Receipts(
             readNumber(in),
@@ -246,6 +250,10 @@ final class BatchCodec {
             readList(in, ContentCodec::readReceipt),
             readList(in, ContentCodec::readReceipt));
     return new Progress(
-        epoch, revision, flights, receipts.equals(Receipts.NONE) ? Receipts.NONE : receipts);
+        epoch,
+        revision,
+        flights,
+        staleIds,
+        receipts.equals(Receipts.NONE) ? Receipts.NONE : receipts);
   }
 }

@@ -33,6 +33,7 @@ record Envelope(long origin, long round, long counter, long clock, PeerMessage m
   private static final int SETTLE = 6;
 
   private static final List<PeerMessage.Stage> STAGES = List.of(PeerMessage.Stage.values());
+  private static final List<PeerMessage.Verdict> VERDICTS = List.of(PeerMessage.Verdict.values());
 
   byte[] toBytes() {
     return encode(
@@ -70,7 +71,7 @@ record Envelope(long origin, long round, long counter, long clock, PeerMessage m
           out.writeByte(SETTLE)
               .writeLong(settle.group())
               .writeLong(settle.lease())
-              .writeBoolean(settle.isDone());
+              .writeByte(VERDICTS.indexOf(settle.verdict()));
     }
   }
 
@@ -106,7 +107,8 @@ record Envelope(long origin, long round, long counter, long clock, PeerMessage m
               in.readLong(),
               in.readLong(),
               ContentCodec.readMessage(in));
-      case SETTLE -> new PeerMessage.Settle(in.readLong(), in.readLong(), in.readBoolean());
+      case SETTLE ->
+          new PeerMessage.Settle(in.readLong(), in.readLong(), VERDICTS.get(in.readByte()));
       default -> throw new IllegalArgumentException("unknown kind of message: " + kind);
     };
   }

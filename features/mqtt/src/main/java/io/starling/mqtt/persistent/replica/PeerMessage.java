@@ -46,5 +46,13 @@ public sealed interface PeerMessage {
       implements PeerMessage {}
 
   /** Ends a lease. If the message is not done, another member gets it. */
-  record Settle(long group, long lease, boolean isDone) implements PeerMessage {}
+  record Settle(long group, long lease, Verdict verdict) implements PeerMessage {}
+
+  /** What a member did with a group's message. */
+  enum Verdict {
+    RETURNED,
+    DONE,
+    TOO_LARGE,
+    FORBIDDEN
+  }
 }

@@ -50,7 +50,10 @@ final class SessionLog {
   private static final long CACHE_BYTES = 8 << 20;
 
   /** Reading through this many entries is cheaper than seeking. */
-  private static final int SKIP_MAX = 256;
+  private static final int SKIP_MAX = 8;
+
+  /** A queue's messages are scattered over the journal. */
+  private static final int READ_BYTES = 4 << 10;
 
   private final Environment environment;
   private final SessionTable table;
@@ -220,8 +223,7 @@ final class SessionLog {
   // Reading.
 
   /**
-   * Puts a queued message's content in memory. At least 8 MiB of other content is loaded before it
-   * is freed again.
+   * Puts a queued message's content in memory, at least until the next {@link #sync}.
    *
    * @return false if the content is damaged
    * @throws UncheckedIOException if the disk fails in another way
@@ -263,17 +265,15 @@ final class SessionLog {
   private JournalEntry read(long number) throws IOException {
     JournalReader near = reader;
     if (near != null && near.number() <= number && number - near.number() <= SKIP_MAX) {
-      reader = null;
       try {
-        near.next((int) (number - near.number()), CACHE_BYTES / SKIP_MAX);
+        near.next((int) (number - near.number()), READ_BYTES);
       } catch (DamagedException otherEntry) {
         near.close();
       }
-      reader = near;
     }
     if (near == null || near.number() != number) {
       closeReader();
-      near = journal().read(number);
+      near = journal().read(number, READ_BYTES);
       reader = near;
     }
     List<JournalEntry> found = near.next(1);

@@ -29,7 +29,7 @@ public final class Group {
     return owner;
   }
 
-  /** Returns the first member's subscription. Other members can have other options. */
+  /** Returns the group's whole filter. The options are the first member's. */
   public Subscription subscription() {
     return subscription;
   }

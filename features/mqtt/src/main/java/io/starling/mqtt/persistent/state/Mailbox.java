@@ -112,8 +112,8 @@ public final class Mailbox {
   }
 
   /** Returns whether anything has changed. */
-  boolean merge(Progress other) {
-    Progress merged = progress.merge(other);
+  boolean merge(Progress other, boolean isLive) {
+    Progress merged = progress.merge(other, isLive);
     boolean isChanged = !merged.equals(progress);
     progress = isChanged ? merged : progress;
     return isChanged;

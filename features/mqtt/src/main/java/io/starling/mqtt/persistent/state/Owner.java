@@ -38,7 +38,7 @@ public record Owner(
 
   /** Returns the id of the group that a shared subscription belongs to. */
   public long groupId(Subscription shared) {
-    return hash("group", shared.filter(), String.valueOf(shared.excludesParent()));
+    return hash("group", shared.group(), shared.topicFilter());
   }
 
   /** Returns whether another owner is the same client, and not only has the same {@link #id}. */

@@ -1,16 +1,21 @@
 package io.starling.mqtt.persistent.state;
 
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * The unfinished exchanges between a session and its client. The higher epoch and revision win.
  *
  * @param flights the messages to the client that were started and are still in its queue, in order
+ * @param staleIds QoS 2 packet ids from the other side of a network partition. The client may still
+ *     hold them, and would discard the next message with such an id, so they need a PUBREL
  */
-public record Progress(long epoch, long revision, List<Flight> flights, Receipts receipts) {
+public record Progress(
+    long epoch, long revision, List<Flight> flights, Set<Integer> staleIds, Receipts receipts) {
 
   /** The progress of a session that has exchanged nothing. */
-  public static final Progress NONE = new Progress(0, 0, List.of(), Receipts.NONE);
+  public static final Progress NONE = new Progress(0, 0, List.of(), Set.of(), Receipts.NONE);
 
   /** What a message to the client waits for. */
   public enum Step {
@@ -27,12 +32,32 @@ public record Progress(long epoch, long revision, List<Flight> flights, Receipts
   /** Makes the record compact. */
   public Progress {
     flights = List.copyOf(flights);
+    staleIds = Set.copyOf(staleIds);
   }
 
-  Progress merge(Progress other) {
+  /**
+   * Returns the newer of two states, with what it must keep of the older one.
+   *
+   * @param isLive whether {@code other} was just written, and so continues any older state
+   */
+  Progress merge(Progress other, boolean isLive) {
     boolean isOlder = epoch == other.epoch ? revision < other.revision : epoch < other.epoch;
     Progress winner = isOlder ? other : this;
-    Receipts merged = winner.receipts.withStraysOf((isOlder ? this : other).receipts);
-    return new Progress(winner.epoch, winner.revision, winner.flights, merged);
+    Progress loser = isOlder ? this : other;
+    Set<Integer> stale = winner.staleIds;
+    if (!isOlder || !isLive) {
+      stale = new HashSet<>(stale);
+      stale.addAll(loser.staleIds);
+      stale.addAll(loser.epoch == winner.epoch ? List.of() : loser.qos2Ids());
+    }
+    Receipts merged = winner.receipts.withStraysOf(loser.receipts);
+    return new Progress(winner.epoch, winner.revision, winner.flights, stale, merged);
+  }
+
+  private List<Integer> qos2Ids() {
+    return flights.stream()
+        .filter(flight -> flight.step() == Step.PUBREC || flight.step() == Step.PUBCOMP)
+        .map(Flight::packetId)
+        .toList();
   }
 }

@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
  * @param routerSession the connection's session id in the router
  * @param sinceMillis when the session entered its state
  * @param expirySeconds how long the session is kept while offline, or {@link #NEVER}
+ * @param subscribed the stamp of the last change to the subscriptions. They are merged by it, so
+ *     that a mere reconnect in a network partition does not undo a change on the other side
  */
 public record SessionRecord(
     Owner owner,
@@ -19,6 +21,7 @@ public record SessionRecord(
     long routerSession,
     long sinceMillis,
     long expirySeconds,
+    long subscribed,
     List<Subscription> subscriptions,
     @Nullable DelayedWill will) {
 
@@ -71,26 +74,55 @@ public record SessionRecord(
   }
 
   /** Returns the record with other subscriptions. */
-  public SessionRecord with(Version next, List<Subscription> others) {
+  public SessionRecord with(Version next, long stamp, List<Subscription> others) {
     return new SessionRecord(
-        owner, next, state, node, routerSession, sinceMillis, expirySeconds, others, will);
+        owner, next, state, node, routerSession, sinceMillis, expirySeconds, stamp, others, will);
   }
 
   /** Returns the record without its will. */
   public SessionRecord withoutWill(Version next) {
     return new SessionRecord(
-        owner, next, state, node, routerSession, sinceMillis, expirySeconds, subscriptions, null);
+        owner,
+        next,
+        state,
+        node,
+        routerSession,
+        sinceMillis,
+        expirySeconds,
+        subscribed,
+        subscriptions,
+        null);
   }
 
   /** Returns the record of the session after its connection has ended. */
   public SessionRecord offline(Version next, long millis, long expiry) {
     return new SessionRecord(
-        owner, next, State.OFFLINE, node, 0, millis, expiry, subscriptions, will);
+        owner, next, State.OFFLINE, node, 0, millis, expiry, subscribed, subscriptions, will);
   }
 
   /** Returns the session's tombstone. */
   public SessionRecord ended(Version next, long millis) {
-    return new SessionRecord(owner, next, State.ENDED, node, 0, millis, 0, List.of(), null);
+    return new SessionRecord(
+        owner,
+        next,
+        State.ENDED,
+        node,
+        0,
+        millis,
+        0,
+        Math.max(subscribed, next.epoch()),
+        List.of(),
+        null);
+  }
+
+  /** Returns the record with the higher version, and with the latest subscriptions of the two. */
+  SessionRecord merge(SessionRecord other) {
+    boolean isOlder = other.version.isAfter(version);
+    SessionRecord winner = isOlder ? other : this;
+    SessionRecord loser = isOlder ? this : other;
+    return loser.subscribed > winner.subscribed && winner.state != State.ENDED
+        ? winner.with(winner.version, loser.subscribed, loser.subscriptions)
+        : winner;
   }
 
   /** Returns when an offline session expires, or {@link Long#MAX_VALUE}. */

@@ -142,7 +142,7 @@ public final class SessionTable {
       case Change.Advance advance -> {
         Mailbox mailbox = mailbox(advance.id());
         boolean hasMoved = mailbox.advance(floor.withAll(advance.done()), seen, this::dequeued);
-        yield mailbox.merge(advance.progress()) || hasMoved;
+        yield mailbox.merge(advance.progress(), floor.size() == 0) || hasMoved;
       }
     };
   }
@@ -176,9 +176,10 @@ public final class SessionTable {
   }
 
   /** Adds routes before it removes any, so that other threads never miss a kept subscription. */
-  private boolean update(Mailbox mailbox, SessionRecord record) {
+  private boolean update(Mailbox mailbox, SessionRecord incoming) {
     SessionRecord before = mailbox.record();
-    if (before != null && !record.version().isAfter(before.version())) {
+    SessionRecord record = before == null ? incoming : before.merge(incoming);
+    if (record.equals(before)) {
       return false;
     }
     mailbox.setRecord(record);
@@ -209,9 +210,11 @@ public final class SessionTable {
     long id = owner.groupId(subscription);
     Group group = groups.get(id);
     if (group == null) {
-      group = new Group(id, owner, subscription);
+      group =
+          new Group(
+              id, owner, new Subscription(subscription.filter(), false, subscription.options()));
       groups.put(id, group);
-      routes.put(id, subscription);
+      routes.put(id, group.subscription());
       routes.countGroups(1);
     }
     group.add(mailbox);
@@ -225,10 +228,7 @@ public final class SessionTable {
     }
     boolean hasOtherOptions =
         record.subscriptions().stream()
-            .anyMatch(
-                kept ->
-                    kept.filter().equals(subscription.filter())
-                        && kept.excludesParent() == subscription.excludesParent());
+            .anyMatch(kept -> kept.filter().equals(subscription.filter()));
     if (!hasOtherOptions) {
       Group group = Objects.requireNonNull(groups.get(record.owner().groupId(subscription)));
       group.remove(mailbox);
