@@ -45,13 +45,14 @@ def ticks_by_thread(pid: int) -> collections.Counter[str]:
     return ticks
 
 
-def start_mosquitto(stack: contextlib.ExitStack, folder: pathlib.Path) -> tuple[str, int]:
+def start_mosquitto(stack: contextlib.ExitStack, folder: pathlib.Path, more_settings: str = '') -> tuple[str, int]:
     """Returns its address and process id."""
     with socket.create_server(('127.0.0.1', 0)) as probe:
         port = probe.getsockname()[1]
     configuration = folder / 'mosquitto.conf'
     configuration.write_text(
-        f'listener {port} 127.0.0.1\nallow_anonymous true\nset_tcp_nodelay true\nmax_inflight_messages 0\nlog_dest none\n', encoding='utf-8')
+        f'listener {port} 127.0.0.1\nallow_anonymous true\nset_tcp_nodelay true\nmax_inflight_messages 0\nlog_dest none\n' + more_settings,
+        encoding='utf-8')
     process = stack.enter_context(subprocess.Popen(['/usr/sbin/mosquitto', '-c', configuration]))
     stack.callback(process.terminate)
     return f'127.0.0.1:{port}', process.pid

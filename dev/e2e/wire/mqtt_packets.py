@@ -11,6 +11,11 @@ def connect(client_id: str, *user_and_password: str) -> bytes:
     return _packet(0x10, _string('MQTT') + bytes([4, flags]) + KEEP_ALIVE_SECONDS.to_bytes(2) + payload)
 
 
+def resume(client_id: str) -> bytes:
+    """CONNECT for a persistent session."""
+    return _packet(0x10, _string('MQTT') + bytes([4, 0]) + KEEP_ALIVE_SECONDS.to_bytes(2) + _string(client_id))
+
+
 def subscribe(topic: str) -> bytes:
     """With the packet identifier 1 and QoS 1."""
     return _packet(0x82, bytes([0, 1]) + _string(topic) + bytes([1]))
