@@ -22,7 +22,8 @@ async function expect(topic) {
 
 const reading = (value) => ({ timestamp: Date.now(), metrics: [{ name: 'celsius', type: 'Double', value }] })
 
-const edge = sparkplug.newClient({ serverUrl, groupId: 'Hall A', edgeNode: 'edge1', clientId: 'edge1', version: 'spBv1.0' })
+const login = { clientId: 'edge1', username: 'edge1', password: 'ignored by an open realm' }
+const edge = sparkplug.newClient({ serverUrl, ...login, groupId: 'Hall A', edgeNode: 'edge1', version: 'spBv1.0', keepalive: 120 })
 await once(edge, 'birth')
 edge.publishNodeBirth(reading(0))
 edge.publishDeviceBirth('pump', reading(20))
