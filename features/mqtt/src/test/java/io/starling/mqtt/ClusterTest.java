@@ -75,6 +75,21 @@ class ClusterTest {
     assertThat(nodes.b().count(Counter.EVENTS_DROPPED_LINK)).isEqualTo(600);
   }
 
+  @Test
+  void persistentSessionIsNeitherDisconnectedNorCountedAsALoss() {
+    TestClient device = nodes.b().open(4);
+    device.send(device.connectPacket(0, Wire.bytes(), "device")).request("state", 1);
+    nodes.settle();
+    assertThat(device.received()).containsExactly("CONNACK", "SUBACK 1 01");
+
+    nodes.cut();
+    publisher.publish(2, 1, "state", "on");
+    nodes.link();
+
+    assertThat(device.isOpen()).isTrue();
+    assertThat(nodes.b().count(Counter.EVENTS_DROPPED_LINK)).isZero();
+  }
+
   private TestClient subscriber(int level, String filter, int qos) {
     TestClient client = nodes.b().client(level).request(filter, qos);
     nodes.settle();

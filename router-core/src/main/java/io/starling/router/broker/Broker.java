@@ -29,6 +29,7 @@ import io.starling.wamp.message.Unsubscribe;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -211,12 +212,22 @@ public final class Broker implements MetaEvents {
   /** Counts events that another node could not send here, and informs their subscribers. */
   public void missed(RemoteNode from, Outages.Gap gap) {
     Subscription subscription = topics.find(gap.match(), gap.uri());
-    long loops = subscription == null ? 0 : subscription.loops();
-    loop.counters().add(Counter.EVENTS_DROPPED_LINK, gap.events());
-    for (; subscription != null && loops != 0; loops &= loops - 1) {
+    if (subscription == null || subscription.loops() == 0) {
+      loop.counters().add(Counter.EVENTS_DROPPED_LINK, gap.events());
+      return;
+    }
+    AtomicBoolean isCounted = new AtomicBoolean();
+    for (long loops = subscription.loops(); loops != 0; loops &= loops - 1) {
       Broker home = siblings[Long.numberOfTrailingZeros(loops)];
       loop.post(
-          home.loop, () -> home.missed.report(subscription.id(), Party.of(from), gap.events()), 0);
+          home.loop,
+          () -> {
+            if (home.missed.report(subscription.id(), Party.of(from), gap.events())
+                && !isCounted.getAndSet(true)) {
+              home.loop.counters().add(Counter.EVENTS_DROPPED_LINK, gap.events());
+            }
+          },
+          0);
     }
   }
 

@@ -21,18 +21,23 @@ import java.util.stream.IntStream;
  */
 record MissedEvents(Loop loop, Uri realm, LongMap<Members> members) {
 
-  void report(long subscription, Party from, long events) {
+  /** Returns false if no subscriber has lost the events, because all have stored queues. */
+  boolean report(long subscription, Party from, long events) {
     Members group = members.get(subscription);
     if (group == null) {
-      return;
+      return true;
     }
     Event event = new Event(subscription, Ids.MAX, EventDetails.DEFAULT, Payload.EMPTY);
     String detail = "events missed while " + from + " was unreachable: " + events;
     List<Peer> peers = IntStream.range(0, group.size()).mapToObj(i -> group.get(i).peer).toList();
+    boolean areLost = false;
     for (Peer peer : peers) {
-      loop.lost(
-          new Passage(realm, group.uri, event, from, peer.party(), Fate.NETWORK_FAILURE, detail));
-      peer.link().missedEvents(subscription);
+      if (peer.link().missedEvents(subscription)) {
+        areLost = true;
+        loop.lost(
+            new Passage(realm, group.uri, event, from, peer.party(), Fate.NETWORK_FAILURE, detail));
+      }
     }
+    return areLost;
   }
 }

@@ -52,8 +52,14 @@ public interface Link {
     return false;
   }
 
-  /** Reports that a subscription missed events while another node was unreachable. */
-  default void missedEvents(long subscription) {}
+  /**
+   * Reports that a subscription missed events while another node was unreachable.
+   *
+   * @return false if they are not lost, because the client gets them from a stored queue
+   */
+  default boolean missedEvents(long subscription) {
+    return true;
+  }
 
   /**
    * Returns whether a new subscription gets all retained events, however many there are, each with

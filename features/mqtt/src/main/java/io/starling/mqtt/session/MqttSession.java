@@ -260,10 +260,15 @@ final class MqttSession extends PacketConnection {
   }
 
   @Override
-  public void missedEvents(long subscription) {
-    if (subscriptions.promisesDelivery(subscription)) {
-      close(ReasonCode.UNSPECIFIED_ERROR, "messages were lost while another node was unreachable");
+  public boolean missedEvents(long subscription) {
+    if (!subscriptions.promisesDelivery(subscription)) {
+      return true;
     }
+    if (persistent() != null) {
+      return false;
+    }
+    close(ReasonCode.UNSPECIFIED_ERROR, "messages were lost while another node was unreachable");
+    return true;
   }
 
   @Override

@@ -203,7 +203,7 @@ final class Subscriptions {
   /** Returns whether a subscription has QoS 1 or 2, and gets its messages over cluster links. */
   boolean promisesDelivery(long subscription) {
     Filter filter = filters.get(subscription);
-    return filter != null && filter.options().qos() > 0 && session.persistent() == null;
+    return filter != null && filter.options().qos() > 0;
   }
 
   /** Returns the QoS at which an event is delivered. */
