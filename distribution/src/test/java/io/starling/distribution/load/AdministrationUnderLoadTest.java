@@ -34,7 +34,7 @@ class AdministrationUnderLoadTest {
   private static final int SEEDS = 14;
 
   /** Seeds that have found a bug. */
-  private static final long[] REGRESSIONS = {40, 684};
+  private static final long[] REGRESSIONS = {40, 684, 4972};
 
   private static final int SEEDS_PER_REPORT = 100;
 

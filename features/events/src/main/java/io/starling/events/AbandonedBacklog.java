@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param losses takes the count of each reader, and returns when it is saved
  */
 record AbandonedBacklog(
-    Supplier<List<HistoryReader>> readers,
+    Function<TopicPattern, List<HistoryReader>> readers,
     BiFunction<HistoryReader, TopicPattern, @Nullable Place> saved,
     Successors successors,
     Consumer<List<Map.Entry<HistoryReader, Long>>> losses) {
@@ -97,7 +97,7 @@ record AbandonedBacklog(
         HistoryFolders.behind(COUNTED, folder).stream().mapToLong(Long::parseLong).max().orElse(0);
     long last = log.latest();
     List<Tally> tallies = new ArrayList<>();
-    for (HistoryReader reader : readers.get()) {
+    for (HistoryReader reader : readers.apply(history)) {
       Place left =
           reader.start() instanceof Start.After(Place own) && own.belongsTo(history)
               ? null

@@ -157,10 +157,19 @@ final class HistoryLosses {
             realm,
             names(realm, left),
             new AbandonedBacklog(
-                () -> EarlierReaders.withNewcomers(known, node.historyReaders(realm)),
+                history ->
+                    existsAgain(realm, history)
+                        ? List.of()
+                        : EarlierReaders.withNewcomers(known, node.historyReaders(realm)),
                 (reader, history) -> abandoned.find(realm, reader, history),
                 reader -> successorLogs(realm, reader, left),
                 lost -> countRemoved(realm, lost)));
+  }
+
+  /** The count runs a second after the removal. A history that is back by then has lost nothing. */
+  private boolean existsAgain(Uri realm, TopicPattern history) {
+    return durable.getOrDefault(realm, List.of()).stream()
+        .anyMatch(one -> one.match() == history.match() && one.uri().equals(history.uri()));
   }
 
   private void countRemoved(Uri realm, List<Map.Entry<HistoryReader, Long>> lost) {

@@ -6,6 +6,7 @@ import io.starling.kit.report.LossCause;
 import io.starling.router.history.api.EventReader;
 import io.starling.router.history.api.Following;
 import io.starling.router.history.api.Place;
+import io.starling.router.history.api.Place.Scope;
 import io.starling.router.history.api.PlacedEvent;
 import io.starling.router.history.api.Start;
 import io.starling.router.memory.KeptEvent;
@@ -403,20 +404,25 @@ final class Feed {
         .add(delivery);
   }
 
-  /** Reads one sequence after a number, and the others only after what has been read. */
+  /**
+   * Reads one sequence after a number, and the others only after what has been read. The position
+   * becomes complete again when all members have answered.
+   */
   Following followFrom(long sequence, long number, EventReader reader) {
     Place place = progress().received().with(sequence, number, null);
-    return host.follow(origin, new Start.After(place), reader);
+    Scope scope = new Scope(place.scope().history(), place.generation(), false);
+    Place start = new Place(place.since(), place.numbers(), place.marks(), scope);
+    return host.follow(origin, new Start.After(start), reader);
   }
 
   void load(Delivery delivery, PlacedEvent stored) {
     window.load(delivery, decode(stored));
   }
 
-  void lose(Delivery delivery) {
+  void lose(Delivery delivery, LossCause cause) {
     if (window.lose(delivery)) {
       progress().done(delivery.ref().number());
-      host.lost(origin, Missed.EXPIRED, 1);
+      host.lost(origin, cause, 1);
     }
   }
 

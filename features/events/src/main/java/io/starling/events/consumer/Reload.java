@@ -1,5 +1,6 @@
 package io.starling.events.consumer;
 
+import io.starling.kit.report.LossCause;
 import io.starling.router.history.api.EventReader;
 import io.starling.router.history.api.Following;
 import io.starling.router.history.api.Place;
@@ -76,17 +77,17 @@ final class Reload {
   }
 
   /** Gives up the wanted events up to a number, which the history has not delivered. */
-  private void passTo(long number) {
+  private void passTo(long number, LossCause cause) {
     if (number > position) {
       NavigableMap<Long, Delivery> gone = wanted.subMap(position, false, number, true);
-      gone.values().forEach(feed::lose);
+      gone.values().forEach(delivery -> feed.lose(delivery, cause));
       gone.clear();
       position = number;
     }
   }
 
   private void receive(PlacedEvent event) {
-    passTo(event.number() - 1);
+    passTo(event.number() - 1, Missed.EXPIRED);
     position = event.number();
     Delivery delivery = wanted.remove(position);
     if (delivery != null) {
@@ -112,6 +113,10 @@ final class Reload {
   private final class Sweep implements EventReader {
 
     private Following following = () -> {};
+    private final long start = position;
+
+    /** Whether all members have answered a read of this sweep. */
+    private boolean hasAskedAll;
 
     private void ifCurrent(Runnable change) {
       host.update(
@@ -142,8 +147,9 @@ final class Reload {
     public void passed(Place place) {
       ifCurrent(
           () -> {
+            hasAskedAll = place.scope().isComplete();
             if (place.of(sequence) > position) {
-              passTo(place.of(sequence));
+              passTo(place.of(sequence), Missed.EXPIRED);
               stopUnlessNear();
             }
           });
@@ -151,7 +157,15 @@ final class Reload {
 
     @Override
     public void caughtUp() {
-      ifCurrent(() -> postpone(UNAVAILABLE));
+      ifCurrent(
+          () -> {
+            if (hasAskedAll && position == start) {
+              passTo(wanted.lastKey(), Missed.UNREADABLE); // They went with a history or a disk.
+              stopUnlessNear();
+            } else {
+              postpone(UNAVAILABLE);
+            }
+          });
     }
 
     @Override
