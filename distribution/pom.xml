@@ -215,6 +215,12 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <!-- ReleasedTest reads the client's method signatures, which name ObjectMapper. -->
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
       <scope>test</scope>

@@ -49,6 +49,7 @@ class CliPageTest {
               "source",
               "history",
               "consumer",
+              "mqtt",
               "connector",
               "webhook",
               "ticket",
@@ -73,7 +74,13 @@ class CliPageTest {
 
   private static final String RELOAD = "config reload";
   private static final Set<String> WITHOUT_A_NODE =
-      Set.of("user secret", "api test", "audit verify", "backup load", "connector import");
+      Set.of(
+          "user secret",
+          "api test",
+          "audit verify",
+          "backup load",
+          "connector import",
+          "mqtt import");
 
   /** A row of the page about administration, with the command in its third cell. */
   private static final Pattern PROCEDURE =
