@@ -17,10 +17,13 @@ from wire import CALL, HELLO, RESULT, WELCOME, RawSocket, Session  # noqa: E402
 signal.signal(signal.SIGTERM, signal.default_int_handler)
 
 DEADLINE = 60
+ADMINISTERED = {
+    'authmethods': ['trust'], 'users': [{'username': 'root'}],
+    'grants': [{'permissions': ['wamp.call'], 'uri': 'starling.', 'match': 'prefix', 'roles': ['root']}],
+    'sources': [{'usernames': 'all', 'authmethod': 'trust', 'cidr': '127.0.0.0/8'}]}
 REALMS = [
-    {'uri': 'starling.master', 'authmethods': ['trust'], 'users': [{'username': 'root'}],
-     'grants': [{'permissions': ['wamp.call'], 'uri': 'starling.', 'match': 'prefix', 'roles': ['root']}],
-     'sources': [{'usernames': 'all', 'authmethod': 'trust', 'cidr': '127.0.0.0/8'}]},
+    {'uri': 'starling.master', **ADMINISTERED},
+    {'uri': 'tenant', **ADMINISTERED},
     {'uri': 'shop', 'security_enabled': False, 'event_history': [{'uri': 'com.shop.sold', 'durable': True}]},
 ]
 SCHEMA = """
@@ -45,10 +48,10 @@ class Member(Node):
                          listeners__cluster__bind='127.0.0.1:0', **settings)
         self.environment = {**os.environ, 'STARLING_JAVA_OPTS': f"-Xmx192m {os.environ.get('STARLING_E2E_NODE_OPTS', '')}"}
 
-    def call(self, procedure, *args):
+    def call(self, procedure, *args, realm='starling.master'):
         """Calls an administrative procedure, and returns its result."""
         with Session(RawSocket(self.address('raw-tcp')), join=False) as session:
-            session.send(HELLO, 'starling.master', {'roles': {'caller': {}}, 'authmethods': ['trust'], 'authid': 'root'})
+            session.send(HELLO, realm, {'roles': {'caller': {}}, 'authmethods': ['trust'], 'authid': 'root'})
             assert session.receive(DEADLINE)[0] == WELCOME
             session.send(CALL, session.next(), {}, f'starling.{procedure}', args)
             answer = session.receive(DEADLINE)

@@ -21,16 +21,21 @@ def test_all_audits_of_graphql_http_pass(nodes):
     assert 'MUST: 13 of 13\nSHOULD: 23 of 23' in run('audit.mjs', nodes)
 
 
-def test_an_http_api_can_use_the_bare_path_but_no_path_of_a_realm(nodes):
-    def load(path):
+def test_an_http_api_keeps_the_paths_that_have_no_schema(nodes):
+    def api(path):
         get = {'action': {'type': 'static', 'body': 'mine'}, 'response': {'on_result': {'body': '{{action.result.body}}'}}}
-        nodes[0].call('api.load', {'id': 'own', 'realm_uri': 'shop', 'versions': {'1': {'base_path': '/', 'paths': {path: {'get': get}}}}})
+        return {'id': 'own', 'realm_uri': 'tenant', 'versions': {'1': {'base_path': '/graphql', 'paths': {path: {'get': get}}}}}
 
-    with pytest.raises(AssertionError, match='served by the listener'):
-        load('/graphql/other')
-    load('/graphql')
-    with urllib.request.urlopen(f"http://{nodes[0].ready['listeners']['http']}/graphql") as response:
-        assert b'mine' in response.read()
+    def body(path):
+        with urllib.request.urlopen(f"http://{nodes[0].ready['listeners']['http']}/graphql/{path}") as response:
+            return response.read().decode()
+
+    with pytest.raises(AssertionError, match='may belong to another realm'):
+        nodes[0].call('api.load', api('/[...]'), realm='tenant')
+    nodes[0].call('api.load', api('/[...]'))
+    nodes[0].call('api.load', api('/[...]'), realm='tenant')
+    assert 'mine' in body('v1')
+    assert 'Query' in body('shop?query=%7B__typename%7D')
 
 
 def test_huge_requests_fail_alone(nodes):

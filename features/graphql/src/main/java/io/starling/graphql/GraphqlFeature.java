@@ -1,6 +1,5 @@
 package io.starling.graphql;
 
-import io.netty.handler.codec.http.HttpMethod;
 import io.starling.administration.AdminCall;
 import io.starling.administration.AdminException;
 import io.starling.administration.AdminProcedure;
@@ -96,12 +95,7 @@ final class GraphqlFeature implements Feature {
   @Override
   public void addTo(HttpRoutes routes) {
     HttpRoutes.Handler handler = exchange -> HttpOperation.handle(exchange, endpoints, door);
-    for (HttpMethod method : HttpOperation.METHODS) {
-      if (!settings.path().isEmpty()) {
-        routes.addPrefix(method, settings.prefix(), handler);
-      }
-      settings.targets().keySet().forEach(alias -> routes.add(method, alias, handler));
-    }
+    routes.addDynamic(path -> endpoints.at(path) == null ? null : handler);
     routes.addUpgrades(this::protocolAt);
   }
 

@@ -70,7 +70,7 @@ public record GraphqlSettings(
     }
   }
 
-  /** Returns how all realms' paths start, or nothing. An HTTP API can still use {@link #path}. */
+  /** Returns how all realms' paths start, or an empty string if only aliases are served. */
   String prefix() {
     return path.isEmpty() ? "" : path + "/";
   }

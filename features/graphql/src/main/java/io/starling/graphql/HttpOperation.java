@@ -38,6 +38,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -46,8 +47,7 @@ import org.jspecify.annotations.Nullable;
 /** Serves one request by the specification "GraphQL over HTTP". */
 final class HttpOperation {
 
-  static final List<HttpMethod> METHODS =
-      List.of(HttpMethod.GET, HttpMethod.POST, HttpMethod.OPTIONS);
+  private static final Set<String> METHODS = Set.of("GET", "HEAD", "POST");
 
   private static final String JSON = "application/json";
   private static final String GRAPHQL_JSON = "application/graphql-response+json";
@@ -78,7 +78,7 @@ final class HttpOperation {
     }
     if (exchange.method().equals(HttpMethod.OPTIONS)) {
       FullHttpResponse response = Answer.done().response();
-      Cors.addPreflightTo(response.headers(), List.of("GET", "POST"), exchange.headers());
+      Cors.addPreflightTo(response.headers(), METHODS, exchange.headers());
       Cors.addTo(response.headers(), exchange.headers());
       exchange.respond(response);
       return;
@@ -106,8 +106,7 @@ final class HttpOperation {
   private Endpoint endpoint() {
     Endpoints.Served served = endpoints.at(exchange.path());
     if (served == null) {
-      throw new ApiError(
-          404, "not_found", "no schema is served here; see 'starling graphql list REALM'");
+      throw new ApiError(404, "not_found", "the schema has been deleted");
     }
     if (served.isPaused()) {
       throw ApiError.busy("the schema is paused");
@@ -120,6 +119,9 @@ final class HttpOperation {
   }
 
   private void logIn() {
+    if (!METHODS.contains(exchange.method().name())) {
+      throw ApiError.otherMethods(exchange.method().name(), METHODS);
+    }
     Endpoint endpoint = endpoint();
     // A browser sends other content types from any web page without a preflight.
     String type = exchange.headers().get(HttpHeaderNames.CONTENT_TYPE, "");

@@ -215,6 +215,8 @@ class QueryTest {
 
   @Test
   void refusesWhatABrowserSendsWithoutAPreflight() {
+    assertThat(shop.send(shop.request("/api?query=%7Blong%7D").DELETE()).statusCode())
+        .isEqualTo(405);
     String mutation = URLEncoder.encode("mutation {add(n: 1)}", StandardCharsets.UTF_8);
     assertThat(shop.send(shop.request("/api?query=" + mutation)).statusCode()).isEqualTo(405);
     assertThat(

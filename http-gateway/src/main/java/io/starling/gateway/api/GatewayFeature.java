@@ -54,6 +54,8 @@ public final class GatewayFeature implements Feature {
   public GatewayFeature(
       GatewaySettings settings, FeatureContext node, Collection<String> taken, Tracer tracer) {
     List<String> served = new ArrayList<>(taken);
+    List<String> shared = taken.stream().filter(it -> it.length() > 1 && it.endsWith("/")).toList();
+    served.removeAll(shared);
     settings.files().forEach(files -> served.add(files.path()));
     this.settings = settings;
     this.door = settings.door(node);
@@ -61,7 +63,9 @@ public final class GatewayFeature implements Feature {
         new HttpGateway(
             new HttpGateway.Surroundings(
                 node.directory(),
-                path -> served.stream().anyMatch(own -> isReserved(path, own)),
+                path ->
+                    served.stream().anyMatch(own -> path.equals(own) || path.startsWith(own + "/")),
+                path -> shared.stream().anyMatch(path::startsWith),
                 node.outbound().allowing(settings.forward().allow()),
                 node::description,
                 node.documents(),
@@ -70,12 +74,6 @@ public final class GatewayFeature implements Feature {
                 settings.bodySize().toIntBytes(),
                 settings.answerSize().toIntBytes(),
                 tracer));
-  }
-
-  /** A reserved path that ends with a slash leaves the path without the slash to APIs. */
-  private static boolean isReserved(String path, String reserved) {
-    boolean isOpenEnded = reserved.length() > 1 && reserved.endsWith("/");
-    return path.equals(reserved) || path.startsWith(isOpenEnded ? reserved : reserved + "/");
   }
 
   private static TokenIssuer tokens(OAuthTokenSettings settings, FeatureContext node) {

@@ -61,6 +61,7 @@ public final class HttpGateway implements AutoCloseable {
    * What it works with.
    *
    * @param isTaken whether listeners serve a path themselves
+   * @param isShared whether another feature may serve a path for any realm
    * @param outbound where requests may be forwarded to
    * @param descriptions what is known of a procedure of a realm; may be empty, and may wait
    * @param documents stores specifications
@@ -72,6 +73,7 @@ public final class HttpGateway implements AutoCloseable {
   public record Surroundings(
       SecurityDirectory directory,
       Predicate<String> isTaken,
+      Predicate<String> isShared,
       OutboundPolicy outbound,
       BiFunction<Uri, Uri, Map<?, ?>> descriptions,
       DocumentContext documents,
@@ -113,6 +115,11 @@ public final class HttpGateway implements AutoCloseable {
               @Override
               public boolean isTaken(String path) {
                 return surroundings.isTaken().test(path);
+              }
+
+              @Override
+              public boolean isShared(String path) {
+                return surroundings.isShared().test(path);
               }
 
               @Override

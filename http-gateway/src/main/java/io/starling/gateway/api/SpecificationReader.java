@@ -40,6 +40,11 @@ final class SpecificationReader {
     /** Returns whether listeners serve a path themselves, such as that of the WebSocket. */
     boolean isTaken(String path);
 
+    /** Returns whether another feature may serve a path for any realm, as GraphQL does. */
+    default boolean isShared(String path) {
+      return false;
+    }
+
     /** Returns what is known of a procedure of a realm; empty when nobody has described it. */
     default Map<?, ?> description(Uri realm, Uri procedure) {
       return Map.of();

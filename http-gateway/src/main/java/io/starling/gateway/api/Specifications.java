@@ -161,7 +161,7 @@ final class Specifications implements DocumentHandler<Specification> {
     }
     PathClaims claims = present.claims.without(replaced);
     if (!scope.hasAllPaths()) {
-      refuse(added.stream().flatMap(read -> withoutWord(read, present.claims)));
+      refuse(added.stream().flatMap(read -> masterOnlyPaths(read, present.claims)));
     }
     refuse(
         added.stream().flatMap(read -> claims.add(read).stream()).map(taken -> taken.told(scope)));
@@ -189,17 +189,20 @@ final class Specifications implements DocumentHandler<Specification> {
    * Returns the paths that may leave nothing to other realms, but for those that an API has
    * already.
    */
-  private static Stream<String> withoutWord(Specification read, PathClaims present) {
+  private Stream<String> masterOnlyPaths(Specification read, PathClaims present) {
     return read.places().stream()
         .map(PathTable.Place::pattern)
-        .filter(path -> !path.beginsWithWord())
+        .filter(path -> !path.beginsWithWord() || surroundings.isShared(path.toString()))
         .filter(path -> !read.hosts().stream().allMatch(it -> present.has(read.key(), it, path)))
         .map(
             path ->
                 "the path "
                     + path
-                    + " has to begin with a word, such as /shop; only administrators of the master"
-                    + " realm may load others");
+                    + (path.beginsWithWord()
+                        ? " may belong to another realm"
+                        : " has to begin with a word, such as /shop")
+                    + "; only administrators of the master realm may load "
+                    + (path.beginsWithWord() ? "it" : "others"));
   }
 
   private static List<String> told(List<Taken> taken, Scope scope) {

@@ -64,7 +64,11 @@ public interface FeatureProvider<S extends Record> extends SectionProvider<S> {
     return List.of();
   }
 
-  /** Returns the HTTP paths that the feature reserves on client listeners, with all below them. */
+  /**
+   * Returns the HTTP paths that the feature reserves on client listeners, with all below them.
+   * Below a path that ends with a slash, HTTP APIs keep their paths, and the master realm can add
+   * others.
+   */
   default List<String> paths(S settings) {
     return List.of();
   }

@@ -70,6 +70,8 @@ public final class HttpRoutes {
   private final List<Function<String, @Nullable StreamProtocol>> upgrades =
       new CopyOnWriteArrayList<>();
 
+  private final List<Function<String, @Nullable Handler>> dynamic = new CopyOnWriteArrayList<>();
+
   /** Longest first; replaced as a whole. */
   private volatile List<Prefix> prefixes = List.of();
 
@@ -93,7 +95,7 @@ public final class HttpRoutes {
   /**
    * Adds a route for a path and all below it, which applies where no longer one does.
    *
-   * @param path begins with a slash; if it also ends with one, the path without it is not included
+   * @param path begins with a slash and does not end with one, but for the root
    * @throws IllegalStateException when there is one already
    */
   public synchronized HttpRoutes addPrefix(HttpMethod method, String path, Handler handler) {
@@ -109,6 +111,17 @@ public final class HttpRoutes {
     all.add(added);
     all.sort(Comparator.comparingInt((Prefix prefix) -> prefix.path.length()).reversed());
     prefixes = List.copyOf(all);
+    return this;
+  }
+
+  /**
+   * Serves paths that change while the node runs. They take precedence over prefixes, and their
+   * handlers get requests of all methods.
+   *
+   * @param handlers returns the handler for a path, or null; it must not block
+   */
+  public HttpRoutes addDynamic(Function<String, @Nullable Handler> handlers) {
+    dynamic.add(handlers);
     return this;
   }
 
@@ -203,6 +216,12 @@ public final class HttpRoutes {
   }
 
   Match find(HttpMethod method, String path) {
+    for (int i = 0; i < dynamic.size() && !exact.containsKey(path); i++) {
+      Handler handler = dynamic.get(i).apply(path);
+      if (handler != null) {
+        return new Match.Found(handler);
+      }
+    }
     Map<String, Handler> handlers = handlers(path);
     if (handlers == null) {
       Handler rest = others;
@@ -241,8 +260,6 @@ public final class HttpRoutes {
   private static boolean isBelow(String path, String prefix) {
     return prefix.equals("/")
         || (path.startsWith(prefix)
-            && (prefix.endsWith("/")
-                || path.length() == prefix.length()
-                || path.charAt(prefix.length()) == '/'));
+            && (path.length() == prefix.length() || path.charAt(prefix.length()) == '/'));
   }
 }
