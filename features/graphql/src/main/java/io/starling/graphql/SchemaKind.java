@@ -101,7 +101,9 @@ final class SchemaKind implements DocumentKind<SchemaKind.Stored> {
     String declared = Objects.requireNonNullElse(schema.name(), DEFAULT);
     if (!(document.getOrDefault("name", declared) instanceof String name
         && NAMES.matcher(name).matches())) {
-      findings.fault("/name", "expected up to 64 lower-case letters, digits, - and _");
+      String where = document.containsKey("name") ? "/name" : "/schema";
+      String what = document.containsKey("name") ? "" : "the name in @endpoint: ";
+      findings.fault(where, what + "expected up to 64 lower-case letters, digits, - and _");
       return null;
     }
     if (schema.name() != null && !name.equals(declared)) {

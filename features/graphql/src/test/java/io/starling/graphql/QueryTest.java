@@ -125,6 +125,24 @@ class QueryTest {
   }
 
   @Test
+  void answersRepeatedIntrospectionFields() {
+    String fields = "__type(name: \"Order\") {fields {name}}";
+    assertThat(shop.query("{" + aliases(2, fields) + "}")).startsWith("{'data':{'a0':{'fields'");
+    String cycle = "fields {type {".repeat(9) + "name" + "}}".repeat(9);
+    assertThat(shop.query("{__schema {types {" + cycle + "}}}")).doesNotContain("internal");
+  }
+
+  @Test
+  void limitsTheDigitsOfNumbersButNotOfStringsOrComments() {
+    String digits = "9".repeat(30_000);
+    for (String number : List.of(digits, "1e" + digits, "[\"\\\"#\", 0." + digits + "]")) {
+      assertThat(shop.query("{echo(a: " + number + ")}")).contains("20000 digits");
+    }
+    String strings = "[\"\\\"N\", \"\"\"\\\"\"\"N\"\"\"] # N\n".replace("N", digits);
+    assertThat(shop.query("{echo(a: " + strings + ")}")).startsWith("{'data'");
+  }
+
+  @Test
   void makesOneBatchCallForAList() {
     assertThat(shop.query("{orders(count: 500) {batched}}"))
         .startsWith("{'data':{'orders':[{'batched':'#0'},{'batched':'#1'}")

@@ -30,7 +30,7 @@ class SchemaTest {
           type Query {a: Nope @call(procedure: "a")}                           | 'Nope' is not present
           type Query {a: Int @cal(procedure: "a")}                             | undeclared directive 'cal'
           type Query {a: Int @call(procedure: "a", arg: [])}                   | unknown argument 'arg'
-          type Query {a: Int @call(procedure: "a.*")}                          | literal '*'
+          type Query {a: Int @call(procedure: "a.*")}                          | exact URI
           type Query {a: Int @call(procedure: "a", args: 1)}                   | args must be a list
           type Query {a(id: ID): Int @call(procedure: "a", args: ["args.id"])} | needs braces
           type Query {a(id: ID): Int @call(procedure: "a", args: ["{{args.ids}}"])} | did you mean 'id'

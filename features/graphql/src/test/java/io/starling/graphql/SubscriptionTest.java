@@ -135,6 +135,8 @@ class SubscriptionTest {
     try (Socket socket = shop.join("open", "")) {
       socket.subscribe("after", "subscription {news(after: \"earliest\")}");
       assertThat(socket.next()).contains("'error'", "no_such_history");
+      socket.subscribe("junk", "subscription {news(after: \"junk\")}");
+      assertThat(socket.next()).contains("'message':'after: expected");
       socket.subscribe("variable", "subscription($s: ID!) {sold(shop: $s) {id}}");
       assertThat(socket.next()).contains("'error'", "Variable");
       List.of("a", "b", "c", "d").forEach(id -> socket.subscribe(id, "subscription {news}"));

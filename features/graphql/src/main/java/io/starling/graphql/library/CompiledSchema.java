@@ -12,6 +12,7 @@ import graphql.parser.Parser;
 import graphql.parser.ParserEnvironment;
 import graphql.parser.ParserOptions;
 import graphql.schema.GraphQLSchema;
+import graphql.validation.OperationValidationRule;
 import graphql.validation.QueryComplexityLimits;
 import graphql.validation.ValidationError;
 import io.starling.graphql.engine.Failure;
@@ -50,6 +51,10 @@ final class CompiledSchema implements Schema {
   }
 
   static Document parse(String source, ParserOptions options) {
+    if (Digits.in(source) > Digits.MAX) {
+      String message = "the numbers have more than " + Digits.MAX + " digits in total";
+      throw Failure.of(WampUris.LIMIT_EXCEEDED, message).atLimit("digits");
+    }
     return Parser.parse(
         ParserEnvironment.newParserEnvironment()
             .document(source)
@@ -79,7 +84,11 @@ final class CompiledSchema implements Schema {
     }
     List<ValidationError> errors =
         ParseAndValidate.validate(
-            schema, document, _ -> true, Locale.ENGLISH, QueryComplexityLimits.NONE);
+            schema,
+            document,
+            CompiledSchema::isEnforced,
+            Locale.ENGLISH,
+            QueryComplexityLimits.NONE);
     if (!errors.isEmpty()) {
       throw invalid(errors);
     }
@@ -89,6 +98,11 @@ final class CompiledSchema implements Schema {
         chosen,
         tokens.get() * TOKEN_BYTES + 4L * query.length(),
         shape.isIntrospection() ? Integer.MAX_VALUE : shape.selections());
+  }
+
+  /** The rule for introspection refuses ordinary aliases. Our limits bound those queries too. */
+  private static boolean isEnforced(OperationValidationRule rule) {
+    return rule != OperationValidationRule.GOOD_FAITH_INTROSPECTION;
   }
 
   private static Document parseQuery(String query, AtomicLong tokens) {

@@ -187,8 +187,8 @@ final class Directives {
       String procedure = String.valueOf(written.get("procedure"));
       if (procedure.contains("{{")) {
         error("procedure cannot contain expressions");
-      } else {
-        checkUri(procedure, MatchPolicy.EXACT);
+      } else if (UriPatterns.mistake(MatchPolicy.EXACT, Uri.of(procedure)) != null) {
+        error("'" + procedure + "' is not the exact URI of one procedure");
       }
       Arguments arguments = arguments();
       boolean isBatch = Boolean.TRUE.equals(written.get("batch"));

@@ -100,7 +100,7 @@ public final class SchemaCompiler implements Engine {
       errors.accept(describe(wrong.toInvalidSyntaxError()));
     } catch (SchemaProblem wrong) {
       wrong.getErrors().stream().limit(ERRORS_MAX).map(SchemaCompiler::describe).forEach(errors);
-    } catch (GraphQLException wrong) {
+    } catch (GraphQLException | Failure wrong) {
       errors.accept(Failure.abridged(String.valueOf(wrong.getMessage())));
     } catch (StackOverflowError _) {
       errors.accept("the types refer to each other in a chain that is too long");

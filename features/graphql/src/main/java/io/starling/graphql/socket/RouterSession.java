@@ -7,7 +7,6 @@ import io.starling.client.session.OpenInvocation;
 import io.starling.client.session.RequestListener;
 import io.starling.client.session.SessionEnd;
 import io.starling.client.session.SessionObserver;
-import io.starling.graphql.engine.Failure;
 import io.starling.kit.session.Credential;
 import io.starling.kit.session.Unheard;
 import io.starling.router.port.CallOutcome;
@@ -150,12 +149,11 @@ final class RouterSession implements Link, SessionObserver {
       topics.remove(topic);
       PayloadReader reader = new PayloadReader(Serializers.NESTING_LIMIT);
       ValueBound memory = new ValueBound();
-      subscription.end(
-          Failure.of(
-              new CallOutcome.Failure(
-                  error.error(),
-                  new ArrayList<>(reader.args(error.payload(), memory)),
-                  new HashMap<>(reader.kwargs(error.payload(), memory)))));
+      subscription.refused(
+          new CallOutcome.Failure(
+              error.error(),
+              new ArrayList<>(reader.args(error.payload(), memory)),
+              new HashMap<>(reader.kwargs(error.payload(), memory))));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.starling.graphql.socket;
 
+import io.starling.graphql.engine.Binding;
 import io.starling.graphql.engine.Failure;
 import io.starling.graphql.engine.Operation;
 import io.starling.graphql.execution.Counts;
@@ -7,6 +8,7 @@ import io.starling.graphql.execution.Endpoint;
 import io.starling.graphql.execution.Execution;
 import io.starling.graphql.execution.Failures;
 import io.starling.graphql.execution.Memory;
+import io.starling.router.port.CallOutcome;
 import io.starling.wamp.message.Event;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.TraceContext;
@@ -16,7 +18,9 @@ import io.starling.wamp.serializer.PayloadReader;
 import io.starling.wamp.serializer.Serializers;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
@@ -84,6 +88,12 @@ final class Subscription {
     proceed();
   }
 
+  void refused(CallOutcome.Failure error) {
+    List<@Nullable Object> args = new ArrayList<>(error.args());
+    args.replaceAll(it -> it instanceof String text ? text.replace("x_after", Binding.AFTER) : it);
+    end(Failure.of(new CallOutcome.Failure(error.error(), args, error.kwargs())));
+  }
+
   void revoked(@Nullable String reason) {
     boolean hasLostHistory =
         isDurable && !Source.isDurable(endpoint, source.topic(), source.match());
@@ -94,7 +104,7 @@ final class Subscription {
   }
 
   /** Ends the subscription with an error, after the events that it has already received. */
-  void end(Failure failure) {
+  private void end(Failure failure) {
     end = failure;
     proceed();
   }
