@@ -1,9 +1,13 @@
 package io.starling.mqtt;
 
 import static io.starling.mqtt.Wire.RETAIN;
+import static io.starling.mqtt.Wire.bytes;
+import static io.starling.mqtt.Wire.packet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.router.port.Counter;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -58,16 +62,15 @@ class ClusterTest {
 
   @Test
   void eachGapIsReportedOnceEvenIfTheyNeedSeveralReplies() {
-    TestClient subscriber = nodes.b().client(5);
-    for (int i = 1; i <= 600; i++) {
-      subscriber.request("t/" + i, 0);
-      nodes.settle();
-    }
+    List<String> topics = IntStream.range(0, 600).mapToObj(i -> "t/" + i).toList();
+    Object[] filters = topics.stream().map(topic -> bytes(topic, 0)).toArray();
+    nodes.b().client(4).send(packet(0x82, (short) 1, bytes(filters)));
+    nodes.settle();
+    TestClient sender = nodes.a().client(4);
 
     nodes.cut();
-    for (int i = 1; i <= 600; i++) {
-      publisher.publish(2, i, "t/" + i, "x");
-    }
+    sender.send(
+        bytes(topics.stream().map(topic -> sender.publishPacket(topic, 2, 1, bytes())).toArray()));
     nodes.link();
     nodes.cut();
     nodes.link();
@@ -78,7 +81,7 @@ class ClusterTest {
   @Test
   void persistentSessionIsNeitherDisconnectedNorCountedAsALoss() {
     TestClient device = nodes.b().open(4);
-    device.send(device.connectPacket(0, Wire.bytes(), "device")).request("state", 1);
+    device.send(device.connectPacket(0, bytes(), "device")).request("state", 1);
     nodes.settle();
     assertThat(device.received()).containsExactly("CONNACK", "SUBACK 1 01");
 
