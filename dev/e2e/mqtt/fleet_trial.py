@@ -164,14 +164,17 @@ def missing(devices: Sequence[Device], receivers: Sequence[Device]) -> set[str]:
 
 
 def late_wills(received: Sequence[str]) -> list[str]:
-    """Returns the wills that first arrived after the status of a later connection."""
+    """Returns the wills that first arrived after the status of a later connection.
+
+    Connections without a status are left out. Their client gave up before CONNACK, so a slow node may have taken them for the newest.
+    """
     latest: dict[str, int] = {}
     late = []
     for payload in dict.fromkeys(received):
         state, name, connection = payload.split()
         if state == 'online':
             latest[name] = max(latest.get(name, 0), int(connection))
-        elif state == 'offline' and int(connection) < latest.get(name, 0):
+        elif state == 'offline' and f'online {name} {connection}' in received and int(connection) < latest.get(name, 0):
             late.append(payload)
     return late
 

@@ -88,6 +88,20 @@ class RoamingTest {
   }
 
   @Test
+  void takeoverWaitsForAWillThatANodeHoldsBackWhileItCatchesUp() {
+    TestClient watcher = connect(nodes.b(), 0, "watcher").request("state", 1);
+    connect(nodes.a(), CLEAN | WILL | 8, "device", "state", "offline");
+    watcher.output();
+    nodes.a().store().follow(Set.of("node2", "starting"), true);
+
+    connect(nodes.b(), CLEAN, "device").publish(2, 1, "state", "online");
+    nodes.settle();
+    join();
+
+    assertThat(watcher.received()).containsExactly("state q1: offline", "state q1: online");
+  }
+
+  @Test
   void deadNodesWillIsVoidOnceItsClientHasReturned() {
     TestClient watcher = watcher(nodes.b());
     withWill(nodes.a());

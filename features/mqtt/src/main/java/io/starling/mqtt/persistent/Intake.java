@@ -52,6 +52,10 @@ public final class Intake {
     run();
   }
 
+  boolean isIdle() {
+    return waiting.isEmpty();
+  }
+
   void run() {
     while (!waiting.isEmpty() && replica.peers().isCaughtUp()) {
       Waiting next = waiting.remove();

@@ -220,7 +220,9 @@ public final class SessionStore implements Closeable {
 
     @Override
     public BooleanSupplier enforce(List<PeerMessage.Claim> remote) {
-      return connections.enforce(remote);
+      // A will that still waits in the intake would be queued after the new connection's messages.
+      BooleanSupplier areClosed = connections.enforce(remote);
+      return () -> areClosed.getAsBoolean() && intake.isIdle();
     }
 
     @Override

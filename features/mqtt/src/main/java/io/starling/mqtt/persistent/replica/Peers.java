@@ -32,6 +32,9 @@ public final class Peers {
   /** How long a node that has started or was paused looks for the others before it acts alone. */
   private static final long SEARCH_MILLIS = 10_000;
 
+  /** How long such a node looks for the remaining nodes once it has found one. */
+  private static final long PARTIAL_SEARCH_MILLIS = 3000;
+
   private static final int CLAIMS_PER_PROBE = 10_000;
 
   private final Environment environment;
@@ -48,6 +51,7 @@ public final class Peers {
   private long turnMillis;
   private long heartbeatMillis;
   private long searchEndMillis;
+  private long partialSearchEndMillis;
 
   Peers(
       Environment environment,
@@ -78,6 +82,9 @@ public final class Peers {
     for (String name : new TreeSet<>(names)) {
       if (!all.containsKey(name)) {
         Peer peer = new Peer(name, environment, clock);
+        if (all.isEmpty() && turnMillis < searchEndMillis) {
+          partialSearchEndMillis = turnMillis + PARTIAL_SEARCH_MILLIS;
+        }
         all.put(name, peer);
         startRound(peer, clock.next());
       }
@@ -90,6 +97,7 @@ public final class Peers {
     long now = environment.uptimeMillis();
     if (now - turnMillis > PAUSE_MILLIS && !all.isEmpty()) {
       searchEndMillis = now + SEARCH_MILLIS;
+      partialSearchEndMillis = now + PARTIAL_SEARCH_MILLIS;
       all.values().forEach(Peer::heard);
       restartAll();
     }
@@ -290,7 +298,7 @@ public final class Peers {
         return false;
       }
     }
-    return true;
+    return turnMillis >= partialSearchEndMillis || environment.isClusterComplete();
   }
 
   /** Returns whether this node has caught up, and no member of the cluster is missing. */
