@@ -3,6 +3,7 @@ package io.starling.distribution.node;
 import io.netty.channel.EventLoop;
 import io.starling.administration.HistoryReader;
 import io.starling.distribution.config.Configuration;
+import io.starling.distribution.config.ListenerSettings;
 import io.starling.gateway.api.GatewaySettings;
 import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
@@ -118,6 +119,16 @@ record NodeContext(
   @Override
   public List<String> reservedPaths() {
     return Wiring.reservedPaths(configuration);
+  }
+
+  @Override
+  public boolean serves(String listenerType) {
+    boolean isMqtt = listenerType.equals(ListenerSettings.Type.MQTT.toString());
+    return configuration.listeners().values().stream()
+        .anyMatch(
+            listener ->
+                listener.type().toString().equals(listenerType)
+                    || (isMqtt && listener.mqtt().realm() != null));
   }
 
   @Override

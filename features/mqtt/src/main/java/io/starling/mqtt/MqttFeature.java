@@ -63,7 +63,7 @@ final class MqttFeature implements Feature {
 
   @Override
   public Outlet outlet() {
-    return service.outlet();
+    return sessions.canHaveSessions() ? service.outlet() : Outlet.NONE;
   }
 
   @Override

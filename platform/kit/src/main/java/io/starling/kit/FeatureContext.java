@@ -129,6 +129,11 @@ public interface FeatureContext {
   /** Returns the HTTP paths that listeners and features reserve, with all below them. */
   List<String> reservedPaths();
 
+  /** Returns whether a listener serves a protocol, such as {@code mqtt} or {@code cluster}. */
+  default boolean serves(String listenerType) {
+    return false;
+  }
+
   /** Returns whether the node runs in development mode. */
   boolean isDevelopment();
 

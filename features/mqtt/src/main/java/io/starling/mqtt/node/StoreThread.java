@@ -92,6 +92,11 @@ public final class StoreThread implements StoreExecutor {
     }
   }
 
+  /** Returns whether this node can ever hold sessions: its own, stored ones, or another node's. */
+  public boolean canHaveSessions() {
+    return node.serves("mqtt") || node.serves("cluster") || host.hasJournal();
+  }
+
   /** Returns whether MQTT is in use on this node or on another. */
   public boolean isRunning() {
     return thread != null;
