@@ -15,6 +15,7 @@ import socket
 import struct
 import sys
 import time
+from collections.abc import Callable
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / 'e2e/wire'))
 
@@ -107,7 +108,8 @@ def measure_rate(address: Address, pid: int) -> str:
     put_to_sleep(address, range(READERS))
     messages = [message(number) for number in range(MESSAGES)]
     cells = []
-    for step in 2 * [lambda: publish_all(address, messages), lambda: read_all(address)]:
+    steps: list[Callable[[], None]] = [lambda: publish_all(address, messages), lambda: read_all(address)]
+    for step in 2 * steps:
         began, cpu = time.monotonic(), cpu_seconds(pid)
         step()
         cells += [f'{MESSAGES / (time.monotonic() - began):.0f}', f'{1e6 * (cpu_seconds(pid) - cpu) / MESSAGES:.1f}']
