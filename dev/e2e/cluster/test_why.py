@@ -339,6 +339,7 @@ def test_agree_that_the_subscriber_lacks_permission(scene, tools):
     why = tools.why_event(scene.uri)
     assert why['verdict'].endswith('bob may not subscribe: no grant allows it')
     assert why['cause'] == 'not_authorized'
+    assert 'grant create' in find(why['rules'], holds=False)['remedy']
 
 
 def test_agree_that_no_source_admits_the_subscriber(scene, tools):

@@ -125,7 +125,10 @@ record WhyAccess(Realm realm, RightsProcedures rights) {
       return Check.passes("right", "there is a grant to " + decidingRule(why));
     } else if (why.outcome() == Explanation.Outcome.DENIED) {
       return refused(
-          "there is a denial for " + decidingRule(why), "revoke it: starling grant revoke");
+          "there is a denial for " + decidingRule(why),
+          "find the denial with `starling grant list "
+              + realm
+              + "`, and remove it with `starling grant revoke`");
     } else if (why.outcome() == Explanation.Outcome.MALFORMED) {
       return Check.fails("right", Fate.INVALID_URI.text(), Fate.INVALID_URI);
     }

@@ -28,7 +28,11 @@ record WhyCall(Uri realm, Uri procedure, WhyEvidence evidence, WhyReport report)
       report.require(
           Check.passes(
               "registration",
-              "the registration " + registration + " has it; callees: " + callees.size()));
+              "it matches "
+                  + registration
+                  + ", with "
+                  + callees.size()
+                  + (callees.size() == 1 ? " callee" : " callees")));
       return choose(callees, policy);
     }
     if (Boolean.TRUE.equals(route.get("is_of_router"))) {

@@ -37,13 +37,17 @@ record WhyEvent(
       report.require(Check.fails("topic", Fate.INVALID_URI.text(), Fate.INVALID_URI));
     }
     List<?> sessions = found.get("sessions") instanceof List<?> all ? all : List.of();
+    if (!sessions.isEmpty() && sessions.stream().noneMatch(WhyEvent::isSubscribed)) {
+      explainLostPermission(String.valueOf(((Map<?, ?>) sessions.getFirst()).get("authid")));
+    }
     List<Fate> fates = sessions.stream().map(each -> check((Map<?, ?>) each, receivers)).toList();
     int served = (int) fates.stream().filter(Fate.DELIVERED::equals).count();
     Optional<Fate> dropped = fates.stream().filter(it -> it != Fate.NO_SUBSCRIPTION).findFirst();
     if (sessions.isEmpty()) {
       explainAbsence();
     } else if (dropped.isEmpty()) {
-      explainMissingSubscription(String.valueOf(((Map<?, ?>) sessions.getFirst()).get("authid")));
+      String text = report.notFound(subscriber + " has not subscribed to the topic");
+      report.concludeWith(Check.fails("subscription", text, Fate.NO_SUBSCRIPTION));
     } else if (served == 0) {
       report.concludeWith(Check.fails("session", dropped.get().text(), dropped.get()));
     } else if (excludesPublisher(options, publisher, sessions)) {
@@ -105,7 +109,13 @@ record WhyEvent(
                     "session", absent + "; at " + it.time() + " " + it.cause().text(), it.cause()));
   }
 
-  private void explainMissingSubscription(String user) {
+  private static boolean isSubscribed(Object session) {
+    return ((Map<?, ?>) session).get("subscriptions") instanceof List<?> all
+        && all.stream().anyMatch(each -> Boolean.TRUE.equals(((List<?>) each).get(2)));
+  }
+
+  /** These checks come before the sessions' subscriptions, so the first advice is the right one. */
+  private void explainLostPermission(String user) {
     evidence
         .ended(MessageType.SUBSCRIBE, topic)
         .filter(ending -> ending.isOf(subscriber))
@@ -118,11 +128,6 @@ record WhyEvent(
                     ending.cause()))
         .ifPresent(report::require);
     checkPermission(user);
-    report.concludeWith(
-        Check.fails(
-            "subscription",
-            report.notFound(subscriber + " has not subscribed to the topic"),
-            Fate.NO_SUBSCRIPTION));
   }
 
   private void checkPermission(String user) {

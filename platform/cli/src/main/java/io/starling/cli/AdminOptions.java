@@ -1,5 +1,6 @@
 package io.starling.cli;
 
+import io.starling.client.AbortException;
 import io.starling.client.CallRequest;
 import io.starling.client.CallResult;
 import io.starling.client.ClientConfig;
@@ -17,9 +18,12 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +38,8 @@ import picocli.CommandLine.Option;
 public final class AdminOptions {
   private static final String BOOTSTRAP_USER = "bootstrap";
   private static final String BOOTSTRAP_FILE = "bootstrap-token";
+  private static final int TOKEN_ATTEMPTS = 10;
+  private static final Duration TOKEN_PAUSE = Duration.ofMillis(500);
 
   private final Terminal terminal;
 
@@ -73,27 +79,24 @@ public final class AdminOptions {
   }
 
   private ClientConfig.Builder builder() {
-    Path folder = node == null ? data : data.resolve(node);
     if (node != null && !connection.saysWhere()) {
-      connection.connectTo(url(node, folder));
+      connection.connectTo(url(node, folder()));
     }
     connection.reachSuspended();
     if (connection.saysWho()) {
       return connection.builder(realm);
     }
-    Path file = folder.resolve(BOOTSTRAP_FILE);
-    try {
-      String token = Files.readString(file).strip();
-      return connection.builder(realm, Authentication.wampCra(BOOTSTRAP_USER, token));
-    } catch (IOException e) {
+    String token = token();
+    if (token == null) {
       requireRouter();
       throw connection.wrong(
           "say who you are with --authid NAME, or save a login with 'starling context save'. If"
               + " the node has no administrator yet or is in development mode, pass its --data-dir"
               + " instead: "
-              + file
+              + folder().resolve(BOOTSTRAP_FILE)
               + " cannot be read");
     }
+    return connection.builder(realm, Authentication.wampCra(BOOTSTRAP_USER, token));
   }
 
   private String url(String name, Path folder) {
@@ -124,9 +127,45 @@ public final class AdminOptions {
   /** Calls procedures of one session. */
   public Session session() {
     try {
-      return new Session(connection.connecting(builder()).join());
+      return new Session(connection.saysWho() ? connect() : connectWithToken());
     } catch (CompletionException e) {
       throw failure(e, text -> text);
+    }
+  }
+
+  private WampClient connect() {
+    return connection.connecting(builder()).join();
+  }
+
+  /** A token is valid for one login, so a concurrent command can use it first. */
+  private WampClient connectWithToken() {
+    for (int attempt = 1; ; attempt++) {
+      String tried = token();
+      try {
+        return connect();
+      } catch (CompletionException e) {
+        // The node writes a new token just before it accepts it, which the first retry covers.
+        boolean mayHaveLostRace = attempt == 1 || !Objects.equals(tried, token());
+        if (!(e.getCause() instanceof AbortException)
+            || !mayHaveLostRace
+            || attempt == TOKEN_ATTEMPTS) {
+          throw e;
+        }
+        LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(TOKEN_PAUSE.toNanos()));
+      }
+    }
+  }
+
+  private Path folder() {
+    return node == null ? data : data.resolve(node);
+  }
+
+  /** Returns the current bootstrap token, or null if it cannot be read. */
+  private @Nullable String token() {
+    try {
+      return Files.readString(folder().resolve(BOOTSTRAP_FILE)).strip();
+    } catch (IOException _) {
+      return null;
     }
   }
 

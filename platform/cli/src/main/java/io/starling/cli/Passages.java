@@ -32,7 +32,8 @@ final class Passages {
 
   private static String outcome(Map<?, ?> passage) {
     if (passage.containsKey("error")) {
-      return "failed with " + text(passage, "error");
+      boolean isFromCallee = "received".equals(passage.get("step"));
+      return (isFromCallee ? "returned " : "failed with ") + text(passage, "error");
     }
     return text(passage, passage.containsKey("cause") ? "text" : "outcome");
   }

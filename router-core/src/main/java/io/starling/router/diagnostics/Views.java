@@ -39,6 +39,7 @@ final class Views {
     } else if (passage.message() instanceof Error error) {
       view.put("outcome", "error");
       view.put("error", error.error().text());
+      view.put("step", fate.label());
     } else {
       view.put("outcome", fate.label());
     }
