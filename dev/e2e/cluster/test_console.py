@@ -31,7 +31,7 @@ def cluster():
             stack.push(made)
             return made
 
-        first = node('a').start()
+        first = node('a', listeners__mqtt__type='mqtt', listeners__mqtt__bind='127.0.0.1:0', listeners__mqtt__realm='com.shop').start()
         others = [node(name, cluster__join=first.ready['listeners']['cluster']) for name in 'bc']
         with ThreadPoolExecutor() as pool:
             list(pool.map(Daemon.start, others))

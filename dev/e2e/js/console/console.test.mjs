@@ -9,6 +9,7 @@ import {
   a, administer, ADMINISTRATOR, b, bootstrapToken, c, consoleUrl, found, join, LONG, MARKUP, MASTER, PASSWORD, REALM, silent, until,
 } from './cluster.mjs';
 import { repairDeadLetters, traceCalls, tryAsUser } from './data.mjs';
+import { deleteMqttSession, editGraphqlSchema } from './integrations.mjs';
 import { reloadAndShare, seeAnotherNodesAlarm, seeAStoppedNode } from './operations.mjs';
 import { inspect } from './pages.mjs';
 import { browser, person, step } from './steps.mjs';
@@ -224,6 +225,10 @@ step('a kind without a page of its own is loaded from its example, edited and de
   await night.change('Delete');
   await night.sees('There are no descriptions.');
 });
+
+step('an offline MQTT session shows its queue, and is deleted', () => deleteMqttSession(night, till.session));
+
+step('a GraphQL schema is added and edited as text', () => editGraphqlSchema(night));
 
 step('rules for Kafka and a bridge are loaded, paused and resumed', async () => {
   await night.chooseUnused('Kafka rules');
