@@ -206,22 +206,28 @@ class ConsoleProceduresTest {
         .doesNotContain("\"documents\":1");
   }
 
+  @Test
+  void retainedEventsNeedThePayloadGrantOfTheirRealm() {
+    Map<String, String> topic = Map.of("topic", "com.shop.stock");
+    assertThat(call("olga", "retained.read", topic, SHOP)).contains("payload-7");
+    assertThat(call("olga", "retained.read", Map.of(), "com.open")).startsWith("403");
+    assertThat(call("blind", "retained.read", topic, SHOP)).startsWith("403");
+    assertThat(call("nina", "retained.read", topic, SHOP)).startsWith("403");
+  }
+
   /** nina observes, olga administers the shop, blind lacks payloads, helper cannot update users. */
   @ParameterizedTest
   @CsvSource({
     "nina,   try.call,      com.shop",
     "nina,   try.publish,   com.shop",
     "nina,   try.subscribe, com.shop",
-    "nina,   retained.read, com.shop",
     "olga,   try.call,      com.open",
     "olga,   try.publish,   com.open",
     "olga,   try.subscribe, starling.master",
     "blind,  try.call,      com.shop",
     "blind,  try.subscribe, com.shop",
-    "blind,  retained.read, com.shop",
     "helper, try.call,      com.shop",
     "helper, try.publish,   com.shop",
-    "olga,   retained.read, com.open",
     "olga,   registration.describe, com.open",
   })
   void noUserGainsPayloadsOrAnotherRealm(String user, String procedure, String realm) {

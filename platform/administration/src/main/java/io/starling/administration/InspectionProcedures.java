@@ -32,8 +32,8 @@ public record InspectionProcedures(MetaApi meta, String node) {
         ofRealm("session.inspect", this::inspect, number("id"))
             .at("GET /realms/{realm}/sessions/{id}/inspection"),
         ofRealm("registration.describe", this::describe, text("procedure")),
-        ofRealm("retained.read", this::readRetained, text("topic").optional())
-            .keywords(text("match"), number("limit"), text("after"), text("search"))
+        ofRealm("retained.read", this::readRetained)
+            .keywords(text("topic"), text("match"), number("limit"), text("after"), text("search"))
             .showsPayloads()
             .tells("retained.read")
             .at("GET /realms/{realm}/retained?topic&match&limit&after&search"));
@@ -60,7 +60,8 @@ public record InspectionProcedures(MetaApi meta, String node) {
   }
 
   private Object readRetained(AdminCall call) {
-    String topic = call.has(0) ? call.text(0) : "";
+    String topic = Objects.requireNonNullElse(call.textKeyword("topic"), "");
+    call.about(topic);
     String match =
         Objects.requireNonNullElse(call.textKeyword("match"), topic.isEmpty() ? "prefix" : "exact");
     List<?> topics =
