@@ -7,6 +7,7 @@ import time
 import nacl.signing
 import pytest
 
+import wire
 from node import run_command
 from test_clients import Paho, mosquitto
 
@@ -56,11 +57,17 @@ def secret(node):
     return generated
 
 
-def test_ticket_is_a_password_for_its_user_only(node, secret):
-    issued = run_command(
-        'call', 'starling.ticket.issue', '--url', node.url, '--realm', 'logins', '--authid', 'pump1', '--authmethod', 'password', '--secret', secret)
-    assert issued.returncode == 0, issued.stderr
-    ticket = json.loads(issued.stdout)['args'][0]['ticket']
+def test_ticket_is_a_password_for_its_user_only(node, secret, stack):
+    issuer = stack.enter_context(wire.WebSocket(node.address('http')))
+    for request in (
+        [1, 'logins', {'roles': {'caller': {}}, 'authid': 'pump1', 'authmethods': ['password']}],
+        [5, secret, {}],
+        [48, 1, {}, 'starling.ticket.issue'],
+    ):
+        issuer.send(request)
+        answer = issuer.receive()
+        assert answer[0] not in (3, 8), answer
+    ticket = answer[3][0]['ticket']
 
     assert publish(node, 'devices/pump1/temp', '-u', 'pump1', '-P', ticket) == ''
     assert REFUSED in publish(node, 'devices/pump2/temp', '-u', 'pump2', '-P', ticket)
