@@ -1,0 +1,14 @@
+"""A short slice of `dev/run mqtt-fleet`."""
+
+import os
+
+import pytest
+
+import fleet_trial
+from hosts import unavailable
+
+
+def test_persistent_sessions_survive_a_partition_and_a_wiped_disk():
+    if reason := unavailable():
+        (pytest.fail if os.environ.get('CI') == 'true' else pytest.skip)(reason)
+    fleet_trial.run(['partition', 'wipe'])
