@@ -96,6 +96,48 @@ public record ClientConfig(
     }
   }
 
+  /** A client with the default mapper. */
+  public ClientConfig(
+      List<URI> urls,
+      String realm,
+      List<SerializerFormat> serializers,
+      List<Authentication> authentications,
+      Optional<String> authrole,
+      Optional<String> channelBinding,
+      String agent,
+      Timing timing,
+      ClientLimits limits,
+      TlsTrust trust,
+      boolean compression,
+      boolean resumable,
+      ReconnectPolicy reconnect,
+      SessionListener listener,
+      Optional<Executor> executor,
+      Optional<ClientLoops> loops,
+      Optional<ClientCertificate> certificate,
+      Optional<HttpProxy> proxy) {
+    this(
+        urls,
+        realm,
+        serializers,
+        authentications,
+        authrole,
+        channelBinding,
+        agent,
+        timing,
+        limits,
+        trust,
+        compression,
+        resumable,
+        reconnect,
+        listener,
+        executor,
+        loops,
+        certificate,
+        proxy,
+        Optional.empty());
+  }
+
   /** A client without a certificate and a proxy. */
   public ClientConfig(
       List<URI> urls,
