@@ -17,7 +17,7 @@ TOOLS = runpy.run_path(RUN)['TOOLS']
 SUPPORTING = {
     'bench': {
         'README.md', 'pom.xml', 'allocations.py', 'cluster_table.py', 'durable_load.py', 'durable_nats.py', 'flags_table.py',
-        'http2-sessions.mjs', 'jmh_table.py', 'node.sh',
+        'http2-sessions.mjs', 'jmh_table.py', 'local_cluster.py', 'node.sh',
         'plots.py', 'run.sh', 'sessions_table.py', 'table.py'},
     'scripts': {
         'AgentLoad.java', 'BrokerAndNodes.java', 'ConsumerTrial.java', 'KafkaTrial.java', 'SteadyLoad.java', 'Strangers.java', 'Tenants.java',

@@ -111,6 +111,21 @@ def test_a_device_gets_a_secret(terminal):
     assert 'pump1' in added
 
 
+# --- docs/mqtt-sessions.md
+
+
+def test_an_offline_device_gets_its_message(terminal):
+    assert is_free(1883), 'an MQTT broker runs here already: the page needs its port'
+    first, offline, returned, manage = [each.text for each in all_snippets() if each.page == 'docs/mqtt-sessions.md' and each.language == 'sh']
+    start(terminal, first.strip())
+    *_, listed = terminal.type(offline)
+    assert listed.splitlines()[1].split()[1:4] == ['pump1', '-', 'no']
+    assert terminal.run(returned).strip() == '1200'
+    details, *_ = terminal.type(manage)
+    assert 'pumps/1/#' in details
+    assert 'pump1' not in terminal.run('starling mqtt session list realm1')
+
+
 # --- docs/features.md
 
 
@@ -328,6 +343,7 @@ def test_every_snippet_is_tried():
         ('docs/features.md', 'sh'): 1, ('docs/tls.md', 'sh'): 2, ('docs/tls.md', 'nginx'): 1, ('docs/agents.md', 'js'): 1, ('docs/agents.md', 'python'): 1,
         ('docs/consumers.md', 'sh'): 1, ('docs/dead-letters.md', 'sh'): 1, ('docs/consumers.md', 'js'): 1, ('docs/consumers.md', 'python'): 1,
         ('docs/kafka.md', 'sh'): 2, ('docs/kafka.md', 'json'): 1, ('docs/durable-events.md', 'js'): 1, ('docs/durable-events.md', 'python'): 1, ('docs/tracing.md', 'js'): 1, ('docs/tracing.md', 'python'): 1,
+        ('docs/mqtt-sessions.md', 'sh'): 4, ('docs/passwords.md', 'sh'): 1,
         ('docs/graphql.md', 'graphql'): 1, ('docs/graphql.md', 'sh'): 2, ('docs/graphql.md', 'js'): 1,
         ('docs/rabbitmq.md', 'sh'): 2, ('docs/rabbitmq.md', 'python'): 1, ('docs/edge.md', 'json'): 2, ('docs/edge.md', 'sh'): 3, ('docs/mqtt.md', 'sh'): 4, ('docs/mqtt.md', 'js'): 1, ('docs/mqtt.md', 'python'): 1})
     found = collections.Counter((each.page, each.language) for each in all_snippets() if each.language not in ('yaml', 'java', 'xml'))
