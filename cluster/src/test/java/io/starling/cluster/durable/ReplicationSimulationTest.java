@@ -89,7 +89,7 @@ class ReplicationSimulationTest {
     }
     simulation.calm();
     simulation.run(QUIET);
-    checkEqual(simulation, history);
+    checkEqualWhileFull(simulation, history);
 
     simulation.nodes().forEach(node -> node.disk().limit(Long.MAX_VALUE));
     simulation.run(QUIET);
@@ -98,6 +98,25 @@ class ReplicationSimulationTest {
       DurableProgram program = DurableProgram.of(node);
       assertThat(program.kept()).as("on the disk of %s", node).isEqualTo(program.clock());
     }
+  }
+
+  /**
+   * Nodes accept no changes from a node whose disk lacks removals that they have purged. A full
+   * disk can prolong that, so such a node may be ahead of the others, but never behind them.
+   */
+  private static void checkEqualWhileFull(Simulation simulation, History history) {
+    List<SimulatedNode> current =
+        simulation.running().stream()
+            .filter(node -> DurableProgram.of(node).kept().covers(DurableProgram.of(node).agreed()))
+            .toList();
+    if (current.isEmpty()) {
+      checkEqual(simulation, history);
+      return;
+    }
+    checkEqual(current, history);
+    Clock shared = DurableProgram.of(current.getFirst()).clock();
+    assertThat(simulation.running())
+        .allMatch(node -> DurableProgram.of(node).clock().covers(shared));
   }
 
   private static void fillOrEmptyADisk(Simulation simulation) {
@@ -315,9 +334,13 @@ class ReplicationSimulationTest {
   }
 
   private static void checkEqual(Simulation simulation, History history) {
-    DurableProgram first = DurableProgram.of(simulation.running().getFirst());
+    checkEqual(simulation.running(), history);
+  }
+
+  private static void checkEqual(List<SimulatedNode> nodes, History history) {
+    DurableProgram first = DurableProgram.of(nodes.getFirst());
     Clock clock = first.clock();
-    for (SimulatedNode node : simulation.running()) {
+    for (SimulatedNode node : nodes) {
       DurableProgram program = DurableProgram.of(node);
       assertThat(program.clock()).as(node.toString()).isEqualTo(clock);
       assertThat(program.contents().hash(Span.ALL)).isEqualTo(first.contents().hash(Span.ALL));
