@@ -408,13 +408,16 @@ step('what was made is deleted', async () => {
     ['bridges/centre', 'There are no bridges.'],
     [`realms/${REALM}/apis/shop`, 'This realm has no APIs.'],
     [`realms/${REALM}/consumers/billing`, 'This realm has no consumers.'],
-    [`realms/${REALM}/histories/${ORDERS}`, 'This realm stores no events.'],
   ];
   for (const [place, empty] of things) {
     await night.go(place);
     await night.change('Delete');
     await night.sees(empty);
   }
+  await night.go(`realms/${REALM}/histories/${ORDERS}`);
+  await night.change('Delete');
+  await night.sees('com.shop.invoices_failed');
+  assert.deepEqual((await night.rows()).map(([topic]) => topic), ['com.shop.invoices', 'com.shop.invoices_failed']);
 });
 
 step('a stopped node is not shown as ready, and a logout outlasts a reload', () => seeAStoppedNode(night));
