@@ -23,10 +23,10 @@ results=$here/target/results
 python=/usr/bin/python3 # the one that sees Debian's packages
 [[ -x $python ]] || python=python3
 
-# The suites mostly wait, so two lanes run at once. Where possible, suites run in a network namespace of their own,
+# The suites mostly wait, so three lanes run at once. Where possible, suites run in a network namespace of their own,
 # in which no other process can take the port of a node that restarts.
-clients=(js python wire network restart graphql rabbitmq mqtt)
-nodes=(pages cluster gateway)
+clients=(js python wire network restart mqtt)
+nodes=(pages cluster gateway graphql rabbitmq)
 on_host=(java agents containers pressure packages) # these download libraries or start containers
 engines=(docker kubernetes)
 lane=${STARLING_E2E_LANE:-}
@@ -39,14 +39,17 @@ if ((${#suites[@]} == 0)); then
     export STARLING_E2E_LANE=1
     isolated=(unshare --net sh -c 'ip link set lo up && exec "$@"' sh "$here/run.sh")
     "${isolated[@]}" "${clients[@]}" &
-    beside=$!
-    trap 'kill "$beside" 2>/dev/null' EXIT
+    lanes=($!)
+    "$here/run.sh" "${on_host[@]}" &
+    lanes+=($!)
+    trap 'kill "${lanes[@]}" 2>/dev/null' EXIT
     trap 'exit 130' INT
     trap 'exit 143' TERM
     failed=0
     "${isolated[@]}" "${nodes[@]}" || failed=1
-    "$here/run.sh" "${on_host[@]}" || failed=1
-    wait "$beside" || failed=1
+    for other in "${lanes[@]}"; do
+      wait "$other" || failed=1
+    done
     echo
     "$here/report.py" --table "$results" || failed=1
     exit "$failed"
@@ -136,9 +139,9 @@ missing() {
 limited() {
   local name=$1 status
   shift
-  timeout --kill-after=20 900 "$@"
+  timeout --kill-after=20 1500 "$@"
   status=$?
-  ((status == 124 || status == 137)) && note "$name" failure "stopped after 900 s"
+  ((status == 124 || status == 137)) && note "$name" failure "stopped after 1500 s"
   return "$status"
 }
 

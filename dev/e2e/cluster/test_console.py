@@ -48,6 +48,6 @@ def test_console():
     with cluster() as environment:
         done = subprocess.run(
             ['node', '--no-deprecation', '--test', '--test-reporter=spec', TESTS],
-            env=os.environ | environment, capture_output=True, text=True, timeout=400)
+            env=os.environ | environment, capture_output=True, text=True, timeout=800)
     print(done.stdout, done.stderr)
     assert done.returncode == 0, done.stdout[-6000:]
