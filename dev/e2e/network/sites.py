@@ -100,7 +100,11 @@ class Site:
             found.extend(host for host in running for row in ask(host, 'bridge.status')
                          if (row['state'], row['node']) == ('open', host.name))
             return found
-        until(is_open, f'the bridge of {self.name} is open')
+        try:
+            until(is_open, f'the bridge of {self.name} is open')
+        except AssertionError as late:
+            running = [host for host in self.hosts if host.process.poll() is None]
+            raise AssertionError('\n'.join(f"{ask(host, 'bridge.status')}\n{host.log()[-2000:]}" for host in running)) from late
         return found[0]
 
 

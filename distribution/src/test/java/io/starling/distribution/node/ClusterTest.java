@@ -22,8 +22,10 @@ import io.starling.distribution.config.Configurations;
 import io.starling.gateway.testing.HttpAdmin;
 import io.starling.gateway.unruly.Relay;
 import io.starling.security.durable.DurableDirectory;
+import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -281,7 +283,7 @@ class ClusterTest {
   }
 
   @Test
-  void whatIsChangedOnAnyNodeHoldsOnAll() {
+  void whatIsChangedOnAnyNodeHoldsOnAll() throws IOException {
     Node first = start("a", SECRET);
     HttpAdmin bootstrap =
         HttpAdmin.basic(first.listeners(), null, "bootstrap", first.bootstrapToken());
@@ -290,7 +292,10 @@ class ClusterTest {
         "/realms/starling.master/users",
         Map.of("username", "ada", "password", "secret", "groups", List.of("administrators")));
 
-    Node second = start("b", SECRET, "cluster.join=" + address(first));
+    // Without a file, the node would be in development mode, which keeps a bootstrap token.
+    Path file = Files.writeString(directory.resolve("b.yaml"), "realms: []");
+    ConfigurationSources production = ConfigurationSources.none().withFile(file);
+    Node second = start(production, "b", SECRET, "cluster.join=" + address(first));
     Node third = start("c", SECRET, "cluster.join=" + address(first));
 
     assertThat(second.bootstrapToken()).isNull();
@@ -587,6 +592,10 @@ class ClusterTest {
   }
 
   private Node start(String name, String secret, String... more) {
+    return start(ConfigurationSources.none(), name, secret, more);
+  }
+
+  private Node start(ConfigurationSources sources, String name, String secret, String... more) {
     List<String> settings =
         new ArrayList<>(
             List.of(
@@ -599,8 +608,7 @@ class ClusterTest {
                 "listeners.cluster.bind=127.0.0.1:0",
                 "listeners.raw-tcp.enabled=false"));
     settings.addAll(List.of(more));
-    Node node =
-        Node.start(Configurations.load(ConfigurationSources.none().withSettings(settings)), "test");
+    Node node = Node.start(Configurations.load(sources.withSettings(settings)), "test");
     nodes.push(node);
     return node;
   }
