@@ -221,7 +221,7 @@ def test_the_archive_lists_all_that_it_has(packages):
         document = json.load(files.extractfile(listed))
         licenses = files.extractfile(listed.replace('sbom.cdx.json', 'THIRD-PARTY.txt')).read().decode()
     components = [document['metadata']['component'], *document['components']]
-    names = [f'{each["name"]}-{each["version"]}' for each in components if each['name'] not in ('OpenJDK', 'preact')]
+    names = [f'{each["name"]}-{each["version"]}' for each in components if each['name'] not in ('OpenJDK', 'preact', 'uplot')]
     assert [jar for jar in jars if not jar.startswith(tuple(names))] == []
     assert [name for name in names if not any(jar.startswith(name) for jar in jars)] == []
     assert 'no license' not in licenses
