@@ -1,6 +1,7 @@
 """A long line between some hosts and the others. Not all kernels can delay packets, so a process carries each one from end to end."""
 
 import collections
+import errno
 import fcntl
 import os
 import random
@@ -46,6 +47,14 @@ def _tap(name):
     return device
 
 
+def _deliver(end, packet):
+    try:
+        os.write(end, packet)
+    except OSError as error:
+        if error.errno != errno.EIO:  # The two ends are brought up one after the other, and an end that is down refuses packets.
+            raise
+
+
 def carry(delay):
     """Each line of the standard input is the share to lose from then on; ends with it."""
     near, far = map(_tap, ENDS)
@@ -67,7 +76,7 @@ def carry(delay):
                 lost += 1
             else:
                 carried += 1
-                os.write(end, packet)
+                _deliver(end, packet)
 
 
 if __name__ == '__main__':
