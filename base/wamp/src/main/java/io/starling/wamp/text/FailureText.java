@@ -54,7 +54,9 @@ public final class FailureText {
     for (int i = 0; i < WRAPPERS_MAX; i++) {
       Throwable cause = current.getCause();
       String message = current.getMessage();
-      if (cause == null || (message != null && !message.equals(cause.toString()))) {
+      // Netty appends the address to a connect error's message, even if that is null.
+      boolean isEmpty = message == null || message.startsWith("null: ");
+      if (cause == null || !(isEmpty || cause.toString().equals(message))) {
         break;
       }
       current = cause;

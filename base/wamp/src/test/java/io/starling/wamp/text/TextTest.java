@@ -3,6 +3,7 @@ package io.starling.wamp.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.NoRouteToHostException;
 import java.net.UnknownHostException;
 import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
@@ -26,6 +27,13 @@ class TextTest {
   })
   void aDurationHasAUnit(Duration duration, String text) {
     assertThat(DurationText.of(duration)).isEqualTo(text);
+  }
+
+  @Test
+  void anAddressAfterAMissingMessageIsLeftOut() {
+    IOException annotated = new IOException("null: /192.0.2.4:80", new NoRouteToHostException());
+
+    assertThat(FailureText.of(annotated)).isEqualTo("no route to host");
   }
 
   @Test
