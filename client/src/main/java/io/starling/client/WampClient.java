@@ -39,10 +39,10 @@ import org.jspecify.annotations.Nullable;
  * thread reach the router in the order they were made. Futures are completed, and handlers called,
  * on the executor of the configuration; by default that is a virtual thread for each task, so they
  * may block. Events of one subscription are handled one at a time, in the order of the router;
- * those of different subscriptions run beside each other, and so do invocations. Progressive
- * results of one call are handled one at a time and in order, all before its future completes.
- * Whoever sets an executor that runs tasks in the calling thread gets all of this on the event loop
- * and must not block.
+ * events of different subscriptions are handled concurrently, and so are invocations. Progressive
+ * results of one call are handled one at a time and in order, all before its future completes. With
+ * an executor that runs tasks in the calling thread, handlers run on the event loop and must not
+ * block.
  *
  * <p><b>Life.</b> A client is open until {@link #close()}, or until its session ends and its {@link
  * ReconnectPolicy} gives up. While there is no session, requests fail with {@link

@@ -66,8 +66,8 @@ final class AbandonedPositions {
   }
 
   /**
-   * Saves the positions that belong to none of a realm's histories. It deletes those of deleted
-   * readers, and of histories that exist again.
+   * Saves the positions that belong to none of a realm's histories. It deletes a position if its
+   * reader was deleted, or if its history exists again.
    */
   void save(Uri realm, List<HistoryReader> readers, List<HistorySettings> histories) {
     Map<String, Place> known = saved.getOrDefault(realm, Map.of());

@@ -62,7 +62,7 @@ final class RetainedMirror {
   /**
    * Creates the mirror of one entry on one connection.
    *
-   * @param entry names the entry among those of its source realm
+   * @param entry the entry's name, which is unique in its source realm
    * @param mirrored must be thread-safe
    * @param isCongested whether events wait to be sent, which a withdrawal would overtake
    */

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param secrets all that the document uses, so that errors can be redacted
  * @param source the document as it was written
  * @param size the memory that the document takes, in bytes
- * @param keySalt makes the generated signing keys differ from those of a deleted connector with the
- *     same document; it is stored and backed up, but not exported
+ * @param keySalt gives a recreated connector new signing keys; it is stored and backed up, but not
+ *     exported
  */
 public record Connector(
     String name,

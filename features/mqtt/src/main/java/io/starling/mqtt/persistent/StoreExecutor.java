@@ -12,7 +12,7 @@ public interface StoreExecutor {
   /** Submits a command. It does not block. */
   void execute(Consumer<SessionStore> command);
 
-  /** Returns the store, for those of its methods that are safe for all threads. */
+  /** Returns the store. Other threads may call only its thread-safe methods. */
   SessionStore store();
 
   /** Returns the store's node. */
