@@ -44,9 +44,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A token is good for one login: that spends it, and has another one written to the file before
  * it is answered. So a token that was seen is of no use, and who got in and did not make an
- * administrator finds the next one where the first was; a wrong one spends nothing. The token
- * is deleted as soon as an administrator can log in, except in development mode. Each login is
- * logged and in the audit log.
+ * administrator finds the next one where the first was; a wrong one spends nothing. The token is
+ * deleted as soon as an administrator can log in, except in development mode. Each login is logged
+ * and in the audit log.
  *
  * <p>Threads: safe for all.
  */
