@@ -49,6 +49,7 @@ public final class Broker implements MetaEvents {
   private final Broker[] siblings;
   private final Subscriptions subscriptions;
   private final Publications publications;
+  private final OutletFeed outlet;
   private final Deliveries deliveries;
   private final HistoryTails tails;
   private final Follows follows;
@@ -77,8 +78,9 @@ public final class Broker implements MetaEvents {
     this.siblings = siblings;
     LongMap<Members> members = new LongMap<>();
     this.deliveries = new Deliveries(loop, rules, topics, members, siblings);
+    this.outlet = new OutletFeed(loop, rules.settings().uri(), outlet);
     this.publications =
-        new Publications(loop, rules, topics, retained, histories, named, outlet, deliveries);
+        new Publications(loop, rules, topics, retained, histories, named, this.outlet, deliveries);
     this.subscriptions = new Subscriptions(loop, rules, topics, retained, members, publications);
     this.tails = new HistoryTails(loop, histories);
     this.follows = new Follows(loop, rules, subscriptions, tails);
@@ -234,7 +236,7 @@ public final class Broker implements MetaEvents {
   /** Hands the outlet a publication of a node that has no outlet for client sessions. */
   public void relay(NodeMessage.Published message) {
     if (message.retained() == null || message.retained().isNews()) {
-      publications.relay(Publication.of(message, null), Outlet.Source.OLDER_NODE);
+      outlet.relay(Publication.of(message, null), Outlet.Source.OLDER_NODE);
     }
   }
 

@@ -19,7 +19,6 @@ import io.starling.router.port.IngressEvent;
 import io.starling.router.port.Limits;
 import io.starling.router.port.Outlet;
 import io.starling.router.port.Outlet.Failure;
-import io.starling.router.port.Outlet.Taken;
 import io.starling.router.port.Passage;
 import io.starling.router.port.Passage.Party;
 import io.starling.router.port.Retained;
@@ -39,7 +38,6 @@ import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -58,7 +56,7 @@ final class Publications implements MetaEvents {
   private final Repetitions repetitions;
   private final Recorder recorder;
   private final Limits limits;
-  private final Outlet outlet;
+  private final OutletFeed outlet;
   private final Deliveries deliveries;
   private final SlowedPublishers slowed;
 
@@ -70,7 +68,7 @@ final class Publications implements MetaEvents {
       RetainedEvents retained,
       Histories histories,
       NamedPublications named,
-      Outlet outlet,
+      OutletFeed outlet,
       Deliveries deliveries) {
     this.loop = loop;
     this.rules = rules;
@@ -132,7 +130,7 @@ final class Publications implements MetaEvents {
       repeat(publication, first, confirmation);
       return;
     }
-    if (!hasRoom(publication) || !takeOut(publisher, publication, first, confirmation)) {
+    if (!hasRoom(publication) || !outlet.offer(publisher, publication, first, confirmation)) {
       if (name != null && first != null) {
         repetitions.refused(name);
         first.elsewhere().complete(new Failure(WampUris.UNAVAILABLE, "the first one was refused"));
@@ -191,48 +189,6 @@ final class Publications implements MetaEvents {
   }
 
   /**
-   * Hands a publication to other systems that want it.
-   *
-   * @param named tells repetitions when they have it, if it has a name
-   * @param confirmation waits for them, if there is one
-   * @return false when they have no room for it
-   */
-  private boolean takeOut(
-      Peer publisher,
-      Publication publication,
-      @Nullable Named named,
-      @Nullable Confirmation confirmation) {
-    Uri realm = rules.settings().uri();
-    if (!outlet.wants(realm, publication.topic())) {
-      if (named != null) {
-        named.elsewhere().complete(null);
-      }
-      return true;
-    }
-    CompletableFuture<@Nullable Failure> elsewhere =
-        named == null ? new CompletableFuture<>() : named.elsewhere();
-    Outlet.Outgoing event =
-        new Outlet.Outgoing(
-            realm,
-            publication.topic(),
-            publication.id(),
-            publisher.id(),
-            publication.payload(),
-            publication.told(),
-            confirmation != null,
-            publication.receivers(),
-            Outlet.Source.CLIENT);
-    Taken taken = outlet.take(event, elsewhere::complete);
-    if (taken == Taken.AT_ONCE) {
-      elsewhere.complete(null);
-    }
-    if (confirmation != null && taken != Taken.REFUSED) {
-      confirmation.await(elsewhere);
-    }
-    return taken != Taken.REFUSED;
-  }
-
-  /**
    * Publishes an event that came from another system: without a publisher, and it goes to none.
    *
    * @param ingressBatch that it belongs to
@@ -266,34 +222,9 @@ final class Publications implements MetaEvents {
       return null;
     }
     count(publication);
-    relay(publication, Outlet.Source.BRIDGE);
+    outlet.relay(publication, Outlet.Source.BRIDGE);
     deliveries.route(publication, remember(publication, name, options.attributes(), null));
     return null;
-  }
-
-  /** Hands the outlet a publication without a publisher on this node. Its batch waits for that. */
-  void relay(Publication publication, Outlet.Source source) {
-    Uri realm = rules.settings().uri();
-    if (!outlet.wantsRelayed(realm, publication.topic())) {
-      return;
-    }
-    Outlet.Outgoing event =
-        new Outlet.Outgoing(
-            realm,
-            publication.topic(),
-            publication.id(),
-            0,
-            publication.payload(),
-            publication.told(),
-            false,
-            publication.receivers(),
-            source);
-    IngressBatch batch = publication.intake();
-    if (batch == null) {
-      outlet.take(event, _ -> {});
-    } else if (outlet.take(event, _ -> Loop.postFromOutside(loop, batch::end, 0)) == Taken.LATER) {
-      batch.begin();
-    }
   }
 
   /**
@@ -357,7 +288,7 @@ final class Publications implements MetaEvents {
    * the event in one place and not in another, and a repetition has to reach that one.
    */
   private boolean isKeptOnce(Uri topic) {
-    return recorder.isOnDiskOnce(topic) && !outlet.wants(rules.settings().uri(), topic);
+    return recorder.isOnDiskOnce(topic) && !outlet.wants(topic);
   }
 
   /** Has those wait for a recorded event who rely on it: its publisher, or another system. */
@@ -516,7 +447,7 @@ final class Publications implements MetaEvents {
       return;
     }
     Publication publication = publication(testator, testament, null);
-    if (!hasRoom(publication) || !takeOut(testator, publication, null, null)) {
+    if (!hasRoom(publication) || !outlet.offer(testator, publication, null, null)) {
       loop.count(Counter.PUBLICATIONS_REFUSED);
       return;
     }
