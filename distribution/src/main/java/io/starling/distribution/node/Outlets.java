@@ -3,6 +3,7 @@ package io.starling.distribution.node;
 import io.starling.router.port.Outlet;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -43,7 +44,12 @@ final class Outlets implements Outlet {
 
   @Override
   public boolean wantsRelayed(Uri realm, Uri topic) {
-    return all.stream().anyMatch(outlet -> outlet.wantsRelayed(realm, topic));
+    for (int i = 0; i < all.size(); i++) {
+      if (all.get(i).wantsRelayed(realm, topic)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   @Override
@@ -72,11 +78,14 @@ final class Outlets implements Outlet {
     return Taken.LATER;
   }
 
+  /**
+   * A retryable failure comes first, because another one would keep the publisher from retrying.
+   */
   private static @Nullable Failure firstFailure(List<CompletableFuture<@Nullable Failure>> all) {
     return all.stream()
         .map(CompletableFuture::join)
         .filter(Objects::nonNull)
-        .findFirst()
+        .max(Comparator.comparing(Failure::isRetryable))
         .orElse(null);
   }
 }

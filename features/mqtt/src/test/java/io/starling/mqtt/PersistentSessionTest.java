@@ -26,16 +26,10 @@ import io.starling.mqtt.packet.PacketType;
 import io.starling.mqtt.persistent.Loss;
 import io.starling.mqtt.persistent.SessionSettings;
 import io.starling.mqtt.session.MqttSettings;
-import io.starling.router.port.IngressEvent;
 import io.starling.router.port.Limits;
-import io.starling.wamp.message.Payload;
-import io.starling.wamp.message.PublishOptions;
-import io.starling.wamp.uri.Uri;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -264,16 +258,31 @@ class PersistentSessionTest {
   @Test
   void eventsFromBridgesAreQueued() {
     subscribed(5, "a", 1).drop();
-    List<List<@Nullable Uri>> results = new ArrayList<>();
-    IngressEvent event = new IngressEvent(Uri.of("a"), Payload.of("x"), PublishOptions.DEFAULT);
 
-    broker
-        .router()
-        .publish(TestBroker.REALM, 0, List.of(event), Duration.ofSeconds(1), results::add);
-    broker.settle();
+    assertThat(broker.bringIn("a", "x")).isCompletedWithValue(null);
 
-    assertThat(results).hasSize(1);
     assertThat(resume(5, "device").received()).containsExactly(PRESENT, "a q1: x");
+  }
+
+  @Test
+  void bridgeIsConfirmedOnceAFailedDiskHasItsEvents() {
+    subscribed(5, "+", 1).drop();
+    broker.store().disk().limit(broker.store().disk().used());
+
+    var beforeFailure = broker.bringIn("a", "1");
+    var afterFailure = broker.bringIn("b", "2");
+    broker.advance(Duration.ofSeconds(25));
+    broker.advance(Duration.ofSeconds(25));
+    assertThat(beforeFailure).isNotDone();
+    assertThat(afterFailure).isNotDone();
+    broker.store().disk().limit(Long.MAX_VALUE);
+    broker.advance(Duration.ofSeconds(2));
+    broker.advance(Duration.ofSeconds(2));
+
+    assertThat(beforeFailure).isCompletedWithValue(null);
+    assertThat(afterFailure).isCompletedWithValue(null);
+    restart();
+    assertThat(resume(5, "device").received()).containsExactly(PRESENT, "a q1: 1", "b q1: 2");
   }
 
   @Test

@@ -17,6 +17,7 @@ import io.starling.router.port.ChannelBindings;
 import io.starling.router.port.Counter;
 import io.starling.router.port.DisconnectMode;
 import io.starling.router.port.DynamicAuthorizer;
+import io.starling.router.port.IngressEvent;
 import io.starling.router.port.Limits;
 import io.starling.router.port.Ports;
 import io.starling.router.port.Principal;
@@ -41,6 +42,8 @@ import io.starling.transport.link.SendBudget;
 import io.starling.transport.link.StreamLink;
 import io.starling.transport.metrics.TransportCounter;
 import io.starling.wamp.message.Message;
+import io.starling.wamp.message.Payload;
+import io.starling.wamp.message.PublishOptions;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
@@ -50,6 +53,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -182,6 +186,16 @@ final class TestBroker implements AutoCloseable {
 
   WampPeer wamp() {
     return new WampPeer(this, router.loop(0), ARRIVAL.origin("test", Map.of()));
+  }
+
+  /** Publishes an event like the Kafka bridge. The result is the router's refusal, or null. */
+  CompletableFuture<@Nullable Uri> bringIn(String topic, String argument) {
+    CompletableFuture<@Nullable Uri> refusal = new CompletableFuture<>();
+    var event = new IngressEvent(Uri.of(topic), Payload.of(argument), PublishOptions.DEFAULT);
+    router.publish(
+        REALM, 0, List.of(event), Duration.ofSeconds(1), all -> refusal.complete(all.getFirst()));
+    settle();
+    return refusal;
   }
 
   void receive(Connection connection, Message message) {

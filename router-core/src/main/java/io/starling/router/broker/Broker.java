@@ -149,6 +149,7 @@ public final class Broker implements MetaEvents {
   /** The realm is gone. */
   public void close() {
     tails.close();
+    outlet.close();
   }
 
   /** Handles UNSUBSCRIBE. */
@@ -236,7 +237,7 @@ public final class Broker implements MetaEvents {
   /** Hands the outlet a publication of a node that has no outlet for client sessions. */
   public void relay(NodeMessage.Published message) {
     if (message.retained() == null || message.retained().isNews()) {
-      outlet.relay(Publication.of(message, null), Outlet.Source.OLDER_NODE);
+      outlet.relayFromOlderNode(Publication.of(message, null));
     }
   }
 

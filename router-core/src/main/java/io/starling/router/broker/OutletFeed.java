@@ -1,31 +1,39 @@
 package io.starling.router.broker;
 
 import io.starling.router.loop.Loop;
-import io.starling.router.loop.Peer;
 import io.starling.router.memory.NamedPublications.Named;
 import io.starling.router.port.Outlet;
 import io.starling.router.port.Outlet.Failure;
+import io.starling.router.port.Outlet.Outgoing;
+import io.starling.router.port.Outlet.Source;
 import io.starling.router.port.Outlet.Taken;
+import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.Uri;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Passes one realm's publications to the {@link Outlet}, and delays their acknowledgements until
- * the outlet has confirmed them.
+ * the outlet has confirmed them. A client gets an error and does its own retry. Events from other
+ * systems are retried by {@link OutletRetries}.
  *
  * <p>Threads: belongs to one loop.
  */
 final class OutletFeed {
 
+  private static final Failure NO_ROOM =
+      new Failure(WampUris.UNAVAILABLE, "the receiver of the event is full; see the alarms");
+
   private final Loop loop;
   private final Uri realm;
   private final Outlet outlet;
+  private final OutletRetries retries;
 
   OutletFeed(Loop loop, Uri realm, Outlet outlet) {
     this.loop = loop;
     this.realm = realm;
     this.outlet = outlet;
+    this.retries = new OutletRetries(loop, outlet);
   }
 
   boolean wants(Uri topic) {
@@ -35,65 +43,108 @@ final class OutletFeed {
   /**
    * Offers a client's publication.
    *
-   * @param named its deduplication entry, which gets the outcome
+   * @param named its deduplication entry, which gets the outcome unless the offer is refused
    * @param confirmation waits for the outcome
    * @return false if the outlet has no room for it
    */
   boolean offer(
-      Peer publisher,
-      Publication publication,
-      @Nullable Named named,
-      @Nullable Confirmation confirmation) {
+      Publication publication, @Nullable Named named, @Nullable Confirmation confirmation) {
     if (!wants(publication.topic())) {
       if (named != null) {
         named.elsewhere().complete(null);
       }
       return true;
     }
-    CompletableFuture<@Nullable Failure> elsewhere =
+    CompletableFuture<@Nullable Failure> outcome =
         named == null ? new CompletableFuture<>() : named.elsewhere();
-    Outlet.Outgoing event =
-        new Outlet.Outgoing(
-            realm,
-            publication.topic(),
-            publication.id(),
-            publisher.id(),
-            publication.payload(),
-            publication.told(),
-            confirmation != null,
-            publication.receivers(),
-            Outlet.Source.CLIENT);
-    Taken taken = outlet.take(event, elsewhere::complete);
-    if (taken == Taken.AT_ONCE) {
-      elsewhere.complete(null);
+    Outgoing event = outgoing(publication, publication.id(), confirmation != null, Source.CLIENT);
+    if (!take(event, outcome)) {
+      return false;
     }
-    if (confirmation != null && taken != Taken.REFUSED) {
-      confirmation.await(elsewhere);
+    if (confirmation != null) {
+      confirmation.await(outcome);
+    }
+    return true;
+  }
+
+  /** Offers a client's duplicate in place of the original, if the outlet failed to take that. */
+  void retry(Publication duplicate, Named original, @Nullable Confirmation confirmation) {
+    CompletableFuture<@Nullable Failure> outcome = original.beginRetry();
+    if (outcome == null) {
+      return;
+    }
+    if (!wants(duplicate.topic())) {
+      outcome.complete(null);
+    } else if (!take(
+        outgoing(duplicate, original.id(), confirmation != null, Source.CLIENT), outcome)) {
+      outcome.complete(NO_ROOM);
+    }
+  }
+
+  private boolean take(Outgoing event, CompletableFuture<@Nullable Failure> outcome) {
+    Taken taken = outlet.take(event, outcome::complete);
+    if (taken == Taken.AT_ONCE) {
+      outcome.complete(null);
     }
     return taken != Taken.REFUSED;
   }
 
-  /** Offers a publication without a publisher on this node. Its batch waits for the outcome. */
-  void relay(Publication publication, Outlet.Source source) {
-    if (!outlet.wantsRelayed(realm, publication.topic())) {
-      return;
-    }
-    Outlet.Outgoing event =
-        new Outlet.Outgoing(
-            realm,
-            publication.topic(),
-            publication.id(),
-            0,
-            publication.payload(),
-            publication.told(),
-            false,
-            publication.receivers(),
-            source);
-    IngressBatch batch = publication.intake();
-    if (batch == null) {
-      outlet.take(event, _ -> {});
-    } else if (outlet.take(event, _ -> Loop.postFromOutside(loop, batch::end, 0)) == Taken.LATER) {
+  /** Returns whether another system's events on a topic must be refused for now. */
+  boolean isStalled(Uri topic) {
+    return retries.isStalled(topic);
+  }
+
+  /**
+   * Offers an event from another system. Its batch waits until the outlet has it.
+   *
+   * @param named its deduplication entry, which gets the outcome
+   */
+  void relay(Publication publication, IngressBatch batch, @Nullable Named named) {
+    if (outlet.wantsRelayed(realm, publication.topic())) {
       batch.begin();
+      retries.offer(
+          outgoing(publication, publication.id(), true, Source.BRIDGE),
+          () -> {
+            if (named != null) {
+              named.elsewhere().complete(null);
+            }
+            batch.end();
+          });
+    } else if (named != null) {
+      named.elsewhere().complete(null);
     }
+  }
+
+  /** Makes the batch of a duplicate wait until the outlet has the original. */
+  void await(Named original, IngressBatch batch) {
+    if (!original.elsewhere().isDone()) {
+      batch.begin();
+      var _ = original.elsewhere().thenRun(() -> Loop.postFromOutside(loop, batch::end, 0));
+    }
+  }
+
+  /** Offers an event that an older node has already acknowledged. */
+  void relayFromOlderNode(Publication publication) {
+    if (outlet.wantsRelayed(realm, publication.topic())) {
+      outlet.take(outgoing(publication, publication.id(), false, Source.OLDER_NODE), _ -> {});
+    }
+  }
+
+  /** The realm was deleted. */
+  void close() {
+    retries.close();
+  }
+
+  private Outgoing outgoing(Publication event, long id, boolean isAcknowledged, Source source) {
+    return new Outgoing(
+        realm,
+        event.topic(),
+        id,
+        event.publisher() == null ? 0 : event.publisher().id(),
+        event.payload(),
+        event.told(),
+        isAcknowledged,
+        event.receivers(),
+        source);
   }
 }

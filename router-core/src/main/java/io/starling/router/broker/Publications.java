@@ -17,7 +17,6 @@ import io.starling.router.port.Counter;
 import io.starling.router.port.Fate;
 import io.starling.router.port.IngressEvent;
 import io.starling.router.port.Limits;
-import io.starling.router.port.Outlet;
 import io.starling.router.port.Outlet.Failure;
 import io.starling.router.port.Passage;
 import io.starling.router.port.Passage.Party;
@@ -125,15 +124,15 @@ final class Publications implements MetaEvents {
                   }
                 })
             : null;
-    if (first != null && id != publication.id()) {
+    if (name != null && first != null && id != publication.id()) {
       tell(publisher, request, Fate.REPEATED);
-      repeat(publication, first, confirmation);
+      repeat(publication, name, first, confirmation);
       return;
     }
-    if (!hasRoom(publication) || !outlet.offer(publisher, publication, first, confirmation)) {
+    if (!hasRoom(publication) || !outlet.offer(publication, first, confirmation)) {
       if (name != null && first != null) {
         repetitions.refused(name);
-        first.elsewhere().complete(new Failure(WampUris.UNAVAILABLE, "the first one was refused"));
+        first.refused();
       }
       refuse(publisher, request, WampUris.UNAVAILABLE);
       return;
@@ -172,11 +171,13 @@ final class Publications implements MetaEvents {
             loop.now());
   }
 
-  /** Answers a publisher who was not sure: nobody gets the event again. */
-  private void repeat(Publication repetition, Named first, @Nullable Confirmation confirmation) {
+  /** Answers a duplicate. Subscribers and histories do not get the event again. */
+  private void repeat(
+      Publication repetition, Name name, Named first, @Nullable Confirmation confirmation) {
     loop.count(Counter.PUBLICATIONS_REPEATED);
+    outlet.retry(repetition, first, confirmation);
     if (confirmation != null) {
-      confirmation.await(first.elsewhere());
+      confirmation.await(name.isOfBridge() ? first.elsewhereForBridge() : first.elsewhere());
       if (recorder.wants(repetition)) {
         awaitStored(repetition, confirmation);
       }
@@ -210,19 +211,21 @@ final class Publications implements MetaEvents {
             options.retain() ? retained(options, event.payload(), 0) : null,
             ingressBatch,
             event.payload());
-    if (!hasRoom(publication)) {
+    if (!hasRoom(publication) || outlet.isStalled(event.topic())) {
       return WampUris.UNAVAILABLE;
     }
     Name name = Name.of(event, rules.settings().routing());
-    if (name != null && repetitions.first(name, publication.id()).id() != publication.id()) {
+    Named first = name == null ? null : repetitions.first(name, publication.id());
+    if (first != null && first.id() != publication.id()) {
       loop.count(Counter.PUBLICATIONS_REPEATED);
+      outlet.await(first, ingressBatch);
       if (recorder.wants(publication)) {
         awaitStored(publication, null);
       }
       return null;
     }
     count(publication);
-    outlet.relay(publication, Outlet.Source.BRIDGE);
+    outlet.relay(publication, ingressBatch, first);
     deliveries.route(publication, remember(publication, name, options.attributes(), null));
     return null;
   }
@@ -447,7 +450,7 @@ final class Publications implements MetaEvents {
       return;
     }
     Publication publication = publication(testator, testament, null);
-    if (!hasRoom(publication) || !outlet.offer(testator, publication, null, null)) {
+    if (!hasRoom(publication) || !outlet.offer(publication, null, null)) {
       loop.count(Counter.PUBLICATIONS_REFUSED);
       return;
     }

@@ -7,6 +7,7 @@ import io.starling.router.port.Outlet.Failure;
 import io.starling.router.port.Principal;
 import io.starling.router.port.Reservation;
 import io.starling.router.port.RoutingSettings;
+import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.Uri;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -113,19 +114,60 @@ public final class NamedPublications {
               : UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)).toString());
     }
 
-    private boolean isOfBridge() {
+    /** Returns whether a router bridge has assigned the id. */
+    public boolean isOfBridge() {
       return text.startsWith(BRIDGE_PREFIX);
     }
   }
 
-  /**
-   * A publication that has a name.
-   *
-   * @param id of the publication
-   * @param elsewhere is done when other systems have it, such as Kafka: with null, or with why they
-   *     do not
-   */
-  public record Named(long id, CompletableFuture<@Nullable Failure> elsewhere) {}
+  /** A publication that has a name, and its outcome in other systems, such as Kafka. */
+  public static final class Named {
+
+    private static final Failure REFUSED =
+        new Failure(WampUris.UNAVAILABLE, "the first one was refused");
+
+    private final long id;
+    private volatile CompletableFuture<@Nullable Failure> elsewhere = new CompletableFuture<>();
+
+    private Named(long id) {
+      this.id = id;
+    }
+
+    /** Returns the id of the publication. */
+    public long id() {
+      return id;
+    }
+
+    /** Completes with null when other systems have the event, or with the reason they do not. */
+    public CompletableFuture<@Nullable Failure> elsewhere() {
+      return elsewhere;
+    }
+
+    /**
+     * Like {@link #elsewhere}, but without the failures that a retry cannot repair. A bridge
+     * retries every error, so these would block it permanently. The other system reports them
+     * itself.
+     */
+    public CompletableFuture<@Nullable Failure> elsewhereForBridge() {
+      return elsewhere.thenApply(
+          failure -> failure != null && failure.isRetryable() ? failure : null);
+    }
+
+    /** Fails the duplicates that arrived while the publication was being refused. */
+    public void refused() {
+      elsewhere.complete(REFUSED);
+    }
+
+    /** After a retryable failure, returns a new outcome for the caller to complete; else null. */
+    public synchronized @Nullable CompletableFuture<@Nullable Failure> beginRetry() {
+      Failure failure = elsewhere.getNow(null);
+      if (failure == null || !failure.isRetryable() || failure.equals(REFUSED)) {
+        return null;
+      }
+      elsewhere = new CompletableFuture<>();
+      return elsewhere;
+    }
+  }
 
   private record Owner(String publisher, boolean isBridge) {
     Owner(Name name) {
@@ -166,7 +208,7 @@ public final class NamedPublications {
       if (first != null) {
         return first;
       }
-      Named added = new Named(publication, new CompletableFuture<>());
+      Named added = new Named(publication);
       change(ids, () -> ids.add(hash, added, now));
       if (name.isOfBridge() && ids.size() > BRIDGE_IDS_MAX) {
         change(ids, ids::evictOldest);

@@ -2,6 +2,7 @@ package io.starling.router.port;
 
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.Receivers;
+import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.Uri;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +48,16 @@ public interface Outlet {
    * @param error tells programs
    * @param reason tells people
    */
-  record Failure(Uri error, String reason) {}
+  record Failure(Uri error, String reason) {
+
+    /**
+     * Returns whether the event should be offered again. After any other error, the outlet delivers
+     * the event later by itself, or never.
+     */
+    public boolean isRetryable() {
+      return error.equals(WampUris.UNAVAILABLE) || error.equals(WampUris.LIMIT_EXCEEDED);
+    }
+  }
 
   /**
    * A publication that was accepted.
@@ -56,7 +66,7 @@ public interface Outlet {
    * @param session of the publisher
    * @param payload borrowed: it may be released when the call has returned
    * @param told what subscribers are told of it
-   * @param isAcknowledged whether the publisher waits for an answer
+   * @param isAcknowledged whether the publisher or the source system waits for an answer
    */
   record Outgoing(
       Uri realm,

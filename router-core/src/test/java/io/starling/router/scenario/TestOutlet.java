@@ -37,6 +37,11 @@ final class TestOutlet implements Outlet {
   }
 
   @Override
+  public boolean wantsRelayed(Uri realm, Uri topic) {
+    return topic.text().startsWith("com.out.relayed.");
+  }
+
+  @Override
   public Taken take(Outgoing event, Consumer<@Nullable Failure> then) {
     taken.add(event.topic() + " " + new PayloadReader(100).args(event.payload(), new ValueBound()));
     if (answer == Taken.LATER) {

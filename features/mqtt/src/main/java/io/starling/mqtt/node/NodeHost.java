@@ -213,6 +213,11 @@ final class NodeHost implements Host {
               "too_large",
               "a queued message exceeded the client's Maximum Packet Size",
               "publish smaller messages, or raise the client's limit");
+      case UNREPRESENTABLE ->
+          LossCause.live(
+              "unrepresentable",
+              "the payload of a WAMP event could not be converted for MQTT",
+              "publish values that JSON can express, or binary data as the only argument");
     };
   }
 }

@@ -109,7 +109,16 @@ public final class Intake {
     if (!isCommitted && sender != null && !sender.attachment().isClosed()) {
       connections.evict(sender.attachment(), Client.Eviction.UNAVAILABLE);
     }
-    then.accept(isCommitted ? Publication.Result.STORED : Publication.Result.UNAVAILABLE);
+    then.accept(resultOf(isCommitted));
+  }
+
+  /** Waits once more for the commit of an unconfirmed publication. */
+  public void awaitCommit(Consumer<Publication.Result> then) {
+    replica.whenCommitted(isCommitted -> then.accept(resultOf(isCommitted)));
+  }
+
+  private static Publication.Result resultOf(boolean isCommitted) {
+    return isCommitted ? Publication.Result.STORED : Publication.Result.UNCONFIRMED;
   }
 
   private static Content contentOf(Publication publication) {

@@ -33,7 +33,9 @@ public record Publication(
     STORED,
     /** A queue is full, and it is in none. */
     FULL,
-    /** It may or may not be delivered. */
-    UNAVAILABLE
+    /** It is in no queue. */
+    UNAVAILABLE,
+    /** It is queued, but was not committed in time. It may or may not be delivered. */
+    UNCONFIRMED
   }
 }

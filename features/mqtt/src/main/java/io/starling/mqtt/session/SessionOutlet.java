@@ -82,15 +82,22 @@ public final class SessionOutlet implements Outlet {
     if (Attributes.qos(event.told().attributes()) == 0 && (routes == null || !routes.hasGroups())) {
       return Taken.AT_ONCE;
     }
+    String realm = event.realm().text();
     MqttMessage message = messageOf(event);
     if (message == null) {
+      if (routes != null && routes.matchesAny(event.topic()) && Topic.of(event.topic()) != null) {
+        sessions.host().lost(realm, null, Loss.UNREPRESENTABLE, 1);
+      }
       return Taken.AT_ONCE;
     }
-    String realm = event.realm().text();
     int size = message.memory();
     if (pendingBytes.get() > pendingMax) {
       sessions.host().lost(realm, null, Loss.STORAGE_FAILED, 1);
-      return event.isAcknowledged() ? Taken.REFUSED : Taken.AT_ONCE;
+      if (event.isAcknowledged()) {
+        return Taken.REFUSED;
+      }
+      then.accept(UNAVAILABLE); // Clean sessions still get it, and a duplicate can repair it.
+      return Taken.LATER;
     }
     pendingBytes.addAndGet(size);
     PersistentSession publisher = message.qos() == 2 ? publishers.get(event.session()) : null;
@@ -107,15 +114,29 @@ public final class SessionOutlet implements Outlet {
           pendingBytes.addAndGet(-size);
           then.accept(failureOf(result));
         };
-    sessions.execute(store -> store.intake().publish(publication, finished));
+    boolean hasNoDeadline = event.source() == Source.BRIDGE;
+    sessions.execute(
+        store ->
+            store.intake().publish(publication, hasNoDeadline ? patiently(finished) : finished));
     return Taken.LATER;
+  }
+
+  /** Continues to wait for a slow commit, because a retry would queue the message twice. */
+  private Consumer<Publication.Result> patiently(Consumer<Publication.Result> then) {
+    return result -> {
+      if (result == Publication.Result.UNCONFIRMED) {
+        sessions.store().intake().awaitCommit(patiently(then));
+      } else {
+        then.accept(result);
+      }
+    };
   }
 
   private static @Nullable Failure failureOf(Publication.Result result) {
     return switch (result) {
       case STORED -> null;
       case FULL -> FULL;
-      case UNAVAILABLE -> UNAVAILABLE;
+      case UNAVAILABLE, UNCONFIRMED -> UNAVAILABLE;
     };
   }
 
