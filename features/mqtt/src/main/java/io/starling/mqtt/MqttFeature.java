@@ -4,17 +4,19 @@ import io.starling.administration.AdminProcedure;
 import io.starling.administration.Explainer;
 import io.starling.kit.Condition;
 import io.starling.kit.Feature;
+import io.starling.kit.FeatureContext;
 import io.starling.kit.Metric;
 import io.starling.kit.Metrics;
 import io.starling.mqtt.node.SessionProcedures;
 import io.starling.mqtt.node.StoreThread;
-import io.starling.mqtt.persistent.SessionStore;
 import io.starling.mqtt.persistent.state.Usage;
 import io.starling.mqtt.session.MqttRealm;
 import io.starling.mqtt.session.MqttService;
 import io.starling.mqtt.session.Statistics;
 import io.starling.router.Router;
 import io.starling.router.port.Outlet;
+import io.starling.security.directory.SecurityDirectory;
+import io.starling.security.token.SecretStore;
 import io.starling.transport.link.StreamProtocol;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
@@ -56,7 +58,10 @@ final class MqttFeature implements Feature {
 
   private final StoreThread sessions;
 
-  MqttFeature(StoreThread sessions, MqttService service) {
+  private final FeatureContext node;
+
+  MqttFeature(FeatureContext node, StoreThread sessions, MqttService service) {
+    this.node = node;
     this.sessions = sessions;
     this.service = service;
   }
@@ -69,6 +74,18 @@ final class MqttFeature implements Feature {
   @Override
   public void start(Router router) {
     sessions.start(router);
+    if (sessions.canHaveSessions()) {
+      node.secrets().follow(SecurityDirectory.DELETED_USER, this::usersDeleted);
+    }
+  }
+
+  private void usersDeleted(List<SecretStore.Kept> changes) {
+    for (SecretStore.Kept change : changes) {
+      SecretStore.Entry deletion = change.after();
+      if (deletion != null && sessions.isRunning()) {
+        sessions.execute(store -> store.deletedOwners().userDeleted(deletion.id()));
+      }
+    }
   }
 
   @Override
@@ -89,13 +106,6 @@ final class MqttFeature implements Feature {
         ? Map.of()
         : Map.of(
             "mqtt-sessions", "persistent MQTT sessions and their messages are refused: " + failure);
-  }
-
-  @Override
-  public void realmRemoved(Uri realm) {
-    if (sessions.isRunning()) {
-      sessions.execute(SessionStore::realmRemoved);
-    }
   }
 
   @Override

@@ -35,6 +35,7 @@ public final class MqttProvider implements FeatureProvider<MqttSettings> {
   public Feature open(MqttSettings settings, FeatureContext node) {
     StoreThread sessions = new StoreThread(settings.sessions(), node);
     return new MqttFeature(
+        node,
         sessions,
         new MqttService(
             settings,

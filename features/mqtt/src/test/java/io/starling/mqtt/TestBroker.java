@@ -111,12 +111,7 @@ final class TestBroker implements AutoCloseable {
     service = new MqttService(settings, "1.2.3", sessions, (_, messages) -> discarded += messages);
     Ports ports =
         new Ports(
-            realms,
-            TestBroker::authenticate,
-            _ -> new Rights(),
-            Services.NONE,
-            nodes,
-            service.outlet());
+            realms, this::authenticate, _ -> new Rights(), Services.NONE, nodes, service.outlet());
     router = new Router(limits, ports, Router.Randomness.ofSeed(1), 2, now());
     LinkSettings links =
         new LinkSettings(
@@ -135,8 +130,7 @@ final class TestBroker implements AutoCloseable {
     sessions.start(router);
   }
 
-  private static void authenticate(
-      Authenticator.Attempt attempt, Consumer<Authenticator.Step> next) {
+  private void authenticate(Authenticator.Attempt attempt, Consumer<Authenticator.Step> next) {
     String user = attempt.hello().authid();
     if (user == null) {
       new AnonymousAuthenticator().begin(attempt, next);
@@ -144,7 +138,14 @@ final class TestBroker implements AutoCloseable {
     }
     Principal who =
         new Principal(
-            user, "user", "password", "test", Map.of(), new Principal.Rights(user, Set.of()));
+            user,
+            "user",
+            "password",
+            "test",
+            Map.of(),
+            new Principal.Rights(user, Set.of()),
+            null,
+            sessions.createdMillis(user));
     next.accept(
         new Authenticator.Challenge(
             "password",

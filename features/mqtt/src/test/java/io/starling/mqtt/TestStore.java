@@ -14,6 +14,8 @@ import io.starling.store.disk.SimulatedDisk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
@@ -34,6 +36,8 @@ final class TestStore extends SimulatedHost implements StoreExecutor {
   private final Executor tasks;
   private final Queue<Consumer<SessionStore>> commands = new ArrayDeque<>();
   private SessionPeers.@Nullable Services router;
+  private final Map<String, Long> deletedMillis = new HashMap<>();
+  private int incarnation;
   private boolean hasPower = true;
   private boolean isClusterComplete = true;
 
@@ -69,6 +73,35 @@ final class TestStore extends SimulatedHost implements StoreExecutor {
   void follow(Set<String> others, boolean isComplete) {
     isClusterComplete = isComplete;
     execute(running -> running.setNodes(others));
+  }
+
+  /** Deletes a user. The name can log in again at once, as a new user. */
+  void deleteUser(String user) {
+    deletedMillis.put(user, latestMillis());
+    execute(running -> running.deletedOwners().userDeleted(user));
+  }
+
+  void expireDeletion(String user) {
+    deletedMillis.remove(user);
+  }
+
+  long createdMillis(String user) {
+    return deletedMillis.getOrDefault(user, 0L);
+  }
+
+  /** Deletes the realm, and creates it again. */
+  void deleteRealm() {
+    incarnation++;
+  }
+
+  @Override
+  public int incarnation(String realm) {
+    return incarnation;
+  }
+
+  @Override
+  public boolean isUserDeleted(Owner owner) {
+    return owner.user() != null && createdMillis(owner.user()) > owner.userCreatedMillis();
   }
 
   @Override

@@ -11,6 +11,7 @@ import io.starling.security.model.Role;
 import io.starling.security.model.Source;
 import io.starling.security.model.User;
 import io.starling.wamp.uri.Uri;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
@@ -43,6 +44,12 @@ import org.jspecify.annotations.Nullable;
  * <p>Threads: safe for all. Reads never wait; writes happen one at a time.
  */
 public final class SecurityDirectory implements RealmDirectory {
+
+  /** The kind of the stored entries that record a user's deletion. Their id is the username. */
+  public static final String DELETED_USER = "deleted_user";
+
+  /** These entries expire, or a realm whose users come and go would fill its quota with them. */
+  public static final Duration DELETED_USER_KEPT = Duration.ofDays(30);
 
   private final Map<Uri, Realm> realms = new ConcurrentHashMap<>();
   private final List<Consumer<Change>> listeners = new CopyOnWriteArrayList<>();

@@ -1,5 +1,7 @@
 package io.starling.security.durable;
 
+import static io.starling.security.directory.SecurityDirectory.DELETED_USER;
+import static io.starling.security.directory.SecurityDirectory.DELETED_USER_KEPT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.starling.security.token.SecretStore;
@@ -7,7 +9,6 @@ import io.starling.store.Entry;
 import io.starling.store.Key;
 import io.starling.store.View;
 import io.starling.wamp.uri.Uri;
-import java.time.Duration;
 import java.time.Instant;
 
 /**
@@ -15,11 +16,6 @@ import java.time.Instant;
  * hidden from the name's next holder, even if that is a dynamic identity with no creation time.
  */
 final class DeletedUsers {
-
-  private static final String KIND = "deleted_user";
-
-  /** Records expire, or a realm whose users come and go would fill its quota with them. */
-  private static final Duration KEPT = Duration.ofDays(30);
 
   private DeletedUsers() {}
 
@@ -32,14 +28,15 @@ final class DeletedUsers {
   static SecretStore.Entry record(Uri realm, String username, long clockLeadMillis) {
     Instant afterAllEvents = Instant.now().plusMillis(clockLeadMillis + 1);
     String value = Long.toString(afterAllEvents.toEpochMilli());
-    return new SecretStore.Entry(realm, KIND, username, value, afterAllEvents.plus(KEPT));
+    return new SecretStore.Entry(
+        realm, DELETED_USER, username, value, afterAllEvents.plus(DELETED_USER_KEPT));
   }
 
   /**
    * Returns when a user of this name was last deleted, in milliseconds since 1970; 0 if unknown.
    */
   static long deletedMillis(View view, Uri realm, String username) {
-    Entry entry = view.get(new Key(realm.text(), KIND, username));
+    Entry entry = view.get(new Key(realm.text(), DELETED_USER, username));
     return entry == null ? 0 : Long.parseLong(new String(entry.value(), UTF_8));
   }
 }

@@ -149,6 +149,13 @@ final class NodeHost implements Host {
   }
 
   @Override
+  public boolean isUserDeleted(Owner owner) {
+    String user = owner.user();
+    return user != null
+        && node.directory().createdMillis(Uri.of(owner.realm()), user) > owner.userCreatedMillis();
+  }
+
+  @Override
   public void publishWill(Owner owner, DelayedWill will, Runnable then) {
     SessionCounterpart.publishWill(services(), owner, will, () -> storeThread.execute(then));
   }

@@ -9,7 +9,6 @@ import io.starling.administration.AdminProcedure;
 import io.starling.administration.HttpPath;
 import io.starling.administration.Pages;
 import io.starling.mqtt.persistent.Host;
-import io.starling.mqtt.persistent.SessionStore;
 import io.starling.mqtt.persistent.state.DelayedWill;
 import io.starling.mqtt.persistent.state.Group;
 import io.starling.mqtt.persistent.state.Mailbox;
@@ -20,7 +19,6 @@ import io.starling.mqtt.persistent.state.StoredMessage;
 import io.starling.mqtt.persistent.state.Subscription;
 import io.starling.mqtt.persistent.state.VersionVector;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -28,18 +26,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.BiPredicate;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The administration procedures {@code mqtt.session.*} and {@code mqtt.group.list}. */
 public final class SessionProcedures {
 
   private static final String SESSIONS = "/realms/{realm}/mqtt/sessions";
-  private static final long TIMEOUT_SECONDS = 30;
 
   /** A mailbox as it was on the store's thread. */
   private record Backlog(int messages, long bytes, long oldestAgeMillis, long inFlight) {
@@ -70,10 +63,12 @@ public final class SessionProcedures {
   }
 
   private final StoreThread sessions;
+  private final StoreQueries queries;
 
   /** Creates the procedures for a node's store. */
   public SessionProcedures(StoreThread sessions) {
     this.sessions = sessions;
+    this.queries = new StoreQueries(sessions);
   }
 
   /** Returns the declarations. */
@@ -121,8 +116,8 @@ public final class SessionProcedures {
     String clientId = session.record().owner().clientId();
     call.about(clientId);
     CompletableFuture<Boolean> deleted = new CompletableFuture<>();
-    long discarded = ask(store -> store.delete(session.id(), deleted::complete));
-    if (!await(deleted)) {
+    long discarded = queries.ask(store -> store.delete(session.id(), deleted::complete));
+    if (!StoreQueries.await(deleted)) {
       call.warn("not all nodes have confirmed the deletion; they apply it when they return");
     }
     return Map.of("id", session.name(), "client_id", clientId, "discarded", discarded);
@@ -133,10 +128,10 @@ public final class SessionProcedures {
     if (!sessions.isRunning()) {
       return List.of();
     }
-    return ask(
+    return queries.ask(
         store ->
             store.table().groups().stream()
-                .filter(group -> isCurrent(group.owner(), realm))
+                .filter(group -> queries.isCurrent(group.owner(), realm))
                 .sorted(Comparator.comparing(group -> group.subscription().filter()))
                 .map(group -> view(group, store.table().mailbox(group.id())))
                 .toList());
@@ -163,46 +158,11 @@ public final class SessionProcedures {
   }
 
   private List<Session> find(AdminCall call, BiPredicate<Long, Owner> which) {
-    String realm = call.realm().uri().text();
-    if (!sessions.isRunning()) {
-      return List.of();
-    }
-    return ask(
-        store -> {
-          List<Session> found = new ArrayList<>();
-          for (Mailbox mailbox : store.table().mailboxes()) {
-            SessionRecord record = mailbox.session();
-            if (record != null
-                && which.test(mailbox.id(), record.owner())
-                && isCurrent(record.owner(), realm)) {
-              found.add(new Session(mailbox.id(), record, Backlog.of(sessions.host(), mailbox)));
-            }
-          }
-          return found;
-        });
-  }
-
-  private boolean isCurrent(Owner owner, String realm) {
-    return owner.realm().equals(realm) && owner.incarnation() == sessions.host().incarnation(realm);
-  }
-
-  private <T> T ask(Function<SessionStore, T> question) {
-    return await(
-        CompletableFuture.supplyAsync(
-            () -> question.apply(sessions.store()), task -> sessions.execute(_ -> task.run())));
-  }
-
-  private static <T> T await(CompletableFuture<T> answer) {
-    try {
-      return answer.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
-      throw new AdminException("storage_failed", "the node is stopping");
-    } catch (TimeoutException slow) {
-      throw new AdminException("storage_failed", "the MQTT session store does not answer");
-    } catch (ExecutionException bug) {
-      throw new IllegalStateException(bug);
-    }
+    return queries.find(
+        call.realm().uri().text(),
+        (id, record) -> which.test(id, record.owner()),
+        (mailbox, record) ->
+            new Session(mailbox.id(), record, Backlog.of(sessions.host(), mailbox)));
   }
 
   private static Map<String, @Nullable Object> summary(Session session) {

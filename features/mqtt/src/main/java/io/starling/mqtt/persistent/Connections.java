@@ -115,7 +115,7 @@ public final class Connections {
     return !request.isCleanStart()
         && earlier.expirySeconds() > 0
         && !isDue(earlier.expiresMillis())
-        && earlier.owner().userCreatedMillis() == request.owner().userCreatedMillis();
+        && DeletedOwners.isSameUser(earlier.owner(), request.owner(), host.latestMillis());
   }
 
   private boolean isDue(long millis) {

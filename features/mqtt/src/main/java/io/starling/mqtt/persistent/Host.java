@@ -14,6 +14,9 @@ public interface Host extends Environment {
   /** Returns how often a realm of this name was deleted. Safe for all threads. */
   int incarnation(String realm);
 
+  /** Returns whether an owner's user was deleted, even if the name is in use again. */
+  boolean isUserDeleted(Owner owner);
+
   /** Publishes a will. Runs {@code then} in a later turn, once the will has reached all nodes. */
   void publishWill(Owner owner, DelayedWill will, Runnable then);
 

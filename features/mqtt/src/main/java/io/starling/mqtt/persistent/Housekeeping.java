@@ -120,16 +120,13 @@ final class Housekeeping {
     boolean isOrphan =
         record.state() == SessionRecord.State.ONLINE
             && !replica.peers().isLive(record.version().writer());
-    boolean hasRealm = host.incarnation(record.owner().realm()) <= record.owner().incarnation();
-    if (due > now && !isOrphan && hasRealm) {
+    if (due > now && !isOrphan) {
       visitAt(due);
     } else if (!replica.peers().isSteward(id) || isBusy(id, record)) {
       visitSoon();
     } else {
       SessionRecord.Version next = record.version().by(host.origin());
-      if (!hasRealm) {
-        connections.end(id, record, next);
-      } else if (isOrphan) {
+      if (isOrphan) {
         replica.write(
             new Change.Update(
                 id, record.offline(next, host.latestMillis(), record.expirySeconds())));

@@ -140,19 +140,23 @@ public final class Intake {
     return new Content(publication.message(), null, attachment.id, receipt);
   }
 
-  /** Returns the ids of the matching sessions and groups, sorted and each once. */
+  /**
+   * Returns the ids of the matching sessions and groups, sorted and each once. The routes of a
+   * realm can still include those of a deleted realm with the same name.
+   */
   private long[] match(Publication publication) {
     SessionTable.RealmSessions realm = replica.table().realms().get(publication.realm());
     LongStream.Builder ids = LongStream.builder();
     if (realm != null) {
+      int incarnation = host.incarnation(publication.realm());
       realm
           .routes()
           .match(
               publication.message().topic().uri(),
               (id, subscription) -> {
                 if (subscription.isShared()
-                    ? isForGroup(publication, id)
-                    : isForSession(publication, id, subscription)) {
+                    ? isForGroup(publication, incarnation, id)
+                    : isForSession(publication, incarnation, id, subscription)) {
                   ids.add(id);
                 }
               });
@@ -162,17 +166,20 @@ public final class Intake {
   }
 
   /** Any member can get a group's message, so a message with receiver lists is for no group. */
-  private boolean isForGroup(Publication publication, long id) {
-    return !publication.isLocalOnly()
+  private boolean isForGroup(Publication publication, int incarnation, long id) {
+    return Objects.requireNonNull(replica.table().group(id)).owner().incarnation() == incarnation
+        && !publication.isLocalOnly()
         && publication.receivers().equals(Receivers.ALL)
         && (publication.message().qos() > 0 || quotas.isRead(replica.table().mailbox(id)));
   }
 
-  private boolean isForSession(Publication publication, long id, Subscription subscription) {
+  private boolean isForSession(
+      Publication publication, int incarnation, long id, Subscription subscription) {
     SessionRecord record = Objects.requireNonNull(replica.table().mailbox(id).record());
     long session = record.routerSession();
     Owner owner = record.owner();
-    return publication.message().qos() > 0
+    return owner.incarnation() == incarnation
+        && publication.message().qos() > 0
         && !(subscription.options().noLocal() && session != 0 && session == publication.publisher())
         && (!publication.isLocalOnly() || connections.find(id) != null)
         && publication

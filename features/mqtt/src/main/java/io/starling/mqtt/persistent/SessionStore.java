@@ -41,6 +41,7 @@ public final class SessionStore implements Closeable {
   private final Intake intake;
   private final Groups groups;
   private final Housekeeping housekeeping;
+  private final DeletedOwners deletedOwners;
   private long secondMillis;
   private volatile boolean isCaughtUp = true;
   private volatile boolean isAlone = true;
@@ -61,6 +62,7 @@ public final class SessionStore implements Closeable {
     this.intake = new Intake(settings, host, replica, quotas, connections);
     this.groups = new Groups(host, replica, connections);
     this.housekeeping = new Housekeeping(host, replica, connections, claims);
+    this.deletedOwners = new DeletedOwners(host, replica, connections);
     table.listen(events);
   }
 
@@ -100,6 +102,7 @@ public final class SessionStore implements Closeable {
       secondMillis = host.uptimeMillis();
       claims.expire();
       groups.tick();
+      deletedOwners.tick();
       housekeeping.tick();
     }
     connections.exchanges().run();
@@ -162,9 +165,9 @@ public final class SessionStore implements Closeable {
     return discarded;
   }
 
-  /** A realm was deleted. */
-  public void realmRemoved() {
-    housekeeping.visitSoon();
+  /** Returns the commands for deleted users. */
+  public DeletedOwners deletedOwners() {
+    return deletedOwners;
   }
 
   /** Returns false while this node may not know all subscriptions. Safe for all threads. */
@@ -196,6 +199,7 @@ public final class SessionStore implements Closeable {
       replica.clock().observe(Math.max(record.version().epoch(), record.subscribed()));
       connections.updated(mailbox);
       housekeeping.updated(mailbox, record, before);
+      deletedOwners.updated(mailbox.id(), record);
       groups.updated(record);
       if (before != null) {
         groups.updated(before);

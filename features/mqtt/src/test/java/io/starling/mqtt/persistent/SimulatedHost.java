@@ -103,6 +103,11 @@ public class SimulatedHost implements Host {
   }
 
   @Override
+  public boolean isUserDeleted(Owner owner) {
+    return false;
+  }
+
+  @Override
   public void publishWill(Owner owner, DelayedWill will, Runnable then) {
     throw new IllegalStateException("there is no router for a will");
   }

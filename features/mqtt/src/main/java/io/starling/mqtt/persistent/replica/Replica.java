@@ -159,6 +159,11 @@ public final class Replica implements Closeable {
     barriers.add(peers.nextProbe(), then);
   }
 
+  /** Requests a checkpoint, which removes all obsolete data from the journal. */
+  public void checkpointSoon() {
+    log.checkpointSoon();
+  }
+
   /** Starts a turn. */
   public void beginTurn() {
     peers.beginTurn();

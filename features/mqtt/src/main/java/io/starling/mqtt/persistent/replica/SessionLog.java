@@ -66,6 +66,10 @@ final class SessionLog {
   private @Nullable Snapshot checkpoint;
   private long checkpointStart;
   private long checkpointEnd;
+  private long trimmedTo;
+
+  /** The last entry that a requested checkpoint must remove from the journal. */
+  private long obsoleteThrough = -1;
 
   /** Where the table stood when replay met damage. */
   private @Nullable VersionVector intact;
@@ -197,7 +201,8 @@ final class SessionLog {
       return false;
     }
     long live = table.total().bytes() + table.total().memory();
-    if (checkpoint == null && open.last() > checkpointEnd && open.bytes() > 2 * live + slackBytes) {
+    boolean isLarge = open.last() > checkpointEnd && open.bytes() > 2 * live + slackBytes;
+    if (checkpoint == null && (isLarge || trimmedTo <= obsoleteThrough)) {
       open.roll();
       checkpointStart = open.last() + 1;
       checkpoint = new Snapshot(table, VersionVector.EMPTY);
@@ -217,7 +222,13 @@ final class SessionLog {
         open.append(List.of(new JournalEntry(CHECKPOINT, environment.latestMillis(), start)));
     closeReader();
     open.trimTo(checkpointStart);
+    trimmedTo = checkpointStart;
     return false;
+  }
+
+  /** Makes {@link #compact} write a checkpoint that starts after all entries so far. */
+  void checkpointSoon() {
+    obsoleteThrough = journal == null ? -1 : journal.last();
   }
 
   // Reading.

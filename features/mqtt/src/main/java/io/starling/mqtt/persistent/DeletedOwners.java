@@ -1,0 +1,141 @@
+package io.starling.mqtt.persistent;
+
+import io.starling.mqtt.persistent.replica.Replica;
+import io.starling.mqtt.persistent.state.Change;
+import io.starling.mqtt.persistent.state.Mailbox;
+import io.starling.mqtt.persistent.state.Owner;
+import io.starling.mqtt.persistent.state.Progress;
+import io.starling.mqtt.persistent.state.SessionRecord;
+import io.starling.mqtt.persistent.state.Subscription;
+import io.starling.security.directory.SecurityDirectory;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Ends the sessions of deleted users and realms, and removes their data from the journal. A
+ * session's steward ends it, and each node then writes a checkpoint.
+ */
+public final class DeletedOwners {
+
+  /** A checkpoint rewrites all queued messages, so deletions share one. */
+  private static final long CHECKPOINT_INTERVAL_MILLIS = Duration.ofMinutes(10).toMillis();
+
+  private final Host host;
+  private final Replica replica;
+  private final Connections connections;
+  private final Map<String, Integer> incarnations = new HashMap<>();
+  private final Set<String> deletedUsers = new HashSet<>();
+
+  /** The sessions whose owners are deleted, until they have ended. */
+  private final Set<Long> orphans = new HashSet<>();
+
+  private boolean needsCheckpoint;
+  private long nextCheckpointMillis;
+
+  DeletedOwners(Host host, Replica replica, Connections connections) {
+    this.host = host;
+    this.replica = replica;
+    this.connections = connections;
+  }
+
+  /**
+   * Returns whether a stored session belongs to the user who connects now. A user's creation time
+   * can fall, once the record of an earlier user's deletion has expired.
+   */
+  static boolean isSameUser(Owner stored, Owner connecting, long nowMillis) {
+    long created = stored.userCreatedMillis();
+    return created == connecting.userCreatedMillis()
+        || (created > connecting.userCreatedMillis()
+            && nowMillis - created >= SecurityDirectory.DELETED_USER_KEPT.toMillis());
+  }
+
+  /** A user of this name was deleted in some realm. */
+  public void userDeleted(String user) {
+    deletedUsers.add(user);
+  }
+
+  /** Checks a record, which may come from the disk or from a node that missed the deletion. */
+  void updated(long id, SessionRecord record) {
+    if (isDeleted(record.owner())) {
+      orphans.add(id);
+    }
+  }
+
+  private boolean isDeleted(Owner owner) {
+    return isRealmDeleted(owner) || host.isUserDeleted(owner);
+  }
+
+  private boolean isRealmDeleted(Owner owner) {
+    return host.incarnation(owner.realm()) > owner.incarnation();
+  }
+
+  /** Called every second. */
+  void tick() {
+    findOrphans();
+    if (replica.peers().isCaughtUp() && replica.failure() == null) {
+      List.copyOf(orphans).forEach(this::remove);
+    }
+    if (needsCheckpoint && host.uptimeMillis() >= nextCheckpointMillis) {
+      needsCheckpoint = false;
+      nextCheckpointMillis = host.uptimeMillis() + CHECKPOINT_INTERVAL_MILLIS;
+      replica.checkpointSoon();
+    }
+  }
+
+  private void findOrphans() {
+    Set<String> deletedRealms = new HashSet<>();
+    for (String realm : replica.table().realms().keySet()) {
+      int current = host.incarnation(realm);
+      if (current > incarnations.getOrDefault(realm, 0)) {
+        incarnations.put(realm, current);
+        deletedRealms.add(realm);
+      }
+    }
+    if (deletedRealms.isEmpty() && deletedUsers.isEmpty()) {
+      return;
+    }
+    for (Mailbox mailbox : replica.table().mailboxes()) {
+      SessionRecord record = mailbox.record();
+      if (record != null
+          && (deletedRealms.contains(record.owner().realm())
+              || deletedUsers.contains(record.owner().user()))) {
+        updated(mailbox.id(), record);
+      }
+    }
+    deletedUsers.clear();
+  }
+
+  private void remove(long id) {
+    Mailbox mailbox = replica.table().find(id);
+    SessionRecord record = mailbox == null ? null : mailbox.session();
+    if (record != null && isDeleted(record.owner())) {
+      if (!replica.peers().isSteward(id)) {
+        return;
+      }
+      end(id, record);
+    }
+    orphans.remove(id);
+    needsCheckpoint = true;
+  }
+
+  /** The losses of a deleted realm are not counted, because a new realm would inherit them. */
+  private void end(long id, SessionRecord record) {
+    Owner owner = record.owner();
+    long discarded = connections.end(id, record, record.version().by(host.origin()));
+    if (!isRealmDeleted(owner)) {
+      host.lost(owner.realm(), owner.clientId(), Loss.SESSION_ENDED, discarded);
+      return;
+    }
+    for (Subscription subscription : record.subscriptions()) {
+      Mailbox group =
+          subscription.isShared() ? replica.table().find(owner.groupId(subscription)) : null;
+      if (group != null && group.size() > 0) {
+        replica.write(new Change.Advance(group.id(), group.end(), Progress.NONE));
+      }
+    }
+  }
+}

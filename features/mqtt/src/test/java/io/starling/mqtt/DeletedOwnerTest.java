@@ -1,0 +1,115 @@
+package io.starling.mqtt;
+
+import static io.starling.mqtt.Wire.bytes;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.starling.mqtt.persistent.Loss;
+import io.starling.store.disk.DiskFile;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** The stored sessions of deleted users and realms. */
+class DeletedOwnerTest {
+
+  private static final String PRESENT = "CONNACK 0x100";
+
+  private TestBroker broker = new TestBroker();
+
+  @AfterEach
+  void close() {
+    broker.close();
+  }
+
+  private TestClient resume(String user) {
+    TestClient client = broker.open(4);
+    return client.send(
+        client.connectPacket(Wire.USER | Wire.PASSWORD, bytes(), "device", user, "secret"));
+  }
+
+  private void sleepWithOneMessage(String user, String filter, String topic, String payload) {
+    TestClient client = resume(user);
+    assertThat(client.received()).containsExactly("CONNACK");
+    client.subscribe(filter, 1).drop();
+    assertThat(broker.client(5).publish(2, 1, topic, payload).received())
+        .containsExactly("PUBACK 1");
+  }
+
+  private void passSeconds(int seconds) {
+    for (int i = 0; i < seconds; i++) {
+      broker.advance(Duration.ofSeconds(1));
+    }
+  }
+
+  private String journal() throws IOException {
+    StringBuilder all = new StringBuilder();
+    for (String name : broker.store().disk().list()) {
+      try (DiskFile file = broker.store().disk().open(name)) {
+        ByteBuffer content = ByteBuffer.allocate((int) file.size());
+        file.read(0, content);
+        all.append(new String(content.array(), ISO_8859_1));
+      }
+    }
+    return all.toString();
+  }
+
+  @Test
+  void deletedUsersMessagesAndSubscriptionsLeaveTheDisk() throws IOException {
+    sleepWithOneMessage("ann", "diary/+", "diary/1", "private note");
+    sleepWithOneMessage("bob", "news", "news", "weather");
+    assertThat(journal()).contains("diary/+", "private note");
+
+    broker.store().deleteUser("ann");
+    passSeconds(3);
+
+    assertThat(journal()).doesNotContain("diary", "private note");
+    assertThat(broker.store().losses()).isEqualTo(Map.of(Loss.SESSION_ENDED, 1L));
+    broker = broker.afterPowerCut();
+    assertThat(resume("bob").received()).containsExactly(PRESENT, "news q1: weather");
+  }
+
+  @Test
+  void recreatedUserInheritsNothingAndKeepsTheirOwnSession() {
+    sleepWithOneMessage("ann", "a", "a", "old");
+    broker.store().deleteUser("ann");
+
+    sleepWithOneMessage("ann", "b", "b", "new");
+    passSeconds(3);
+    broker.client(5).publish(2, 1, "a", "not subscribed");
+
+    assertThat(resume("ann").received()).containsExactly(PRESENT, "b q1: new");
+  }
+
+  @Test
+  void sessionSurvivesWhenTheRecordOfAnEarlierUsersDeletionExpires() {
+    broker.store().deleteUser("ann");
+    broker.advance(Duration.ofDays(29));
+    sleepWithOneMessage("ann", "a", "a", "x");
+
+    broker.advance(Duration.ofDays(2));
+    broker.store().expireDeletion("ann");
+
+    assertThat(resume("ann").received()).containsExactly(PRESENT, "a q1: x");
+  }
+
+  @Test
+  void recreatedRealmInheritsNoQueueAndNoLossCount() throws IOException {
+    sleepWithOneMessage("ann", "a", "a", "for a session");
+    sleepWithOneMessage("bob", "$share/g/b", "b", "for a group");
+
+    broker.store().deleteRealm();
+    broker.client(5).publish(2, 1, "a", "of the new realm");
+    assertThat(journal()).doesNotContain("of the new realm");
+    passSeconds(3);
+
+    assertThat(journal()).doesNotContain("for a session", "for a group");
+    assertThat(resume("ann").received()).containsExactly("CONNACK");
+    assertThat(broker.client(5).subscribe("$share/g/b", 1).received()).isEmpty();
+    passSeconds(200);
+    assertThat(broker.store().losses()).isEmpty();
+  }
+}
