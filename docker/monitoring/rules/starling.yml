@@ -198,6 +198,10 @@ groups:
         expr: starling_alarm{name="mqtt_sessions_not_stored"} == 1
         labels: {severity: critical}
         annotations: {summary: "{{ $labels.instance }} cannot store persistent MQTT sessions: free disk space, or check the disk"}
+      - alert: StarlingMqttQueuesBypassed
+        expr: starling_alarm{name="mqtt_queues_bypassed"} == 1
+        labels: {severity: critical}
+        annotations: {summary: "Offline MQTT sessions and groups miss the events published on {{ $labels.subject }}: upgrade that node"}
       - alert: StarlingConnectorBlocked
         expr: starling_alarm{name="connector_blocked"} == 1
         for: 5m

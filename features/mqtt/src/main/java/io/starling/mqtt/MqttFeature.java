@@ -7,6 +7,7 @@ import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
 import io.starling.kit.Metric;
 import io.starling.kit.Metrics;
+import io.starling.mqtt.node.OlderNodes;
 import io.starling.mqtt.node.SessionProcedures;
 import io.starling.mqtt.node.StoreThread;
 import io.starling.mqtt.persistent.state.Usage;
@@ -59,11 +60,13 @@ final class MqttFeature implements Feature {
   private final StoreThread sessions;
 
   private final FeatureContext node;
+  private final OlderNodes olderNodes;
 
   MqttFeature(FeatureContext node, StoreThread sessions, MqttService service) {
     this.node = node;
     this.sessions = sessions;
     this.service = service;
+    this.olderNodes = new OlderNodes(() -> sessions.store().table().total().sessions() > 0);
   }
 
   @Override
@@ -75,6 +78,7 @@ final class MqttFeature implements Feature {
   public void start(Router router) {
     sessions.start(router);
     if (sessions.canHaveSessions()) {
+      node.followNodes(olderNodes::setNodes);
       node.secrets().follow(SecurityDirectory.DELETED_USER, this::usersDeleted);
     }
   }
@@ -96,6 +100,7 @@ final class MqttFeature implements Feature {
   @Override
   public List<Condition> conditions() {
     return List.of(
+        olderNodes.condition(),
         new Condition(
             "mqtt_sessions_not_stored", Condition.Severity.CRITICAL, this::storageFailure));
   }
