@@ -27,6 +27,7 @@ listeners:
   mqtt: {{bind: "127.0.0.1:0", realm: realm1}}
   fleet: {{type: mqtt, bind: "127.0.0.1:0", realm: fleet}}
   logins: {{type: mqtt, bind: "127.0.0.1:0", realm: logins}}
+  sessions: {{type: mqtt, bind: "127.0.0.1:0", realm: sessions}}
   certified:
     type: mqtt
     bind: "127.0.0.1:0"

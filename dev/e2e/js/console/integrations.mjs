@@ -17,7 +17,8 @@ export async function deleteMqttSession(night, publisher) {
 
   await night.choose('All integrations');
   await night.follow('MQTT sessions');
-  const [[client, user, state, , subscriptions, queued]] = await night.rows();
+  const [[client, user, state, , subscriptions, queued, , oldest]] = await night.rows();
+  assert.match(oldest, /^\d/);
   assert.deepEqual([client, user, state, subscriptions, queued > 0], ['scanner-7', 'till', 'offline', '1', true]);
   await inspect(night, 'mqtt');
   await night.follow('scanner-7');

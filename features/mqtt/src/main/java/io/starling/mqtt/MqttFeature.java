@@ -8,6 +8,7 @@ import io.starling.kit.FeatureContext;
 import io.starling.kit.Metric;
 import io.starling.kit.Metrics;
 import io.starling.mqtt.node.OlderNodes;
+import io.starling.mqtt.node.QueueExplainer;
 import io.starling.mqtt.node.SessionProcedures;
 import io.starling.mqtt.node.StoreThread;
 import io.starling.mqtt.persistent.state.Usage;
@@ -129,7 +130,7 @@ final class MqttFeature implements Feature {
 
   @Override
   public Explainer explainer() {
-    return new TopicExplainer(service);
+    return new TopicExplainer(service, sessions).and(new QueueExplainer(sessions));
   }
 
   @Override

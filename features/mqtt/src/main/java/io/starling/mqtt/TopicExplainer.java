@@ -2,6 +2,7 @@ package io.starling.mqtt;
 
 import io.starling.administration.Check;
 import io.starling.administration.Explainer;
+import io.starling.mqtt.node.StoreThread;
 import io.starling.mqtt.session.MqttRealm;
 import io.starling.mqtt.session.MqttService;
 import io.starling.mqtt.topic.Topic;
@@ -11,7 +12,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Lets {@code starling why} accept MQTT topics, and explains how a URI appears to MQTT clients. */
-record TopicExplainer(MqttService service) implements Explainer {
+record TopicExplainer(MqttService service, StoreThread sessions) implements Explainer {
 
   private static final String RULE = "mqtt";
   private static final String PROCEDURE = "$rpc/";
@@ -21,7 +22,7 @@ record TopicExplainer(MqttService service) implements Explainer {
   public @Nullable Uri resolve(String name) {
     boolean looksLikeTopic = name.contains("/") || name.contains(" ");
     String topic = name.startsWith(PROCEDURE) ? name.substring(PROCEDURE.length()) : name;
-    return looksLikeTopic && !service.realms().isEmpty() && Topic.isName(topic)
+    return looksLikeTopic && sessions.isRunning() && Topic.isName(topic)
         ? Topic.of(topic).uri()
         : null;
   }

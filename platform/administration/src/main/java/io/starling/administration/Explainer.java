@@ -1,5 +1,6 @@
 package io.starling.administration;
 
+import io.starling.wamp.message.Receivers;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
 import java.util.stream.Stream;
@@ -16,6 +17,16 @@ public interface Explainer {
   /** Contributes nothing. */
   Explainer NONE = new Explainer() {};
 
+  /**
+   * What a feature's queue does with an event for one of a subscriber's clients.
+   *
+   * @param user whose permissions apply at delivery
+   * @param session the open session that gets its events only through this queue, or 0
+   * @param check holds if the queue takes the event
+   * @param arrival the verb for the verdict if it does, such as "is queued for"
+   */
+  record Queue(String user, long session, Check check, String arrival) {}
+
   /** Returns the URI for a name in the feature's own syntax, or null if it is no such name. */
   default @Nullable Uri resolve(String name) {
     return null;
@@ -28,6 +39,11 @@ public interface Explainer {
    * @param subscriber a user name or a session id
    */
   default List<Check> onEvent(Uri realm, Uri topic, String publisher, String subscriber) {
+    return List.of();
+  }
+
+  /** Returns the subscriber's queues, which the router's subscriptions do not show. */
+  default List<Queue> queues(Uri realm, Uri topic, String subscriber, Receivers receivers) {
     return List.of();
   }
 
@@ -50,6 +66,13 @@ public interface Explainer {
       public List<Check> onEvent(Uri realm, Uri topic, String publisher, String subscriber) {
         return Stream.of(first, second)
             .flatMap(each -> each.onEvent(realm, topic, publisher, subscriber).stream())
+            .toList();
+      }
+
+      @Override
+      public List<Queue> queues(Uri realm, Uri topic, String subscriber, Receivers receivers) {
+        return Stream.of(first, second)
+            .flatMap(each -> each.queues(realm, topic, subscriber, receivers).stream())
             .toList();
       }
 

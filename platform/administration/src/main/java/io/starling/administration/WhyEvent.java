@@ -1,5 +1,6 @@
 package io.starling.administration;
 
+import io.starling.administration.Explainer.Queue;
 import io.starling.administration.WhyEvidence.Ending;
 import io.starling.router.memory.TopicMatch;
 import io.starling.router.port.Fate;
@@ -26,24 +27,39 @@ record WhyEvent(
     Uri topic, String subscriber, WhyAccess access, WhyEvidence evidence, WhyReport report) {
 
   /**
-   * Adds the checks to the report, and returns the number of sessions that would get the event.
+   * Adds the checks to the report, and returns the end of the verdict for an event that arrives.
    *
    * @param options the options of PUBLISH
    */
-  int countReceivers(String publisher, Map<?, ?> options) {
+  String explain(String publisher, Map<?, ?> options, Explainer features) {
     Receivers receivers = receivers(options);
     Map<?, ?> found = evidence.subscribers(topic, subscriber);
     if (!Boolean.TRUE.equals(found.get("is_open"))) {
       report.require(Check.fails("topic", Fate.INVALID_URI.text(), Fate.INVALID_URI));
     }
-    List<?> sessions = found.get("sessions") instanceof List<?> all ? all : List.of();
-    if (!sessions.isEmpty() && sessions.stream().noneMatch(WhyEvent::isSubscribed)) {
+    List<Queue> queues = features.queues(realm().uri(), topic, subscriber, receivers);
+    List<?> sessions =
+        found.get("sessions") instanceof List<?> all
+            ? all.stream().filter(session -> !isExplainedBy(queues, (Map<?, ?>) session)).toList()
+            : List.of();
+    if (queues.isEmpty()
+        && !sessions.isEmpty()
+        && sessions.stream().noneMatch(WhyEvent::isSubscribed)) {
       explainLostPermission(String.valueOf(((Map<?, ?>) sessions.getFirst()).get("authid")));
     }
     List<Fate> fates = sessions.stream().map(each -> check((Map<?, ?>) each, receivers)).toList();
     int served = (int) fates.stream().filter(Fate.DELIVERED::equals).count();
     Optional<Fate> dropped = fates.stream().filter(it -> it != Fate.NO_SUBSCRIPTION).findFirst();
-    if (sessions.isEmpty()) {
+    String arrival = "reaches " + subscriber + (served > 1 ? ", in " + served + " sessions" : "");
+    queues.forEach(queue -> report.note(queue.check()));
+    Optional<Queue> taking = queues.stream().filter(queue -> queue.check().holds()).findFirst();
+    if (served == 0 && taking.isPresent()) {
+      report.require(access.login(taking.get().user()));
+      checkPermission(taking.get().user());
+      arrival = taking.get().arrival() + " " + subscriber;
+    } else if (dropped.isEmpty() && !queues.isEmpty()) {
+      report.concludeWith(queues.getFirst().check());
+    } else if (sessions.isEmpty()) {
       explainAbsence();
     } else if (dropped.isEmpty()) {
       String text = report.notFound(subscriber + " has not subscribed to the topic");
@@ -55,7 +71,15 @@ record WhyEvent(
           Check.fails("publisher", Fate.PUBLISHER_EXCLUDED.text(), Fate.PUBLISHER_EXCLUDED));
     }
     noteHistory();
-    return served;
+    return arrival;
+  }
+
+  /** A group's member has no subscription in the router, which is no obstacle for it. */
+  private static boolean isExplainedBy(List<Queue> queues, Map<?, ?> session) {
+    long id = WhyEvidence.number(session, "session");
+    return queues.stream()
+        .anyMatch(
+            queue -> queue.session() == id || (queue.check().holds() && !isSubscribed(session)));
   }
 
   private Realm realm() {

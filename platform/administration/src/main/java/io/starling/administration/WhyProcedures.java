@@ -58,13 +58,11 @@ record WhyProcedures(
     WhyReport report = checkSender(realm, publisher, Permission.PUBLISH, topic);
     features.get().onEvent(realm.uri(), topic, publisher, subscriber).forEach(report::require);
     WhyAccess access = new WhyAccess(realm, rights);
-    int served =
+    String arrival =
         new WhyEvent(topic, subscriber, access, evidence(call, report), report)
-            .countReceivers(publisher, options);
+            .explain(publisher, options, features.get());
     String subject = "an event of " + topic + " by " + publisher;
-    return report.view(
-        subject + " reaches " + subscriber + (served > 1 ? ", in " + served + " sessions" : ""),
-        subject + " does not reach " + subscriber);
+    return report.view(subject + " " + arrival, subject + " does not reach " + subscriber);
   }
 
   private Uri resolve(String name) {

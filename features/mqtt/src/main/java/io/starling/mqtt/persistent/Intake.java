@@ -13,9 +13,11 @@ import io.starling.mqtt.persistent.state.Subscription;
 import io.starling.wamp.message.Receivers;
 import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +52,15 @@ public final class Intake {
   public void publish(Publication publication, Consumer<Publication.Result> then) {
     waiting.add(new Waiting(publication, then));
     run();
+  }
+
+  /** Returns the ids of the queues that a publication matches, and whether each has room for it. */
+  public Map<Long, Boolean> forecast(Publication publication) {
+    long[] matching = match(publication);
+    long[] targets = admitted(publication.realm(), matching, publication.message());
+    return Arrays.stream(matching)
+        .boxed()
+        .collect(Collectors.toMap(id -> id, id -> Arrays.binarySearch(targets, id) >= 0));
   }
 
   boolean isIdle() {

@@ -1,0 +1,175 @@
+package io.starling.mqtt.node;
+
+import io.starling.administration.Check;
+import io.starling.administration.Explainer;
+import io.starling.mqtt.packet.MessageProperties;
+import io.starling.mqtt.packet.MqttMessage;
+import io.starling.mqtt.persistent.Publication;
+import io.starling.mqtt.persistent.SessionStore;
+import io.starling.mqtt.persistent.state.Group;
+import io.starling.mqtt.persistent.state.Mailbox;
+import io.starling.mqtt.persistent.state.SessionRecord;
+import io.starling.mqtt.persistent.state.Subscription;
+import io.starling.mqtt.topic.Topic;
+import io.starling.mqtt.topic.TopicFilter;
+import io.starling.router.port.Fate;
+import io.starling.router.routing.PatternTable;
+import io.starling.wamp.message.Receivers;
+import io.starling.wamp.uri.Uri;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Explains to {@code starling why event} what the queues of sessions and groups do with an event.
+ */
+public final class QueueExplainer implements Explainer {
+
+  /** A user can have a whole fleet of sessions. */
+  private static final int QUEUES_MAX = 20;
+
+  /** A queue counts as full if it has no room for a payload of this size. */
+  private static final int SAMPLE_BYTES = 1024;
+
+  private final StoreQueries queries;
+
+  /** Creates the explainer for a node's store. */
+  public QueueExplainer(StoreThread sessions) {
+    this.queries = new StoreQueries(sessions);
+  }
+
+  @Override
+  public List<Queue> queues(Uri realm, Uri uri, String subscriber, Receivers receivers) {
+    Topic topic = Topic.of(uri);
+    if (topic == null || !queries.sessions().isRunning()) {
+      return List.of();
+    }
+    var sample = new MqttMessage(topic, 1, false, MessageProperties.NONE, new byte[SAMPLE_BYTES]);
+    var publication = new Publication(realm.text(), sample, receivers, 0, false, null);
+    return queries.ask(
+        store -> {
+          Forecast forecast = new Forecast(store, uri, store.intake().forecast(publication));
+          return queries.stream(
+                  realm.text(), (_, record) -> isNamed(record, subscriber), forecast::explain)
+              .flatMap(queues -> queues)
+              .sorted(Comparator.comparing(queue -> !queue.check().holds()))
+              .limit(QUEUES_MAX)
+              .toList();
+        });
+  }
+
+  private static boolean isNamed(SessionRecord record, String name) {
+    return name.equals(record.owner().clientId())
+        || name.equals(record.owner().user())
+        || (isOnline(record) && name.equals(Long.toString(record.routerSession())));
+  }
+
+  private static boolean isOnline(SessionRecord record) {
+    return record.state() == SessionRecord.State.ONLINE;
+  }
+
+  /**
+   * The store's decision on one event.
+   *
+   * @param hasRoom by the id of each session and group that the event matches
+   */
+  private record Forecast(SessionStore store, Uri topic, Map<Long, Boolean> hasRoom) {
+
+    /** The router explains a connected client's own subscriptions, unless its queue is full. */
+    Stream<Queue> explain(Mailbox mailbox, SessionRecord record) {
+      List<Subscription> matching = record.subscriptions().stream().filter(this::matches).toList();
+      Stream<Queue> groups =
+          matching.stream().filter(Subscription::isShared).map(shared -> ofGroup(record, shared));
+      Subscription own =
+          matching.stream()
+              .filter(subscription -> !subscription.isShared())
+              .max(Comparator.comparingInt(subscription -> subscription.options().qos()))
+              .orElse(null);
+      boolean isExplained =
+          isOnline(record)
+              ? hasRoom.getOrDefault(mailbox.id(), true)
+              : own == null && !matching.isEmpty();
+      return isExplained
+          ? groups
+          : Stream.concat(Stream.of(ofSession(mailbox, record, own)), groups);
+    }
+
+    private boolean matches(Subscription subscription) {
+      TopicFilter pattern = subscription.pattern();
+      return PatternTable.<Subscription>empty()
+          .put(pattern.match(), pattern.uri(), subscription)
+          .matchesAny(topic);
+    }
+
+    private Queue ofSession(Mailbox mailbox, SessionRecord record, @Nullable Subscription own) {
+      String client = describe(record);
+      Check check;
+      if (own == null) {
+        String filters =
+            record.subscriptions().stream()
+                .map(Subscription::filter)
+                .collect(Collectors.joining(", "));
+        String text = client + " has subscribed to " + (filters.isEmpty() ? "nothing" : filters);
+        check = Check.fails("subscription", text, Fate.NO_SUBSCRIPTION);
+      } else if (own.options().qos() == 0) {
+        check =
+            Check.fails(
+                "subscription",
+                client + " has subscribed to " + own.filter() + " with QoS 0, which is not queued",
+                "subscribe with QoS 1 or 2");
+      } else {
+        check =
+            admission(
+                mailbox,
+                client,
+                client
+                    + " has a persistent session with "
+                    + own.filter()
+                    + ", and queues QoS 1 and 2");
+      }
+      return queue(record, check, "is queued for", isOnline(record) ? record.routerSession() : 0);
+    }
+
+    private Queue ofGroup(SessionRecord record, Subscription shared) {
+      long id = record.owner().groupId(shared);
+      Group group = Objects.requireNonNull(store.table().group(id));
+      String text =
+          describe(record)
+              + " is in the group "
+              + shared.filter()
+              + ", in which one online member gets each message; members online: "
+              + group.online().count()
+              + " of "
+              + group.size();
+      Check check = admission(store.table().mailbox(id), "the group " + shared.filter(), text);
+      return queue(record, check, "goes to one member of the group of", 0);
+    }
+
+    private Check admission(Mailbox mailbox, String owner, String success) {
+      Boolean fits = hasRoom.get(mailbox.id());
+      if (fits == null) {
+        return Check.fails("lists", owner + " is excluded by the options", Fate.NOT_LISTED);
+      }
+      String length = "; messages in the queue: " + mailbox.size();
+      return fits
+          ? Check.passes("queue", success + length)
+          : Check.fails(
+              "queue",
+              "the queue of " + owner + " has no room for a message of 1 KiB" + length,
+              "let a client read the queue, or raise the limits in mqtt.sessions");
+    }
+
+    private static Queue queue(SessionRecord record, Check check, String arrival, long session) {
+      return new Queue(
+          Objects.requireNonNullElse(record.owner().user(), "anonymous"), session, check, arrival);
+    }
+
+    private static String describe(SessionRecord record) {
+      return (isOnline(record) ? "client " : "the offline client ") + record.owner().clientId();
+    }
+  }
+}
