@@ -18,7 +18,7 @@ signal.signal(signal.SIGTERM, signal.default_int_handler)
 
 CONFIG = """
 cluster: {{name: mqtt, secret: a-secret-of-the-mqtt-suite-0123456789}}
-security: {{realms-file: FILES/imported.yaml}}
+security: {{realms-file: FILES/imported.yaml, pbkdf-iterations: 5000}}
 listeners:
   http: {{bind: "127.0.0.1:0", mqtt: {{realm: realm1}}}}
   admin-http: {{bind: "127.0.0.1:0"}}

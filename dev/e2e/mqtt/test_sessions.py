@@ -1,9 +1,11 @@
-"""Persistent sessions and groups as an administrator sees them."""
+"""Persistent sessions and groups as an administrator sees them. HTTP replaces commands that other tests cover, because it costs less."""
 
+import base64
 import json
 import re
 import subprocess
 import time
+import urllib.request
 
 import pytest
 
@@ -11,24 +13,21 @@ from node import POLL_SECONDS
 from test_clients import DEADLINE, mosquitto
 from test_logins import administer
 
+REALM = '/realms/sessions'
 PASSWORD = 'a password of the tests'
 
 
-@pytest.fixture(scope='module', autouse=True)
-def realm(node):
-    file = node.directory / 'sessions.json'
-    file.write_text(json.dumps([{
-        'uri': 'sessions',
-        'authmethods': ['password'],
-        'users': [{'username': name, 'password': PASSWORD} for name in ('plant', 'pump', 'leaver')],
-        'sources': [{'usernames': 'all', 'authmethod': 'password'}],
-        'grants': [{'permissions': ['wamp.publish', 'wamp.subscribe'], 'roles': ['all'], 'uri': 'site.', 'match': 'prefix'}],
-    }]), encoding='utf-8')
-    output(node, 'apply', file)
+def http(node, method, path, body=None):
+    login = base64.b64encode(b'bootstrap:' + (node.data / 'bootstrap-token').read_bytes().strip()).decode()
+    request = urllib.request.Request(
+        f"http://{node.ready['listeners']['admin-http']}{path}", body and json.dumps(body).encode(),
+        {'Authorization': f'Basic {login}', 'Content-Type': 'application/json'}, method=method)
+    with urllib.request.urlopen(request, timeout=DEADLINE) as response:
+        return json.loads(response.read() or 'null')
 
 
-def output(node, *arguments):
-    done = administer(node, *arguments)
+def command(node, *arguments):
+    done = administer(node, 'mqtt', 'session', *arguments)
     assert done.returncode == 0, done.stderr
     return done.stdout
 
@@ -39,43 +38,65 @@ def client(node, tool, user, *arguments):
     return done.stdout
 
 
-def test_session_is_listed_explained_and_deleted(node):
+def create_realm(node):
+    http(node, 'POST', '/realms', {
+        'uri': 'sessions',
+        'authmethods': ['password'],
+        'users': [{'username': name, 'password': PASSWORD} for name in ('plant', 'pump')],
+        'sources': [{'usernames': 'all', 'authmethod': 'password'}],
+        'grants': [{'permissions': ['wamp.publish', 'wamp.subscribe'], 'roles': ['all'], 'uri': 'site.', 'match': 'prefix'}],
+    })
+
+
+@pytest.fixture(autouse=True)
+def sleeping_pump(node):
+    """Each test has a new realm of the same name, which must inherit nothing."""
+    create_realm(node)
+    assert http(node, 'GET', f'{REALM}/mqtt/sessions') == []
     client(node, 'sub', 'pump', '-c', '-i', 'pump-1', '-t', 'site/pumps/#', '-t', '$share/crew/site/jobs', '-E')
-    client(node, 'pub', 'plant', '-t', 'site/pumps/1', '-m', 'on')
-
-    def why(topic):
-        return administer(node, 'why', 'event', '--realm', 'sessions', '--from', 'plant', '--to', 'pump-1', topic).stdout
-
-    header, row = output(node, 'mqtt', 'session', 'list', 'sessions', '--of-user', 'pump').splitlines()
-    listed = dict(zip(re.split(r'  +', header), row.split(), strict=True))
-    assert [listed[column] for column in ('CLIENT ID', 'ONLINE', 'SUBSCRIPTIONS', 'QUEUED')] == ['pump-1', 'no', '2', '1']
-    session = json.loads(output(node, 'mqtt', 'session', 'get', 'sessions', 'pump-1', '--json'))
-    assert [each['filter'] for each in session['filters']] == ['site/pumps/#', '$share/crew/site/jobs']
-    assert 0 < int(listed['OLDEST AGE MS']) < session['oldest_age_ms']
-
-    assert why('site/pumps/1').startswith('an event of site.pumps.1 by plant is queued for pump-1\n')
-    assert why('site/jobs').startswith('an event of site.jobs by plant goes to one member of the group of pump-1\n')
-    assert 'does not reach pump-1: the offline client pump-1 has subscribed to site/pumps/#' in why('site/valves')
-
-    assert json.loads(output(node, 'mqtt', 'session', 'delete', 'sessions', 'pump-1', '--json'))['discarded'] == 1
-    assert re.search('session_ended.*pump-1|pump-1.*session_ended', output(node, 'why', 'dropped', 'sessions'))
+    client(node, 'pub', 'plant', '-t', 'site/pumps/1', '-m', 'for the first pump')
+    yield
+    http(node, 'DELETE', f'{REALM}?force=true')
 
 
 def test_deleted_user_leaves_nothing_for_a_new_user_of_that_name(node):
-    client(node, 'sub', 'leaver', '-c', '-i', 'phone', '-t', 'site/mail', '-E')
-    client(node, 'pub', 'plant', '-t', 'site/mail', '-m', 'for the first leaver')
-
     def is_on_disk():
-        search = ['grep', '-rq', 'for the first leaver', node.data / 'mqtt-sessions']
-        return subprocess.run(search, check=False).returncode != 1  # 2 if a file was replaced during the search
+        search = ['grep', '-rq', 'for the first pump', node.data / 'mqtt-sessions']
+        return subprocess.run(search, check=False).returncode != 1  # 2 if a file was deleted during the search
 
     assert is_on_disk()
-    output(node, 'user', 'delete', 'sessions', 'leaver')
+    http(node, 'DELETE', f'{REALM}/users/pump')
     end = time.monotonic() + DEADLINE
-    while is_on_disk():
+    while is_on_disk():  # Only the node's first deletion is erased at once, so this test comes first.
         assert time.monotonic() < end, 'the message is still in the journal'
         time.sleep(POLL_SECONDS)
-    output(node, 'apply', node.directory / 'sessions.json')
-    client(node, 'pub', 'plant', '-t', 'site/welcome', '-r', '-m', 'hello')
 
-    assert client(node, 'sub', 'leaver', '-c', '-i', 'phone', '-t', 'site/welcome', '-C', 1) == 'hello\n'
+    http(node, 'POST', f'{REALM}/users', {'username': 'pump', 'password': PASSWORD})
+    client(node, 'pub', 'plant', '-t', 'site/welcome', '-r', '-m', 'hello')
+    assert client(node, 'sub', 'pump', '-c', '-i', 'pump-1', '-t', 'site/welcome', '-C', 1) == 'hello\n'
+
+
+def test_why_knows_offline_sessions_and_groups(node):
+    def why(topic):
+        return http(node, 'GET', f'{REALM}/why/event?topic={topic}&from=plant&to=pump-1')['verdict']
+
+    assert why('site/pumps/1') == 'an event of site.pumps.1 by plant is queued for pump-1'
+    assert why('site/jobs') == 'an event of site.jobs by plant goes to one member of the group of pump-1'
+    assert 'does not reach pump-1: the offline client pump-1 has subscribed to site/pumps/#' in why('site/valves')
+
+    http(node, 'POST', f'{REALM}/grants', {'effect': 'deny', 'permissions': ['wamp.subscribe'], 'roles': ['pump'], 'uri': 'site.pumps.1'})
+    assert 'does not reach pump-1: pump may not subscribe' in why('site/pumps/1')
+
+
+def test_commands_list_show_and_delete_a_session(node):
+    header, row = command(node, 'list', 'sessions').splitlines()
+    listed = dict(zip(re.split(r'  +', header), row.split(), strict=True))
+    assert [listed[column] for column in ('CLIENT ID', 'ONLINE', 'SUBSCRIPTIONS', 'QUEUED')] == ['pump-1', 'no', '2', '1']
+
+    session = json.loads(command(node, 'get', 'sessions', 'pump-1', '--json'))
+    assert [each['filter'] for each in session['filters']] == ['site/pumps/#', '$share/crew/site/jobs']
+    assert 0 < int(listed['OLDEST AGE MS']) < session['oldest_age_ms']
+
+    assert json.loads(command(node, 'delete', 'sessions', 'pump-1', '--json'))['discarded'] == 1
+    assert http(node, 'GET', f'{REALM}/mqtt/sessions') == []
+    assert 'mqtt queue pump-1' in json.dumps(http(node, 'GET', f'{REALM}/dropped'))

@@ -73,6 +73,7 @@ class BackPressureTest {
 
     assertThat(publisher.received()).containsExactly("PUBACK " + sent);
     assertThat(broker.discarded()).isEqualTo(sent);
+    assertThat(broker.store().victims()).singleElement().asString().startsWith("client");
   }
 
   @Test

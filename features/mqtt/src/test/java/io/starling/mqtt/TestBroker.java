@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.starling.mqtt.persistent.Loss;
 import io.starling.mqtt.session.MqttService;
 import io.starling.mqtt.session.MqttSettings;
 import io.starling.mqtt.session.Statistics;
@@ -80,7 +81,6 @@ final class TestBroker implements AutoCloseable {
   private final MqttService service;
   private final TestStore sessions;
   private long elapsed;
-  private long discarded;
   private long rightsVersion;
   private Predicate<Uri> isDenied = uri -> uri.text().startsWith("denied");
   private @Nullable DynamicAuthorizer dynamic;
@@ -108,7 +108,7 @@ final class TestBroker implements AutoCloseable {
     sessions =
         new TestStore(
             "node" + nodes.tag(), settings.sessions(), disk, tasks.eventLoop(), () -> elapsed);
-    service = new MqttService(settings, "1.2.3", sessions, (_, messages) -> discarded += messages);
+    service = new MqttService(settings, "1.2.3", sessions);
     Ports ports =
         new Ports(
             realms, this::authenticate, _ -> new Rights(), Services.NONE, nodes, service.outlet());
@@ -271,7 +271,7 @@ final class TestBroker implements AutoCloseable {
   }
 
   long discarded() {
-    return discarded;
+    return sessions.losses().getOrDefault(Loss.DISCONNECTED, 0L);
   }
 
   int sessions() {

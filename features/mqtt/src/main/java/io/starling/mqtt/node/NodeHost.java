@@ -1,8 +1,6 @@
 package io.starling.mqtt.node;
 
 import io.starling.kit.FeatureContext;
-import io.starling.kit.report.LossCause;
-import io.starling.kit.report.Subject;
 import io.starling.mqtt.persistent.Host;
 import io.starling.mqtt.persistent.Loss;
 import io.starling.mqtt.persistent.state.DelayedWill;
@@ -20,12 +18,8 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LongSummaryStatistics;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -39,11 +33,7 @@ final class NodeHost implements Host {
   /** Sessions and queue indexes can take this fraction of the heap. */
   private static final int HEAP_DIVISOR = 3;
 
-  private static final int NAMED_QUEUES_MAX = 100;
-  private static final int NAME_CHARS_MAX = 200;
-  private static final String OTHER_QUEUES = "sessions";
-
-  private final Map<Uri, Set<String>> namedQueues = new HashMap<>();
+  private final QueueLosses losses;
   private final FeatureContext node;
   private final Executor storeThread;
   private final Path folder;
@@ -56,6 +46,7 @@ final class NodeHost implements Host {
 
   NodeHost(FeatureContext node, Executor storeThread) {
     this.node = node;
+    this.losses = new QueueLosses(node);
     this.storeThread = storeThread;
     this.folder = node.data().resolve(FOLDER);
   }
@@ -162,69 +153,6 @@ final class NodeHost implements Host {
 
   @Override
   public void lost(@Nullable String realm, @Nullable String queue, Loss cause, long messages) {
-    if (messages > 0) {
-      Uri uri = realm == null ? node.masterRealm() : Uri.of(realm);
-      node.losses()
-          .count(new Subject(uri, "mqtt", subjectName(uri, queue)), describe(cause), messages);
-    }
-  }
-
-  /** Each name is an entry in the replicated store, so only the first queues get their own. */
-  private synchronized String subjectName(Uri realm, @Nullable String queue) {
-    Set<String> names = namedQueues.computeIfAbsent(realm, _ -> new HashSet<>());
-    if (queue == null || queue.length() > NAME_CHARS_MAX) {
-      return OTHER_QUEUES;
-    }
-    if (names.size() < NAMED_QUEUES_MAX) {
-      names.add(queue);
-    }
-    return names.contains(queue) ? "queue " + queue : OTHER_QUEUES;
-  }
-
-  private static LossCause describe(Loss cause) {
-    return switch (cause) {
-      case QUEUE_FULL ->
-          LossCause.durable(
-              "queue_full",
-              "the queue of a persistent session or a group was full",
-              "find it with 'starling mqtt session list', or raise the limits in mqtt.sessions");
-      case REFUSED ->
-          LossCause.live(
-              "queue_refused",
-              "a message was refused because the queue of a session or a group was full",
-              "find it with 'starling mqtt session list', or raise the limits in mqtt.sessions");
-      case STORAGE_FAILED ->
-          LossCause.live(
-              "not_stored",
-              "the disk failed or did not keep up; publishers that wait were told",
-              "check the disk, and publish with QoS 1 or acknowledgement");
-      case DAMAGED ->
-          LossCause.durable("damaged", "the session journal is damaged", "replace the disk");
-      case MESSAGE_EXPIRED ->
-          LossCause.live(
-              "message_expired",
-              "a queued message's expiry interval passed",
-              "publish with a longer message expiry interval");
-      case SESSION_ENDED ->
-          LossCause.live(
-              "session_ended",
-              "a session expired or was deleted, or a group lost its last member",
-              "connect with a longer session expiry interval, up to mqtt.sessions.max-expiry");
-      case NOT_AUTHORIZED ->
-          LossCause.live(
-              "not_authorized",
-              "the client lost the permission for a queued message",
-              "grant wamp.subscribe on the topic");
-      case TOO_LARGE ->
-          LossCause.live(
-              "too_large",
-              "a queued message exceeded the client's Maximum Packet Size",
-              "publish smaller messages, or raise the client's limit");
-      case UNREPRESENTABLE ->
-          LossCause.live(
-              "unrepresentable",
-              "the payload of a WAMP event could not be converted for MQTT",
-              "publish values that JSON can express, or binary data as the only argument");
-    };
+    losses.count(realm == null ? node.masterRealm() : Uri.of(realm), queue, cause, messages);
   }
 }

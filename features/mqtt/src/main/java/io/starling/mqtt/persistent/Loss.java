@@ -2,6 +2,8 @@ package io.starling.mqtt.persistent;
 
 /** Why a message was not queued, or left a queue without being delivered. */
 public enum Loss {
+  /** A connection ended with messages that no stored queue has. */
+  DISCONNECTED,
   QUEUE_FULL,
   REFUSED,
   STORAGE_FAILED,

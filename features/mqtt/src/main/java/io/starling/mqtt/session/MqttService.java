@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.ObjLongConsumer;
 
 /**
  * What the MQTT connections of a node share.
@@ -20,7 +19,6 @@ public final class MqttService {
   private final String version;
   private final StoreExecutor sessions;
   private final SessionOutlet outlet;
-  private final ObjLongConsumer<Uri> discarded;
   private final long startedNanos = System.nanoTime();
   private final Map<Uri, MqttRealm> realms = new ConcurrentHashMap<>();
   private final Map<NettyLoop, LoopState> loops = new ConcurrentHashMap<>();
@@ -29,16 +27,10 @@ public final class MqttService {
    * Creates a service without clients.
    *
    * @param version of this software
-   * @param discarded counts a realm's messages that were lost with a client's connection
    */
-  public MqttService(
-      MqttSettings settings,
-      String version,
-      StoreExecutor sessions,
-      ObjLongConsumer<Uri> discarded) {
+  public MqttService(MqttSettings settings, String version, StoreExecutor sessions) {
     this.sessions = sessions;
     this.outlet = new SessionOutlet(sessions, realms::containsKey);
-    this.discarded = discarded;
     this.settings = settings;
     this.version = version;
   }
@@ -68,10 +60,6 @@ public final class MqttService {
 
   String version() {
     return version;
-  }
-
-  void discarded(Uri realm, long messages) {
-    discarded.accept(realm, messages);
   }
 
   Duration uptime(long now) {

@@ -11,6 +11,8 @@ import io.starling.mqtt.packet.PacketType;
 import io.starling.mqtt.packet.ReasonCode;
 import io.starling.mqtt.payload.MqttPayload;
 import io.starling.mqtt.persistent.Connections;
+import io.starling.mqtt.persistent.Host;
+import io.starling.mqtt.persistent.Loss;
 import io.starling.router.loop.LongMap;
 import io.starling.router.port.Fate;
 import io.starling.router.port.SendResult;
@@ -332,7 +334,8 @@ final class Outbound {
       lost += inFlight.size() - (onAcknowledged == null ? 0 : onAcknowledged.size());
     }
     if (lost > 0) {
-      session.realm().service().discarded(session.realm().uri(), lost);
+      Host host = session.realm().service().sessions().host();
+      host.lost(session.realm().uri().text(), session.clientId(), Loss.DISCONNECTED, lost);
     }
     queue = null;
     queuedBytes = 0;

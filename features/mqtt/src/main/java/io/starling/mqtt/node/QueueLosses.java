@@ -1,0 +1,127 @@
+package io.starling.mqtt.node;
+
+import io.starling.kit.FeatureContext;
+import io.starling.kit.report.LossCause;
+import io.starling.kit.report.Subject;
+import io.starling.mqtt.persistent.Loss;
+import io.starling.wamp.uri.Uri;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Counts lost messages under the name of their client or group. Each name is an entry in the
+ * replicated store, so only the first names of a realm get their own count.
+ *
+ * <p>Threads: safe for all.
+ */
+final class QueueLosses {
+
+  private static final String KIND = "mqtt";
+  private static final int NAMES_MAX = 100;
+  private static final int NAME_CHARS_MAX = 200;
+
+  /** Connections have their own names, so that they cannot use up those of stored queues. */
+  private record Scope(Uri realm, int incarnation, boolean isConnection) {
+
+    String prefix() {
+      return isConnection ? "client " : "queue ";
+    }
+
+    String others() {
+      return isConnection ? "clients" : "sessions";
+    }
+  }
+
+  private final FeatureContext node;
+  private final Map<Scope, Set<String>> named = new HashMap<>();
+
+  QueueLosses(FeatureContext node) {
+    this.node = node;
+  }
+
+  void count(Uri realm, @Nullable String queue, Loss cause, long messages) {
+    if (messages > 0) {
+      Scope scope = new Scope(realm, node.secrets().incarnation(realm), cause == Loss.DISCONNECTED);
+      node.losses()
+          .count(new Subject(realm, KIND, nameOf(scope, queue)), describe(cause), messages);
+    }
+  }
+
+  private synchronized String nameOf(Scope scope, @Nullable String queue) {
+    if (queue == null || queue.length() > NAME_CHARS_MAX) {
+      return scope.others();
+    }
+    String name = scope.prefix() + queue;
+    Set<String> names = named.computeIfAbsent(scope, this::namesAtStart);
+    if (names.size() < NAMES_MAX) {
+      names.add(name);
+    }
+    return names.contains(name) ? name : scope.others();
+  }
+
+  /** Clean sessions often have random ids, which would add new entries after each restart. */
+  private Set<String> namesAtStart(Scope scope) {
+    return node.losses().all().stream()
+        .map(count -> count.subject())
+        .filter(it -> scope.isConnection() && it.realm().equals(scope.realm()))
+        .filter(it -> it.kind().equals(KIND) && it.name().startsWith(scope.prefix()))
+        .map(Subject::name)
+        .collect(Collectors.toCollection(HashSet::new));
+  }
+
+  private static LossCause describe(Loss cause) {
+    return switch (cause) {
+      case DISCONNECTED ->
+          LossCause.live(
+              "client_disconnected",
+              "an MQTT client's connection ended while messages were queued or unacknowledged",
+              "use a persistent session for messages that must survive a lost connection");
+      case QUEUE_FULL ->
+          LossCause.durable(
+              "queue_full",
+              "the queue of a persistent session or a group was full",
+              "find it with 'starling mqtt session list', or raise the limits in mqtt.sessions");
+      case REFUSED ->
+          LossCause.live(
+              "queue_refused",
+              "a message was refused because the queue of a session or a group was full",
+              "find it with 'starling mqtt session list', or raise the limits in mqtt.sessions");
+      case STORAGE_FAILED ->
+          LossCause.live(
+              "not_stored",
+              "the disk failed or did not keep up; publishers that wait were told",
+              "check the disk, and publish with QoS 1 or acknowledgement");
+      case DAMAGED ->
+          LossCause.durable("damaged", "the session journal is damaged", "replace the disk");
+      case MESSAGE_EXPIRED ->
+          LossCause.live(
+              "message_expired",
+              "a queued message's expiry interval passed",
+              "publish with a longer message expiry interval");
+      case SESSION_ENDED ->
+          LossCause.live(
+              "session_ended",
+              "a session expired, it or its user was deleted, or a group lost its last member",
+              "connect with a longer session expiry interval, up to mqtt.sessions.max-expiry");
+      case NOT_AUTHORIZED ->
+          LossCause.live(
+              "not_authorized",
+              "the client lost the permission for a queued message",
+              "grant wamp.subscribe on the topic");
+      case TOO_LARGE ->
+          LossCause.live(
+              "too_large",
+              "a queued message exceeded the client's Maximum Packet Size",
+              "publish smaller messages, or raise the client's limit");
+      case UNREPRESENTABLE ->
+          LossCause.live(
+              "unrepresentable",
+              "the payload of a WAMP event could not be converted for MQTT",
+              "publish values that JSON can express, or binary data as the only argument");
+    };
+  }
+}
