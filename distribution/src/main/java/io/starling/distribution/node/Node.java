@@ -484,6 +484,10 @@ public final class Node {
     return alarms;
   }
 
+  Administration administration() {
+    return administration;
+  }
+
   /** Returns the procedures of administration. */
   AdminProcedures procedures() {
     return administration.procedures();

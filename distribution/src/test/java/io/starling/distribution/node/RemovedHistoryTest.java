@@ -176,6 +176,35 @@ class RemovedHistoryTest {
     awaitLosses(Map.of("consumer billing: history_removed", 3L));
   }
 
+  @Test
+  void aWaitingEventWhoseLogIsGoneIsCountedAfterARestart() throws IOException {
+    start(NARROW);
+    client.register("com.bill", _ -> null).join();
+    admin(
+        "consumer.create",
+        "shop",
+        Map.of("name", "billing", "topic", TOPIC, "procedure", "com.bill", "delay", "1h"));
+    publish(TOPIC, 2);
+    await().atMost(Duration.ofMinutes(1)).until(() -> consumer().get("delayed").equals(2L));
+    stop();
+
+    Files.move(directory.resolve("data/events/shop/exact-" + TOPIC), directory.resolve("gone"));
+    start(NARROW);
+    client.register("com.bill", _ -> null).join();
+
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .untilAsserted(
+            () -> {
+              assertThat(consumer().get("pending")).isEqualTo(0L);
+              assertThat(consumer().get("missed_by_cause")).isEqualTo(Map.of("unreadable", 2L));
+            });
+  }
+
+  private Map<?, ?> consumer() {
+    return (Map<?, ?>) admin("consumer.get", "shop", "billing");
+  }
+
   private void seekToNow() {
     root.call(
             CallRequest.to("starling.consumer.seek")

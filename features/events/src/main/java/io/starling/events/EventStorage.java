@@ -1,7 +1,9 @@
 package io.starling.events;
 
+import io.starling.router.history.api.DeletedEvents;
 import io.starling.router.history.api.EventHistory;
 import io.starling.router.history.api.HistoryStorage;
+import io.starling.router.history.api.Place;
 import io.starling.router.loop.Stamps;
 import io.starling.router.memory.RetainedEvents;
 import io.starling.router.memory.RetainedStorage;
@@ -364,6 +366,11 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
   /** Runs a task that may wait for the disk, in a second. */
   void later(Runnable task) {
     work.readLater(task);
+  }
+
+  @Override
+  public DeletedEvents deletedSince(Uri realm, Place position) {
+    return removed.deleted().since(realm, position);
   }
 
   @Override

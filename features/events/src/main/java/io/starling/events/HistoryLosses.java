@@ -126,11 +126,17 @@ final class HistoryLosses {
     findStranded(realm, readers); // A bridge can be loaded before its realm exists.
     if (!Set.copyOf(names(realm, present)).containsAll(names(realm, before))) {
       countBacklog(realm, readers, present);
-      storage.soon(() -> abandoned.save(realm, readers, present));
+      savePositions(realm, readers, present);
     } else if (present.size() > before.size() && abandoned.hasAny(realm)) {
-      storage.soon(() -> abandoned.save(realm, readers, present));
+      savePositions(realm, readers, present);
     }
     earlier.remember(realm);
+  }
+
+  /** Readers flush the losses before they save a position, so no later position is saved first. */
+  private void savePositions(Uri realm, List<HistoryReader> readers, List<HistorySettings> left) {
+    node.losses().beforeNextFlush(() -> abandoned.save(realm, readers, left));
+    storage.soon(node.losses()::flush);
   }
 
   private static List<Name> names(Uri realm, List<HistorySettings> histories) {

@@ -51,6 +51,8 @@ final class RemovedHistories {
   /** The current generation of each history that was ever deleted. */
   private final Map<Name, HistoryGeneration> generations = new ConcurrentHashMap<>();
 
+  private final DeletedSequences deleted = new DeletedSequences();
+
   /** Shares the map of open histories with the storage, which adds to it. */
   RemovedHistories(
       Map<Name, DurableHistory> open,
@@ -72,6 +74,7 @@ final class RemovedHistories {
     open.compute(
         name,
         (_, history) -> {
+          deleted.replace(generations.get(name), generation);
           generations.compute(name, (_, _) -> number == 0 ? null : generation);
           if (history != null) {
             history
@@ -93,6 +96,10 @@ final class RemovedHistories {
           .addKeyValue("error", failure)
           .log("the events of a deleted history cannot be deleted yet");
     }
+  }
+
+  DeletedSequences deleted() {
+    return deleted;
   }
 
   long generationOf(Name history) {

@@ -189,7 +189,8 @@ final class CopiedNode implements RemoteNode, RemoteRoutes, HistoryContext, Auto
   }
 
   private HistoryGeneration generation() {
-    return new HistoryGeneration(REALM, settings.match(), settings.uri(), generation, counted);
+    return new HistoryGeneration(
+        REALM, settings.match(), settings.uri(), generation, counted, List.of());
   }
 
   CopiedNode inZone(String name) {

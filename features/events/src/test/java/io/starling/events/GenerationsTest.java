@@ -115,7 +115,8 @@ class GenerationsTest {
     one.storage()
         .removed()
         .setGeneration(
-            new HistoryGeneration(Uri.of("realm1"), MatchPolicy.PREFIX, Uri.of("com."), 5, ""));
+            new HistoryGeneration(
+                Uri.of("realm1"), MatchPolicy.PREFIX, Uri.of("com."), 5, "", List.of()));
 
     await().until(() -> !Files.exists(closed));
   }

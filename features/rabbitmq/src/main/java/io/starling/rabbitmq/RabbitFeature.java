@@ -144,19 +144,19 @@ final class RabbitFeature implements Feature {
             rules
                 .backlog(rule.content(), entry, rules.runner().checkpoint(rule))
                 .asReader(
-                    RuleKind.NAME + " " + rule.id(), true, events -> countDeleted(rule, events)));
+                    RuleKind.NAME + " " + rule.id(), true, deleted -> countDeleted(rule, deleted)));
       }
     }
     return all;
   }
 
   /** The counts of a deleted realm are deleted too, so the master realm keeps that loss. */
-  private void countDeleted(Document<Rule> rule, long events) {
+  private void countDeleted(Document<Rule> rule, HistoryReader.Deleted deleted) {
     Subject subject =
-        node.directory().realm(rule.realm()) == null
+        deleted.remainder() == HistoryReader.Remainder.NO_REALM
             ? new Subject(node.masterRealm(), RuleKind.NAME, rule.id() + " of " + rule.realm())
             : Rules.subject(rule);
-    node.losses().count(subject, RabbitLosses.DISCARDED, events);
+    node.losses().countAtCommit(subject, RabbitLosses.DISCARDED, deleted.events(), null);
   }
 
   @Override

@@ -212,7 +212,10 @@ final class Rules implements DocumentHandler<Rule> {
         if (!pending.isEmpty()) {
           edit.discards(
               pending.describe(entry.topic().text()),
-              () -> node.losses().count(subject(before), RabbitLosses.DISCARDED, pending.events()));
+              () ->
+                  node.losses()
+                      .countAtCommit(
+                          subject(before), RabbitLosses.DISCARDED, pending.events(), null));
         }
       }
     }

@@ -105,10 +105,10 @@ record BridgeEdit(Bridges bridges, FeatureContext node, Edit<StoredBridge> edit)
       for (DurableEntry entry : span.dropped()) {
         Pending pending = discarded(old, span, entry);
         if (!pending.isEmpty()) {
-          Traffic out = ledger(old).out();
+          Ledger ledger = ledger(old);
           edit.discards(
               pending.describe(entry.source() + " (realm " + old.realm() + ")") + hint(old),
-              () -> out.lost(BridgeLosses.DISCARDED, entry.uri(), pending.events(), "discarded"));
+              () -> ledger.discarded(entry.uri(), pending.events(), "discarded"));
         }
       }
     }

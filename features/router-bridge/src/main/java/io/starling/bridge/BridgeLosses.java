@@ -60,5 +60,12 @@ final class BridgeLosses {
               + " is unknown, so each replacement counts as one",
           "have the remote side publish the events of the outage again");
 
+  static final LossCause REMOTE_HISTORY_DELETED =
+      LossCause.durable(
+          "remote_history_deleted",
+          "the remote history was deleted with the events that waited there, and stored none until"
+              + " it was created again; each deletion counts as at least one",
+          "have the remote side publish the events again");
+
   private BridgeLosses() {}
 }

@@ -38,6 +38,9 @@ record End(
   /** How many events before this one were forgotten. */
   static final String MISSED = "x_missed";
 
+  /** How many of the missed events were deleted with their history; present after a deletion. */
+  static final String DELETED = "x_deleted";
+
   /** Where a router tells the id of a realm, in the details of WELCOME. */
   static final String REALM_ID = "x_realm_id";
 
@@ -106,6 +109,7 @@ record End(
     Map<String, Object> next = new HashMap<>(attributes);
     next.remove(PLACE);
     next.remove(MISSED);
+    next.remove(DELETED);
     next.remove(RetainedMirror.OPTION);
     Optional<String> runId = local == null ? Optional.empty() : local.runs().own();
     next.put(Route.OPTION, route.through(realm, runId).elements());

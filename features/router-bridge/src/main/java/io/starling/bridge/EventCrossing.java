@@ -128,13 +128,7 @@ final class EventCrossing implements Crossing, EventHandler {
 
   private void addDurable(Event event, Durability entry) throws InterruptedException {
     Map<String, Object> attributes = event.details().attributes();
-    if (attributes.get(End.MISSED) instanceof Long missed && missed > 0) {
-      lose(
-          entry.gapCause.apply(entry.progress.place()),
-          event,
-          missed,
-          "deleted from the history before they crossed");
-    }
+    countGap(event, entry);
     Runnable advance =
         attributes.get(End.PLACE) instanceof String place
             ? entry.progress.passing(place)
@@ -148,6 +142,28 @@ final class EventCrossing implements Crossing, EventHandler {
     outbox.add(
         new DurableEvent(
             way, event, options(event.details().passthru(), next), entry.deadLetters, advance));
+  }
+
+  private void countGap(Event event, Durability entry) {
+    Map<String, Object> attributes = event.details().attributes();
+    long evicted = attributes.get(End.MISSED) instanceof Long missed ? missed : 0;
+    if (attributes.get(End.DELETED) instanceof Long deleted) {
+      evicted -= deleted;
+      if (way.from().local() == null) { // A local deletion has counted the backlog itself.
+        lose(
+            BridgeLosses.REMOTE_HISTORY_DELETED,
+            event,
+            Math.max(1, deleted),
+            "deleted with the remote history");
+      }
+    }
+    if (evicted > 0) {
+      lose(
+          entry.gapCause.apply(entry.progress.place()),
+          event,
+          evicted,
+          "deleted from the history before they crossed");
+    }
   }
 
   /** Returns null if the event does not cross, and counts it unless the other end has seen it. */

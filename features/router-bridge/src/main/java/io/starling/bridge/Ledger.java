@@ -1,5 +1,6 @@
 package io.starling.bridge;
 
+import io.starling.administration.HistoryReader;
 import io.starling.kit.FeatureContext;
 import io.starling.kit.history.BacklogGauge;
 import io.starling.kit.job.Throughput;
@@ -62,13 +63,25 @@ final class Ledger {
     return throughput.perSecond(out.events() + in.events(), System.nanoTime());
   }
 
-  /** Counts waiting events that were deleted with their history or their realm. */
-  void deleted(String topic, long events) {
-    if (node.directory().realm(subject.realm()) == null) {
-      node.losses().count(afterDeletion, BridgeLosses.REALM_DELETED, events);
+  /** Counts waiting events, inside the change that deletes their history or their realm. */
+  void deleted(String topic, HistoryReader.Deleted deleted) {
+    if (deleted.remainder() == HistoryReader.Remainder.NO_REALM) {
+      node.losses()
+          .countAtCommit(afterDeletion, BridgeLosses.REALM_DELETED, deleted.events(), null);
     } else {
-      out.lost(BridgeLosses.DISCARDED, topic, events, "deleted with their history");
+      discarded(topic, deleted.events(), "deleted with their history");
     }
+  }
+
+  /** Counts waiting events, inside the forced change that discards them. */
+  void discarded(String topic, long events, String reason) {
+    node.secrets()
+        .change(
+            writing -> {
+              node.losses().countAtCommit(subject, BridgeLosses.DISCARDED, events, topic);
+              writing.afterCommit(() -> out.noteLoss(topic, events, reason));
+              return true;
+            });
   }
 
   /** Counts the unknown backlog of a replaced remote realm, and waits until that is saved. */

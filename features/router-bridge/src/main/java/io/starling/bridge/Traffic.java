@@ -45,9 +45,14 @@ final class Traffic {
 
   /** Counts events that did not arrive. */
   void lost(LossCause cause, String topic, long number, String reason) {
+    noteLoss(topic, number, reason);
+    losses.count(subject, cause, number, topic);
+  }
+
+  /** Shows a loss in this node's status, without adding it to the cluster's counts. */
+  void noteLoss(String topic, long number, String reason) {
     lastLoss = topic + ": " + reason;
     lost.add(number);
-    losses.count(subject, cause, number, topic);
   }
 
   long events() {

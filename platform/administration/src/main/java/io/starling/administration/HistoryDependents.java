@@ -1,5 +1,6 @@
 package io.starling.administration;
 
+import io.starling.administration.HistoryReader.Remainder;
 import io.starling.router.history.api.Place;
 import io.starling.router.history.api.Start;
 import io.starling.router.memory.TopicMatch;
@@ -38,11 +39,24 @@ final class HistoryDependents {
       }
     }
 
-    /** Counts the loss and names the reader, once the history is deleted. */
-    void report(AdminCall call) {
+    /** Counts the loss, inside the change that deletes the history. */
+    void countWithHistory() {
+      count(successor == null ? Remainder.NO_HISTORY : Remainder.ANOTHER_HISTORY);
+    }
+
+    /** Counts the loss, inside the change that deletes the realm. */
+    void countWithRealm() {
+      count(Remainder.NO_REALM);
+    }
+
+    private void count(Remainder remainder) {
       if (lost.count() > 0) {
-        reader.countDeleted(lost.count());
+        reader.countDeleted(new HistoryReader.Deleted(lost.count(), remainder));
       }
+    }
+
+    /** Names the reader and its loss, once the history is deleted. */
+    void report(AdminCall call) {
       warnOfLoss(call);
       call.warn(
           successor == null

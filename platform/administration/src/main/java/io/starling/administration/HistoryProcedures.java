@@ -33,6 +33,7 @@ final class HistoryProcedures {
 
   private static final String FORCE = "force";
   private static final Uri CONTENTS = Uri.of("starling.nodes.history_contents");
+  private static final Uri END = Uri.of("starling.nodes.history_end");
   private static final Uri CLEAR = Uri.of("starling.nodes.clear_history");
 
   private final AdminContext context;
@@ -104,6 +105,7 @@ final class HistoryProcedures {
   private @Nullable Object delete(AdminCall call) {
     String name = named(call, Histories.byName(call.realm().definition().histories()));
     List<Effect> effects = dependents(call).ofDeleting(name, call.flagKeyword(FORCE));
+    String end = end(call);
     context
         .changes()
         .run(
@@ -114,11 +116,29 @@ final class HistoryProcedures {
               context
                   .changes()
                   .deleteEvents(
-                      in.uri(), deleted.match(), deleted.uri(), HistoryDependents.counted(effects));
+                      in.uri(),
+                      deleted.match(),
+                      deleted.uri(),
+                      HistoryDependents.counted(effects),
+                      end);
               draft.define(in.definition().withHistories(List.copyOf(all.values())));
+              effects.forEach(Effect::countWithHistory);
             });
     effects.forEach(effect -> effect.report(call));
     return null;
+  }
+
+  /** Returns the position after a history's last event; empty if the history is not durable. */
+  private String end(AdminCall call) {
+    CallOutcome outcome =
+        meta.call(call.realm().uri(), END, List.of(call.text(0), match(call)), Map.of());
+    return outcome instanceof CallOutcome.Result && outcome.args().getFirst() instanceof String end
+        ? end
+        : "";
+  }
+
+  private static String match(AdminCall call) {
+    return call.has(1) ? call.text(1) : MatchPolicy.EXACT.wireName();
   }
 
   /** Returns the name of the history that the arguments name, which is there. */
@@ -181,10 +201,9 @@ final class HistoryProcedures {
   private Object clear(AdminCall call) {
     String name = named(call, Histories.byName(call.realm().definition().histories()));
     List<Effect> effects = dependents(call).ofClearing(name, call.flagKeyword(FORCE));
-    String match = call.has(1) ? call.text(1) : MatchPolicy.EXACT.wireName();
     HistoryDependents.readUpTo(effects)
         .ifPresent(end -> context.changes().recordClearing(call.realm().uri(), name, end.text()));
-    Object cleared = ask(call, CLEAR, "stays there", call.text(0), match);
+    Object cleared = ask(call, CLEAR, "stays there", call.text(0), match(call));
     effects.forEach(effect -> effect.warnOfLoss(call));
     return cleared == null ? 0L : cleared;
   }

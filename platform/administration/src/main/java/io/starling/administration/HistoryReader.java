@@ -14,6 +14,19 @@ import io.starling.wamp.uri.Uri;
  */
 public interface HistoryReader {
 
+  /** What is left to a reader after a deletion. */
+  enum Remainder {
+    /** Another history covers its topic. */
+    ANOTHER_HISTORY,
+    /** Its realm has no other history for its topic. */
+    NO_HISTORY,
+    /** Its whole realm is deleted. */
+    NO_REALM
+  }
+
+  /** The unread events that a reader loses. */
+  record Deleted(long events, Remainder remainder) {}
+
   /** Returns its kind and its name, such as {@code consumer billing}. */
   String name();
 
@@ -44,6 +57,9 @@ public interface HistoryReader {
   /** Reads its topics without moving its position. */
   Following follow(Start from, EventReader reader);
 
-  /** Counts unread events that were deleted with their history, and raises an alarm. May wait. */
-  void countDeleted(long events);
+  /**
+   * Counts the unread events that are deleted with their history. It runs inside the change that
+   * deletes them, so whatever it stores is part of the same commit.
+   */
+  void countDeleted(Deleted deleted);
 }

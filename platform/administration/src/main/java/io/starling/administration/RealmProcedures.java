@@ -386,6 +386,7 @@ final class RealmProcedures {
                     "active_users", "the realm " + realm + " has users; delete it with force=true");
               }
               draft.remove(realm.uri());
+              effects.forEach(HistoryDependents.Effect::countWithRealm);
             });
     effects.forEach(effect -> effect.report(call));
     return null;

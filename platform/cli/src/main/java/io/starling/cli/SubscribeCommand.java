@@ -88,6 +88,9 @@ final class SubscribeCommand implements Callable<Integer> {
     if (attributes.get("x_missed") instanceof Number missed) {
       first.put("missed", missed);
     }
+    if (attributes.get("x_deleted") instanceof Number deleted) {
+      first.put("deleted", deleted);
+    }
     terminal.print(Replies.payload(first, event.args(), event.kwargs()));
     serving.done();
   }

@@ -83,7 +83,7 @@ public final class Broker implements MetaEvents {
         new Publications(loop, rules, topics, retained, histories, named, this.outlet, deliveries);
     this.subscriptions = new Subscriptions(loop, rules, topics, retained, members, publications);
     this.tails = new HistoryTails(loop, histories);
-    this.follows = new Follows(loop, rules, subscriptions, tails);
+    this.follows = new Follows(loop, rules, subscriptions, histories, tails);
     this.missed = new MissedEvents(loop, rules.settings().uri(), members);
   }
 
@@ -98,7 +98,7 @@ public final class Broker implements MetaEvents {
     new SubscriptionMeta(rules, topics, histories, siblings).addTo(procedures);
     new HistoryMeta(rules, topics::subscribed, histories, tails, retained.incarnation())
         .addTo(procedures);
-    new HistoryUpkeep(histories).addTo(procedures);
+    new HistoryUpkeep(histories, tails).addTo(procedures);
     HistoryParts.addTo(procedures);
     new RetentionMeta(rules, retained).addTo(procedures);
     new TopicMeta(rules, retained, written).addTo(procedures);

@@ -2,6 +2,7 @@ package io.starling.router.broker;
 
 import io.starling.router.broker.Members.Membership;
 import io.starling.router.history.Follower;
+import io.starling.router.history.Gap;
 import io.starling.router.history.HistoryTail;
 import io.starling.router.history.HistoryTails;
 import io.starling.router.history.NextEvent;
@@ -31,7 +32,7 @@ final class FollowingMember extends Follower {
   private final Peer peer;
   private final Loop loop;
   private long delay = DELAY_NANOS_MIN;
-  private long missed;
+  private Gap gap;
   private boolean isAllowed;
 
   FollowingMember(
@@ -39,11 +40,13 @@ final class FollowingMember extends Follower {
       HistoryTail tail,
       Membership membership,
       Place place,
+      Gap gap,
       Rules rules,
       Subscriptions subscriptions) {
     super(tail, membership.members.match, membership.members.uri, place);
     this.membership = membership;
     this.tails = tails;
+    this.gap = gap;
     this.rules = rules;
     this.subscriptions = subscriptions;
     this.peer = membership.subscriber.peer;
@@ -70,7 +73,7 @@ final class FollowingMember extends Follower {
   protected boolean begin(EventPage page) {
     boolean takesIt = hasRoom();
     if (takesIt) {
-      missed += page.missed();
+      gap = gap.plus(page.missed());
       isAllowed =
           !rules.forbids(peer, Action.SUBSCRIBE, membership.members.uri, membership.members.match);
     }
@@ -80,8 +83,8 @@ final class FollowingMember extends Follower {
   @Override
   protected void take(NextEvent next) {
     if (isAllowed && next.placed.event().isFor(peer.id(), peer.principal())) {
-      peer.send(next.message(membership.members.id, membership.members.match, missed));
-      missed = 0;
+      peer.send(next.message(membership.members.id, membership.members.match, gap));
+      gap = Gap.NONE;
     }
   }
 
@@ -101,7 +104,7 @@ final class FollowingMember extends Follower {
           membership, WampUris.NO_SUCH_HISTORY, "the durable history of " + uri + " was removed");
     } else {
       membership.follow(
-          new FollowingMember(tails, next, membership, place(), rules, subscriptions));
+          new FollowingMember(tails, next, membership, place(), gap, rules, subscriptions));
     }
   }
 }

@@ -2,12 +2,15 @@ package io.starling.router.broker;
 
 import io.starling.router.broker.Members.Membership;
 import io.starling.router.history.Follower;
+import io.starling.router.history.Gap;
+import io.starling.router.history.Histories;
 import io.starling.router.history.HistoryPages;
 import io.starling.router.history.HistoryTail;
 import io.starling.router.history.HistoryTails;
 import io.starling.router.history.HistoryView;
 import io.starling.router.history.InsideFollower;
 import io.starling.router.history.ReadMemory;
+import io.starling.router.history.Resumption;
 import io.starling.router.history.api.EventReader;
 import io.starling.router.history.api.Place;
 import io.starling.router.history.api.Start;
@@ -47,9 +50,16 @@ final class Follows {
   private final Loop loop;
   private final Rules rules;
   private final Subscriptions subscriptions;
+  private final Histories histories;
   private final HistoryTails tails;
 
-  Follows(Loop loop, Rules rules, Subscriptions subscriptions, HistoryTails tails) {
+  Follows(
+      Loop loop,
+      Rules rules,
+      Subscriptions subscriptions,
+      Histories histories,
+      HistoryTails tails) {
+    this.histories = histories;
     this.loop = loop;
     this.rules = rules;
     this.subscriptions = subscriptions;
@@ -80,27 +90,57 @@ final class Follows {
       return;
     }
     peer.pauseReading(); // One such request at a time.
+    Consumer<Refusal> otherwise =
+        refusal -> {
+          peer.resumeReading();
+          refuse(peer, request, refusal);
+        };
     begin(
         match,
         topic,
         start,
         HistoryView.of(0, match, topic, peer)::shows,
-        (tail, place) -> {
-          peer.resumeReading();
-          if (rules.forbids(peer, Action.SUBSCRIBE, topic, match)) {
-            refuse(peer, request, new Refusal(WampUris.NOT_AUTHORIZED, "not any more"));
-          } else {
-            join(
-                subscriber,
-                request,
-                membership ->
-                    new FollowingMember(tails, tail, membership, place, rules, subscriptions));
-          }
-        },
-        refusal -> {
-          peer.resumeReading();
-          refuse(peer, request, refusal);
-        });
+        (tail, position) ->
+            resume(
+                Resumption.of(histories, tail.pages(), position),
+                (place, gap) -> admit(subscriber, request, tail, place, gap),
+                otherwise),
+        otherwise);
+  }
+
+  private static void resume(
+      Resumption resumption, BiConsumer<Place, Gap> then, Consumer<Refusal> otherwise) {
+    if (!resumption.readsPage()) {
+      resumption.resolve(then, otherwise);
+      return;
+    }
+    resumption
+        .pages()
+        .memory()
+        .forPage(
+            memory ->
+                resumption.resolve(
+                    (place, gap) -> {
+                      memory.close();
+                      then.accept(place, gap);
+                    },
+                    ReadMemory.closing(memory, otherwise)),
+            otherwise);
+  }
+
+  private void admit(
+      Subscriber subscriber, Subscribe request, HistoryTail tail, Place place, Gap gap) {
+    Peer peer = subscriber.peer;
+    peer.resumeReading();
+    if (rules.forbids(peer, Action.SUBSCRIBE, request.topic(), request.options().match())) {
+      refuse(peer, request, new Refusal(WampUris.NOT_AUTHORIZED, "not any more"));
+    } else {
+      join(
+          subscriber,
+          request,
+          membership ->
+              new FollowingMember(tails, tail, membership, place, gap, rules, subscriptions));
+    }
   }
 
   /** Finds the history and the position at which a subscription begins. */

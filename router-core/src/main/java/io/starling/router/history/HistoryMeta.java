@@ -120,7 +120,7 @@ public final class HistoryMeta {
         view.match(),
         view.uri(),
         start,
-        (tail, from) -> new PlacedSearch(call, view, query, tail.pages()).begin(from),
+        (tail, from) -> new PlacedSearch(call, view, query, tail.pages()).begin(from, histories),
         call::refuse);
   }
 

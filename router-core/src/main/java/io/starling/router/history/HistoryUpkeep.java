@@ -1,5 +1,7 @@
 package io.starling.router.history;
 
+import io.starling.router.history.api.Place;
+import io.starling.router.history.api.Start;
 import io.starling.router.meta.Argument;
 import io.starling.router.meta.MetaCall;
 import io.starling.router.meta.MetaProcedures;
@@ -24,11 +26,14 @@ public final class HistoryUpkeep {
 
   private static final String CONTENTS = "starling.nodes.history_contents";
   private static final String CLEAR = "starling.nodes.clear_history";
+  private static final String END = "starling.nodes.history_end";
   private static final Signature ONE = Signature.of(Argument.TEXT, Argument.TEXT);
 
   private final Histories histories;
+  private final HistoryTails tails;
 
-  public HistoryUpkeep(Histories histories) {
+  public HistoryUpkeep(Histories histories, HistoryTails tails) {
+    this.tails = tails;
     this.histories = histories;
   }
 
@@ -38,6 +43,7 @@ public final class HistoryUpkeep {
         CONTENTS,
         Signature.NONE,
         call -> call.result(contents(call).stream().map(HistoryContents::values).toList()));
+    procedures.addInside(END, ONE, this::end);
     procedures.addInside(CLEAR, ONE, call -> clear(call, procedures));
     procedures.addPart(CLEAR, ONE, call -> call.result(clear(call)));
   }
@@ -90,9 +96,29 @@ public final class HistoryUpkeep {
   }
 
   private long clear(MetaCall call) {
-    MatchPolicy match = MatchPolicy.of(call.text(1));
-    History history = match == null ? null : histories.find(match, Uri.of(call.text(0)));
+    History history = named(call);
     return history == null ? 0 : history.events().clear();
+  }
+
+  /** Answers with the position after the last event of a durable history. */
+  private void end(MetaCall call) {
+    History history = named(call);
+    if (history == null || history.numbered() == null) {
+      throw HistoryPages.noHistory(call.text(0));
+    }
+    tails
+        .of(history)
+        .pages()
+        .begin(
+            new Start.Now(),
+            _ -> true,
+            end -> call.result(new Place(end.since(), end.numbers()).in(history).text()),
+            call::refuse);
+  }
+
+  private @Nullable History named(MetaCall call) {
+    MatchPolicy match = MatchPolicy.of(call.text(1));
+    return match == null ? null : histories.find(match, Uri.of(call.text(0)));
   }
 
   /** A node of an older version refuses to answer, which is no better than silence. */

@@ -17,8 +17,8 @@ public final class NextEvent {
   /** The detail that a client goes on from. */
   private static final String PLACE = "x_place";
 
-  /** The detail that tells how many events before this one the client cannot get any more. */
-  private static final String MISSED = "x_missed";
+  /** Turns the fields of a {@link Gap} into details. */
+  private static final String DETAIL = "x_";
 
   public final PlacedEvent placed;
   private final PlaceCursor reached;
@@ -37,11 +37,13 @@ public final class NextEvent {
   /**
    * Returns what a subscriber gets.
    *
-   * @param missed how many events it has missed
+   * @param gap the events that it has missed before this one
    */
-  public Event message(long subscription, MatchPolicy match, long missed) {
-    if (missed > 0) {
-      return placed.event().with(Map.of(PLACE, place(), MISSED, missed), subscription, match);
+  public Event message(long subscription, MatchPolicy match, Gap gap) {
+    if (!gap.isNone()) {
+      Map<String, Object> details = gap.fields(DETAIL);
+      details.put(PLACE, place());
+      return placed.event().with(details, subscription, match);
     }
     Event present = made;
     if (present == null || present.subscription() != subscription) {

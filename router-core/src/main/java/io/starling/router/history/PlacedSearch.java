@@ -25,7 +25,7 @@ public final class PlacedSearch {
   private final HistoryPages pages;
   private final List<Object> found = new ArrayList<>();
   private Place place = Place.START;
-  private long missed;
+  private Gap gap = Gap.NONE;
   private long bytesLeft;
 
   public PlacedSearch(MetaCall call, HistoryView view, HistoryQuery query, HistoryPages pages) {
@@ -36,8 +36,17 @@ public final class PlacedSearch {
     this.bytesLeft = call.loop().limits().outboundSoft() / 2;
   }
 
-  public void begin(Start start) {
-    pages.begin(start, view::shows, this::next, call::refuse);
+  public void begin(Start start, Histories histories) {
+    pages.begin(
+        start,
+        view::shows,
+        position -> Resumption.of(histories, pages, position).resolve(this::resume, call::refuse),
+        call::refuse);
+  }
+
+  private void resume(Place after, Gap before) {
+    gap = before;
+    next(after);
   }
 
   private void next(Place after) {
@@ -46,7 +55,7 @@ public final class PlacedSearch {
 
   private void take(Place after, EventPage page) {
     PlaceCursor cursor = new PlaceCursor(page.start());
-    missed += page.missed();
+    gap = gap.plus(page.missed());
     for (PlacedEvent event : page.events()) {
       if (found.size() == query.limit() || bytesLeft < 0) {
         break;
@@ -70,9 +79,7 @@ public final class PlacedSearch {
   private void answer() {
     Map<String, Object> kwargs = new LinkedHashMap<>();
     kwargs.put("place", place.text());
-    if (missed > 0) {
-      kwargs.put("missed", missed);
-    }
+    kwargs.putAll(gap.fields(""));
     call.result(Payload.of(List.of(found), kwargs));
   }
 }

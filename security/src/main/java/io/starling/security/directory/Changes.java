@@ -47,8 +47,12 @@ public interface Changes {
   /**
    * Deletes the stored events of a history on all nodes, including those that are offline. Inside
    * another change, both are committed together.
+   *
+   * @param counted the position up to which unread events were counted; may be empty
+   * @param end the position after the last event; may be empty
    */
-  default void deleteEvents(Uri realm, MatchPolicy match, Uri history, String counted) {}
+  default void deleteEvents(
+      Uri realm, MatchPolicy match, Uri history, String counted, String end) {}
 
   /**
    * Records up to which position a history is about to be cleared, so that its readers can tell the

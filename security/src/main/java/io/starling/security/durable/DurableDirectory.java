@@ -217,6 +217,7 @@ public final class DurableDirectory implements Changes {
         T result = propose(proposal, change);
         if (isCarriedOut(proposal)) {
           proposal.unkept().forEach(following::take);
+          proposal.committed();
           return result;
         }
       }
@@ -297,11 +298,11 @@ public final class DurableDirectory implements Changes {
   }
 
   @Override
-  public void deleteEvents(Uri realm, MatchPolicy match, Uri history, String counted) {
+  public void deleteEvents(Uri realm, MatchPolicy match, Uri history, String counted, String end) {
     call(
         (_, proposal) -> {
           proposal.markAsDeletion();
-          proposal.put(HistoryGeneration.next(store, realm, match, history, counted));
+          proposal.put(HistoryGeneration.next(store, realm, match, history, counted, end));
           return true;
         });
   }

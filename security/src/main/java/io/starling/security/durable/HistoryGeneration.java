@@ -8,6 +8,8 @@ import io.starling.store.Key;
 import io.starling.store.Store;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 
@@ -19,14 +21,16 @@ import java.util.function.Consumer;
  * @param number 0 if the history was never deleted. Otherwise the time of the last deletion in
  *     milliseconds since 1970, raised if needed to exceed the previous generation
  * @param counted the position up to which the last deletion counted unread events; may be empty
+ * @param ends the position after the last event at each of the latest deletions, oldest first
  */
 public record HistoryGeneration(
-    Uri realm, MatchPolicy match, Uri uri, long number, String counted) {
+    Uri realm, MatchPolicy match, Uri uri, long number, String counted, List<String> ends) {
 
   /** The kind of store entry with the position up to which a history was last cleared. */
   public static final String CLEARING = "history_clearing";
 
   private static final String KIND = "history_generation";
+  private static final int ENDS_MAX = 16;
 
   /** Reports the generations of all deleted histories now, and each change later. */
   public static void follow(SecretStore store, Consumer<HistoryGeneration> follower) {
@@ -41,23 +45,35 @@ public record HistoryGeneration(
     if (match == null || name.length < 2) {
       throw new IllegalArgumentException("not the name of a history: " + entry);
     }
-    String[] value = (after == null ? "0" : after.value()).split(" ", 2);
+    return parse(entry.realm(), match, Uri.of(name[1]), after == null ? "0" : after.value());
+  }
+
+  private static HistoryGeneration parse(Uri realm, MatchPolicy match, Uri uri, String value) {
+    List<String> words = List.of(value.split(" ", -1));
     return new HistoryGeneration(
-        entry.realm(),
+        realm,
         match,
-        Uri.of(name[1]),
-        Long.parseLong(value[0]),
-        value.length > 1 ? value[1] : "");
+        uri,
+        Long.parseLong(words.getFirst()),
+        words.size() > 1 ? words.get(1) : "",
+        words.stream().skip(2).toList());
   }
 
   /** Returns the entry that starts the next generation of a history. */
   static SecretStore.Entry next(
-      Store store, Uri realm, MatchPolicy match, Uri uri, String counted) {
+      Store store, Uri realm, MatchPolicy match, Uri uri, String counted, String end) {
     String id = match.wireName() + " " + uri.text();
     Entry last = store.get(new Key(realm.text(), KIND, id));
-    long previous =
-        last == null ? 0 : Long.parseLong(new String(last.value(), UTF_8).split(" ", 2)[0]);
-    long number = Math.max(previous + 1, System.currentTimeMillis());
-    return new SecretStore.Entry(realm, KIND, id, (number + " " + counted).strip(), null);
+    HistoryGeneration previous =
+        parse(realm, match, uri, last == null ? "0" : new String(last.value(), UTF_8));
+    long number = Math.max(previous.number + 1, System.currentTimeMillis());
+    List<String> ends = new ArrayList<>(previous.ends);
+    if (!end.isEmpty()) {
+      ends.add(end);
+    }
+    String latest =
+        String.join(" ", ends.subList(Math.max(0, ends.size() - ENDS_MAX), ends.size()));
+    return new SecretStore.Entry(
+        realm, KIND, id, (number + " " + counted + " " + latest).strip(), null);
   }
 }

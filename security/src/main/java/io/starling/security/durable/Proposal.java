@@ -19,6 +19,7 @@ import io.starling.store.View;
 import io.starling.wamp.uri.Uri;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -62,6 +63,8 @@ final class Proposal implements Edits, SecretStore.Writing {
   private final Map<Key, RealmDefinition> definitions = new LinkedHashMap<>();
   private final Map<Key, EditedUser> users = new LinkedHashMap<>();
   private final List<RealmUpdate> unkept = new ArrayList<>();
+  private final Set<Key> unmetered = new HashSet<>();
+  private final List<Runnable> afterCommit = new ArrayList<>();
   private boolean isYielding;
   private boolean isDeletion;
 
@@ -190,6 +193,26 @@ final class Proposal implements Edits, SecretStore.Writing {
     entries.put(
         new Key(entry.realm().text(), entry.kind(), entry.id()),
         new Value(entry.value().getBytes(UTF_8), null, true));
+  }
+
+  @Override
+  public void putUnmetered(SecretStore.Entry entry) {
+    put(entry);
+    unmetered.add(new Key(entry.realm().text(), entry.kind(), entry.id()));
+  }
+
+  boolean isMetered(Key key) {
+    return !unmetered.contains(key);
+  }
+
+  @Override
+  public void afterCommit(Runnable task) {
+    afterCommit.add(task);
+  }
+
+  /** Runs the tasks that have waited for the commit. */
+  void committed() {
+    afterCommit.forEach(Runnable::run);
   }
 
   @Override

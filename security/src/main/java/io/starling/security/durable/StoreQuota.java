@@ -72,7 +72,9 @@ public final class StoreQuota {
             (key, fields) -> {
               Entry before = proposal.removedRealms().contains(key.realm()) ? null : seen.get(key);
               Size after = Size.of(sizeOf(key, fields), proposal.expires(key));
-              growth.merge(key.realm(), after.minus(sizeOf(before)), Size::plus);
+              if (proposal.isMetered(key)) {
+                growth.merge(key.realm(), after.minus(sizeOf(before)), Size::plus);
+              }
             });
     return growth;
   }

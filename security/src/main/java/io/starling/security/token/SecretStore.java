@@ -65,6 +65,19 @@ public interface SecretStore {
       put(entry);
     }
 
+    /** Like {@link #put}, for the node's own bookkeeping, which no quota refuses. */
+    default void putUnmetered(Entry entry) {
+      put(entry);
+    }
+
+    /**
+     * Runs a task once, after this change is committed and before the next one begins. It does not
+     * run if the change fails, and must not block.
+     */
+    default void afterCommit(Runnable task) {
+      task.run();
+    }
+
     /** Removes an entry, which may not be there. */
     void remove(Uri realm, String kind, String id);
   }

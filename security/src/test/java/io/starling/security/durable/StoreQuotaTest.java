@@ -129,7 +129,8 @@ class StoreQuotaTest {
         .isInstanceOf(QuotaExceeded.class);
 
     inSession(draft -> draft.putUser(SHOP, user("user0", NOTE).withEnabled(false)));
-    Changer.as(1, () -> durable.deleteEvents(SHOP, MatchPolicy.EXACT, Uri.of("com.orders"), ""));
+    Changer.as(
+        1, () -> durable.deleteEvents(SHOP, MatchPolicy.EXACT, Uri.of("com.orders"), "", ""));
     for (int i = 0; i < 20; i++) {
       String name = "user" + i;
       inSession(draft -> draft.removeUser(SHOP, name));

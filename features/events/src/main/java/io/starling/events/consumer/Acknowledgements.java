@@ -158,6 +158,11 @@ final class Acknowledgements {
     }
   }
 
+  /** Closes the open events of a sequence that have not arrived since reading restarted. */
+  void closeUnreceived(long id) {
+    skipTo(id, sequence(id).read);
+  }
+
   /** Returns the gaps since the last call. */
   Gaps takeGaps() {
     Gaps found = gaps;

@@ -106,7 +106,8 @@ final class ConsumerEdits implements DocumentHandler<Definition> {
   private void discard(Edit<Definition> edit, Subject subject, Discards discards) {
     if (!discards.isNone()) {
       edit.discards(
-          discards.toString(), () -> consumers.lost(subject, Missed.DISCARDED, discards.events()));
+          discards.toString(),
+          () -> consumers.discarded(subject, Missed.DISCARDED, discards.events()));
     }
   }
 
@@ -115,7 +116,7 @@ final class ConsumerEdits implements DocumentHandler<Definition> {
     long count = letters == null ? 0 : letters.dead().open().size() + letters.replaying().size();
     if (count > 0) {
       edit.discards(
-          count + " dead letters", () -> consumers.lost(subject, Missed.DISCARDED, count));
+          count + " dead letters", () -> consumers.discarded(subject, Missed.DISCARDED, count));
     }
   }
 

@@ -69,9 +69,9 @@ record ConsumerPosition(Consumers consumers, Definition definition, @Nullable Ac
   }
 
   @Override
-  public void countDeleted(long events) {
-    consumers.lost(definition.subject(), Missed.HISTORY_DELETED, events);
-    if (done != null && !done.open().isEmpty() && !consumers.hasHistory(definition)) {
+  public void countDeleted(Deleted deleted) {
+    consumers.discarded(definition.subject(), Missed.HISTORY_DELETED, deleted.events());
+    if (done != null && !done.open().isEmpty() && deleted.remainder() == Remainder.NO_HISTORY) {
       consumers.store().change(this::dropOpenEvents);
     }
   }

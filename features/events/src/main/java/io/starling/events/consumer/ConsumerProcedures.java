@@ -123,6 +123,7 @@ final class ConsumerProcedures {
       throw AdminException.invalid(
           "this seek would discard " + discards + ". Use --force to do it anyway");
     }
+    consumers.losses().flush(); // It saves the old position if its history was just removed.
     Definition moved =
         consumers
             .store()
@@ -132,10 +133,10 @@ final class ConsumerProcedures {
                   Definition next =
                       old.withDocument(old.document().with(start)).restartedAt(position);
                   writing.put(next.entry());
+                  consumers.discarded(old.subject(), Missed.DISCARDED, discards.events());
                   return next;
                 });
     if (!discards.isNone()) {
-      consumers.lost(before.subject(), Missed.DISCARDED, discards.events());
       call.warn("discarded " + discards);
     }
     if (document.deadLetter() != null && document.firstEvent() instanceof Start.AfterPublication) {

@@ -344,6 +344,18 @@ final class Consumers implements Surroundings {
     }
   }
 
+  /** Counts lost events, inside the change of the store that discards them. */
+  void discarded(Subject consumer, LossCause cause, long events) {
+    if (events > 0) {
+      store.change(
+          writing -> {
+            losses.countAtCommit(consumer, cause, events, null);
+            writing.afterCommit(() -> trafficIn(consumer.realm()).missed(cause.label(), events));
+            return true;
+          });
+    }
+  }
+
   /** A loss is counted before the position after it is saved, so the saved one precedes the gap. */
   private boolean hasUncountedClearing(Subject subject) {
     DurableConsumer consumer = find(subject.realm(), subject.name());

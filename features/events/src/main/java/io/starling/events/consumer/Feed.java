@@ -80,6 +80,7 @@ final class Feed {
   private final Intake intake;
   private final EventMemory memory;
   private final Map<Long, Reload> reloads = new HashMap<>();
+  private final OpenEventCheck check;
   private final long openBytesMax;
 
   /** For each restored log, the last number that still belongs to the event that was read. */
@@ -105,6 +106,7 @@ final class Feed {
   Feed(Origin origin, @Nullable Acknowledged before, Intake intake, Host host) {
     this.origin = origin;
     this.host = host;
+    this.check = new OpenEventCheck(this, host);
     this.intake = intake;
     this.window = intake.window();
     this.memory = intake.memory();
@@ -139,6 +141,9 @@ final class Feed {
    */
   void proceed(boolean wantsMore) {
     reloads.values().forEach(Reload::proceed);
+    if (isCaughtUp()) {
+      check.proceed();
+    }
     if (!wantsMore || isFull()) {
       return;
     }
@@ -184,6 +189,7 @@ final class Feed {
   void stop() {
     stopReading();
     shortage = null;
+    check.stop();
     reloads.values().forEach(Reload::stop);
     reloads.clear();
   }
@@ -404,12 +410,13 @@ final class Feed {
         .add(delivery);
   }
 
-  /**
-   * Reads one sequence after a number, and the others only after what has been read. The position
-   * becomes complete again when all members have answered.
-   */
+  /** Reads one sequence after a number, and the others only after what has been read. */
   Following followFrom(long sequence, long number, EventReader reader) {
-    Place place = progress().received().with(sequence, number, null);
+    return followAll(progress().received().with(sequence, number, null), reader);
+  }
+
+  /** Reads after a position, which becomes complete again when all members have answered. */
+  Following followAll(Place place, EventReader reader) {
     Scope scope = new Scope(place.scope().history(), place.generation(), false);
     Place start = new Place(place.since(), place.numbers(), place.marks(), scope);
     return host.follow(origin, new Start.After(start), reader);
@@ -424,6 +431,13 @@ final class Feed {
       progress().done(delivery.ref().number());
       host.lost(origin, cause, 1);
     }
+  }
+
+  /** Gives up the open events of a sequence that have not arrived since reading restarted. */
+  void loseUnreceived(long sequence) {
+    progress().closeUnreceived(sequence);
+    countMissed();
+    endReplayIfRead();
   }
 
   // ---------------------------------------------------------------------------- status

@@ -43,9 +43,9 @@ record LetterPosition(Consumers consumers, Definition definition, Letters letter
   }
 
   @Override
-  public void countDeleted(long events) {
-    consumers.lost(definition.subject(), Missed.DEAD_LETTER_EXPIRED, events);
-    if (!consumers.isDurable(definition.realm(), topic())) {
+  public void countDeleted(Deleted deleted) {
+    consumers.discarded(definition.subject(), Missed.DEAD_LETTER_EXPIRED, deleted.events());
+    if (deleted.remainder() == Remainder.NO_HISTORY) {
       Letters closed = letters.ofOperator(Acknowledged.upTo(letters.dead().read()), new EventSet());
       consumers.decide(definition, own -> own.withLetters(closed));
     }

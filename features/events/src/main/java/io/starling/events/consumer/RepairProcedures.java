@@ -222,8 +222,10 @@ final class RepairProcedures {
     }
     consumers.decide(
         consumer,
-        own -> own.skipping(EventNumber.of(stuck), consumer, consumers.saved(consumer, done)));
-    consumers.lost(consumer.subject(), Missed.SKIPPED, 1);
+        own -> {
+          consumers.discarded(consumer.subject(), Missed.SKIPPED, 1);
+          return own.skipping(EventNumber.of(stuck), consumer, consumers.saved(consumer, done));
+        });
     return Map.of("skipped", stuck.event().id());
   }
 

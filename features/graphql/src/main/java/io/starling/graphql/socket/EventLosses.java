@@ -20,7 +20,7 @@ final class EventLosses {
   static final LossCause EXPIRED =
       LossCause.live(
           "expired",
-          "the history had evicted the events before the subscriber resumed",
+          "the history had evicted the events, or was deleted, before the subscriber resumed",
           "raise the history's time or size");
 
   private EventLosses() {}

@@ -165,12 +165,14 @@ final class Subscription {
     Map<String, Object> payload = new LinkedHashMap<>(response);
     String position = position(event);
     if (position != null) {
-      long missed = missedBefore(event);
-      payload.put(
-          "extensions",
-          missed == 0
-              ? Map.of("position", position)
-              : Map.of("position", position, "missed", missed));
+      Map<String, Object> extensions = new LinkedHashMap<>(Map.of("position", position));
+      if (missedBefore(event) > 0) {
+        extensions.put("missed", missedBefore(event));
+      }
+      if (event.details().get("x_deleted") instanceof Long deleted) {
+        extensions.put("deleted", deleted);
+      }
+      payload.put("extensions", extensions);
     }
     return owner.message("next", payload);
   }

@@ -311,10 +311,7 @@ public final class DocumentEditor<T> {
       }
       for (Edit<T> edit : plan.edits()) {
         store.report(DocumentId.of(edit.document()), null);
-        for (Edit.Discard discard : edit.discards) {
-          plan.warnings().add("discarded " + discard.description());
-          discard.count().run();
-        }
+        edit.discards.forEach(discard -> plan.warnings().add("discarded " + discard.description()));
       }
       return plan;
     }
@@ -343,6 +340,7 @@ public final class DocumentEditor<T> {
           edits.forEach(this::requireCurrent);
           handler.commit(edits, writing);
           for (Edit<T> edit : edits) {
+            edit.discards.forEach(discard -> discard.count().run());
             if (edit.action() == Action.DELETE) {
               writing.remove(edit.document().realm(), kind.storeType(), edit.document().id());
             }

@@ -108,7 +108,8 @@ public final class Edit<T> {
    * Reports data that the edit would discard. The edit is refused unless it is forced.
    *
    * @param description says how much, such as "12 waiting events of com.shop.orders"
-   * @param count counts the loss; runs after a forced edit has been stored
+   * @param count counts the loss with {@code Losses.countAtCommit}; runs inside the change that
+   *     stores a forced edit
    */
   public void discards(String description, Runnable count) {
     discards.add(new Discard(description, count));

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongConsumer;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -131,9 +131,10 @@ public record Backlog(History history, MatchPolicy match, Uri topic, Start start
    * Returns this backlog as a dependent of its history, which then cannot be deleted by accident.
    *
    * @param name the reader's kind and name, such as {@code bridge centre}
-   * @param deleted counts the events that a forced deletion has discarded
+   * @param deleted see {@link HistoryReader#countDeleted}
    */
-  public HistoryReader asReader(String name, boolean guardsRealm, LongConsumer deleted) {
+  public HistoryReader asReader(
+      String name, boolean guardsRealm, Consumer<HistoryReader.Deleted> deleted) {
     return new Reader(name, match, topic, start, history, guardsRealm, deleted);
   }
 
@@ -144,7 +145,7 @@ public record Backlog(History history, MatchPolicy match, Uri topic, Start start
       Start start,
       History history,
       boolean guardsRealm,
-      LongConsumer deleted)
+      Consumer<Deleted> deleted)
       implements HistoryReader {
 
     @Override
@@ -153,7 +154,7 @@ public record Backlog(History history, MatchPolicy match, Uri topic, Start start
     }
 
     @Override
-    public void countDeleted(long events) {
+    public void countDeleted(Deleted events) {
       deleted.accept(events);
     }
   }

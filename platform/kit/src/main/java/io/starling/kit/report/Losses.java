@@ -13,11 +13,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,7 +33,7 @@ import org.slf4j.LoggerFactory;
  * Totals therefore survive restarts and failover, and need no coordination. A crash loses only the
  * counts that were not saved yet.
  *
- * <p>Threads: safe for all. Only {@link #flush} and {@link #close} block.
+ * <p>Threads: safe for all. Only {@link #countAtCommit}, {@link #flush} and {@link #close} block.
  */
 public final class Losses implements AutoCloseable {
 
@@ -63,6 +66,14 @@ public final class Losses implements AutoCloseable {
 
     private String id() {
       return Json.write(List.of(subject.kind(), subject.name(), cause.label(), node));
+    }
+
+    private String fullId() {
+      return subject.realm() + " " + id();
+    }
+
+    private Count plus(long more) {
+      return new Count(subject, cause, node, messages + more, latestMillis, latestTopic);
     }
 
     private Entry toEntry() {
@@ -110,6 +121,11 @@ public final class Losses implements AutoCloseable {
   /** The counts that the next save removes from the store. */
   private final List<Count> forgotten = new ArrayList<>();
 
+  /** The counts that the store's current change writes, by full id, until they are in memory. */
+  private final Map<String, Count> staged = new HashMap<>();
+
+  private final Queue<Runnable> prerequisites = new ConcurrentLinkedQueue<>();
+  private SecretStore.@Nullable Writing stagingChange;
   private boolean isScheduled;
   private boolean isClosed;
 
@@ -143,12 +159,10 @@ public final class Losses implements AutoCloseable {
     if (messages <= 0) {
       return;
     }
-    Map<Key, Count> ofSubject = counts.computeIfAbsent(subject, _ -> new HashMap<>());
-    Key key = new Key(node, cause.label());
-    Count before = ofSubject.get(key);
+    Count before = own(subject, cause);
     long total = messages + (before == null ? 0 : before.messages);
     Count after = new Count(subject, cause, node, total, clock.millis(), ifShort(topic));
-    ofSubject.put(key, after);
+    counts.computeIfAbsent(subject, _ -> new HashMap<>()).put(after.key(), after);
     if (before == null || before.latestMillis / LOG_MILLIS != after.latestMillis / LOG_MILLIS) {
       log(after);
     }
@@ -156,6 +170,53 @@ public final class Losses implements AutoCloseable {
         new Series(subject.realm(), subject.kind(), cause.label()), messages, Long::sum);
     unsaved.add(subject);
     schedule();
+  }
+
+  private @Nullable Count own(Subject subject, LossCause cause) {
+    return counts.getOrDefault(subject, Map.of()).get(new Key(node, cause.label()));
+  }
+
+  /**
+   * Counts what a change of the store discards. Call it inside that change: the count is then part
+   * of its commit, so that a crash cannot separate them, and a failed change counts nothing.
+   */
+  public void countAtCommit(
+      Subject subject, LossCause cause, long messages, @Nullable String topic) {
+    if (messages > 0) {
+      store.change(
+          writing -> {
+            Count added = new Count(subject, cause, node, messages, clock.millis(), ifShort(topic));
+            writing.putUnmetered(stage(writing, added).toEntry());
+            writing.afterCommit(() -> unstage(added));
+            return true;
+          });
+    }
+  }
+
+  /** Returns the total after a change, which may have added to the same count already. */
+  private synchronized Count stage(SecretStore.Writing change, Count added) {
+    if (!change.equals(stagingChange)) {
+      staged.clear(); // Left over from a change that failed.
+      stagingChange = change;
+    }
+    Count before = staged.getOrDefault(added.fullId(), own(added.subject, added.cause));
+    Count total = before == null ? added : added.plus(before.messages);
+    staged.put(added.fullId(), total);
+    return total;
+  }
+
+  private synchronized void unstage(Count added) {
+    staged.remove(added.fullId());
+    stagingChange = null;
+    count(added.subject, added.cause, added.messages, added.latestTopic);
+  }
+
+  /**
+   * Has the next {@link #flush} run a task first. The task saves what a later count will need, and
+   * so precedes every position that is saved from now on.
+   */
+  public void beforeNextFlush(Runnable save) {
+    prerequisites.add(save);
   }
 
   private static @Nullable String ifShort(@Nullable String topic) {
@@ -213,7 +274,7 @@ public final class Losses implements AutoCloseable {
     boolean isAhead = known != null && known.node.equals(node) && known.messages > stored.messages;
     if (after == null) {
       ofSubject.remove(stored.key());
-    } else if (!isAhead) {
+    } else if (!isAhead && !stored.equals(staged.get(stored.fullId()))) {
       ofSubject.put(stored.key(), stored);
     }
     if (ofSubject.isEmpty()) {
@@ -234,9 +295,12 @@ public final class Losses implements AutoCloseable {
    */
   public void flush() {
     synchronized (saving) {
+      for (Runnable save = prerequisites.poll(); save != null; save = prerequisites.poll()) {
+        save.run();
+      }
       for (Batch batch : takeBatches()) {
         try {
-          store.change(batch::writeTo);
+          store.change(writing -> write(batch, writing));
         } catch (RuntimeException failure) {
           LOG.atDebug().setCause(failure).log("counts of lost messages cannot be saved yet");
           retry(batch); // The store's own alarms report the failure.
@@ -245,22 +309,22 @@ public final class Losses implements AutoCloseable {
     }
   }
 
-  private record Batch(List<Count> removed, List<Count> changed) {
+  private record Batch(List<Count> removed, List<Count> changed) {}
 
-    /** A count that starts again after its subject was forgotten replaces the old one. */
-    boolean writeTo(SecretStore.Writing writing) {
-      Set<List<?>> replaced = new HashSet<>();
-      for (Count count : changed) {
-        writing.put(count.toEntry());
-        replaced.add(List.of(count.subject, count.key()));
+  /**
+   * Writes the current totals, because another change may have committed a count since the batch
+   * was taken. A count that has started again after its subject was forgotten is not removed.
+   */
+  private synchronized boolean write(Batch batch, SecretStore.Writing writing) {
+    for (Count count : Stream.concat(batch.removed.stream(), batch.changed.stream()).toList()) {
+      Count current = count.node.equals(node) ? own(count.subject, count.cause) : null;
+      if (current == null) {
+        writing.remove(count.subject.realm(), KIND, count.id());
+      } else {
+        writing.put(current.toEntry());
       }
-      for (Count count : removed) {
-        if (!replaced.contains(List.of(count.subject, count.key()))) {
-          writing.remove(count.subject.realm(), KIND, count.id());
-        }
-      }
-      return true;
     }
+    return true;
   }
 
   private synchronized Collection<Batch> takeBatches() {

@@ -125,6 +125,30 @@ class LossesTest {
   }
 
   @Test
+  void aCountAtCommitIsSavedWithTheUnsavedOnesAndCountedOnce() {
+    a.count(MAILS, EXPIRED, 2);
+
+    a.countAtCommit(MAILS, EXPIRED, 3, null);
+
+    assertThat(b.byCause(MAILS)).isEqualTo(a.byCause(MAILS)).isEqualTo(Map.of("expired", 5L));
+    assertThat(a.sinceStart().values()).containsExactly(5L);
+  }
+
+  @Test
+  void aCountAtCommitIsNotUndoneByASaveThatBeganEarlier() {
+    a.count(MAILS, EXPIRED, 2);
+    store.beforeChange =
+        () -> {
+          store.beforeChange = () -> {};
+          a.countAtCommit(MAILS, EXPIRED, 3, null);
+        };
+
+    a.flush();
+
+    assertThat(b.byCause(MAILS)).isEqualTo(Map.of("expired", 5L));
+  }
+
+  @Test
   void nothingIsSavedForADeletedRealm() {
     a.count(new Subject(Uri.of("com.gone"), "connector", "late"), FULL, 1);
     save();

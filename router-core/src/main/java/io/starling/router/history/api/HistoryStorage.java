@@ -74,6 +74,11 @@ public interface HistoryStorage {
    */
   default void published(Uri realm, Uri topic, List<? extends TopicPattern> onDisk) {}
 
+  /** Returns the events of a position's history that were deleted since it was saved. */
+  default DeletedEvents deletedSince(Uri realm, Place position) {
+    return DeletedEvents.NONE;
+  }
+
   /** Returns what keeps the retained events. */
   default RetainedStorage retained() {
     return RetainedStorage.NONE;

@@ -1,0 +1,228 @@
+package io.starling.distribution.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.starling.client.CallRequest;
+import io.starling.client.CallResult;
+import io.starling.client.PublishRequest;
+import io.starling.client.SubscribeRequest;
+import io.starling.client.Subscription;
+import io.starling.client.WampClient;
+import io.starling.client.auth.Authentication;
+import io.starling.router.history.api.Place;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Readers that keep their own position learn of the events that were deleted with a history. */
+@Timeout(120)
+class DeletedEventsTest {
+
+  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final String TOPIC = "com.shop.sold";
+  private static final Map<String, ?> NARROW = Map.of("uri", TOPIC, "durable", true);
+  private static final Map<String, ?> WIDE =
+      Map.of("uri", "com.shop.", "match", "prefix", "durable", true);
+
+  private static TestNode node;
+  private static WampClient root;
+  private static int realms;
+
+  private String realm;
+  private WampClient client;
+
+  @BeforeAll
+  static void start(@TempDir Path directory) throws IOException {
+    node = TestNode.start(directory, "realms: [{uri: site, security_enabled: false}]");
+    root =
+        node.join(
+            "starling.master", Authentication.wampCra("bootstrap", node.node().bootstrapToken()));
+  }
+
+  @AfterAll
+  static void stop() {
+    node.close();
+  }
+
+  @BeforeEach
+  void createRealm() {
+    realm = "shop" + realms++;
+    admin("realm.create", Map.of("uri", realm, "security_enabled", false));
+    admin("history.set", realm, NARROW);
+    client = node.join(realm, Authentication.anonymous());
+  }
+
+  @Test
+  void theFirstEventAfterARecreationReportsTheGapOnce() {
+    String position = readOneAndLeave(3);
+    recreate();
+    publish(2);
+
+    Map<String, Object> first = detailsAfter(position);
+
+    assertThat(gap(first)).isEqualTo(Map.of("x_missed", 3L, "x_deleted", 3L));
+    assertThat(gap(detailsAfter((String) first.get("x_place")))).isEmpty();
+  }
+
+  @Test
+  void aPositionWithOnlyEventNumbersFindsTheGapOfSeveralDeletions() {
+    Place position = Objects.requireNonNull(Place.of(readOneAndLeave(3)));
+    String ofOlderRelease = new Place(position.since(), position.numbers()).text();
+    recreate();
+    publish(2);
+    recreate();
+    publish(1);
+
+    assertThat(gap(detailsAfter(ofOlderRelease))).containsEntry("x_missed", 5L);
+  }
+
+  @Test
+  void aReaderThatHadCaughtUpLearnsOfTheDeletion() {
+    String position = readOneAndLeave(0);
+    recreate();
+    publish(1);
+
+    assertThat(gap(detailsAfter(position))).isEqualTo(Map.of("x_deleted", 0L));
+  }
+
+  @Test
+  void aWiderHistoryThatHasAllUnreadEventsLeavesNoGap() {
+    admin("history.set", realm, WIDE);
+    String position = readOneAndLeave(3);
+    admin("history.delete", realm, TOPIC);
+
+    assertThat(gap(detailsAfter(position))).isEmpty();
+  }
+
+  @Test
+  void aWiderHistoryThatBeginsLaterLeavesAGap() {
+    String position = readOneAndLeave(3);
+    admin("history.delete", realm, TOPIC);
+    admin("history.set", realm, WIDE);
+    publish(1);
+
+    assertThat(gap(detailsAfter(position))).containsEntry("x_deleted", 3L);
+  }
+
+  @Test
+  void aQueryReportsTheGapOnce() {
+    String position = readOneAndLeave(3);
+    recreate();
+
+    Map<String, ?> first = queryAfter(position).kwargs();
+
+    assertThat(first.get("missed")).isEqualTo(3L);
+    assertThat(first.get("deleted")).isEqualTo(3L);
+    assertThat(queryAfter((String) first.get("place")).kwargs()).containsOnlyKeys("place");
+  }
+
+  /** A bridge has only a time until its first event arrives. */
+  @Test
+  void aReaderThatStartsAtATimeBeforeTheDeletionLearnsOfIt() {
+    String anHourAgo = Instant.now().minus(Duration.ofHours(1)).toString();
+    publish(1);
+    recreate();
+    publish(1);
+
+    assertThat(gap(detailsAfter(anHourAgo))).isEqualTo(Map.of("x_deleted", 0L));
+    assertThat(gap(detailsAfter("earliest"))).isEmpty();
+  }
+
+  @Test
+  void aBridgeCountsItsBacklogInADeletedRemoteHistory() {
+    List<Object> arrived = new CopyOnWriteArrayList<>();
+    node.join("site", Authentication.anonymous()).subscribe(TOPIC, arrived::add).join();
+    admin(
+        "bridge.load",
+        "{name: centre, urls: ['ws://"
+            + node.node().listeners().get("http").getFirst()
+            + "/ws'], realms: [{uri: site, remote_uri: "
+            + realm
+            + ", topics: [{uri: com.shop.sold, direction: in, durable: true}]}]}");
+    await().atMost(PATIENCE).until(() -> bridge().get("state").equals("open"));
+    publish(1);
+    await().atMost(PATIENCE).until(() -> arrived.size() == 1);
+    await().atMost(PATIENCE).until(() -> bridge().toString().contains("in_flight=0"));
+    admin("bridge.pause", "centre");
+    await().atMost(PATIENCE).until(() -> sessions() == 1);
+
+    publish(3);
+    recreate();
+    publish(1);
+    admin("bridge.resume", "centre");
+
+    await().atMost(PATIENCE).until(() -> arrived.size() == 2);
+    assertThat(bridge().get("lost_by_cause")).isEqualTo(Map.of("remote_history_deleted", 3L));
+  }
+
+  private long sessions() {
+    return (Long) client.call("wamp.session.count").join().value();
+  }
+
+  private static Map<?, ?> bridge() {
+    return (Map<?, ?>) ((List<?>) admin("bridge.status").value()).getFirst();
+  }
+
+  /** Returns the position after a first event, which some unread events follow. */
+  private String readOneAndLeave(int unread) {
+    publish(1 + unread);
+    return (String) detailsAfter("earliest").get("x_place");
+  }
+
+  private Map<String, Object> detailsAfter(String position) {
+    CompletableFuture<Map<String, Object>> first = new CompletableFuture<>();
+    try (WampClient reader = node.join(realm, Authentication.anonymous())) {
+      reader
+          .subscribe(
+              SubscribeRequest.to(TOPIC).withAfter(position),
+              event -> first.complete(event.details().attributes()))
+          .join();
+      return first.join();
+    }
+  }
+
+  private CallResult queryAfter(String position) {
+    Subscription subscription = client.subscribe(TOPIC, _ -> {}).join();
+    return client
+        .call(
+            CallRequest.to("wamp.subscription.get_events")
+                .withArgs(subscription.id())
+                .withKwargs(Map.of("after_place", position)))
+        .join();
+  }
+
+  private static Map<String, Object> gap(Map<String, Object> details) {
+    Map<String, Object> gap = new HashMap<>(details);
+    gap.remove("x_place");
+    return gap;
+  }
+
+  private void recreate() {
+    admin("history.delete", realm, TOPIC);
+    admin("history.set", realm, NARROW);
+  }
+
+  private void publish(int events) {
+    for (int i = 0; i < events; i++) {
+      client.publish(PublishRequest.to(TOPIC).withArgs(i).withAcknowledge()).join();
+    }
+  }
+
+  private static CallResult admin(String procedure, Object... args) {
+    return root.call("starling." + procedure, args).join();
+  }
+}
