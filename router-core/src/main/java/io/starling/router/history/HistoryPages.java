@@ -53,6 +53,7 @@ public final class HistoryPages {
   private final NumberedHistory events;
   private final ReadMemory memory;
   private final Function<Place, @Nullable HistoryPages> owners;
+  private final HistoryWatch watch;
   private final PageReads reads;
 
   /**
@@ -74,11 +75,16 @@ public final class HistoryPages {
     this.events = Objects.requireNonNull(history.numbered());
     this.memory = memory;
     this.owners = owners;
-    this.reads = new PageReads(loop, procedures, history, memory);
+    this.watch = new HistoryWatch(loop, procedures, history);
+    this.reads = new PageReads(loop, procedures, history, memory, watch::doubt);
   }
 
   public History history() {
     return history;
+  }
+
+  HistoryWatch watch() {
+    return watch;
   }
 
   /** Returns the budget in which callers reserve memory before they read pages. */

@@ -25,8 +25,9 @@ import org.slf4j.LoggerFactory;
  * <p>A follower with a backlog reads only its own topics, through the history's index.
  *
  * <p>Who has caught up rests until a live event of its topic wakes it. These may be lost where too
- * much is queued, and nobody tells of the events that come with a node that was cut off. So the
- * history is read now and then for all who rest.
+ * much is queued, and nobody tells of the events that come with a node that was cut off. So a sweep
+ * reads for all resting followers every five seconds, unless a {@link HistoryWatch} shows that the
+ * history is unchanged on all nodes.
  *
  * <p>Threads: belongs to one loop.
  */
@@ -53,12 +54,13 @@ public final class HistoryTail extends Timer {
   /** Those who were told that nothing can be read: each has to hear when it can again. */
   private final Set<Follower> waiting = new LinkedHashSet<>();
 
-  /** How many live events have come. */
+  /** How many live events and change notifications have arrived. */
   private long heard;
 
   /** Those who rest hear how far they are once for each look, not for each event. */
   private boolean isTimeToTell;
 
+  private boolean hasSkippedSweep;
   private boolean hasFailed;
   private boolean hasEnded;
 
@@ -263,10 +265,24 @@ public final class HistoryTail extends Timer {
 
   @Override
   public void expired(long nowNanos) {
-    isTimeToTell = true;
-    resting.sweep().forEach(this::reading);
+    hasSkippedSweep = false;
+    if (pages.watch().needsSweep(this::changed)) {
+      isTimeToTell = true;
+      resting.sweep().forEach(this::reading);
+    } else {
+      hasSkippedSweep = true;
+      resting.tell();
+    }
     List.copyOf(waiting).forEach(this::wake);
     lookLater();
+  }
+
+  /** Repeats the reads that are in progress, and catches up on a skipped sweep. */
+  private void changed() {
+    heard++;
+    if (hasSkippedSweep && isScheduled()) {
+      loop.timers().schedule(this, loop.now());
+    }
   }
 
   /** A live event of a follower's topic has come, and is on a disk. */

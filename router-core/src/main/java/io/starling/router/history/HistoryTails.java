@@ -27,6 +27,7 @@ public final class HistoryTails {
   private final Histories histories;
   private final Map<History, HistoryTail> tails = new HashMap<>();
   private final ReadMemory memory;
+  private final WatchRequests watches;
   private @Nullable MetaProcedures procedures;
   private boolean isClosed;
 
@@ -34,12 +35,14 @@ public final class HistoryTails {
     this.loop = loop;
     this.histories = histories;
     this.memory = new ReadMemory(loop, histories.realm());
+    this.watches = new WatchRequests(loop, histories);
   }
 
   /** Adds what other nodes ask for, and has them asked. */
   public void addTo(MetaProcedures all) {
     procedures = all;
     HistoryPages.addTo(all, histories);
+    watches.addTo(all);
   }
 
   /** Returns whether the realm was deleted. */
@@ -105,6 +108,7 @@ public final class HistoryTails {
   /** The realm is gone. */
   public void close() {
     isClosed = true;
+    watches.close();
     List.copyOf(tails.keySet()).forEach(this::end);
   }
 

@@ -47,14 +47,22 @@ final class PageReads {
   private final History history;
   private final NumberedHistory events;
   private final ReadMemory memory;
+  private final Runnable onIncomplete;
   private ReplicaMap replicas = ReplicaMap.UNKNOWN;
 
-  PageReads(Loop loop, MetaProcedures procedures, History history, ReadMemory memory) {
+  /** {@code onIncomplete} runs when a page lacks the answer of a node that was asked. */
+  PageReads(
+      Loop loop,
+      MetaProcedures procedures,
+      History history,
+      ReadMemory memory,
+      Runnable onIncomplete) {
     this.loop = loop;
     this.procedures = procedures;
     this.history = history;
     this.events = Objects.requireNonNull(history.numbered());
     this.memory = memory;
+    this.onIncomplete = onIncomplete;
   }
 
   /** Reads the page after a position of this history; a null filter reads all topics. */
@@ -132,14 +140,17 @@ final class PageReads {
           nodes,
           request,
           replies -> {
-            boolean isWhole =
-                loop.nodes().isWhole() && replies.stream().allMatch(PageReads::hasToldAll);
+            boolean haveAllAnswered = replies.stream().allMatch(PageReads::hasToldAll);
+            boolean isWhole = haveAllAnswered && loop.nodes().isWhole();
             HistoryPages.search(
                 loop,
                 events,
                 () -> answer(request, replies, isWhole),
                 answer -> {
                   replicas = Objects.requireNonNullElse(answer.replicas, replicas);
+                  if (!haveAllAnswered) {
+                    onIncomplete.run();
+                  }
                   deliver(answer.page, isWhole);
                 },
                 otherwise);

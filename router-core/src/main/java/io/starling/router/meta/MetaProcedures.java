@@ -18,6 +18,7 @@ import io.starling.wamp.message.WampUris;
 import io.starling.wamp.serializer.PayloadReader;
 import io.starling.wamp.serializer.ValueBound;
 import io.starling.wamp.uri.Uri;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -147,6 +148,24 @@ public final class MetaProcedures {
       NodeQuestions.Reader<T> reader,
       Consumer<List<Reply<T>>> then) {
     questions.ask(nodes, clusterName, Uri.of(part), arguments, reader, then);
+  }
+
+  /** Asks one node a question that it may hold for some time before it answers. */
+  public <T> void askPatiently(
+      RemoteNode node,
+      String part,
+      Payload arguments,
+      Duration hold,
+      NodeQuestions.Reader<T> reader,
+      Consumer<Reply<T>> then) {
+    questions.ask(
+        List.of(node),
+        clusterName,
+        Uri.of(part),
+        arguments,
+        hold,
+        reader,
+        replies -> then.accept(replies.getFirst()));
   }
 
   /** Tells all other nodes something that needs no answer. */

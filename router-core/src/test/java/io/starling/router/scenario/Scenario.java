@@ -94,6 +94,11 @@ final class Scenario implements AutoCloseable {
   private int transports;
 
   Scenario(Topology topology, Limits limits) {
+    this(topology, topology.nodes, limits);
+  }
+
+  /** Uses a topology's loops and encoding on any number of nodes. */
+  Scenario(Topology topology, int nodes, Limits limits) {
     this.topology = topology;
     realms().forEach(this::put);
     this.cluster =
@@ -112,7 +117,7 @@ final class Scenario implements AutoCloseable {
                     new Written(),
                     values,
                     tracer)),
-            topology.nodes,
+            nodes,
             topology.name().hashCode());
   }
 
@@ -308,7 +313,7 @@ final class Scenario implements AutoCloseable {
       case "returns", "moves" -> {
         SimulatedClient before = actor(name).client();
         transports++;
-        int node = (before.router().node() + 1) % topology.nodes;
+        int node = (before.router().node() + 1) % cluster.nodes();
         actor(name)
             .moveTo(cluster.router(node).connect(transports % topology.loops, before.format()));
       }

@@ -188,6 +188,11 @@ final class TestHistories implements HistoryStorage {
     }
 
     @Override
+    public List<LogExtent> openExtents() {
+      return extents();
+    }
+
+    @Override
     public List<LogExtent> extents(byte[] part) {
       return told.get(ByteBuffer.wrap(part).getInt()).stream()
           .map(run -> new LogExtent(run.sequence(), run.from(), run.last()))
