@@ -24,8 +24,8 @@ import org.slf4j.LoggerFactory;
  * to catch up that it does not fit into a message.
  *
  * <p>A node that has caught up gets each batch from memory while the local sync runs, and up to
- * {@value #PAGES_IN_FLIGHT_MAX} batches before it answers. It ignores a batch that leaves a gap,
- * and then gets the missing events again.
+ * {@value Holder#PAGES_IN_FLIGHT_MAX} batches before it answers. It ignores a batch that leaves a
+ * gap, and then gets the missing events again.
  *
  * <p>A log may be an older state of itself, and have given new events the numbers of lost ones. So
  * what a node has at first counts only when its last event has turned out to be the same as here.
@@ -36,13 +36,8 @@ final class Copying {
 
   private static final Logger LOG = LoggerFactory.getLogger(Copying.class);
 
-  /** Instead of the number of a node's last event. */
-  private static final long UNKNOWN = -2;
-
   /** What a node answers whose copy has other events under the same numbers. */
   static final long DIVERGED = -3;
-
-  private static final int PAGES_IN_FLIGHT_MAX = 4;
 
   /** What is known of the replicas of a log that is {@linkplain EarlySends in doubt}. */
   enum Verdict {
@@ -96,57 +91,6 @@ final class Copying {
    * @param last the number of the last one
    */
   record Batch(int count, long bytes, long last) {}
-
-  /** A node that has events, or may get some. */
-  private static final class Holder {
-    private final RemoteNode node;
-    private long last = UNKNOWN;
-
-    /** The number of its last event while that is yet to be compared; otherwise 0. */
-    private long claimed;
-
-    private boolean isCompared;
-    private boolean isToBeAsked = true;
-    private int pagesInFlight;
-
-    /** The number of the last event that it will have if it stores the pages in flight. */
-    private long sent = UNKNOWN;
-
-    /** Whether its last answer confirmed events, so a later page cannot start a new replica. */
-    private boolean isStreaming;
-
-    private boolean isAwaited = true;
-
-    private Holder(RemoteNode node) {
-      this.node = node;
-    }
-
-    /** Returns whether a batch that starts at a number can follow the pages in flight. */
-    private boolean isReadyFor(long first) {
-      return isStreaming
-          && isAwaited
-          && !isToBeAsked
-          && sent == first - 1
-          && pagesInFlight < PAGES_IN_FLIGHT_MAX
-          && node.keepsUp();
-    }
-
-    /** Takes the number of its last event, or a refusal. */
-    private void answered(long reached, boolean isStored) {
-      isCompared |= reached == 0 || (reached > 0 && claimed > 0);
-      claimed = isCompared ? 0 : Math.max(reached, 0);
-      last = claimed > 0 ? UNKNOWN : reached;
-      isStreaming = isStored;
-      if (--pagesInFlight == 0) {
-        sent = last;
-      }
-    }
-
-    /** Returns whether it may count soon: when it has answered, or the log is a new sequence. */
-    private boolean isUnsettled() {
-      return last == UNKNOWN || last == DIVERGED;
-    }
-  }
 
   private final Nodes nodes;
   private final Original original;
@@ -226,7 +170,8 @@ final class Copying {
       if (holders.stream().anyMatch(this::hasWhatIsLost) || !nodes.isWhole()) {
         return Verdict.INCOMPLETE;
       }
-      if (holders.stream().anyMatch(holder -> holder.last == UNKNOWN || holder.pagesInFlight > 0)) {
+      if (holders.stream()
+          .anyMatch(holder -> holder.last == Holder.UNKNOWN || holder.pagesInFlight > 0)) {
         return Verdict.PENDING;
       }
       return holders.stream().allMatch(holder -> holder.last >= 0)
@@ -322,7 +267,7 @@ final class Copying {
       boolean isAsked = holder.isToBeAsked || holder.claimed > 0;
       if (holder.pagesInFlight == 0 && (isAsked || (lacksEvents && chosen.contains(holder)))) {
         holder.pagesInFlight++;
-        holder.sent = UNKNOWN;
+        holder.sent = Holder.UNKNOWN;
         next.add(holder);
       }
     }
