@@ -8,7 +8,9 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -99,6 +101,7 @@ final class Copying {
   // Guarded by this.
   private final Deque<Batch> waiting = new ArrayDeque<>();
   private final List<Holder> holders = new ArrayList<>();
+  private final Announcements announcements = new Announcements();
 
   private final RecentBatches recent = new RecentBatches();
 
@@ -196,6 +199,39 @@ final class Copying {
     proceed();
   }
 
+  /** Asks the replicas and the nodes that have refused, and announces which events have expired. */
+  void refresh() {
+    synchronized (this) {
+      holders.forEach(holder -> holder.isToBeAsked |= holder.last != 0);
+      if (current != null) {
+        announcements.addPeriodic(holders, current.oldest());
+      }
+    }
+    announceNext();
+  }
+
+  /** Queues an announcement of the latest event for all nodes; see {@link #announceNext}. */
+  synchronized void queueAnnouncement() {
+    announcements.add(holders);
+  }
+
+  synchronized boolean hasQueuedAnnouncement() {
+    return !announcements.isEmpty();
+  }
+
+  /** Sends the queued announcement to the nodes whose turn it is. */
+  void announceNext() {
+    synchronized (this) {
+      announcements.takeTurn(holders).forEach(holder -> holder.isToBeAsked = true);
+    }
+    proceed();
+  }
+
+  /** Returns the nodes that have confirmed events. */
+  synchronized List<RemoteNode> replicas() {
+    return holders.stream().filter(holder -> holder.last > 0).map(holder -> holder.node).toList();
+  }
+
   /** Returns whether as many nodes can have the next event as shall. */
   boolean hasNodes() {
     return missing == 0;
@@ -291,13 +327,9 @@ final class Copying {
   }
 
   private void meet() {
-    List<RemoteNode> reachable = nodes.reachable();
-    holders.removeIf(holder -> !reachable.contains(holder.node));
-    for (RemoteNode node : reachable) {
-      if (holders.stream().noneMatch(holder -> holder.node.equals(node))) {
-        holders.add(new Holder(node));
-      }
-    }
+    Set<RemoteNode> unmet = new LinkedHashSet<>(nodes.reachable());
+    holders.removeIf(holder -> !unmet.remove(holder.node));
+    unmet.forEach(node -> holders.add(new Holder(node)));
   }
 
   /**

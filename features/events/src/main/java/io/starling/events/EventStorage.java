@@ -229,12 +229,12 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
   }
 
   @Override
-  public void keep(Copy copy, LongConsumer then) {
+  public void keep(String sender, Copy copy, LongConsumer then) {
     DurableHistory history = open.get(new Name(copy.realm(), copy.match(), copy.uri()));
     if (history == null) {
       then.accept(REFUSED);
     } else {
-      history.replicas().keep(copy.events(), then);
+      history.replicas().keep(sender, copy.events(), then);
     }
   }
 

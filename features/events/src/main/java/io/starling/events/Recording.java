@@ -10,6 +10,7 @@ import io.starling.router.port.HistorySettings.Full;
 import io.starling.router.port.HistorySettings.MissingCopies;
 import io.starling.router.port.Outlet.Failure;
 import io.starling.router.port.Outlet.Taken;
+import io.starling.router.port.RemoteNode;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
@@ -463,7 +464,7 @@ final class Recording {
           } catch (IOException failure) {
             LOG.atWarn().addKeyValue("history", name).addKeyValue("error", failure).log("untidy");
           }
-          copying.ask();
+          copying.refresh();
         });
   }
 
@@ -475,6 +476,11 @@ final class Recording {
   /** See {@link Copying#done}. */
   long copied(EventLog log) {
     return copying.done(log);
+  }
+
+  /** See {@link Copying#replicas}. */
+  List<RemoteNode> replicas() {
+    return copying.replicas();
   }
 
   /** See {@link Copying#hasNodes}. */
@@ -550,9 +556,14 @@ final class Recording {
     if (lacksNodes && isStrict()) {
       safe.disappoint(deferred("too few nodes can be reached"));
     }
-    if (lacksNodes || (hasNews && horizon.isApart(now))) { // Others note how far this one is.
+    if (hasNews && horizon.isApart(now)) { // Others note how far this one is.
       hasNews = false;
+      copying.queueAnnouncement();
+    }
+    if (lacksNodes) {
       work.read(copying::ask);
+    } else if (horizon.isApart(now) && copying.hasQueuedAnnouncement()) {
+      work.read(copying::announceNext);
     }
   }
 

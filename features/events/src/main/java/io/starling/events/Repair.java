@@ -2,6 +2,7 @@ package io.starling.events;
 
 import io.starling.router.port.RemoteNode;
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -17,8 +18,8 @@ import org.slf4j.LoggerFactory;
  * Copying} looks ahead only, and ends with the node that has written the events.
  *
  * <p>A disk goes only with its process. So whenever the cluster is whole and consists of other
- * processes than before, a node asks all others for the events that it has, and sends those that
- * too few have. A node that is merely away causes nothing: it comes back with its disk.
+ * processes than before, a node asks others for the events that it has, and sends those that too
+ * few have. A node that is merely away causes nothing: it comes back with its disk.
  *
  * <p>Threads: safe for all; never waits. The work is done on the one thread that a node has for it.
  */
@@ -57,6 +58,7 @@ final class Repair {
   private final String name;
   private final Copying.Nodes nodes;
   private final Logs logs;
+  private final KnownHolders holders;
   private final EventWork work;
   private final AtomicBoolean isWorking = new AtomicBoolean();
 
@@ -71,10 +73,11 @@ final class Repair {
    *
    * @param name of the history, for operators
    */
-  Repair(String name, Copying.Nodes nodes, Logs logs, EventWork work) {
+  Repair(String name, Copying.Nodes nodes, Logs logs, KnownHolders holders, EventWork work) {
     this.name = name;
     this.nodes = nodes;
     this.logs = logs;
+    this.holders = holders;
     this.work = work;
   }
 
@@ -130,12 +133,17 @@ final class Repair {
 
   /** Returns whether nothing is left to be looked at. */
   private boolean repairAll(List<RemoteNode> others, int wanted) throws IOException {
-    RepairPass pass = RepairPass.ofRepair(nodes, others, wanted, () -> lacksCopies = true);
+    RepairPass pass = RepairPass.ofRepair(nodes, others, holders, wanted, () -> lacksCopies = true);
+    Set<Long> sequences = new HashSet<>();
     for (Stretch copy : logs.held()) {
       pass.replicate(copy);
+      sequences.add(copy.log.sequence());
     }
     boolean isComplete = logs.hasEnoughHolders();
-    pass.replicate(logs.own());
+    Stretch own = logs.own();
+    pass.replicate(own);
+    sequences.add(own.log.sequence());
+    holders.retain(sequences);
     pass.requireComplete();
     return isComplete;
   }

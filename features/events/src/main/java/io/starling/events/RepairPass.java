@@ -25,10 +25,15 @@ final class RepairPass {
   private static final long ANSWER_MINUTES = 1;
 
   /** How far a node has a sequence without a gap, from the number on that it was asked for. */
-  private record Answer(RemoteNode node, long last) {}
+  private record Answer(RemoteNode node, long last) {
+    boolean has(long number) {
+      return last >= number || last == Repair.OWNED;
+    }
+  }
 
   private final Copying.Nodes nodes;
   private final List<RemoteNode> others;
+  private final KnownHolders holders;
   private final int wanted;
   private final boolean trustsOwner;
   private final Runnable onShortage;
@@ -41,11 +46,13 @@ final class RepairPass {
   private RepairPass(
       Copying.Nodes nodes,
       List<RemoteNode> others,
+      KnownHolders holders,
       int wanted,
       boolean trustsOwner,
       Runnable onShortage) {
     this.nodes = nodes;
     this.others = others;
+    this.holders = holders;
     this.wanted = wanted;
     this.trustsOwner = trustsOwner;
     this.onShortage = onShortage;
@@ -58,13 +65,18 @@ final class RepairPass {
    * @param onShortage runs when events turn out to have too few replicas
    */
   static RepairPass ofRepair(
-      Copying.Nodes nodes, List<RemoteNode> others, int wanted, Runnable onShortage) {
-    return new RepairPass(nodes, others, wanted, true, onShortage);
+      Copying.Nodes nodes,
+      List<RemoteNode> others,
+      KnownHolders holders,
+      int wanted,
+      Runnable onShortage) {
+    return new RepairPass(nodes, others, holders, wanted, true, onShortage);
   }
 
   /** Returns a pass for a node that leaves. The owner of a sequence counts as one replica. */
-  static RepairPass ofHandOver(Copying.Nodes nodes, List<RemoteNode> others, int wanted) {
-    return new RepairPass(nodes, others, wanted, false, () -> {});
+  static RepairPass ofHandOver(
+      Copying.Nodes nodes, List<RemoteNode> others, KnownHolders holders, int wanted) {
+    return new RepairPass(nodes, others, holders, wanted, false, () -> {});
   }
 
   /** Gets these events onto enough other nodes, or onto as many as accept them. */
@@ -73,7 +85,7 @@ final class RepairPass {
     long next = events.first();
     while (next <= events.last()) {
       List<Answer> answers = ask(log.sequence(), next);
-      if (trustsOwner && answers.stream().anyMatch(answer -> answer.last == Repair.OWNED)) {
+      if (isLeftToOwner(answers)) {
         return;
       }
       long first = next;
@@ -101,18 +113,37 @@ final class RepairPass {
     }
   }
 
-  /** Returns the answers of all nodes. Each sequence prefers other nodes. */
+  private boolean isLeftToOwner(List<Answer> answers) {
+    return trustsOwner && answers.stream().anyMatch(answer -> answer.last == Repair.OWNED);
+  }
+
+  /**
+   * Asks the known holders of an event, and then all other nodes unless enough holders have it.
+   * Each sequence prefers other nodes in the order of the answers.
+   */
   private List<Answer> ask(long sequence, long number) {
     CopyPage question = CopyPage.ofRepair(sequence, number, List.of());
-    List<CompletableFuture<Answer>> asked = new ArrayList<>();
-    others.forEach(node -> asked.add(send(node, question)));
-    return asked.stream()
-        .map(CompletableFuture::join)
-        .sorted(
-            Comparator.comparingLong(Answer::last)
-                .reversed()
-                .thenComparingInt(answer -> Copying.rank(answer.node, sequence)))
-        .toList();
+    List<RemoteNode> known =
+        others.stream().filter(node -> holders.contains(sequence, node)).toList();
+    List<Answer> answers = new ArrayList<>(ask(known, question));
+    long found = answers.stream().filter(answer -> answer.has(number)).count();
+    if (found < wanted && !isLeftToOwner(answers)) {
+      answers.addAll(ask(others.stream().filter(node -> !known.contains(node)).toList(), question));
+    }
+    answers.stream()
+        .filter(answer -> answer.has(number))
+        .forEach(answer -> holders.add(sequence, answer.node.name()));
+    answers.sort(
+        Comparator.comparingLong(Answer::last)
+            .reversed()
+            .thenComparingInt(answer -> Copying.rank(answer.node, sequence)));
+    return answers;
+  }
+
+  private List<Answer> ask(List<RemoteNode> asked, CopyPage question) {
+    List<CompletableFuture<Answer>> answers =
+        asked.stream().map(node -> send(node, question)).toList();
+    return answers.stream().map(CompletableFuture::join).toList();
   }
 
   /** Sends one page to a node that lacks it. Returns false if every such node refuses. */
@@ -120,7 +151,7 @@ final class RepairPass {
       throws IOException {
     onShortage.run();
     for (Answer answer : ZoneSpread.order(answers, Answer::node, trustsOwner)) {
-      if (answer.last >= first || answer.last == Repair.OWNED) {
+      if (answer.has(first)) {
         continue;
       }
       if (answer.last != HistoryStorage.REFUSED && !refusing.contains(answer.node.name())) {

@@ -40,6 +40,7 @@ final class Replicas {
   private final EventFiles files;
   private final Copying.Nodes nodes;
   private final Listener listener;
+  private final KnownHolders holders = new KnownHolders();
   private final Repair repair;
   private final Scrubbing scrubbing;
   private final ReplicaInbox inbox;
@@ -60,7 +61,7 @@ final class Replicas {
     this.nodes = nodes;
     this.listener = listener;
     this.inbox = new ReplicaInbox(work::write, this::tryToStore);
-    this.repair = new Repair(name, nodes, new Logs(), work);
+    this.repair = new Repair(name, nodes, new Logs(), holders, work);
     this.scrubbing = new Scrubbing(name, files, recording, nodes);
   }
 
@@ -79,7 +80,7 @@ final class Replicas {
   }
 
   /** Stores events of another node; see {@link HistoryStorage#keep}. */
-  void keep(byte[] events, LongConsumer then) {
+  void keep(String sender, byte[] events, LongConsumer then) {
     long generation = files.generation(); // Read before the mark is checked against it.
     ByteBuffer ours = incarnation.open(events);
     // A node without room still says what it has, or others could not tell what to repair.
@@ -101,6 +102,9 @@ final class Replicas {
         generation,
         last -> {
           work.giveCopy(bytes);
+          if (last > 0 && !page.isOfRepair()) {
+            holders.add(page.sequence(), sender);
+          }
           then.accept(work.isLeaving() ? HistoryStorage.REFUSED : last);
         });
   }
@@ -151,7 +155,7 @@ final class Replicas {
       return; // The last member of a cluster keeps its events.
     }
     int wanted = Math.min(recording.settings().copies(), others.size());
-    RepairPass pass = RepairPass.ofHandOver(nodes, others, wanted);
+    RepairPass pass = RepairPass.ofHandOver(nodes, others, holders, wanted);
     for (Stretch events : stored) {
       pass.replicate(events);
     }
@@ -182,7 +186,9 @@ final class Replicas {
     @Override
     public Stretch own() throws IOException {
       EventLog own = files.own(recording.settings());
-      return upTo(recording.copied(own), own);
+      Stretch copied = upTo(recording.copied(own), own);
+      recording.replicas().forEach(node -> holders.add(own.sequence(), node.name()));
+      return copied;
     }
 
     @Override

@@ -31,6 +31,7 @@ import io.starling.wamp.message.Receivers;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -58,6 +59,7 @@ final class CopiedNode implements RemoteNode, RemoteRoutes, HistoryContext, Auto
   private final Path folder;
   private final HistorySettings settings;
   private final AtomicInteger sent = new AtomicInteger();
+  private final AtomicInteger repairQuestions = new AtomicInteger();
   private final AtomicInteger starts = new AtomicInteger();
   private final AtomicLong lateEvents = new AtomicLong();
   private volatile EventStorage storage;
@@ -105,10 +107,11 @@ final class CopiedNode implements RemoteNode, RemoteRoutes, HistoryContext, Auto
           @Override
           public void copy(RemoteNode to, Copy copy, LongConsumer then) {
             sent.incrementAndGet();
+            ((CopiedNode) to).count(copy);
             if (isHolding) {
-              held.add(() -> ((CopiedNode) to).storage.keep(copy, then));
+              held.add(() -> ((CopiedNode) to).storage.keep(name(), copy, then));
             } else if (nodes().contains(to)) {
-              ((CopiedNode) to).storage.keep(copy, then);
+              ((CopiedNode) to).storage.keep(name(), copy, then);
             } else {
               then.accept(HistoryStorage.REFUSED);
             }
@@ -276,6 +279,19 @@ final class CopiedNode implements RemoteNode, RemoteRoutes, HistoryContext, Auto
   /** Returns how many copies and questions it has sent. */
   int sent() {
     return sent.get();
+  }
+
+  /** Returns how often a repair has asked this node which events it has. */
+  int repairQuestions() {
+    return repairQuestions.get();
+  }
+
+  private void count(Copy copy) {
+    ByteBuffer page =
+        new Incarnation(incarnation, () -> generation, () -> false).open(copy.events());
+    if (page != null && CopyPage.isRepairQuestion(page)) {
+      repairQuestions.incrementAndGet();
+    }
   }
 
   EventHistory history() {

@@ -85,7 +85,12 @@ final class HistoryCopies {
             Objects.requireNonNull(MatchPolicy.of((String) arguments.get(0))),
             Uri.of((String) arguments.get(1)),
             (byte[]) arguments.get(2));
-    storage.get().keep(copy, last -> Loop.postFromOutside(loop, () -> reply(from, asked, last), 0));
+    storage
+        .get()
+        .keep(
+            from.name(),
+            copy,
+            last -> Loop.postFromOutside(loop, () -> reply(from, asked, last), 0));
     return true;
   }
 

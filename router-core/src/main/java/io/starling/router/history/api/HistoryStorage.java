@@ -98,10 +98,11 @@ public interface HistoryStorage {
   /**
    * Keeps events of another node.
    *
+   * @param sender the name of that node
    * @param then takes the number of the last one that is on disk, 0 for none, or {@link #REFUSED};
    *     from any thread
    */
-  default void keep(Copy copy, LongConsumer then) {
+  default void keep(String sender, Copy copy, LongConsumer then) {
     then.accept(REFUSED);
   }
 }

@@ -1,0 +1,55 @@
+package io.starling.events;
+
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Chooses the nodes that are sent a log's first and last number although they get no events. A
+ * small cluster is told at once, and a large one a few nodes at a time.
+ *
+ * <p>A late announcement loses nothing. Until it arrives, a node can keep repaired events that have
+ * expired, and a reader that resumes from a publication id can get more duplicates ({@link
+ * Horizon}).
+ *
+ * <p>Threads: guarded by its {@link Copying}.
+ */
+final class Announcements {
+
+  /** The largest number of other nodes that are all told at once. */
+  private static final int SMALL_CLUSTER_MAX = 16;
+
+  private static final int NODES_PER_TURN = 4;
+
+  /** The nodes that have not been told, starting with the one that has waited longest. */
+  private final Set<Holder> untold = new LinkedHashSet<>();
+
+  private long announcedOldest = 1;
+
+  /** Queues an announcement for all nodes. */
+  void add(Collection<Holder> all) {
+    untold.addAll(all);
+  }
+
+  /** Queues an announcement for all nodes if events have expired, or if that is cheap. */
+  void addPeriodic(Collection<Holder> all, long oldest) {
+    if (oldest != announcedOldest || all.size() <= SMALL_CLUSTER_MAX) {
+      announcedOldest = oldest;
+      add(all);
+    }
+  }
+
+  boolean isEmpty() {
+    return untold.isEmpty();
+  }
+
+  /** Removes the next nodes from the queue, and returns them. */
+  List<Holder> takeTurn(Collection<Holder> all) {
+    untold.retainAll(all);
+    int limit = all.size() <= SMALL_CLUSTER_MAX ? SMALL_CLUSTER_MAX : NODES_PER_TURN;
+    List<Holder> turn = untold.stream().limit(limit).toList();
+    turn.forEach(untold::remove);
+    return turn;
+  }
+}

@@ -1,0 +1,240 @@
+package io.starling.events;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.starling.router.history.api.HistoryStorage;
+import io.starling.router.port.HistorySettings;
+import io.starling.router.port.HistorySettings.MissingCopies;
+import io.starling.router.port.NodeMessage;
+import io.starling.router.port.RemoteNode;
+import io.starling.wamp.uri.MatchPolicy;
+import io.starling.wamp.uri.Uri;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.LongConsumer;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Counts the messages that a durable history sends while no events are published. */
+class ReplicaTrafficTest {
+
+  private static final HistorySettings SETTINGS =
+      new HistorySettings(
+          MatchPolicy.EXACT,
+          Uri.of("com.shop.sold"),
+          0,
+          0,
+          Duration.ZERO,
+          true,
+          2,
+          MissingCopies.ACCEPT);
+  private static final int EVENTS = 10;
+
+  @TempDir Path folder;
+  private final List<CopiedNode> cluster = new CopyOnWriteArrayList<>();
+
+  @AfterEach
+  void stop() {
+    cluster.forEach(CopiedNode::close);
+  }
+
+  private record Peer(int tag) implements RemoteNode {
+    @Override
+    public String name() {
+      return "peer" + tag;
+    }
+
+    @Override
+    public UUID process() {
+      return new UUID(0, tag);
+    }
+
+    @Override
+    public boolean isReachable() {
+      return true;
+    }
+
+    @Override
+    public boolean takesCalls() {
+      return true;
+    }
+
+    @Override
+    public boolean keepsEvents() {
+      return true;
+    }
+
+    @Override
+    public boolean hasRoom(int loop, long bytes) {
+      return true;
+    }
+
+    @Override
+    public boolean keepsUp() {
+      return true;
+    }
+
+    @Override
+    public void send(int loop, NodeMessage message) {
+      throw new AssertionError("replicas do not use lanes directly");
+    }
+  }
+
+  /** A log with one replica, among peers that answer at once. */
+  private final class Replicated implements Copying.Nodes, Copying.Original {
+    private final List<RemoteNode> peers;
+    private final EventLog log;
+    private final Copying copying = new Copying(this, this, Runnable::run);
+    private final Map<RemoteNode, Long> stored = new HashMap<>();
+    private final Set<RemoteNode> refusing = new HashSet<>();
+    private final List<RemoteNode> asked = new ArrayList<>();
+
+    Replicated(int nodes) throws IOException {
+      CopiedNode owner = new CopiedNode(cluster, folder, SETTINGS);
+      owner.publish(1, EVENTS);
+      assertThat(owner.published()).isEmpty();
+      log = ((DurableHistory) owner.history()).files().own(SETTINGS);
+      peers = IntStream.range(1, nodes).<RemoteNode>mapToObj(Peer::new).toList();
+      copying.ask();
+      assertThat(stored.values()).containsExactly((long) EVENTS);
+    }
+
+    RemoteNode replica() {
+      return stored.keySet().iterator().next();
+    }
+
+    List<RemoteNode> askedBy(Runnable action) {
+      asked.clear();
+      action.run();
+      return List.copyOf(asked);
+    }
+
+    @Override
+    public List<RemoteNode> reachable() {
+      return peers;
+    }
+
+    @Override
+    public void send(RemoteNode to, byte[] bytes, LongConsumer then) {
+      asked.add(to);
+      CopyPage page = CopyPage.read(ByteBuffer.wrap(bytes));
+      if (!page.events().isEmpty()) {
+        stored.put(to, page.first() + page.events().size() - 1);
+      }
+      then.accept(refusing.contains(to) ? HistoryStorage.REFUSED : stored.getOrDefault(to, 0L));
+    }
+
+    @Override
+    public EventLog log() {
+      return log;
+    }
+
+    @Override
+    public int copies() {
+      return 1;
+    }
+
+    @Override
+    public boolean isStrict() {
+      return false;
+    }
+
+    @Override
+    public void copied(Copying.Batch batch) {}
+
+    @Override
+    public void outdated(EventLog outdated) {
+      throw new AssertionError("no peer is ahead");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {20, 200})
+  void idleHistoryAsksOnlyItsReplica(int nodes) throws IOException {
+    Replicated history = new Replicated(nodes);
+
+    assertThat(history.askedBy(history.copying::refresh)).containsExactly(history.replica());
+  }
+
+  @Test
+  void smallClusterIsAskedAsAWhole() throws IOException {
+    Replicated history = new Replicated(16);
+
+    assertThat(history.askedBy(history.copying::refresh)).hasSameElementsAs(history.peers);
+  }
+
+  @Test
+  void nodeThatHasRefusedIsAskedAgain() throws IOException {
+    Replicated history = new Replicated(20);
+    RemoteNode other =
+        history.peers.stream().filter(peer -> !peer.equals(history.replica())).findAny().get();
+    history.refusing.add(other);
+    history.copying.ask();
+
+    assertThat(history.askedBy(history.copying::refresh))
+        .containsExactlyInAnyOrder(history.replica(), other);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {20, 200})
+  void expiryIsAnnouncedToAllNodesInTurns(int nodes) throws IOException {
+    Replicated history = new Replicated(nodes);
+    history.log.forget(EVENTS + 1);
+
+    Set<RemoteNode> told = new HashSet<>();
+    for (int minute = 0; minute < nodes / 4; minute++) {
+      List<RemoteNode> turn = history.askedBy(history.copying::refresh);
+      assertThat(turn).hasSizeLessThanOrEqualTo(5);
+      told.addAll(turn);
+    }
+
+    assertThat(told).hasSameElementsAs(history.peers);
+    assertThat(history.askedBy(history.copying::refresh)).containsExactly(history.replica());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {20, 200})
+  void constantNewsReachAllNodesInTurns(int nodes) throws IOException {
+    Replicated history = new Replicated(nodes);
+
+    Set<RemoteNode> told = new HashSet<>();
+    for (int second = 0; second < nodes / 4; second++) {
+      history.copying.queueAnnouncement();
+      List<RemoteNode> turn = history.askedBy(history.copying::announceNext);
+      assertThat(turn).hasSize(4);
+      told.addAll(turn);
+    }
+
+    assertThat(told).hasSameElementsAs(history.peers);
+  }
+
+  @Test
+  void checkAfterARestartAsksOnlyTheNodesThatHaveTheEvents() {
+    IntStream.range(0, 6).forEach(_ -> new CopiedNode(cluster, folder, SETTINGS));
+    cluster.getFirst().publish(1, EVENTS);
+    assertThat(cluster.getFirst().published()).isEmpty();
+    List<CopiedNode> holders = cluster.stream().filter(node -> !node.ids().isEmpty()).toList();
+
+    cluster.stream().filter(node -> !holders.contains(node)).findAny().get().restart();
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> holders.stream().allMatch(node -> node.repairQuestions() > 0));
+
+    assertThat(cluster).filteredOn(node -> node.repairQuestions() > 0).hasSameElementsAs(holders);
+  }
+}
