@@ -283,8 +283,9 @@
             </configuration>
           </execution>
           <execution>
+            <!-- The libraries are copied a phase before Ant needs them, because profiles change the order of plugins within a phase. -->
             <id>lib</id>
-            <phase>package</phase>
+            <phase>prepare-package</phase>
             <goals>
               <goal>copy-dependencies</goal>
             </goals>
@@ -305,7 +306,7 @@
           </execution>
           <execution>
             <id>lib-kafka</id>
-            <phase>package</phase>
+            <phase>prepare-package</phase>
             <goals>
               <goal>copy-dependencies</goal>
             </goals>
@@ -318,7 +319,7 @@
           </execution>
           <execution>
             <id>lib-graphql</id>
-            <phase>package</phase>
+            <phase>prepare-package</phase>
             <goals>
               <goal>copy-dependencies</goal>
             </goals>
@@ -331,7 +332,7 @@
           </execution>
           <execution>
             <id>lib-rabbitmq</id>
-            <phase>package</phase>
+            <phase>prepare-package</phase>
             <goals>
               <goal>copy-dependencies</goal>
             </goals>
@@ -344,7 +345,7 @@
           </execution>
           <execution>
             <id>lib-telemetry</id>
-            <phase>package</phase>
+            <phase>prepare-package</phase>
             <goals>
               <goal>copy-dependencies</goal>
             </goals>
