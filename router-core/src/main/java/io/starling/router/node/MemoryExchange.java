@@ -10,6 +10,7 @@ import io.starling.router.meta.NodeQuestions.Reply;
 import io.starling.router.port.NodeMessage.Asked;
 import io.starling.router.port.NodeMessage.Replied;
 import io.starling.router.port.RemoteNode;
+import io.starling.router.port.RemoteRoutes;
 import io.starling.router.session.LocalRealm;
 import io.starling.router.session.Realm;
 import io.starling.wamp.message.Payload;
@@ -17,6 +18,7 @@ import io.starling.wamp.uri.Uri;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -52,6 +54,12 @@ final class MemoryExchange {
   private static final Uri REALMS = Uri.of("starling.nodes.realms");
   private static final Uri MISSING = Uri.of("starling.nodes.missing");
   private static final Uri NO_REALM = Uri.of("");
+
+  /** The largest number of other nodes that are all asked about a newly opened realm. */
+  private static final int SMALL_CLUSTER_MAX = 16;
+
+  /** How many nodes are asked in a larger cluster. */
+  private static final int SOURCES = 4;
 
   /** Something to be asked of a node: about one realm, or with null about all. */
   private record Task(RemoteNode node, @Nullable Uri realm, Consumer<Boolean> then) {}
@@ -92,9 +100,18 @@ final class MemoryExchange {
     add(new Task(node, null, then));
   }
 
-  /** Takes over what all nodes have in a realm that this node has just begun to use. */
+  /**
+   * Fetches the events of a realm that this node has just begun to use. Every node keeps all
+   * events, so a few nodes are enough in a large cluster. The periodic comparison fetches any that
+   * those nodes lack.
+   */
   void opened(Uri realm) {
-    loop.nodes().nodes().forEach(node -> add(new Task(node, realm, done -> {})));
+    List<RemoteNode> others = loop.nodes().nodes();
+    int own = loop.nodes().tag();
+    others.stream()
+        .sorted(Comparator.comparingInt(node -> Math.floorMod(node.tag() - own, RemoteRoutes.TAGS)))
+        .limit(others.size() <= SMALL_CLUSTER_MAX ? SMALL_CLUSTER_MAX : SOURCES)
+        .forEach(node -> add(new Task(node, realm, done -> {})));
   }
 
   private void add(Task task) {
