@@ -11,6 +11,7 @@ import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.concurrent.Executor;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -364,9 +365,9 @@ final class Copying {
         .toList();
   }
 
-  /** Has each log prefer other nodes. */
+  /** Orders the nodes differently for each log, so that replicas are spread evenly. */
   static int rank(RemoteNode node, long sequence) {
-    return 31 * node.name().hashCode() + Long.hashCode(sequence);
+    return new SplittableRandom(sequence + node.name().hashCode()).nextInt();
   }
 
   private boolean hasWhatIsLost(Holder holder) {

@@ -1,5 +1,8 @@
 package io.starling.events;
 
+import static java.util.Comparator.comparingInt;
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -15,11 +18,13 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongConsumer;
@@ -221,6 +226,19 @@ class ReplicaTrafficTest {
     }
 
     assertThat(told).hasSameElementsAs(history.peers);
+  }
+
+  @Test
+  void logsSpreadTheirReplicasOverAllNodes() {
+    List<Peer> peers = IntStream.range(0, 20).mapToObj(Peer::new).toList();
+
+    Map<Peer, Long> replicas =
+        new SplittableRandom(1)
+            .longs(2_000)
+            .mapToObj(log -> Collections.min(peers, comparingInt(peer -> Copying.rank(peer, log))))
+            .collect(groupingBy(peer -> peer, counting()));
+
+    assertThat(replicas.values()).hasSize(20).allMatch(logs -> logs > 50 && logs < 150);
   }
 
   @Test
