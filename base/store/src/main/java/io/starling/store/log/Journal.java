@@ -200,6 +200,14 @@ public final class Journal implements Closeable {
 
   /** Starts a new segment, so that {@link #trimTo} can remove all present entries. */
   public synchronized void roll() throws IOException {
+    try {
+      // Without an index, one damaged entry would make the whole segment unreadable.
+      if (parts.open().summary().count() > 0) {
+        IndexFile.write(disk, parts.open());
+      }
+    } catch (IOException _) {
+      // A full disk must not prevent trimming. The first look-up builds the index.
+    }
     log.roll();
     parts = parts.rolledTo(log.all().getLast().base());
   }
@@ -274,6 +282,11 @@ public final class Journal implements Closeable {
   /** Gives it another {@link #identity}: others know entries of this one that it has lost. */
   public void renew() throws IOException {
     log.beginGeneration();
+  }
+
+  /** Returns whether opening the journal has cut off a damaged end. */
+  public boolean wasCut() {
+    return log.opening().wasCut();
   }
 
   /** Returns the size of its segments. */

@@ -177,13 +177,13 @@ final class Distributor {
     save();
   }
 
-  /** Returns false if the message must wait until a member has room. */
+  /** Returns false if the message must wait until a member has room, or for its repair. */
   private boolean place(Group group, Mailbox mailbox, Lease lease) {
     if (mailbox.find(lease.message.origin(), lease.message.sequence()) == null) {
       lease.isDone = true;
     } else if (!lease.unfit.containsAll(members.values())) {
       Member member = idlest(lease);
-      if (member == null) {
+      if (member == null || !replica.load(lease.message, id)) {
         return false;
       }
       offer(group, lease, member);
@@ -248,10 +248,14 @@ final class Distributor {
   }
 
   private void offer(Group group, Lease lease, Member member) {
-    Content content = replica.contentOf(lease.message);
+    Content content = lease.message.content();
     long age = Expiry.ageMillis(host, lease.message);
-    if (content == null || Expiry.hasPassed(content.message(), age)) {
-      discard(group, lease, content == null ? Loss.DAMAGED : Loss.MESSAGE_EXPIRED);
+    if (content == null) {
+      lease.isDone = true; // Its loss is already counted.
+      return;
+    }
+    if (Expiry.hasPassed(content.message(), age)) {
+      discard(group, lease, Loss.MESSAGE_EXPIRED);
       return;
     }
     lease.member = member;

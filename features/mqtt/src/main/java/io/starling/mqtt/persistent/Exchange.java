@@ -30,6 +30,13 @@ final class Exchange {
   /** Limits how far delivery continues past a message that the client does not acknowledge. */
   private static final int SPAN_MAX = 4096;
 
+  /** What delivery waits for, apart from new messages and acknowledgements. */
+  enum Wait {
+    NOTHING,
+    COMMIT,
+    OTHER_NODES
+  }
+
   private static final class Sent implements Window.Entry {
     final StoredMessage message;
     final int packetId;
@@ -71,6 +78,7 @@ final class Exchange {
   private long openBytes;
   private long revision;
   private int lastPacketId;
+  private boolean isRequested;
   private boolean isStarted;
   private boolean isChanged = true;
 
@@ -116,9 +124,18 @@ final class Exchange {
     matcher = null;
   }
 
-  /** Repeats what the previous connection left unfinished. */
+  /** Lets {@link #fill} start the delivery. */
   void start() {
-    adoptStaleIds();
+    isRequested = true;
+  }
+
+  /** Repeats what the previous connection left unfinished, once all of it is readable. */
+  private void resume() {
+    for (Sent sent : window.entries()) {
+      if (!sent.isDone() && !replica.load(sent.message, mailbox.id())) {
+        return;
+      }
+    }
     isStarted = true;
     stale.forEach(this::sendRelease);
     for (Sent sent : window.entries()) {
@@ -145,9 +162,8 @@ final class Exchange {
 
   private void repeat(Sent sent) {
     sent.isRepeated = true;
-    Content content = replica.contentOf(sent.message);
+    Content content = sent.message.content();
     if (content == null) {
-      lost(Loss.DAMAGED);
       skip(sent.packetId);
       return;
     }
@@ -200,24 +216,34 @@ final class Exchange {
     }
   }
 
-  /** Takes messages from the queue, and returns whether it must be called again soon. */
-  boolean fill() {
+  /** Takes messages from the queue, and returns what it must be called again after. */
+  Wait fill() {
     adoptStaleIds();
-    while (isStarted && open.size() < openMax && openBytes < OPEN_BYTES_MAX) {
+    if (isRequested && !isStarted) {
+      resume();
+    }
+    if (!isStarted) {
+      return isRequested ? Wait.OTHER_NODES : Wait.NOTHING;
+    }
+    while (open.size() < openMax && openBytes < OPEN_BYTES_MAX) {
       StoredMessage message = window.next(mailbox);
       if (message == null) {
-        return false;
+        return Wait.NOTHING;
       }
       if (window.entries().size() >= SPAN_MAX) {
-        return isChanged;
+        return isChanged ? Wait.COMMIT : Wait.NOTHING;
       }
-      Content content = replica.contentOf(message);
+      if (!replica.load(message, mailbox.id())) {
+        return Wait.OTHER_NODES;
+      }
+      Content content = message.content();
       if (content != null && content.receipt() != null && replica.isTentative(message)) {
-        return true;
+        return Wait.COMMIT;
       }
+      // RACE
       take(message, content);
     }
-    return false;
+    return Wait.NOTHING;
   }
 
   private void take(StoredMessage message, @Nullable Content content) {
@@ -237,8 +263,11 @@ final class Exchange {
 
   /** Returns null if the message is not to be delivered. */
   private @Nullable Delivery deliveryOf(StoredMessage message, @Nullable Content content) {
-    if (content == null || Expiry.hasPassed(content.message(), ageOf(message))) {
-      lost(content == null ? Loss.DAMAGED : Loss.MESSAGE_EXPIRED);
+    if (content == null) {
+      return null; // Its loss is already counted.
+    }
+    if (Expiry.hasPassed(content.message(), ageOf(message))) {
+      lost(Loss.MESSAGE_EXPIRED);
       return null;
     }
     Receipt receipt = content.receipt();

@@ -101,15 +101,15 @@ public final class Exchanges {
   }
 
   private void run(Attachment attachment, Exchange exchange) {
-    boolean isUnfinished = !replica.peers().isCaughtUp() || exchange.fill();
+    Exchange.Wait wait = replica.peers().isCaughtUp() ? exchange.fill() : Exchange.Wait.OTHER_NODES;
     exchange.save();
     List<Client.Outgoing> packets = exchange.takeOutput();
     if (!packets.isEmpty()) {
       whenCommitted(attachment, () -> attachment.client.send(packets));
     }
-    if (isUnfinished && replica.peers().isCaughtUp()) {
+    if (wait == Exchange.Wait.COMMIT) {
       whenCommitted(attachment, () -> wake(attachment));
-    } else if (isUnfinished) {
+    } else if (wait == Exchange.Wait.OTHER_NODES) {
       wake(attachment);
     }
   }

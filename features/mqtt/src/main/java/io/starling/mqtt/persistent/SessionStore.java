@@ -68,7 +68,7 @@ public final class SessionStore implements Closeable {
 
   /** Reads the sessions from the disk. */
   public void load() throws IOException {
-    host.lost(null, null, Loss.DAMAGED, replica.load());
+    replica.load();
   }
 
   /** Starts to look for the other nodes. It precedes the first turn. */
@@ -180,7 +180,7 @@ public final class SessionStore implements Closeable {
     return isAlone;
   }
 
-  /** Returns why the disk takes no writes, or null. Safe for all threads. */
+  /** Returns why the store refuses sessions and messages, or null. Safe for all threads. */
   public @Nullable String failure() {
     return replica.failure();
   }
@@ -242,6 +242,11 @@ public final class SessionStore implements Closeable {
     @Override
     public void interrupted(String node) {
       groups.interrupted(node);
+    }
+
+    @Override
+    public void unrecoverable(@Nullable String realm, long count) {
+      host.lost(realm, null, Loss.DAMAGED, count);
     }
 
     @Override

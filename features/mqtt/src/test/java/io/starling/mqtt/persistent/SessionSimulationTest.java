@@ -3,6 +3,7 @@ package io.starling.mqtt.persistent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +29,10 @@ final class SessionSimulationTest {
     FREEZE,
     BROKEN_LINKS,
     WIPE,
-    PARTITION
+    PARTITION,
+    SLOW_LINK,
+    DAMAGE_WHILE_STOPPED,
+    DAMAGE_WHILE_RUNNING
   }
 
   @Test
@@ -49,16 +53,19 @@ final class SessionSimulationTest {
 
   private static final class Scenario {
     final Random random;
+    final int minReplicas;
     final SimulatedCluster cluster;
     final List<Fault> faults = new ArrayList<>();
     final List<SimulatedDevice> readers = new ArrayList<>();
     final List<SimulatedDevice> members = new ArrayList<>();
     final List<SimulatedDevice> all = new ArrayList<>();
+    final Map<SimulatedDevice, List<String>> granted = new HashMap<>();
     boolean isBusy = true;
 
     Scenario(long seed) {
       random = new Random(new SplittableRandom(seed).nextLong());
-      cluster = new SimulatedCluster(random);
+      minReplicas = 1 + random.nextInt(2);
+      cluster = new SimulatedCluster(random, 3, minReplicas);
       for (int i = 0; i < 3; i++) {
         readers.add(new SimulatedDevice(cluster, "reader" + i, "t/#", i == 0 ? 1 : 2));
       }
@@ -93,6 +100,10 @@ final class SessionSimulationTest {
         device.sleep(random.nextBoolean());
       } else if (choice == 1 || !device.isOnline()) {
         device.connect(cluster.anyNode());
+      } else if (choice == 2 && random.nextInt(4) == 0) {
+        String filter = "other/" + cluster.now();
+        device.subscribe(
+            filter, () -> granted.computeIfAbsent(device, _ -> new ArrayList<>()).add(filter));
       } else {
         device.publish(1 + random.nextInt(2));
       }
@@ -112,6 +123,12 @@ final class SessionSimulationTest {
         case FREEZE -> node.freeze(true);
         case BROKEN_LINKS -> node.breakLinks();
         case WIPE -> node.wipe();
+        case SLOW_LINK -> slowDown(node.linkTo(cluster.anyNode()));
+        case DAMAGE_WHILE_STOPPED -> {
+          node.kill();
+          Damage.values()[random.nextInt(Damage.values().length)].inflict(node.disk(), random);
+        }
+        case DAMAGE_WHILE_RUNNING -> Damage.FLIPPED_BIT.inflict(node.disk(), random);
         case PARTITION -> cluster.isolate(node);
       }
       cluster.run(random.nextInt(random.nextBoolean() ? 1000 : 12_000));
@@ -126,6 +143,11 @@ final class SessionSimulationTest {
           cluster.run(random.nextInt(1000));
         }
       }
+    }
+
+    void slowDown(SimulatedCluster.Pipe link) {
+      link.hold();
+      cluster.after(random.nextInt(2500), link::release);
     }
 
     /** Keeps all devices connected until nothing is queued or unacknowledged. */
@@ -166,7 +188,14 @@ final class SessionSimulationTest {
               .isEmpty();
         }
       }
-      assertThat(processes()).allSatisfy(process -> assertThat(process.losses()).isEmpty());
+      if (faults.contains(Fault.DAMAGE_WHILE_STOPPED)) {
+        cluster
+            .losses()
+            .remove(Loss.DAMAGED); // It can have hit changes that were never replicated.
+      }
+      assertThat(cluster.losses()).isEmpty();
+      cluster.run(3000);
+      cluster.run(3000);
     }
 
     static Set<String> missing(List<String> acknowledged, List<SimulatedDevice> receivers) {

@@ -1,26 +1,34 @@
 package io.starling.mqtt.persistent;
 
 import io.starling.store.disk.SimulatedDisk;
+import io.starling.store.log.Journal;
+import io.starling.store.log.JournalSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Three session stores in virtual time, with a network, failure detection and disks that fail. */
+/** Session stores in virtual time, with a network, failure detection and disks that fail. */
 final class SimulatedCluster {
 
   private static final int DETECTION_MILLIS = 5000;
+  private static final int SEGMENT_BYTES = 2 << 10;
 
   private record Event(long millis, long order, Runnable action) {}
 
@@ -28,14 +36,36 @@ final class SimulatedCluster {
   private final Queue<Event> events =
       new PriorityQueue<>(Comparator.comparingLong(Event::millis).thenComparingLong(Event::order));
   private final List<Node> nodes = new ArrayList<>();
+  private final SessionSettings settings;
+  private final Map<Loss, Long> losses = new EnumMap<>(Loss.class);
+  private long traffic;
   private long now;
   private long order;
   private @Nullable Node isolated;
 
-  SimulatedCluster(Random random) {
+  SimulatedCluster(Random random, int size, int minReplicas) {
+    SessionSettings usual = SessionSettings.DEFAULT;
     this.random = random;
-    List.of("a", "b", "c").forEach(name -> nodes.add(new Node(name)));
+    this.settings =
+        new SessionSettings(
+            usual.maxExpiry(),
+            usual.queueSize(),
+            usual.realmSize(),
+            usual.nodeSize(),
+            usual.overflow(),
+            minReplicas);
+    IntStream.range(0, size).forEach(i -> nodes.add(new Node(Character.toString('a' + i))));
     nodes.forEach(Node::start);
+  }
+
+  /** Returns the number of messages that nodes have sent to each other. */
+  long traffic() {
+    return traffic;
+  }
+
+  /** Returns the losses that all processes so far have counted. */
+  Map<Loss, Long> losses() {
+    return losses;
   }
 
   List<Node> nodes() {
@@ -89,8 +119,13 @@ final class SimulatedCluster {
   final class Pipe {
     private long lastMillis;
     private boolean isBroken;
+    private @Nullable List<Runnable> held;
 
     void send(Runnable arrival) {
+      if (held != null) {
+        held.add(arrival);
+        return;
+      }
       int delay = random.nextInt(50) == 0 ? random.nextInt(200) : random.nextInt(4);
       lastMillis = Math.max(lastMillis, now + delay);
       after(
@@ -100,6 +135,17 @@ final class SimulatedCluster {
               arrival.run();
             }
           });
+    }
+
+    /** Delays everything that is sent from now on, until {@link #release}. */
+    void hold() {
+      held = new ArrayList<>();
+    }
+
+    void release() {
+      List<Runnable> delayed = Objects.requireNonNull(held);
+      held = null;
+      delayed.forEach(this::send);
     }
 
     void destroy() {
@@ -121,6 +167,18 @@ final class SimulatedCluster {
 
     @Nullable Process process() {
       return process;
+    }
+
+    SessionStore store() {
+      return Objects.requireNonNull(process).store;
+    }
+
+    SimulatedDisk disk() {
+      return disk;
+    }
+
+    Pipe linkTo(Node other) {
+      return links.computeIfAbsent(other, _ -> new Pipe());
     }
 
     private boolean reaches(Node other) {
@@ -206,7 +264,7 @@ final class SimulatedCluster {
     private Process(Node node) {
       super(node.disk, () -> now);
       this.node = node;
-      this.store = new SessionStore(SessionSettings.DEFAULT, this, 16 << 10);
+      this.store = new SessionStore(settings, this, 16 << 10);
     }
 
     SessionStore store() {
@@ -280,6 +338,26 @@ final class SimulatedCluster {
     }
 
     @Override
+    public Journal openJournal() throws IOException {
+      return Journal.open(
+          disk(),
+          new JournalSettings(
+              SEGMENT_BYTES,
+              0,
+              Long.MAX_VALUE,
+              Duration.ofDays(10_000),
+              true,
+              new UUID(0, origin)));
+    }
+
+    @Override
+    public void lost(@Nullable String realm, @Nullable String queue, Loss cause, long messages) {
+      if (messages > 0) {
+        losses.merge(cause, messages, Long::sum);
+      }
+    }
+
+    @Override
     public boolean isClusterComplete() {
       return live.size() == nodes.size() - 1;
     }
@@ -289,9 +367,8 @@ final class SimulatedCluster {
       Node to = nodes.stream().filter(each -> each.name.equals(name)).findAny().orElseThrow();
       Process receiver = to.process;
       if (receiver != null && !node.equals(isolated) && !to.equals(isolated)) {
-        node.links
-            .computeIfAbsent(to, _ -> new Pipe())
-            .send(() -> receiver.execute(other -> other.received(node.name, message)));
+        traffic++;
+        node.linkTo(to).send(() -> receiver.execute(other -> other.received(node.name, message)));
       }
     }
   }

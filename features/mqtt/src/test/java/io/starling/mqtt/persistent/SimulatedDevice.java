@@ -8,8 +8,10 @@ import io.starling.mqtt.packet.MessageProperties;
 import io.starling.mqtt.packet.MqttMessage;
 import io.starling.mqtt.packet.Packet;
 import io.starling.mqtt.persistent.replica.PeerMessage;
+import io.starling.mqtt.persistent.state.Mailbox;
 import io.starling.mqtt.persistent.state.Owner;
 import io.starling.mqtt.persistent.state.Receipt;
+import io.starling.mqtt.persistent.state.SessionRecord;
 import io.starling.mqtt.persistent.state.Subscription;
 import io.starling.mqtt.topic.Topic;
 import io.starling.wamp.message.Receivers;
@@ -19,6 +21,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -29,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  * part of its connection on the node.
  */
 final class SimulatedDevice {
+
+  static final int EXPIRY_SECONDS = 600;
 
   private static final String REALM = "realm";
   private static final int WINDOW = 4;
@@ -46,7 +51,7 @@ final class SimulatedDevice {
 
   private final SimulatedCluster cluster;
   private final Owner owner;
-  private final List<Subscription> subscriptions;
+  private final Subscription subscription;
   private final Map<Integer, Unfinished> unfinished = new LinkedHashMap<>();
   private final Set<Integer> unreleased = new HashSet<>();
   private final List<String> acknowledged = new ArrayList<>();
@@ -61,7 +66,7 @@ final class SimulatedDevice {
     this.owner = new Owner(REALM, 0, null, clientId, 0, "anonymous");
     Packet.SubscriptionOptions options =
         new Packet.SubscriptionOptions(qos, false, false, Packet.RetainHandling.NEVER, 0);
-    this.subscriptions = List.of(new Subscription(filter, false, options));
+    this.subscription = new Subscription(filter, false, options);
   }
 
   /** Returns the payloads for which the device got PUBACK or PUBREC. */
@@ -100,13 +105,44 @@ final class SimulatedDevice {
     if (process != null) {
       Connection next = new Connection(process);
       connection = next;
-      Attachment.Request request = new Attachment.Request(owner, false, 3600, WINDOW, null);
+      Attachment.Request request =
+          new Attachment.Request(owner, false, EXPIRY_SECONDS, WINDOW, null);
       next.toNode(store -> store.connections().connect(next.attachment, request));
     }
   }
 
-  /** Publishes a payload such as {@code q2 pump 17}, with the lowest free packet id. */
+  /** Adds a subscription, and runs {@code then} if SUBACK is sent. */
+  void subscribe(String filter, Runnable then) {
+    Objects.requireNonNull(connection)
+        .subscribe(
+            new Subscription(filter, false, subscription.options()),
+            refusal -> {
+              if (refusal == null) {
+                then.run();
+              }
+            });
+  }
+
+  void unsubscribe(String filter) {
+    Objects.requireNonNull(connection).subscriptions.remove(filter);
+    connection.save(_ -> {});
+  }
+
+  /** Returns the filters that a node has stored for the device, or null if it has no session. */
+  @Nullable List<String> filtersOn(SimulatedCluster.Node node) {
+    Mailbox mailbox = node.store().table().find(owner.id());
+    SessionRecord record = mailbox == null ? null : mailbox.session();
+    return record == null
+        ? null
+        : record.subscriptions().stream().map(Subscription::filter).toList();
+  }
+
   void publish(int qos) {
+    publish("t/1", qos);
+  }
+
+  /** Publishes a payload such as {@code q2 pump 17}, with the lowest free packet id. */
+  void publish(String topic, int qos) {
     if (connection != null && connection.isOpen && unfinished.size() < WINDOW) {
       int packetId =
           IntStream.rangeClosed(1, WINDOW)
@@ -117,7 +153,7 @@ final class SimulatedDevice {
       Unfinished next =
           new Unfinished(
               new MqttMessage(
-                  Topic.of("t/1"), qos, false, MessageProperties.NONE, payload.getBytes(UTF_8)));
+                  Topic.of(topic), qos, false, MessageProperties.NONE, payload.getBytes(UTF_8)));
       unfinished.put(packetId, next);
       connection.transmit(packetId, next);
     }
@@ -138,6 +174,7 @@ final class SimulatedDevice {
     final SimulatedCluster.Pipe down = cluster.new Pipe();
     final Attachment attachment = new Attachment(owner.id(), ++connections, this);
     final Map<Integer, Integer> inherited = new HashMap<>();
+    final Map<String, Subscription> subscriptions = new LinkedHashMap<>();
     boolean isOpen;
 
     Connection(SimulatedCluster.Process process) {
@@ -151,6 +188,7 @@ final class SimulatedDevice {
     @Override
     public void admitted(Welcome welcome) {
       welcome.unreleased().forEach(it -> inherited.put(it.packetId(), it.checksum()));
+      welcome.subscriptions().forEach(it -> subscriptions.put(it.filter(), it));
       process.execute(store -> store.exchanges().start(attachment));
       down.send(() -> opened(welcome.isPresent()));
     }
@@ -160,9 +198,18 @@ final class SimulatedDevice {
       isOpen = true;
       unfinished.forEach(this::transmit);
       if (!isSubscribed) {
-        Consumer<@Nullable Eviction> done = refusal -> isSubscribed = refusal == null;
-        toNode(store -> store.connections().subscribe(attachment, owner, subscriptions, done));
+        subscribe(subscription, refusal -> isSubscribed = refusal == null);
       }
+    }
+
+    void subscribe(Subscription added, Consumer<@Nullable Eviction> done) {
+      subscriptions.put(added.filter(), added);
+      save(done);
+    }
+
+    void save(Consumer<@Nullable Eviction> done) {
+      List<Subscription> all = List.copyOf(subscriptions.values());
+      toNode(store -> store.connections().subscribe(attachment, owner, all, done));
     }
 
     @Override

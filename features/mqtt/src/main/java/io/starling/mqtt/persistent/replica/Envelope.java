@@ -23,7 +23,7 @@ import java.util.List;
  */
 record Envelope(long origin, long round, long counter, long clock, PeerMessage message) {
 
-  private static final int FORMAT = 1;
+  private static final int FORMAT = 2;
 
   private static final int REQUEST = 1;
   private static final int CHANGES = 2;
@@ -31,6 +31,8 @@ record Envelope(long origin, long round, long counter, long clock, PeerMessage m
   private static final int PROBE = 4;
   private static final int OFFER = 5;
   private static final int SETTLE = 6;
+  private static final int FETCH = 7;
+  private static final int FETCHED = 8;
 
   private static final List<PeerMessage.Stage> STAGES = List.of(PeerMessage.Stage.values());
   private static final List<PeerMessage.Verdict> VERDICTS = List.of(PeerMessage.Verdict.values());
@@ -67,6 +69,16 @@ record Envelope(long origin, long round, long counter, long clock, PeerMessage m
         out.writeLong(offer.member()).writeLong(offer.stamp()).writeLong(offer.ageMillis());
         ContentCodec.writeMessage(out, offer.message());
       }
+      case PeerMessage.Fetch fetch ->
+          out.writeByte(FETCH)
+              .writeLong(fetch.queue())
+              .writeLong(fetch.origin())
+              .writeLong(fetch.sequence());
+      case PeerMessage.Fetched fetched ->
+          Fields.writeOptional(
+              out.writeByte(FETCHED).writeLong(fetched.origin()).writeLong(fetched.sequence()),
+              fetched.content(),
+              ContentCodec::write);
       case PeerMessage.Settle settle ->
           out.writeByte(SETTLE)
               .writeLong(settle.group())
@@ -107,6 +119,10 @@ record Envelope(long origin, long round, long counter, long clock, PeerMessage m
               in.readLong(),
               in.readLong(),
               ContentCodec.readMessage(in));
+      case FETCH -> new PeerMessage.Fetch(in.readLong(), in.readLong(), in.readLong());
+      case FETCHED ->
+          new PeerMessage.Fetched(
+              in.readLong(), in.readLong(), Fields.readOptional(in, ContentCodec::read));
       case SETTLE ->
           new PeerMessage.Settle(in.readLong(), in.readLong(), VERDICTS.get(in.readByte()));
       default -> throw new IllegalArgumentException("unknown kind of message: " + kind);

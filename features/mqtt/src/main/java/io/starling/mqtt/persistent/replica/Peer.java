@@ -1,12 +1,11 @@
 package io.starling.mqtt.persistent.replica;
 
+import io.starling.mqtt.persistent.state.Batch;
 import io.starling.mqtt.persistent.state.Snapshot;
-import io.starling.mqtt.persistent.state.StoredMessage;
 import io.starling.mqtt.persistent.state.VersionVector;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -199,13 +198,16 @@ final class Peer {
   }
 
   /** Sends what the window allows. */
-  void sendChanges(Predicate<StoredMessage> load) {
+  void sendChanges(Snapshot.Loader loader) {
     while (round.sentBytes - round.acknowledgedBytes < UNACKNOWLEDGED_BYTES_MAX) {
       Snapshot snapshot = round.snapshot;
       if (snapshot != null) {
-        byte[] page = BatchCodec.forNetwork(snapshot.next(load));
+        Batch page = snapshot.next(loader);
+        if (page == null) {
+          return;
+        }
         round.snapshot = snapshot.isFinished() ? null : snapshot;
-        send(stageOf(snapshot), page);
+        send(stageOf(snapshot), BatchCodec.forNetwork(page));
       } else if (!round.backlog.isEmpty()) {
         round.backlogBytes -= round.backlog.element().length;
         send(PeerMessage.Stage.LIVE, round.backlog.remove());

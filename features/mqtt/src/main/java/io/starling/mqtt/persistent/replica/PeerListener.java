@@ -2,6 +2,7 @@ package io.starling.mqtt.persistent.replica;
 
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** The part of the session store that takes part in conversations with other nodes. */
 public interface PeerListener {
@@ -23,4 +24,7 @@ public interface PeerListener {
 
   /** The set of responsive nodes has changed. */
   void membersChanged();
+
+  /** Damaged messages or journal entries have no replica. The realm is null if it is unknown. */
+  void unrecoverable(@Nullable String realm, long count);
 }

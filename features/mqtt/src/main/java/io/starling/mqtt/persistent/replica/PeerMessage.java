@@ -1,8 +1,10 @@
 package io.starling.mqtt.persistent.replica;
 
 import io.starling.mqtt.packet.MqttMessage;
+import io.starling.mqtt.persistent.state.Content;
 import io.starling.mqtt.persistent.state.VersionVector;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** What the session stores of two nodes send to each other. */
 @SuppressWarnings("ArrayRecordComponent") // Never compared.
@@ -47,6 +49,12 @@ public sealed interface PeerMessage {
 
   /** Ends a lease. If the message is not done, another member gets it. */
   record Settle(long group, long lease, Verdict verdict) implements PeerMessage {}
+
+  /** Asks for the content of a message, which is probably in the mailbox {@code queue}. */
+  record Fetch(long queue, long origin, long sequence) implements PeerMessage {}
+
+  /** Answers {@link Fetch}. The content is null if the sender lacks it. */
+  record Fetched(long origin, long sequence, @Nullable Content content) implements PeerMessage {}
 
   /** What a member did with a group's message. */
   enum Verdict {

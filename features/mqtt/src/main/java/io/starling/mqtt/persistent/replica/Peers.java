@@ -42,6 +42,7 @@ public final class Peers {
   private final SessionLog log;
   private final LogicalClock clock;
   private final PeerListener listener;
+  private final Repair repair;
   private final Map<String, Peer> all = new TreeMap<>();
   private final List<PeerMessage.Claim> unsentClaims = new ArrayList<>();
   private List<Peer> responsive = List.of();
@@ -64,6 +65,11 @@ public final class Peers {
     this.log = log;
     this.clock = clock;
     this.listener = listener;
+    this.repair = new Repair(environment, table, log, this, listener);
+  }
+
+  Repair repair() {
+    return repair;
   }
 
   void start() {
@@ -105,6 +111,7 @@ public final class Peers {
     if (now - heartbeatMillis >= HEARTBEAT_MILLIS) {
       heartbeatMillis = now;
       all.values().forEach(Peer::requireStatus);
+      repair.tick();
     }
     review();
   }
@@ -200,6 +207,8 @@ public final class Peers {
       case PeerMessage.Probe probe -> peer.probed(probe.number(), listener.enforce(probe.claims()));
       case PeerMessage.Offer offer -> listener.offered(peer.name(), offer);
       case PeerMessage.Settle settle -> listener.settled(settle);
+      case PeerMessage.Fetch fetch -> repair.answer(peer, fetch);
+      case PeerMessage.Fetched fetched -> repair.received(peer, fetched);
     }
   }
 
@@ -263,7 +272,7 @@ public final class Peers {
   }
 
   void sendChanges() {
-    all.values().forEach(peer -> peer.sendChanges(log::load));
+    all.values().forEach(peer -> peer.sendChanges(repair::load));
   }
 
   void sendStatus() {
@@ -290,6 +299,15 @@ public final class Peers {
    * Returns whether this node knows the sessions and connections of all nodes that it can reach.
    */
   public boolean isCaughtUp() {
+    return hasAllSessions() && (isAlone() || !repair.hasGap());
+  }
+
+  /** Returns whether this node has whole snapshots from all nodes that it can reach. */
+  boolean hasAllSnapshots() {
+    return hasAllSessions() && responsive.stream().noneMatch(Peer::awaitsSnapshot);
+  }
+
+  private boolean hasAllSessions() {
     if (responsive.isEmpty()) {
       return turnMillis >= searchEndMillis;
     }
@@ -303,7 +321,12 @@ public final class Peers {
 
   /** Returns whether this node has caught up, and no member of the cluster is missing. */
   public boolean isComplete() {
-    return isCaughtUp() && responsive.size() == all.size() && environment.isClusterComplete();
+    return isCaughtUp() && reachesAll();
+  }
+
+  /** Returns whether no member of the cluster is missing. */
+  boolean reachesAll() {
+    return responsive.size() == all.size() && environment.isClusterComplete();
   }
 
   /** Returns whether this node does the work that one node does for a session or a group. */

@@ -45,6 +45,7 @@ public final class Replica implements Closeable {
   private final LogicalClock clock;
   private final SessionLog log;
   private final Peers peers;
+  private final Repair repair;
   private final Waiters commits;
   private final Waiters broadcasts;
   private final Waiters barriers;
@@ -66,14 +67,15 @@ public final class Replica implements Closeable {
     this.clock = new LogicalClock(environment);
     this.log = new SessionLog(environment, table, options.slackBytes());
     this.peers = new Peers(environment, table, log, clock, listener);
+    this.repair = peers.repair();
     this.commits = new Waiters(environment);
     this.broadcasts = new Waiters(environment);
     this.barriers = new Waiters(environment);
   }
 
-  /** Fills the table from the disk, and returns the number of damaged journal entries. */
-  public long load() throws IOException {
-    return log.replay();
+  /** Fills the table from the disk. */
+  public void load() throws IOException {
+    repair.replay();
   }
 
   /** Starts the search for other nodes. */
@@ -101,9 +103,12 @@ public final class Replica implements Closeable {
     return environment;
   }
 
-  /** Returns why the disk takes no writes, or null. Safe for all threads. */
+  /** Returns why the store refuses sessions and messages, or null. Safe for all threads. */
   public @Nullable String failure() {
-    return failure;
+    String reason = failure;
+    return reason == null && repair.hasGap()
+        ? "the journal is damaged, and waits for its replica on another node"
+        : reason;
   }
 
   /** Applies a change now, and stores it at the end of the turn. */
@@ -127,13 +132,15 @@ public final class Replica implements Closeable {
   }
 
   /**
-   * Returns a queued message's content, or null if it is damaged.
+   * Puts the content of a message from a queue in memory, until the end of the turn. The content
+   * stays null if it is lost.
    *
+   * @return false if the content is damaged, and another node may still provide it
    * @throws UncheckedIOException if the disk fails in another way
    */
-  public @Nullable Content contentOf(StoredMessage message) {
+  public boolean load(StoredMessage message, long queue) {
     busyMillis = environment.uptimeMillis();
-    return log.load(message) ? message.content() : null;
+    return repair.load(message, queue);
   }
 
   /** Returns whether a message was published here, and no other node has confirmed it yet. */
@@ -167,12 +174,14 @@ public final class Replica implements Closeable {
   /** Starts a turn. */
   public void beginTurn() {
     peers.beginTurn();
+    repair.closeGap();
   }
 
   /** Handles a message of another node. A node whose disk has failed takes no part. */
   public void received(String node, byte[] message) {
     if (failure == null) {
       peers.received(node, message);
+      repair.closeGap();
     }
   }
 
@@ -221,11 +230,11 @@ public final class Replica implements Closeable {
   }
 
   private boolean compact() {
-    if (environment.uptimeMillis() < compactionMillis) {
+    if (environment.uptimeMillis() < compactionMillis || repair.hasGap()) {
       return false;
     }
     try {
-      return log.compact();
+      return log.compact(repair::load);
     } catch (IOException | UncheckedIOException trouble) {
       LOG.atWarn().addKeyValue("error", FailureText.of(trouble)).log("an MQTT checkpoint failed");
       compactionMillis = environment.uptimeMillis() + COMPACTION_RETRY_MILLIS;

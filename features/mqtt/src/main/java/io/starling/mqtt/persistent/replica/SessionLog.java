@@ -3,6 +3,7 @@ package io.starling.mqtt.persistent.replica;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.starling.mqtt.persistent.state.Batch;
+import io.starling.mqtt.persistent.state.Change;
 import io.starling.mqtt.persistent.state.Content;
 import io.starling.mqtt.persistent.state.SessionTable;
 import io.starling.mqtt.persistent.state.Snapshot;
@@ -36,17 +37,6 @@ final class SessionLog {
 
   private static final Logger LOG = LoggerFactory.getLogger(SessionLog.class);
 
-  /** The low bits of an entry's id are its kind. */
-  private static final int KIND_BITS = 2;
-
-  private static final int CONTENT = 0;
-  private static final int BATCH = 1;
-  private static final int PAGE = 2;
-
-  /** The id of the entry that completes a checkpoint. It contains the checkpoint's start. */
-  private static final long CHECKPOINT = 3;
-
-  private static final int FORMAT = 1;
   private static final long CACHE_BYTES = 8 << 20;
 
   /** Reading through this many entries is cheaper than seeking. */
@@ -71,9 +61,6 @@ final class SessionLog {
   /** The last entry that a requested checkpoint must remove from the journal. */
   private long obsoleteThrough = -1;
 
-  /** Where the table stood when replay met damage. */
-  private @Nullable VersionVector intact;
-
   /** Creates a log that starts a checkpoint at twice the live data plus {@code slackBytes}. */
   SessionLog(Environment environment, SessionTable table, long slackBytes) {
     this.environment = environment;
@@ -81,70 +68,9 @@ final class SessionLog {
     this.slackBytes = slackBytes;
   }
 
-  /** Fills the table from the disk, and returns the number of damaged entries. */
-  long replay() throws IOException {
-    if (!environment.hasJournal()) {
-      return 0;
-    }
-    Journal opened = journal();
-    long end = opened.find(CHECKPOINT);
-    long start = end < 0 ? opened.first() : ByteBuffer.wrap(read(end).bytes()).getLong();
-    if (end > 0) {
-      replay(start, end, PAGE);
-    }
-    long damaged = replay(start, opened.last(), BATCH);
-    if (intact != null) {
-      table.rewind(intact);
-    }
-    return damaged;
-  }
-
-  private long replay(long first, long last, int kind) throws IOException {
-    long damaged = 0;
-    try (JournalReader entries = journal().read(first)) {
-      while (entries.number() <= last) {
-        long number = entries.number();
-        JournalEntry entry = nextOrNull(entries);
-        if (entry == null) {
-          intact = intact == null ? table.seen() : intact;
-          damaged += skipDamage(entries);
-        } else if ((entry.id() & ((1 << KIND_BITS) - 1)) == kind) {
-          apply(entry, number);
-        }
-      }
-    }
-    return damaged;
-  }
-
-  private static long skipDamage(JournalReader entries) throws IOException {
-    long skipped = entries.skip();
-    if (skipped == 0) {
-      throw new IOException("entry " + entries.number() + " of the session journal is missing");
-    }
-    return skipped;
-  }
-
-  private static @Nullable JournalEntry nextOrNull(JournalReader entries) throws IOException {
-    try {
-      List<JournalEntry> next = entries.next(1);
-      return next.isEmpty() ? null : next.getFirst();
-    } catch (DamagedException damage) {
-      LOG.atError().addKeyValue("error", damage.getMessage()).log("MQTT sessions are damaged");
-      return null;
-    }
-  }
-
-  private void apply(JournalEntry entry, long number) throws IOException {
-    ByteBuf in = Unpooled.wrappedBuffer(entry.bytes());
-    if (in.readByte() != FORMAT) {
-      throw new IOException("the session journal was written by a newer version of Starling");
-    }
-    Batch batch = BatchCodec.read(in);
-    List<StoredMessage> messages = batch.messages();
-    for (int i = 0; i < messages.size(); i++) {
-      messages.get(i).setEntry(number - messages.size() + i);
-    }
-    table.apply(batch);
+  /** Fills the table from the disk, and returns null if nothing is missing. */
+  Replay.@Nullable Gap replay() throws IOException {
+    return environment.hasJournal() ? new Replay(journal(), table).run() : null;
   }
 
   // Writing.
@@ -154,10 +80,20 @@ final class SessionLog {
     unwritten.add(batch);
   }
 
+  /** Queues a replica's copy of a damaged content. */
+  void restore(StoredMessage message, Content content) {
+    message.setContent(content);
+    add(
+        new Batch(
+            List.of(new Change.Enqueue(message, new long[0])),
+            VersionVector.EMPTY,
+            VersionVector.EMPTY));
+  }
+
   /** Writes the queued batches with one sync. After an exception, they are still queued. */
   void sync() throws IOException {
     if (!unwritten.isEmpty()) {
-      append(unwritten, BATCH);
+      append(unwritten, EntryKind.BATCH);
       unwritten.forEach(batch -> batch.messages().forEach(this::keepInCache));
       unwritten.clear();
     }
@@ -166,18 +102,23 @@ final class SessionLog {
     }
   }
 
-  private void append(List<Batch> batches, int kind) throws IOException {
+  private void append(List<Batch> batches, EntryKind kind) throws IOException {
     long first = journal().last() + 1;
     List<JournalEntry> entries = new ArrayList<>();
     for (Batch batch : batches) {
       for (StoredMessage message : batch.messages()) {
         Content content = Objects.requireNonNull(message.content());
         entries.add(
-            entry(first + entries.size(), CONTENT, out -> ContentCodec.write(out, content)));
+            entry(
+                first + entries.size(),
+                EntryKind.CONTENT,
+                out -> ContentCodec.write(out, content)));
       }
       entries.add(
           entry(
-              first + entries.size(), kind, out -> BatchCodec.write(out.writeByte(FORMAT), batch)));
+              first + entries.size(),
+              kind,
+              out -> BatchCodec.write(out.writeByte(EntryKind.FORMAT), batch)));
     }
     journal().append(entries);
     long number = first;
@@ -189,13 +130,12 @@ final class SessionLog {
     }
   }
 
-  private JournalEntry entry(long number, int kind, Consumer<ByteBuf> writer) {
-    return new JournalEntry(
-        number << KIND_BITS | kind, environment.latestMillis(), Fields.encode(writer));
+  private JournalEntry entry(long number, EntryKind kind, Consumer<ByteBuf> writer) {
+    return new JournalEntry(kind.idOf(number), environment.latestMillis(), Fields.encode(writer));
   }
 
   /** Writes one page of a checkpoint if one is due, and returns whether more pages follow. */
-  boolean compact() throws IOException {
+  boolean compact(Snapshot.Loader loader) throws IOException {
     Journal open = journal;
     if (open == null) {
       return false;
@@ -212,14 +152,19 @@ final class SessionLog {
       return false;
     }
     checkpoint = null; // If a write fails, the next checkpoint starts from the beginning.
-    append(List.of(running.next(this::load)), PAGE);
+    Batch page = running.next(loader);
+    if (page != null) {
+      append(List.of(page), EntryKind.PAGE);
+    }
     if (!running.isFinished()) {
       checkpoint = running;
-      return true;
+      return page != null;
     }
     byte[] start = ByteBuffer.allocate(Long.BYTES).putLong(checkpointStart).array();
     checkpointEnd =
-        open.append(List.of(new JournalEntry(CHECKPOINT, environment.latestMillis(), start)));
+        open.append(
+            List.of(
+                new JournalEntry(EntryKind.CHECKPOINT.idOf(0), environment.latestMillis(), start)));
     closeReader();
     open.trimTo(checkpointStart);
     trimmedTo = checkpointStart;
@@ -240,8 +185,8 @@ final class SessionLog {
    * @throws UncheckedIOException if the disk fails in another way
    */
   boolean load(StoredMessage message) {
-    if (message.content() != null) {
-      return true;
+    if (message.content() != null || message.isLost()) {
+      return !message.isLost();
     }
     try {
       message.setContent(ContentCodec.read(Unpooled.wrappedBuffer(read(message.entry()).bytes())));

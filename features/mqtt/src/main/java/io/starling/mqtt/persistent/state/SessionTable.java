@@ -60,11 +60,6 @@ public final class SessionTable {
     return seen;
   }
 
-  /** Goes back to an earlier position, so that other nodes send the later changes again. */
-  public void rewind(VersionVector position) {
-    seen = position;
-  }
-
   /** Returns the mailbox of a session or group, or null. */
   public @Nullable Mailbox find(long id) {
     return mailboxes.get(id);
@@ -127,6 +122,23 @@ public final class SessionTable {
     }
     seen = seen.max(batch.reached());
     return new Batch(effective, batch.floor(), batch.reached());
+  }
+
+  /**
+   * Applies a batch that follows a gap. It leaves {@link #seen} as it is, so that another node's
+   * snapshot can still fill the gap.
+   *
+   * @return the position that the batch would have reached
+   */
+  public VersionVector salvage(Batch batch) {
+    VersionVector before = seen;
+    VersionVector reached = batch.reached();
+    for (Change change : batch.changes()) {
+      apply(change, batch.floor());
+      reached = reached.max(seen);
+      seen = before;
+    }
+    return reached;
   }
 
   /** Applies a change of this node. */

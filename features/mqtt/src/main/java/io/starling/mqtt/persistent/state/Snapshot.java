@@ -1,5 +1,6 @@
 package io.starling.mqtt.persistent.state;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -7,7 +8,8 @@ import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Predicate;
+import java.util.Queue;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state of a table as a series of batches: first all sessions, then the queued messages. It
@@ -18,10 +20,23 @@ public final class Snapshot {
   private static final int PAGE_BYTES = 512 << 10;
   private static final int FLIGHT_BYTES = 24;
 
+  /** Provides the contents of messages. */
+  @FunctionalInterface
+  public interface Loader {
+
+    /**
+     * Puts a message's content in memory, unless the message is lost.
+     *
+     * @param queue the id of a mailbox that contains the message
+     * @return false if the content is not available yet
+     */
+    boolean load(StoredMessage message, long queue);
+  }
+
   private final SessionTable table;
   private final VersionVector reached;
   private final Iterator<Mailbox> mailboxes;
-  private final Iterator<StoredMessage> messages;
+  private final Queue<StoredMessage> messages;
   private final IdentityHashMap<StoredMessage, long[]> targets = new IdentityHashMap<>();
   private boolean isFinished;
 
@@ -34,10 +49,12 @@ public final class Snapshot {
       mailbox.forEachAfter(position, message -> addTarget(message, mailbox.id()));
     }
     List<StoredMessage> ordered = new ArrayList<>(targets.keySet());
+    // A salvaged message can follow a gap, which the reader would take for delivered messages.
+    ordered.removeIf(message -> message.sequence() > reached.get(message.origin()));
     ordered.sort(
         Comparator.comparingLong(StoredMessage::origin).thenComparingLong(StoredMessage::sequence));
     this.mailboxes = all.iterator();
-    this.messages = ordered.iterator();
+    this.messages = new ArrayDeque<>(ordered);
   }
 
   /** The first element of each array is the number of targets that follow it. */
@@ -61,13 +78,9 @@ public final class Snapshot {
     return isFinished;
   }
 
-  /**
-   * Returns the next batch.
-   *
-   * @param load puts a message's content in memory, and returns false if it is unreadable
-   */
-  public Batch next(Predicate<StoredMessage> load) {
-    return mailboxes.hasNext() ? nextSessions() : nextMessages(load);
+  /** Returns the next batch, or null while the next message's content is not available. */
+  public @Nullable Batch next(Loader loader) {
+    return mailboxes.hasNext() ? nextSessions() : nextMessages(loader);
   }
 
   private Batch nextSessions() {
@@ -85,17 +98,23 @@ public final class Snapshot {
     return new Batch(changes, table.seen(), VersionVector.EMPTY);
   }
 
-  private Batch nextMessages(Predicate<StoredMessage> load) {
+  private @Nullable Batch nextMessages(Loader loader) {
     List<Change> changes = new ArrayList<>();
-    for (long bytes = 0; bytes < PAGE_BYTES && messages.hasNext(); ) {
-      StoredMessage message = messages.next();
-      long[] ids = Objects.requireNonNull(targets.remove(message));
-      if (message.isQueued() && load.test(message)) {
+    for (long bytes = 0; bytes < PAGE_BYTES && !messages.isEmpty(); ) {
+      StoredMessage message = messages.element();
+      long[] ids = Objects.requireNonNull(targets.get(message));
+      if (message.isQueued() && !loader.load(message, ids[1])) {
+        break;
+      }
+      targets.remove(messages.remove());
+      if (message.isQueued() && !message.isLost()) {
         changes.add(new Change.Enqueue(message, Arrays.copyOfRange(ids, 1, 1 + (int) ids[0])));
         bytes += message.size() + Long.BYTES * ids[0];
       }
     }
-    isFinished = !messages.hasNext();
-    return new Batch(changes, VersionVector.EMPTY, isFinished ? reached : VersionVector.EMPTY);
+    isFinished = messages.isEmpty();
+    return changes.isEmpty() && !isFinished
+        ? null
+        : new Batch(changes, VersionVector.EMPTY, isFinished ? reached : VersionVector.EMPTY);
   }
 }

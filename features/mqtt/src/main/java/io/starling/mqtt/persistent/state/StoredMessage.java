@@ -5,6 +5,8 @@ import org.jspecify.annotations.Nullable;
 /** The index entry of a queued message. All queues that contain the message share it. */
 public final class StoredMessage {
 
+  private static final long LOST = -1;
+
   private final String realm;
   private final long origin;
   private final long sequence;
@@ -81,6 +83,16 @@ public final class StoredMessage {
   /** Sets the number of the journal entry with the content. */
   public void setEntry(long number) {
     entry = number;
+  }
+
+  /** Returns whether the content is damaged, and no other node has it. */
+  public boolean isLost() {
+    return entry == LOST;
+  }
+
+  /** Records that the content cannot be restored. */
+  public void markLost() {
+    entry = LOST;
   }
 
   /** Returns the content if it is in memory. */

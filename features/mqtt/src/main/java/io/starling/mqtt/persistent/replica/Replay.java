@@ -1,0 +1,136 @@
+package io.starling.mqtt.persistent.replica;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.starling.mqtt.persistent.state.Batch;
+import io.starling.mqtt.persistent.state.SessionTable;
+import io.starling.mqtt.persistent.state.StoredMessage;
+import io.starling.mqtt.persistent.state.VersionVector;
+import io.starling.store.disk.DamagedException;
+import io.starling.store.log.Journal;
+import io.starling.store.log.JournalEntry;
+import io.starling.store.log.JournalReader;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Fills a table from a journal: the last complete checkpoint, and the batches since its start. */
+final class Replay {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Replay.class);
+
+  /**
+   * Changes that are missing from the table because the journal is damaged.
+   *
+   * @param entries the number of unreadable entries, as far as it is known
+   * @param salvaged the position of the readable changes after the damage
+   */
+  record Gap(long entries, VersionVector salvaged) {}
+
+  private final Journal journal;
+  private final SessionTable table;
+
+  /** The number of entries in each unreadable range, by its first entry. */
+  private final Map<Long, Long> damage = new HashMap<>();
+
+  private VersionVector salvaged = VersionVector.EMPTY;
+
+  Replay(Journal journal, SessionTable table) {
+    this.journal = journal;
+    this.table = table;
+  }
+
+  /** Returns null if the journal is intact. */
+  @Nullable Gap run() throws IOException {
+    long start = replayCheckpoint();
+    if (start == 0 && journal.first() > 1) {
+      LOG.atError().log("the start of the MQTT session journal is missing");
+      damage.put(0L, 1L);
+      replay(journal.first(), journal.last(), EntryKind.PAGE);
+    }
+    replay(start == 0 ? journal.first() : start, journal.last(), EntryKind.BATCH);
+    if (journal.wasCut()) {
+      damage.put(journal.last() + 1, 1L);
+    }
+    return damage.isEmpty()
+        ? null
+        : new Gap(damage.values().stream().mapToLong(Long::longValue).sum(), salvaged);
+  }
+
+  /** Returns the number of the checkpoint's first entry, or 0 if there is no readable one. */
+  private long replayCheckpoint() throws IOException {
+    long end = findCheckpoint();
+    if (end < 0) {
+      return 0;
+    }
+    JournalEntry marker;
+    try (JournalReader entries = journal.read(end)) {
+      marker = nextOrNull(entries);
+    }
+    long start = marker == null ? 0 : ByteBuffer.wrap(marker.bytes()).getLong();
+    if (start > 0) {
+      replay(start, end, EntryKind.PAGE);
+    }
+    return start;
+  }
+
+  private long findCheckpoint() throws IOException {
+    try {
+      return journal.find(EntryKind.CHECKPOINT.idOf(0));
+    } catch (DamagedException _) {
+      return -1; // Reading all entries reports the damage.
+    }
+  }
+
+  private void replay(long first, long last, EntryKind kind) throws IOException {
+    try (JournalReader entries = journal.read(first)) {
+      while (entries.number() <= last) {
+        long number = entries.number();
+        JournalEntry entry = nextOrNull(entries);
+        if (entry == null) {
+          damage.put(number, skipDamage(entries));
+        } else if (kind.isKindOf(entry) && damage.isEmpty()) {
+          table.apply(decode(entry, number));
+        } else if (kind.isKindOf(entry)) {
+          salvaged = salvaged.max(table.salvage(decode(entry, number)));
+        }
+      }
+    }
+  }
+
+  private static long skipDamage(JournalReader entries) throws IOException {
+    long skipped = entries.skip();
+    if (skipped == 0) {
+      throw new IOException("entry " + entries.number() + " of the session journal is missing");
+    }
+    return skipped;
+  }
+
+  private static @Nullable JournalEntry nextOrNull(JournalReader entries) throws IOException {
+    try {
+      List<JournalEntry> next = entries.next(1);
+      return next.isEmpty() ? null : next.getFirst();
+    } catch (DamagedException damaged) {
+      LOG.atError().addKeyValue("error", damaged.getMessage()).log("MQTT sessions are damaged");
+      return null;
+    }
+  }
+
+  private static Batch decode(JournalEntry entry, long number) throws IOException {
+    ByteBuf in = Unpooled.wrappedBuffer(entry.bytes());
+    if (in.readByte() != EntryKind.FORMAT) {
+      throw new IOException("the session journal was written by another version of Starling");
+    }
+    Batch batch = BatchCodec.read(in);
+    List<StoredMessage> messages = batch.messages();
+    for (int i = 0; i < messages.size(); i++) {
+      messages.get(i).setEntry(number - messages.size() + i);
+    }
+    return batch;
+  }
+}
