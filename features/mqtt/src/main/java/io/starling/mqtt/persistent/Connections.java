@@ -38,6 +38,7 @@ public final class Connections {
   private final Replica replica;
   private final Quotas quotas;
   private final Claims claims;
+  private final DuplicateFilter duplicates;
   private final Exchanges exchanges;
   private final LongMap<Attachment> attached = new LongMap<>();
   private final Queue<Attachment> overwritten = new ArrayDeque<>();
@@ -47,6 +48,7 @@ public final class Connections {
     this.replica = replica;
     this.quotas = quotas;
     this.claims = claims;
+    this.duplicates = new DuplicateFilter(replica, claims);
     this.exchanges =
         new Exchanges(replica, attachment -> evict(attachment, Client.Eviction.UNAVAILABLE));
   }
@@ -170,7 +172,8 @@ public final class Connections {
       clear(mailbox, attachment.stamp);
     }
     write(attachment, record);
-    attachment.exchange = new Exchange(host, replica, mailbox, attachment.stamp, request.window());
+    attachment.exchange =
+        new Exchange(host, replica, duplicates, mailbox, attachment.stamp, request.window());
     attachment.exchange.save();
     Client.Welcome welcome =
         new Client.Welcome(

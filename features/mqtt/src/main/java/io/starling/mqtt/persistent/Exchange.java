@@ -7,7 +7,6 @@ import io.starling.mqtt.persistent.state.Content;
 import io.starling.mqtt.persistent.state.Mailbox;
 import io.starling.mqtt.persistent.state.Owner;
 import io.starling.mqtt.persistent.state.Progress;
-import io.starling.mqtt.persistent.state.Receipt;
 import io.starling.mqtt.persistent.state.StoredMessage;
 import io.starling.mqtt.persistent.state.VersionVector;
 import io.starling.router.loop.LongMap;
@@ -62,6 +61,7 @@ final class Exchange {
 
   private final Host host;
   private final Replica replica;
+  private final DuplicateFilter duplicates;
   private final Mailbox mailbox;
   private final long epoch;
   private final int openMax;
@@ -82,9 +82,16 @@ final class Exchange {
   private boolean isStarted;
   private boolean isChanged = true;
 
-  Exchange(Host host, Replica replica, Mailbox mailbox, long epoch, int openMax) {
+  Exchange(
+      Host host,
+      Replica replica,
+      DuplicateFilter duplicates,
+      Mailbox mailbox,
+      long epoch,
+      int openMax) {
     this.host = host;
     this.replica = replica;
+    this.duplicates = duplicates;
     this.mailbox = mailbox;
     this.epoch = epoch;
     this.openMax = Math.min(openMax, SPAN_MAX);
@@ -240,7 +247,9 @@ final class Exchange {
       if (content != null && content.receipt() != null && replica.isTentative(message)) {
         return Wait.COMMIT;
       }
-      // RACE
+      if (content != null && duplicates.isUndecided(message, content)) {
+        return Wait.OTHER_NODES;
+      }
       take(message, content);
     }
     return Wait.NOTHING;
@@ -270,14 +279,7 @@ final class Exchange {
       lost(Loss.MESSAGE_EXPIRED);
       return null;
     }
-    Receipt receipt = content.receipt();
-    Mailbox publisher = receipt == null ? null : replica.table().find(content.publisher());
-    if (receipt != null
-        && publisher != null
-        && publisher.progress().receipts().isReplaced(receipt)) {
-      return null;
-    }
-    return matcher().deliveryOf(content);
+    return duplicates.isReplaced(content) ? null : matcher().deliveryOf(content);
   }
 
   private void lost(Loss cause) {

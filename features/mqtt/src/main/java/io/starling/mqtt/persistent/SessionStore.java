@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 public final class SessionStore implements Closeable {
 
   /** The longest time between two turns. */
-  public static final long TICK_MILLIS = 250;
+  public static final long TICK_MILLIS = 1000;
 
   private static final long SECOND_MILLIS = 1000;
 

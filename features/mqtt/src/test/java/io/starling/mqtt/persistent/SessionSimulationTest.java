@@ -195,7 +195,9 @@ final class SessionSimulationTest {
       }
       assertThat(cluster.losses()).isEmpty();
       cluster.run(3000);
+      long traffic = cluster.traffic();
       cluster.run(3000);
+      assertThat(cluster.traffic()).as("idle traffic").isEqualTo(traffic);
     }
 
     static Set<String> missing(List<String> acknowledged, List<SimulatedDevice> receivers) {

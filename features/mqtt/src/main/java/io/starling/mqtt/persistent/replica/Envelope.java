@@ -54,6 +54,7 @@ record Envelope(long origin, long round, long counter, long clock, PeerMessage m
       case PeerMessage.Status status -> {
         writeVector(out.writeByte(STATUS), status.stored());
         out.writeLong(status.receivedBytes()).writeLong(status.probe());
+        out.writeLong(status.received()).writeBoolean(status.isPing());
       }
       case PeerMessage.Probe probe ->
           writeList(
@@ -102,7 +103,9 @@ record Envelope(long origin, long round, long counter, long clock, PeerMessage m
     return switch (kind) {
       case REQUEST -> new PeerMessage.Request(readVector(in));
       case CHANGES -> new PeerMessage.Changes(STAGES.get(in.readByte()), readBytes(in));
-      case STATUS -> new PeerMessage.Status(readVector(in), in.readLong(), in.readLong());
+      case STATUS ->
+          new PeerMessage.Status(
+              readVector(in), in.readLong(), in.readLong(), in.readLong(), in.readBoolean());
       case PROBE ->
           new PeerMessage.Probe(
               in.readLong(),

@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * This node's conversation with one other node, in rounds. A lost message or a restart begins a new
  * round, in which each side sends a snapshot and then its own new changes.
+ *
+ * <p>There is no heartbeat. Only a node that waits for an answer sends pings, and measures silence.
  */
 final class Peer {
 
@@ -24,6 +26,11 @@ final class Peer {
     final long number;
     long sent;
     long received;
+
+    /** How many messages the peer must confirm, and the latest probe that it must answer. */
+    long toConfirm;
+
+    long sentProbe;
 
     boolean isFeeding;
     @Nullable Snapshot snapshot;
@@ -54,7 +61,9 @@ final class Peer {
   private Round round = new Round(0);
   private long origin;
   private long heardMillis;
+  private boolean isWaiting;
   private boolean owesStatus;
+  private boolean isPingDue;
   private VersionVector stored = VersionVector.EMPTY;
 
   /** The peer's answers to probes, until this node has the changes that the peer had then. */
@@ -87,8 +96,21 @@ final class Peer {
     heardMillis = environment.uptimeMillis();
   }
 
+  /** Returns for how long this node has waited without hearing from the peer. */
   long silentMillis() {
-    return environment.uptimeMillis() - heardMillis;
+    return isWaiting ? environment.uptimeMillis() - heardMillis : 0;
+  }
+
+  boolean isWaiting() {
+    return isWaiting;
+  }
+
+  /** Starts to wait for the peer's next status. */
+  void await() {
+    if (!isWaiting) {
+      isWaiting = true;
+      heard();
+    }
   }
 
   VersionVector stored() {
@@ -106,11 +128,19 @@ final class Peer {
 
   void startRound(long number) {
     round = new Round(number);
+    stored = VersionVector.EMPTY;
     answers.clear();
     answeredProbe = passedProbe;
   }
 
   void send(PeerMessage message) {
+    if (message instanceof PeerMessage.Probe probe) {
+      round.sentProbe = probe.number();
+    }
+    if (!(message instanceof PeerMessage.Status status) || status.isPing()) {
+      round.toConfirm = round.sent + 1;
+      await();
+    }
     environment.send(
         name,
         new Envelope(environment.origin(), round.number, round.sent++, clock.current(), message)
@@ -150,15 +180,23 @@ final class Peer {
     owesStatus = true;
   }
 
+  /** Exchanges statuses with the peer at the end of the turn. */
+  void ping() {
+    isPingDue = true;
+  }
+
   /** Sends a status if one is due. All changes up to {@code seen} must be on disk. */
   void sendStatus(VersionVector seen) {
     while (!round.probes.isEmpty() && round.probes.element().isEnforced().getAsBoolean()) {
       round.enforcedProbe = round.probes.remove().number();
       owesStatus = true;
     }
-    if (owesStatus) {
+    if (owesStatus || isPingDue) {
+      send(
+          new PeerMessage.Status(
+              seen, round.receivedBytes, round.enforcedProbe, round.received, isPingDue));
       owesStatus = false;
-      send(new PeerMessage.Status(seen, round.receivedBytes, round.enforcedProbe));
+      isPingDue = false;
     }
   }
 
@@ -171,6 +209,11 @@ final class Peer {
       answeredProbe = status.probe();
       answers.add(status);
     }
+    owesStatus |= status.isPing();
+    isWaiting =
+        status.received() < round.toConfirm
+            || answeredProbe < round.sentProbe
+            || round.awaitsSnapshot;
   }
 
   /** Returns the latest probe that the peer has answered, and whose changes are in {@code seen}. */

@@ -25,13 +25,16 @@ public sealed interface PeerMessage {
   }
 
   /**
-   * Acknowledges batches and probes. It is also the heartbeat.
+   * Acknowledges messages, batches and probes.
    *
    * @param stored what is on the sender's disk
    * @param receivedBytes the size of all batches that the sender has received in this round
    * @param probe the latest probe whose claims the sender has enforced
+   * @param received the number of messages that the sender has received in this round
+   * @param isPing whether the receiver must answer with its own status
    */
-  record Status(VersionVector stored, long receivedBytes, long probe) implements PeerMessage {}
+  record Status(VersionVector stored, long receivedBytes, long probe, long received, boolean isPing)
+      implements PeerMessage {}
 
   /** Announces connections, and asks for a status once older connections are closed. */
   record Probe(long number, List<Claim> claims) implements PeerMessage {}

@@ -3,6 +3,7 @@ package io.starling.mqtt.persistent.replica;
 import io.starling.mqtt.persistent.state.Batch;
 import io.starling.mqtt.persistent.state.SessionTable;
 import io.starling.mqtt.persistent.state.Snapshot;
+import io.starling.mqtt.persistent.state.StoredMessage;
 import io.starling.mqtt.persistent.state.VersionVector;
 import io.starling.wamp.text.FailureText;
 import java.util.ArrayList;
@@ -21,9 +22,12 @@ public final class Peers {
 
   private static final Logger LOG = LoggerFactory.getLogger(Peers.class);
 
-  private static final long HEARTBEAT_MILLIS = 1000;
+  private static final long PING_MILLIS = 1000;
 
-  /** A linked node that is silent for this long is treated as unreachable. */
+  /** How many nodes are asked for the changes of a member that this node cannot reach. */
+  private static final int WITNESSES = 2;
+
+  /** A linked node that does not answer for this long is treated as unreachable. */
   private static final long SILENCE_MILLIS = 10_000;
 
   /** After a longer gap between turns, the other nodes may have given this one up. */
@@ -50,7 +54,7 @@ public final class Peers {
   private long lastProbe;
   private boolean isProbeDue;
   private long turnMillis;
-  private long heartbeatMillis;
+  private long pingMillis;
   private long searchEndMillis;
   private long partialSearchEndMillis;
 
@@ -108,12 +112,23 @@ public final class Peers {
       restartAll();
     }
     turnMillis = now;
-    if (now - heartbeatMillis >= HEARTBEAT_MILLIS) {
-      heartbeatMillis = now;
-      all.values().forEach(Peer::requireStatus);
+    review();
+    if (now - pingMillis >= PING_MILLIS) {
+      pingMillis = now;
+      ping();
       repair.tick();
     }
-    review();
+  }
+
+  /** An idle store in a complete cluster sends nothing. */
+  private void ping() {
+    all.values().stream().filter(Peer::isWaiting).forEach(Peer::ping);
+    if (!reachesAll() && !isAlone()) {
+      int first = Math.floorMod(environment.origin(), responsive.size());
+      for (int i = 0; i < WITNESSES; i++) {
+        responsive.get((first + i) % responsive.size()).ping();
+      }
+    }
   }
 
   void restartAll() {
@@ -127,6 +142,17 @@ public final class Peers {
     if (!current.equals(origins)) {
       origins = current;
       listener.membersChanged();
+      comparePositions();
+    }
+  }
+
+  /** Finds the changes of vanished origins that this node or another one lacks. */
+  private void comparePositions() {
+    for (Peer peer : responsive) {
+      requestOrphanedChanges(peer);
+      if (hasOrphanedChanges(table.seen().beyond(peer.stored()))) {
+        peer.ping();
+      }
     }
   }
 
@@ -197,12 +223,13 @@ public final class Peers {
           log.add(effective);
         }
         peer.received(changes);
+        if (changes.stage() == PeerMessage.Stage.WHOLE_SNAPSHOT) {
+          comparePositions();
+        }
       }
       case PeerMessage.Status status -> {
         peer.received(status);
-        if (!peer.awaitsSnapshot() && hasOrphanedChanges(status.stored())) {
-          peer.request(table.seen());
-        }
+        requestOrphanedChanges(peer);
       }
       case PeerMessage.Probe probe -> peer.probed(probe.number(), listener.enforce(probe.claims()));
       case PeerMessage.Offer offer -> listener.offered(peer.name(), offer);
@@ -212,9 +239,14 @@ public final class Peers {
     }
   }
 
-  /** Returns whether a peer has changes that their origin can no longer send to this node. */
-  private boolean hasOrphanedChanges(VersionVector stored) {
-    VersionVector missing = stored.beyond(table.seen());
+  private void requestOrphanedChanges(Peer peer) {
+    if (!peer.awaitsSnapshot() && hasOrphanedChanges(peer.stored().beyond(table.seen()))) {
+      peer.request(table.seen());
+    }
+  }
+
+  /** Returns whether some missing changes can no longer be sent by their origin. */
+  private boolean hasOrphanedChanges(VersionVector missing) {
     return IntStream.range(0, missing.size()).anyMatch(i -> !isLive(missing.origin(i)));
   }
 
@@ -283,6 +315,27 @@ public final class Peers {
 
   List<Peer> responsive() {
     return responsive;
+  }
+
+  /** Returns the names of the other responsive nodes. */
+  public List<String> names() {
+    return responsive.stream().map(Peer::name).toList();
+  }
+
+  /**
+   * Returns whether all responsive nodes have a message, and this node has what they wrote before
+   * they had it. The nodes for which that is unknown are asked within a second.
+   */
+  public boolean allKnow(StoredMessage message) {
+    boolean isKnown = true;
+    for (Peer peer : responsive) {
+      if (peer.stored().get(message.origin()) < message.sequence()
+          || table.seen().get(peer.origin()) < peer.stored().get(peer.origin())) {
+        peer.await();
+        isKnown = false;
+      }
+    }
+    return isKnown;
   }
 
   /** Returns whether no other node is responsive. */

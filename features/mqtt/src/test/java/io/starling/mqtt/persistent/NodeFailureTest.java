@@ -1,0 +1,94 @@
+package io.starling.mqtt.persistent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Random;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** Three session stores in chosen sequences of failures. */
+final class NodeFailureTest {
+
+  private SimulatedCluster cluster;
+  private SimulatedCluster.Node a;
+  private SimulatedCluster.Node b;
+  private SimulatedCluster.Node c;
+  private SimulatedDevice reader;
+  private SimulatedDevice publisher;
+
+  private void start(int minReplicas) {
+    cluster = new SimulatedCluster(new Random(1), 3, minReplicas);
+    a = cluster.nodes().get(0);
+    b = cluster.nodes().get(1);
+    c = cluster.nodes().get(2);
+    reader = new SimulatedDevice(cluster, "reader", "t/#", 2);
+    publisher = new SimulatedDevice(cluster, "publisher", "none", 1);
+    connect(reader, c);
+    connect(publisher, a);
+  }
+
+  private void connect(SimulatedDevice device, SimulatedCluster.Node node) {
+    device.connect(node);
+    cluster.run(3000);
+  }
+
+  private void isolate(SimulatedCluster.@Nullable Node node) {
+    cluster.isolate(node);
+    cluster.run(8000);
+  }
+
+  private void publish(String topic) {
+    publisher.publish(topic, 1);
+    cluster.run(1000);
+  }
+
+  @Test
+  void firstCopyThatAppearsWhileTheRepetitionIsReplicatedIsNotDeliveredToo() {
+    start(2);
+    a.linkTo(b).hold();
+    a.linkTo(c).hold();
+    publisher.publish(2);
+    cluster.run(500);
+    a.kill();
+    cluster.run(8000);
+    publisher.connect(b);
+    while (!publisher.isOnline()) {
+      cluster.run(1);
+    }
+    b.linkTo(c).hold();
+    cluster.run(500);
+
+    a.start();
+    cluster.run(3000);
+    b.linkTo(c).release();
+    cluster.run(5000);
+
+    assertThat(reader.received()).containsExactly("q2 publisher 1");
+  }
+
+  @Test
+  void idleStoresSendNothing() {
+    start(2);
+    publish("t/1");
+    cluster.run(5000);
+    long before = cluster.traffic();
+
+    cluster.run(60_000);
+
+    assertThat(cluster.traffic()).isEqualTo(before);
+  }
+
+  @Test
+  void linkedNodeThatStopsAnsweringHoldsUpConnectionsForTenSecondsOnly() {
+    start(2);
+    cluster.run(60_000);
+    c.linkTo(a).hold();
+
+    reader.connect(a);
+    cluster.run(9000);
+    assertThat(reader.isOnline()).isFalse();
+    cluster.run(4000);
+
+    assertThat(reader.isOnline()).isTrue();
+  }
+}
