@@ -11,6 +11,7 @@ import io.starling.mqtt.persistent.state.Progress;
 import io.starling.mqtt.persistent.state.Receipts;
 import io.starling.mqtt.persistent.state.SessionRecord;
 import io.starling.mqtt.persistent.state.Subscription;
+import io.starling.mqtt.persistent.state.SubscriptionSet;
 import io.starling.router.loop.LongMap;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -159,9 +160,10 @@ public final class Connections {
   private void store(
       Attachment attachment, Attachment.Request request, @Nullable SessionRecord resumed) {
     SessionRecord record =
-        resumed == null
-            ? online(attachment, request, attachment.stamp, List.of())
-            : online(attachment, request, resumed.subscribed(), resumed.subscriptions());
+        online(
+            attachment,
+            request,
+            resumed == null ? noSubscriptions(attachment, request) : resumed.subscriptionSet());
     long growth = record.memory() - (resumed == null ? 0 : resumed.memory());
     if (growth > 0 && !quotas.hasMemory(request.owner().realm(), growth)) {
       evict(attachment, Client.Eviction.QUOTA_EXCEEDED);
@@ -184,11 +186,17 @@ public final class Connections {
     replica.whenCommitted(then(attachment, () -> admit(attachment, welcome)));
   }
 
+  /** A session that this node has never seen can exist on the other side of a network partition. */
+  private SubscriptionSet noSubscriptions(Attachment attachment, Attachment.Request request) {
+    Mailbox mailbox = replica.table().find(attachment.id);
+    boolean isUnknown = mailbox == null || mailbox.record() == null;
+    return isUnknown && !request.isCleanStart()
+        ? SubscriptionSet.EMPTY
+        : SubscriptionSet.startingAt(attachment.stamp);
+  }
+
   private SessionRecord online(
-      Attachment attachment,
-      Attachment.Request request,
-      long subscribed,
-      List<Subscription> subscriptions) {
+      Attachment attachment, Attachment.Request request, SubscriptionSet subscriptions) {
     return new SessionRecord(
         request.owner(),
         firstVersion(attachment).byHolder(),
@@ -197,7 +205,6 @@ public final class Connections {
         attachment.routerSession,
         host.latestMillis(),
         request.expirySeconds(),
-        subscribed,
         subscriptions,
         request.will());
   }
@@ -226,8 +233,11 @@ public final class Connections {
     long stamp = replica.clock().next();
     SessionRecord after =
         before == null
-            ? online(attachment, new Attachment.Request(owner, true, 0, 0, null), stamp, all)
-            : before.with(before.version().byHolder(), stamp, all);
+            ? online(
+                attachment,
+                new Attachment.Request(owner, true, 0, 0, null),
+                SubscriptionSet.startingAt(attachment.stamp).with(all, stamp))
+            : before.with(before.version().byHolder(), before.subscriptionSet().with(all, stamp));
     long growth = after.memory() - (before == null ? 0 : before.memory());
     if (attachment.isClosed() || replica.failure() != null) {
       then.accept(Client.Eviction.UNAVAILABLE);

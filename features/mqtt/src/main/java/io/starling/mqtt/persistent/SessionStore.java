@@ -196,7 +196,9 @@ public final class SessionStore implements Closeable {
     @Override
     public void updated(Mailbox mailbox, @Nullable SessionRecord before) {
       SessionRecord record = Objects.requireNonNull(mailbox.record());
-      replica.clock().observe(Math.max(record.version().epoch(), record.subscribed()));
+      replica
+          .clock()
+          .observe(Math.max(record.version().epoch(), record.subscriptionSet().latestStamp()));
       connections.updated(mailbox);
       housekeeping.updated(mailbox, record, before);
       deletedOwners.updated(mailbox.id(), record);

@@ -67,6 +67,34 @@ final class NodeFailureTest {
   }
 
   @Test
+  void subscriptionChangesOfBothSidesSurviveAPartition() {
+    start(1);
+    isolate(a);
+    connect(reader, a);
+    reader.subscribe("left", () -> {});
+    reader.unsubscribe("t/#");
+    cluster.run(1000);
+    reader.sleep(true);
+    publish("left");
+    connect(reader, b);
+    reader.subscribe("right", () -> {});
+    cluster.run(1000);
+    reader.sleep(true);
+    connect(publisher, b);
+    publish("right");
+
+    isolate(null);
+    publish("left");
+    publish("right");
+    publish("t/1");
+    connect(reader, c);
+
+    assertThat(reader.filtersOn(a)).containsExactlyInAnyOrder("left", "right");
+    assertThat(reader.received())
+        .containsExactlyInAnyOrderElementsOf(publisher.acknowledged().subList(0, 4));
+  }
+
+  @Test
   void idleStoresSendNothing() {
     start(2);
     publish("t/1");

@@ -180,6 +180,11 @@ final class SessionSimulationTest {
         assertThat(missing(acknowledged, List.of(reader))).as("lost for %s", reader).isEmpty();
       }
       assertThat(missing(acknowledged, members)).as("lost for the group").isEmpty();
+      granted.forEach(
+          (device, filters) ->
+              cluster
+                  .nodes()
+                  .forEach(node -> assertThat(device.filtersOn(node)).containsAll(filters)));
       if (!faults.contains(Fault.PARTITION)) {
         for (SimulatedDevice reader : readers.subList(1, readers.size())) {
           Set<String> seen = new HashSet<>();

@@ -26,8 +26,12 @@ import io.starling.mqtt.persistent.state.Receipts;
 import io.starling.mqtt.persistent.state.SessionRecord;
 import io.starling.mqtt.persistent.state.StoredMessage;
 import io.starling.mqtt.persistent.state.Subscription;
+import io.starling.mqtt.persistent.state.SubscriptionSet;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
@@ -130,8 +134,7 @@ final class BatchCodec {
     writeNumber(out, record.routerSession());
     writeNumber(out, record.sinceMillis());
     writeNumber(out, record.expirySeconds());
-    out.writeLong(record.subscribed());
-    writeList(out, record.subscriptions(), BatchCodec::writeSubscription);
+    writeSubscriptions(out, record.subscriptionSet());
     writeOptional(out, record.will(), BatchCodec::writeWill);
   }
 
@@ -144,8 +147,7 @@ final class BatchCodec {
         readNumber(in),
         readNumber(in),
         readNumber(in),
-        in.readLong(),
-        readList(in, BatchCodec::readSubscription),
+        readSubscriptions(in),
         readOptional(in, BatchCodec::readWill));
   }
 
@@ -166,6 +168,30 @@ final class BatchCodec {
         readString(in),
         readNumber(in),
         readString(in));
+  }
+
+  private static void writeSubscriptions(ByteBuf out, SubscriptionSet set) {
+    writeList(out, set.subscriptions(), BatchCodec::writeSubscription);
+    set.stamps().forEach(out::writeLong);
+    writeList(
+        out,
+        set.removals().entrySet(),
+        (to, removal) -> {
+          writeString(to, removal.getKey());
+          to.writeLong(removal.getValue());
+        });
+    out.writeLong(set.horizon());
+  }
+
+  private static SubscriptionSet readSubscriptions(ByteBuf in) {
+    List<Subscription> subscriptions = readList(in, BatchCodec::readSubscription);
+    List<Long> stamps = new ArrayList<>();
+    subscriptions.forEach(_ -> stamps.add(in.readLong()));
+    Map<String, Long> removals = new HashMap<>();
+    for (int left = readCount(in); left > 0; left--) {
+      removals.put(readString(in), in.readLong());
+    }
+    return new SubscriptionSet(subscriptions, stamps, removals, in.readLong());
   }
 
   private static void writeSubscription(ByteBuf out, Subscription subscription) {

@@ -10,8 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param routerSession the connection's session id in the router
  * @param sinceMillis when the session entered its state
  * @param expirySeconds how long the session is kept while offline, or {@link #NEVER}
- * @param subscribed the stamp of the last change to the subscriptions. They are merged by it, so
- *     that a mere reconnect in a network partition does not undo a change on the other side
+ * @param subscriptionSet is merged separately, whichever version wins
  */
 public record SessionRecord(
     Owner owner,
@@ -21,15 +20,13 @@ public record SessionRecord(
     long routerSession,
     long sinceMillis,
     long expirySeconds,
-    long subscribed,
-    List<Subscription> subscriptions,
+    SubscriptionSet subscriptionSet,
     @Nullable DelayedWill will) {
 
   /** The expiry interval of a session that does not expire. */
   public static final long NEVER = 0xFFFF_FFFFL;
 
   private static final int SESSION_BYTES = 400;
-  private static final int SUBSCRIPTION_BYTES = 300;
 
   /** An ended session is a tombstone, which is kept until all nodes know of it. */
   public enum State {
@@ -70,37 +67,32 @@ public record SessionRecord(
   /** Makes the record compact. */
   public SessionRecord {
     node = node.intern();
-    subscriptions = List.copyOf(subscriptions);
+  }
+
+  /** Returns the session's subscriptions. */
+  public List<Subscription> subscriptions() {
+    return subscriptionSet.subscriptions();
   }
 
   /** Returns the record with other subscriptions. */
-  public SessionRecord with(Version next, long stamp, List<Subscription> others) {
+  public SessionRecord with(Version next, SubscriptionSet others) {
     return new SessionRecord(
-        owner, next, state, node, routerSession, sinceMillis, expirySeconds, stamp, others, will);
+        owner, next, state, node, routerSession, sinceMillis, expirySeconds, others, will);
   }
 
   /** Returns the record without its will. */
   public SessionRecord withoutWill(Version next) {
     return new SessionRecord(
-        owner,
-        next,
-        state,
-        node,
-        routerSession,
-        sinceMillis,
-        expirySeconds,
-        subscribed,
-        subscriptions,
-        null);
+        owner, next, state, node, routerSession, sinceMillis, expirySeconds, subscriptionSet, null);
   }
 
   /** Returns the record of the session after its connection has ended. */
   public SessionRecord offline(Version next, long millis, long expiry) {
     return new SessionRecord(
-        owner, next, State.OFFLINE, node, 0, millis, expiry, subscribed, subscriptions, will);
+        owner, next, State.OFFLINE, node, 0, millis, expiry, subscriptionSet, will);
   }
 
-  /** Returns the session's tombstone. */
+  /** Returns the session's tombstone. It keeps the expiry interval, unless that has passed. */
   public SessionRecord ended(Version next, long millis) {
     return new SessionRecord(
         owner,
@@ -109,19 +101,22 @@ public record SessionRecord(
         node,
         0,
         millis,
-        0,
-        Math.max(subscribed, next.epoch()),
-        List.of(),
+        expiresMillis() <= millis ? 0 : expirySeconds,
+        SubscriptionSet.EMPTY,
         null);
   }
 
-  /** Returns the record with the higher version, and with the latest subscriptions of the two. */
+  /** Returns the record with the higher version, and with the subscriptions of both. */
   SessionRecord merge(SessionRecord other) {
     boolean isOlder = other.version.isAfter(version);
     SessionRecord winner = isOlder ? other : this;
     SessionRecord loser = isOlder ? this : other;
-    return loser.subscribed > winner.subscribed && winner.state != State.ENDED
-        ? winner.with(winner.version, loser.subscribed, loser.subscriptions)
+    boolean isSameSession =
+        winner.state != State.ENDED
+            && winner.owner.isSameClient(loser.owner)
+            && winner.owner.userCreatedMillis() == loser.owner.userCreatedMillis();
+    return isSameSession
+        ? winner.with(winner.version, winner.subscriptionSet.merge(loser.subscriptionSet))
         : winner;
   }
 
@@ -141,10 +136,7 @@ public record SessionRecord(
 
   /** Returns the approximate heap that the session takes, including its routes. */
   public long memory() {
-    long bytes = SESSION_BYTES + 2L * owner.clientId().length();
-    for (Subscription subscription : subscriptions) {
-      bytes += SUBSCRIPTION_BYTES + 4L * subscription.filter().length();
-    }
+    long bytes = SESSION_BYTES + 2L * owner.clientId().length() + subscriptionSet.memory();
     return will == null ? bytes : bytes + will.message().memory();
   }
 }
