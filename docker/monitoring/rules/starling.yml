@@ -202,6 +202,16 @@ groups:
         expr: starling_alarm{name="mqtt_queues_bypassed"} == 1
         labels: {severity: critical}
         annotations: {summary: "Offline MQTT sessions and groups miss the events published on {{ $labels.subject }}: upgrade that node"}
+      - alert: StarlingMqttReplicaMissing
+        expr: starling_alarm{name="mqtt_replica_missing"} == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations: {summary: "{{ $labels.instance }} has no second node for persistent MQTT sessions: start one, or forget the lost members"}
+      - alert: StarlingMqttExpiryDelayed
+        expr: starling_alarm{name="mqtt_expiry_delayed"} == 1
+        for: 15m
+        labels: {severity: warning}
+        annotations: {summary: "A missing member delays the expiry of MQTT sessions on {{ $labels.instance }}: start it, or forget it"}
       - alert: StarlingConnectorBlocked
         expr: starling_alarm{name="connector_blocked"} == 1
         for: 5m

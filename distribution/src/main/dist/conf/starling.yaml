@@ -510,4 +510,4 @@ mqtt:
     realm-size: 1GiB
     node-size: 2GiB
     overflow: drop
-    min-replicas: 1
+    min-replicas: 2

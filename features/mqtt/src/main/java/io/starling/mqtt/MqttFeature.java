@@ -9,6 +9,7 @@ import io.starling.kit.Metric;
 import io.starling.kit.Metrics;
 import io.starling.mqtt.node.OlderNodes;
 import io.starling.mqtt.node.QueueExplainer;
+import io.starling.mqtt.node.SessionAlarms;
 import io.starling.mqtt.node.SessionProcedures;
 import io.starling.mqtt.node.StoreThread;
 import io.starling.mqtt.persistent.state.Usage;
@@ -23,7 +24,6 @@ import io.starling.transport.link.StreamProtocol;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Provides the protocol for listeners of the type {@code mqtt}, and reports its metrics. */
@@ -100,18 +100,9 @@ final class MqttFeature implements Feature {
 
   @Override
   public List<Condition> conditions() {
-    return List.of(
-        olderNodes.condition(),
-        new Condition(
-            "mqtt_sessions_not_stored", Condition.Severity.CRITICAL, this::storageFailure));
-  }
-
-  private Map<String, String> storageFailure() {
-    String failure = sessions.store().failure();
-    return failure == null
-        ? Map.of()
-        : Map.of(
-            "mqtt-sessions", "persistent MQTT sessions and their messages are refused: " + failure);
+    List<Condition> all = new ArrayList<>(new SessionAlarms(sessions).all());
+    all.add(olderNodes.condition());
+    return all;
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.starling.mqtt;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.starling.mqtt.persistent.SessionSettings;
 import io.starling.mqtt.session.MqttSettings;
 import io.starling.router.port.Limits;
 import io.starling.router.port.NodeMessage;
@@ -86,6 +87,26 @@ final class TwoNodes implements AutoCloseable {
     b.broker.close();
   }
 
+  /** Lets each node keep working when the link is cut. */
+  private static MqttSettings availableAlone() {
+    MqttSettings usual = MqttSettings.DEFAULT;
+    SessionSettings sessions = usual.sessions();
+    return new MqttSettings(
+        usual.receiveMaximum(),
+        usual.sendMaximum(),
+        usual.topicAliases(),
+        usual.maxKeepAlive(),
+        usual.backpressureTimeout(),
+        usual.callTimeout(),
+        new SessionSettings(
+            sessions.maxExpiry(),
+            sessions.queueSize(),
+            sessions.realmSize(),
+            sessions.nodeSize(),
+            sessions.overflow(),
+            1));
+  }
+
   private static NodeMessage encoded(NodeMessage message) {
     return switch (message) {
       case Asked it -> new Asked(it.question(), it.realm(), it.procedure(), encoded(it.payload()));
@@ -109,7 +130,7 @@ final class TwoNodes implements AutoCloseable {
 
     Node(int tag) {
       this.tag = tag;
-      this.broker = new TestBroker(Limits.DEFAULT, MqttSettings.DEFAULT, this);
+      this.broker = new TestBroker(Limits.DEFAULT, availableAlone(), this);
     }
 
     @Override

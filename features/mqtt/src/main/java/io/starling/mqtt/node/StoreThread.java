@@ -35,18 +35,21 @@ public final class StoreThread implements StoreExecutor {
   private static final int COMMANDS_PER_TURN = 4096;
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
 
+  private final SessionSettings settings;
   private final FeatureContext node;
   private final NodeHost host;
   private final SessionStore store;
   private final BlockingQueue<Consumer<SessionStore>> commands = new LinkedBlockingQueue<>();
   private volatile @Nullable Thread thread;
   private volatile Set<String> otherNodes = Set.of();
+  private volatile boolean hasOnlyLegacyPeers;
   private volatile boolean isStopping;
   private boolean isWanted;
   private boolean isLoaded;
 
   /** Creates a store that has no thread and no files. */
   public StoreThread(SessionSettings settings, FeatureContext node) {
+    this.settings = settings;
     this.node = node;
     this.host = new NodeHost(node, task -> execute(_ -> task.run()));
     this.store = new SessionStore(settings, host, JOURNAL_SLACK_BYTES);
@@ -78,6 +81,7 @@ public final class StoreThread implements StoreExecutor {
     Set<String> others = new HashSet<>(live.withoutLegacyNodes().all());
     others.remove(node.name());
     otherNodes = others;
+    hasOnlyLegacyPeers = others.isEmpty() && live.hasLegacyNodes();
     if (thread != null) {
       commands.add(running -> running.setNodes(others));
     }
@@ -95,6 +99,14 @@ public final class StoreThread implements StoreExecutor {
   /** Returns whether this node can ever hold sessions: its own, stored ones, or another node's. */
   public boolean canHaveSessions() {
     return node.serves("mqtt") || node.serves("cluster") || host.hasJournal();
+  }
+
+  SessionSettings settings() {
+    return settings;
+  }
+
+  boolean hasOnlyLegacyPeers() {
+    return hasOnlyLegacyPeers;
   }
 
   /** Returns whether MQTT is in use on this node or on another. */

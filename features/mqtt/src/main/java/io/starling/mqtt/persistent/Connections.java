@@ -379,8 +379,28 @@ public final class Connections {
   void evictOverwritten() {
     while (!overwritten.isEmpty()) {
       Attachment attachment = overwritten.remove();
+      reviveIfExpired(attachment);
       boolean hasEnded = replica.table().mailbox(attachment.id).session() == null;
       evict(attachment, hasEnded ? Client.Eviction.DELETED : Client.Eviction.SUPERSEDED);
+    }
+  }
+
+  /**
+   * Undoes the expiry of a session whose client was connected here during a long network partition.
+   * A deletion has a newer epoch, and stays.
+   */
+  private void reviveIfExpired(Attachment attachment) {
+    SessionRecord own = attachment.record;
+    SessionRecord current = replica.table().mailbox(attachment.id).record();
+    if (own != null
+        && current != null
+        && !attachment.isClosed()
+        && current.state() == SessionRecord.State.ENDED
+        && current.version().epoch() == own.version().epoch()
+        && own.expirySeconds() > 0) {
+      SessionRecord.Version next = own.version().byHolder();
+      SessionRecord offline = own.offline(next, host.latestMillis(), own.expirySeconds());
+      replica.write(new Change.Update(attachment.id, offline.withoutWill(next)));
     }
   }
 }

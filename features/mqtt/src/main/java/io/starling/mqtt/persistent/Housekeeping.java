@@ -37,9 +37,18 @@ final class Housekeeping {
   private final Replica replica;
   private final Connections connections;
   private final Claims claims;
+  private final MissingMembers missing;
   private final Set<Long> publishingWills = new HashSet<>();
   private Map<Long, Long> unusedSinceMillis = new HashMap<>();
+
+  /**
+   * The sessions that were left to their stewards in the previous visit, and in the current one.
+   */
+  private Map<Long, Long> dueSinceMillis = new HashMap<>();
+
+  private Map<Long, Long> stillDueSinceMillis = new HashMap<>();
   private long completeSinceMillis = NEVER;
+  private boolean canExpire;
 
   /** The time of day at which the next visit is due. */
   private long dueMillis;
@@ -49,6 +58,11 @@ final class Housekeeping {
     this.replica = replica;
     this.connections = connections;
     this.claims = claims;
+    this.missing = new MissingMembers(host, replica.peers());
+  }
+
+  MissingMembers missingMembers() {
+    return missing;
   }
 
   /** Schedules a visit for after the nodes have agreed on a change. */
@@ -82,8 +96,12 @@ final class Housekeeping {
 
   /** Called every second. */
   void tick() {
-    boolean isComplete = replica.peers().isComplete();
-    if (!isComplete) {
+    missing.tick();
+    if (missing.allowExpiry() != canExpire) {
+      canExpire = !canExpire;
+      visitSoon();
+    }
+    if (!replica.peers().isComplete()) {
       completeSinceMillis = NEVER;
     } else if (completeSinceMillis == NEVER) {
       completeSinceMillis = host.uptimeMillis();
@@ -95,34 +113,35 @@ final class Housekeeping {
         && replica.peers().isCaughtUp()
         && replica.failure() == null) {
       dueMillis = NEVER;
-      visitAll(isComplete);
+      visitAll();
     }
   }
 
-  private void visitAll(boolean isComplete) {
+  private void visitAll() {
     Map<Long, Long> unused = new HashMap<>();
     for (Mailbox mailbox : replica.table().mailboxes()) {
       SessionRecord record = mailbox.session();
       if (record != null) {
-        visit(mailbox.id(), record, isComplete);
-      } else if (isComplete && !replica.table().isInUse(mailbox) && !purge(mailbox)) {
+        visit(mailbox.id(), record);
+      } else if (canExpire && !replica.table().isInUse(mailbox) && !purge(mailbox)) {
         unused.put(mailbox.id(), unusedSinceMillis.getOrDefault(mailbox.id(), host.uptimeMillis()));
         visitAt(host.earliestMillis() + PURGE_MILLIS);
       }
     }
     unusedSinceMillis = unused;
+    dueSinceMillis = stillDueSinceMillis;
+    stillDueSinceMillis = new HashMap<>();
   }
 
-  /** A session expires only in a complete cluster, because a missing node can have its client. */
-  private void visit(long id, SessionRecord record, boolean isComplete) {
+  private void visit(long id, SessionRecord record) {
     long now = host.earliestMillis();
-    long due = Math.min(record.willMillis(), isComplete ? record.expiresMillis() : NEVER);
+    long due = Math.min(record.willMillis(), canExpire ? record.expiresMillis() : NEVER);
     boolean isOrphan =
         record.state() == SessionRecord.State.ONLINE
             && !replica.peers().isLive(record.version().writer());
     if (due > now && !isOrphan) {
       visitAt(due);
-    } else if (!replica.peers().isSteward(id) || isBusy(id, record)) {
+    } else if (!isResponsible(id) || isBusy(id, record)) {
       visitSoon();
     } else {
       SessionRecord.Version next = record.version().by(host.origin());
@@ -140,6 +159,16 @@ final class Housekeeping {
             connections.end(id, record, next));
       }
     }
+  }
+
+  /** The steward can lack a session that it has purged while this node was missing. */
+  private boolean isResponsible(long id) {
+    if (replica.peers().isSteward(id)) {
+      return true;
+    }
+    long since = dueSinceMillis.getOrDefault(id, host.uptimeMillis());
+    stillDueSinceMillis.put(id, since);
+    return host.uptimeMillis() - since >= PURGE_MILLIS;
   }
 
   private boolean isBusy(long id, SessionRecord record) {
@@ -168,9 +197,7 @@ final class Housekeeping {
 
   private boolean purge(Mailbox mailbox) {
     Long since = unusedSinceMillis.get(mailbox.id());
-    if (since == null
-        || host.uptimeMillis() - Math.max(since, completeSinceMillis) < PURGE_MILLIS
-        || connections.find(mailbox.id()) != null) {
+    if (since == null || !isObsolete(mailbox, since) || connections.find(mailbox.id()) != null) {
       return false;
     }
     StoredMessage first = mailbox.firstAfter(VersionVector.EMPTY);
@@ -183,5 +210,19 @@ final class Housekeeping {
     }
     replica.table().purge(mailbox);
     return true;
+  }
+
+  /**
+   * Returns whether no node can bring back what an unused mailbox replaces. A missing member can,
+   * so a tombstone then stays for as long as its session would have lasted.
+   */
+  private boolean isObsolete(Mailbox mailbox, long sinceMillis) {
+    if (completeSinceMillis != NEVER) {
+      return host.uptimeMillis() - Math.max(sinceMillis, completeSinceMillis) >= PURGE_MILLIS;
+    }
+    SessionRecord tombstone = mailbox.record();
+    return host.uptimeMillis() - sinceMillis >= PURGE_MILLIS
+        && (tombstone == null
+            || tombstone.sinceMillis() + 1000 * tombstone.expirySeconds() <= host.earliestMillis());
   }
 }

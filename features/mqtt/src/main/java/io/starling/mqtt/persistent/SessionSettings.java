@@ -41,12 +41,12 @@ public record SessionSettings(
                     + " refuse, the publisher gets an error.")
         Overflow overflow,
     @Key(
-            fallback = "1",
+            fallback = "2",
             min = "1",
             max = "2",
             doc =
-                "With 2, a node that reaches no other member of its cluster acknowledges nothing"
-                    + " for persistent sessions.")
+                "Disks that a message needs in a cluster. With 1, a node that reaches no other"
+                    + " member keeps acknowledging messages for persistent sessions.")
         int minReplicas) {
 
   /** The defaults. */

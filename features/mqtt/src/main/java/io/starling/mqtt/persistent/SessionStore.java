@@ -45,6 +45,7 @@ public final class SessionStore implements Closeable {
   private long secondMillis;
   private volatile boolean isCaughtUp = true;
   private volatile boolean isAlone = true;
+  private volatile boolean isIsolated;
 
   /**
    * Creates an empty store.
@@ -114,6 +115,7 @@ public final class SessionStore implements Closeable {
   private void publishView() {
     isCaughtUp = replica.peers().isCaughtUp();
     isAlone = replica.peers().isAlone() && replica.peers().isComplete();
+    isIsolated = isCaughtUp && replica.peers().isAlone() && !isAlone;
   }
 
   /** Returns the commands for connections. */
@@ -178,6 +180,16 @@ public final class SessionStore implements Closeable {
   /** Returns whether no other node holds sessions. Safe for all threads. */
   public boolean isAlone() {
     return isAlone;
+  }
+
+  /** Returns whether members are missing, and no other node is responsive. Safe for all threads. */
+  public boolean isIsolated() {
+    return isIsolated;
+  }
+
+  /** Returns whether a member has been missing for a minute or more. Safe for all threads. */
+  public boolean lacksMember() {
+    return housekeeping.missingMembers().isProlonged();
   }
 
   /** Returns why the store refuses sessions and messages, or null. Safe for all threads. */

@@ -2,12 +2,15 @@ package io.starling.mqtt.persistent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Map;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Three session stores in chosen sequences of failures. */
 final class NodeFailureTest {
+
+  private static final long HOUR_MILLIS = 3_600_000;
 
   private SimulatedCluster cluster;
   private SimulatedCluster.Node a;
@@ -40,6 +43,16 @@ final class NodeFailureTest {
   private void publish(String topic) {
     publisher.publish(topic, 1);
     cluster.run(1000);
+  }
+
+  @Test
+  void isolatedNodeAcknowledgesNothingByDefault() {
+    start(SessionSettings.DEFAULT.minReplicas());
+    isolate(a);
+
+    publish("t/1");
+
+    assertThat(publisher.acknowledged()).isEmpty();
   }
 
   @Test
@@ -92,6 +105,41 @@ final class NodeFailureTest {
     assertThat(reader.filtersOn(a)).containsExactlyInAnyOrder("left", "right");
     assertThat(reader.received())
         .containsExactlyInAnyOrderElementsOf(publisher.acknowledged().subList(0, 4));
+  }
+
+  @Test
+  void sessionsExpireOnceAMemberHasBeenMissingForAnHour() {
+    start(2);
+    reader.sleep(true);
+    cluster.run(1000);
+    publish("t/1");
+    c.kill();
+
+    cluster.run(HOUR_MILLIS - 60_000);
+    assertThat(reader.filtersOn(a)).isNotNull();
+    cluster.run(300_000);
+
+    assertThat(cluster.losses()).isEqualTo(Map.of(Loss.SESSION_ENDED, 1L));
+    assertThat(a.store().table().mailboxes()).as("only the publisher is left").hasSize(1);
+    c.start();
+    cluster.run(70_000);
+    assertThat(cluster.nodes()).allSatisfy(node -> assertThat(reader.filtersOn(node)).isNull());
+  }
+
+  @Test
+  void clientThatStayedConnectedKeepsTheSessionThatTheOtherSideHasExpired() {
+    start(1);
+    isolate(c);
+    cluster.run(HOUR_MILLIS + 10_000);
+    assertThat(reader.filtersOn(a)).isNull();
+    assertThat(publisher.filtersOn(c)).as("one clock alone expires nothing").isNotNull();
+
+    isolate(null);
+    connect(publisher, a);
+    publish("t/1");
+    connect(reader, a);
+
+    assertThat(reader.received()).containsExactly("q1 publisher 1");
   }
 
   @Test

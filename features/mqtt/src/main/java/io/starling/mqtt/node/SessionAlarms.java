@@ -1,0 +1,78 @@
+package io.starling.mqtt.node;
+
+import io.starling.kit.Condition;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The alarms of the session store.
+ *
+ * <p>Threads: safe for all.
+ */
+public final class SessionAlarms {
+
+  private static final String SUBJECT = "mqtt-sessions";
+  private static final String REMEDY =
+      "; start the missing nodes, or run 'starling cluster forget' for those that will not return";
+
+  private final StoreThread sessions;
+
+  /** Creates the alarms for a node's store. */
+  public SessionAlarms(StoreThread sessions) {
+    this.sessions = sessions;
+  }
+
+  /** Returns the declarations. */
+  public List<Condition> all() {
+    return List.of(
+        alarm("mqtt_sessions_not_stored", Condition.Severity.CRITICAL, this::storageFailure),
+        alarm("mqtt_replica_missing", Condition.Severity.CRITICAL, this::missingReplica),
+        alarm("mqtt_expiry_delayed", Condition.Severity.WARNING, this::delayedExpiry));
+  }
+
+  private static Condition alarm(
+      String name, Condition.Severity severity, Supplier<@Nullable String> problem) {
+    return new Condition(
+        name,
+        severity,
+        () -> {
+          String text = problem.get();
+          return text == null ? Map.of() : Map.of(SUBJECT, text);
+        });
+  }
+
+  private @Nullable String storageFailure() {
+    String failure = sessions.store().failure();
+    return failure == null
+        ? null
+        : "persistent MQTT sessions and their messages are refused: " + failure;
+  }
+
+  private @Nullable String missingReplica() {
+    if (sessions.store().isIsolated()) {
+      return (sessions.settings().minReplicas() > 1
+              ? "no second node is reachable, so persistent MQTT sessions and their messages are"
+                    + " refused"
+              : "no second node is reachable, so MQTT messages are acknowledged from one disk")
+          + REMEDY;
+    }
+    return sessions.hasOnlyLegacyPeers() && hasSessions()
+        ? "the other nodes are too old to store MQTT sessions, so messages are acknowledged from"
+              + " one disk; upgrade a second node"
+        : null;
+  }
+
+  private @Nullable String delayedExpiry() {
+    return sessions.store().lacksMember() && hasSessions()
+        ? "a cluster member is missing, so expired and deleted MQTT sessions take up space for"
+              + " longer"
+            + REMEDY
+        : null;
+  }
+
+  private boolean hasSessions() {
+    return sessions.store().table().total().memory() > 0;
+  }
+}
