@@ -54,20 +54,20 @@ public final class SessionAlarms {
     if (sessions.store().isIsolated()) {
       return (sessions.settings().minReplicas() > 1
               ? "no second node is reachable, so persistent MQTT sessions and their messages are"
-                    + " refused"
+                  + " refused"
               : "no second node is reachable, so MQTT messages are acknowledged from one disk")
           + REMEDY;
     }
     return sessions.hasOnlyLegacyPeers() && hasSessions()
         ? "the other nodes are too old to store MQTT sessions, so messages are acknowledged from"
-              + " one disk; upgrade a second node"
+            + " one disk; upgrade a second node"
         : null;
   }
 
   private @Nullable String delayedExpiry() {
     return sessions.store().lacksMember() && hasSessions()
         ? "a cluster member is missing, so expired and deleted MQTT sessions take up space for"
-              + " longer"
+            + " longer"
             + REMEDY
         : null;
   }

@@ -379,28 +379,29 @@ public final class Connections {
   void evictOverwritten() {
     while (!overwritten.isEmpty()) {
       Attachment attachment = overwritten.remove();
-      reviveIfExpired(attachment);
+      restartExpiry(attachment);
       boolean hasEnded = replica.table().mailbox(attachment.id).session() == null;
       evict(attachment, hasEnded ? Client.Eviction.DELETED : Client.Eviction.SUPERSEDED);
     }
   }
 
   /**
-   * Undoes the expiry of a session whose client was connected here during a long network partition.
-   * A deletion has a newer epoch, and stays.
+   * Restarts the expiry of a session whose client was connected here while the other side of a
+   * network partition took it for offline, or even expired it. A deleted session stays deleted.
    */
-  private void reviveIfExpired(Attachment attachment) {
+  private void restartExpiry(Attachment attachment) {
     SessionRecord own = attachment.record;
     SessionRecord current = replica.table().mailbox(attachment.id).record();
-    if (own != null
-        && current != null
-        && !attachment.isClosed()
-        && current.state() == SessionRecord.State.ENDED
-        && current.version().epoch() == own.version().epoch()
-        && own.expirySeconds() > 0) {
+    if (own == null || current == null || attachment.isClosed() || own.expirySeconds() == 0) {
+      return;
+    }
+    if (current.version().epoch() == own.version().epoch()
+        && (current.state() == SessionRecord.State.OFFLINE || current.hasExpired())) {
       SessionRecord.Version next = own.version().byHolder();
       SessionRecord offline = own.offline(next, host.latestMillis(), own.expirySeconds());
-      replica.write(new Change.Update(attachment.id, offline.withoutWill(next)));
+      replica.write(
+          new Change.Update(
+              attachment.id, current.will() == null ? offline.withoutWill(next) : offline));
     }
   }
 }

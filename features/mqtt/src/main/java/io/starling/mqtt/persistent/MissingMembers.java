@@ -17,6 +17,9 @@ final class MissingMembers {
   /** A restart is no reason for an alarm. */
   private static final long ALARM_MILLIS = 60_000;
 
+  /** Lets a member that has returned report the clients that stayed connected to it. */
+  private static final long RETURN_MILLIS = 5000;
+
   private static final long NEVER = Long.MAX_VALUE;
 
   private final Host host;
@@ -24,6 +27,7 @@ final class MissingMembers {
   private final Map<String, Long> lostMillis = new HashMap<>();
   private List<String> present = List.of();
   private long incompleteSinceMillis = NEVER;
+  private long returnedMillis = -RETURN_MILLIS;
   private volatile boolean isProlonged;
 
   MissingMembers(Host host, Peers peers) {
@@ -34,9 +38,15 @@ final class MissingMembers {
   /** Called every second. */
   void tick() {
     long now = host.uptimeMillis();
-    present.forEach(name -> lostMillis.put(name, now));
+    List<String> before = present;
     present = peers.names();
-    present.forEach(lostMillis::remove);
+    before.stream()
+        .filter(name -> !present.contains(name))
+        .forEach(name -> lostMillis.put(name, now));
+    if (lostMillis.keySet().removeIf(present::contains)
+        || (peers.isComplete() && incompleteSinceMillis != NEVER)) {
+      returnedMillis = now;
+    }
     if (peers.isComplete()) {
       lostMillis.clear();
       incompleteSinceMillis = NEVER;
@@ -51,6 +61,9 @@ final class MissingMembers {
    * would then delete data on the other nodes.
    */
   boolean allowExpiry() {
+    if (host.uptimeMillis() - returnedMillis < RETURN_MILLIS) {
+      return false;
+    }
     long latestLoss = lostMillis.values().stream().reduce(incompleteSinceMillis, Math::max);
     return peers.isComplete()
         || (!peers.isAlone() && host.uptimeMillis() - latestLoss >= PATIENCE_MILLIS);

@@ -149,10 +149,11 @@ final class JournalDamageTest {
 
   @ParameterizedTest
   @EnumSource
-  void singleNodeReportsDamageOnceAndKeepsTheOtherSegments(Damage damage) {
+  void singleNodeReportsDamageOnceAndKeepsTheOtherSegments(Damage damage) throws IOException {
     for (int fromEnd = 1; fromEnd <= 2; fromEnd++) {
       Backlog backlog = new Backlog(1, 1, "t/#");
       List<String> segments = Damage.segments(backlog.victim.disk());
+      backlog.victim.store().close(); // After a power cut, a damaged last write counts as torn.
       damage.inflict(
           backlog.victim.disk(), segments.get(segments.size() - fromEnd), backlog.random);
       backlog.restart();

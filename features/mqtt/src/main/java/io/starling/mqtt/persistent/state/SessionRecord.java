@@ -120,6 +120,11 @@ public record SessionRecord(
         : winner;
   }
 
+  /** Returns whether this is the tombstone of a session whose expiry interval had passed. */
+  public boolean hasExpired() {
+    return state == State.ENDED && expirySeconds == 0;
+  }
+
   /** Returns when an offline session expires, or {@link Long#MAX_VALUE}. */
   public long expiresMillis() {
     return state == State.OFFLINE && expirySeconds != NEVER
