@@ -43,6 +43,8 @@ public final class SessionStore implements Closeable {
   private final Housekeeping housekeeping;
   private final DeletedOwners deletedOwners;
   private long secondMillis;
+  private boolean hasCopiedSessions;
+  private volatile boolean isCopyingSessions;
   private volatile boolean isCaughtUp = true;
   private volatile boolean isAlone = true;
   private volatile boolean isIsolated;
@@ -113,7 +115,10 @@ public final class SessionStore implements Closeable {
   }
 
   private void publishView() {
-    isCaughtUp = replica.peers().isCaughtUp();
+    boolean knowsAll = replica.peers().isCaughtUp();
+    hasCopiedSessions |= knowsAll && !replica.peers().isAlone();
+    isCopyingSessions = !hasCopiedSessions && !replica.peers().isAlone();
+    isCaughtUp = knowsAll;
     isAlone = replica.peers().isAlone() && replica.peers().isComplete();
     isIsolated = isCaughtUp && replica.peers().isAlone() && !isAlone;
   }
@@ -170,6 +175,14 @@ public final class SessionStore implements Closeable {
   /** Returns the commands for deleted users. */
   public DeletedOwners deletedOwners() {
     return deletedOwners;
+  }
+
+  /**
+   * Returns whether this node is copying the other nodes' sessions for the first time, and so may
+   * not know which realms have any. Safe for all threads.
+   */
+  public boolean isCopyingSessions() {
+    return isCopyingSessions;
   }
 
   /** Returns false while this node may not know all subscriptions. Safe for all threads. */

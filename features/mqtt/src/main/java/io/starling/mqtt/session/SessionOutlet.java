@@ -59,11 +59,15 @@ public final class SessionOutlet implements Outlet {
 
   @Override
   public boolean wants(Uri realm, Uri topic) {
-    Routes routes = routesOf(realm);
-    if (sessions.store().isCaughtUp()) {
-      return routes != null && routes.matchesAny(topic);
+    if (sessions.store().isCopyingSessions()) {
+      return true;
     }
-    return routes != null || isServed.test(realm);
+    boolean isCaughtUp =
+        sessions.store().isCaughtUp(); // If true, the routes read next are complete.
+    Routes routes = routesOf(realm);
+    return isCaughtUp
+        ? routes != null && routes.matchesAny(topic)
+        : routes != null || isServed.test(realm);
   }
 
   private @Nullable Routes routesOf(Uri realm) {
