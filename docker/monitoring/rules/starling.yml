@@ -198,10 +198,10 @@ groups:
         expr: starling_alarm{name="mqtt_sessions_not_stored"} == 1
         labels: {severity: critical}
         annotations: {summary: "{{ $labels.instance }} cannot store persistent MQTT sessions: free disk space, or check the disk"}
-      - alert: StarlingMqttQueuesBypassed
-        expr: starling_alarm{name="mqtt_queues_bypassed"} == 1
-        labels: {severity: critical}
-        annotations: {summary: "Offline MQTT sessions and groups miss the events published on {{ $labels.subject }}: upgrade that node"}
+      - alert: StarlingMqttOlderNode
+        expr: starling_alarm{name="mqtt_older_node"} == 1
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.subject }} acknowledges events before MQTT queues have them: upgrade that node"}
       - alert: StarlingMqttReplicaMissing
         expr: starling_alarm{name="mqtt_replica_missing"} == 1
         for: 1m

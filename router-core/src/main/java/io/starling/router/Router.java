@@ -238,6 +238,25 @@ public final class Router {
     realm(realm, now);
   }
 
+  /**
+   * Makes the other nodes send all events of a realm here, for an {@link
+   * io.starling.router.port.Outlet} that takes those of older nodes. From any thread.
+   */
+  public void attractEvents(Uri realm, long unixMillis, long now) {
+    Realm present = realm(realm, now);
+    if (present != null) {
+      present.topics().attractAll(unixMillis);
+    }
+  }
+
+  /** Ends {@link #attractEvents}. From any thread. */
+  public void stopAttractingEvents(Uri realm) {
+    Realm present = realms.get(realm);
+    if (present != null) {
+      present.topics().stopAttracting();
+    }
+  }
+
   /** Returns a realm's retained events; null if the realm is not in use. From any thread. */
   public @Nullable RetainedEvents retained(Uri realm) {
     Realm present = realms.get(realm);

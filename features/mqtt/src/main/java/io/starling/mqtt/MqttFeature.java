@@ -7,7 +7,7 @@ import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
 import io.starling.kit.Metric;
 import io.starling.kit.Metrics;
-import io.starling.mqtt.node.OlderNodes;
+import io.starling.kit.assignment.LiveNodes;
 import io.starling.mqtt.node.QueueExplainer;
 import io.starling.mqtt.node.SessionAlarms;
 import io.starling.mqtt.node.SessionProcedures;
@@ -24,6 +24,8 @@ import io.starling.transport.link.StreamProtocol;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Provides the protocol for listeners of the type {@code mqtt}, and reports its metrics. */
@@ -56,18 +58,19 @@ final class MqttFeature implements Feature {
           "realm",
           "reason");
 
+  private static final long UPDATE_MILLIS = 100;
+
   private final MqttService service;
 
   private final StoreThread sessions;
 
   private final FeatureContext node;
-  private final OlderNodes olderNodes;
+  private boolean isUpdateScheduled;
 
   MqttFeature(FeatureContext node, StoreThread sessions, MqttService service) {
     this.node = node;
     this.sessions = sessions;
     this.service = service;
-    this.olderNodes = new OlderNodes(() -> sessions.store().table().total().sessions() > 0);
   }
 
   @Override
@@ -79,8 +82,25 @@ final class MqttFeature implements Feature {
   public void start(Router router) {
     sessions.start(router);
     if (sessions.canHaveSessions()) {
-      node.followNodes(olderNodes::setNodes);
+      node.followNodes(live -> nodesChanged(router, live));
       node.secrets().follow(SecurityDirectory.DELETED_USER, this::usersDeleted);
+    }
+  }
+
+  private synchronized void nodesChanged(Router router, LiveNodes live) {
+    service.olderNodes().setNodes(live);
+    if (live.hasLegacyNodes() && !isUpdateScheduled) {
+      isUpdateScheduled = true;
+      node.loop().execute(() -> updateRoutes(router));
+    }
+  }
+
+  /** Runs only while the cluster has older nodes. */
+  private synchronized void updateRoutes(Router router) {
+    isUpdateScheduled = service.olderNodes().update(router, System.nanoTime());
+    if (isUpdateScheduled) {
+      var _ =
+          node.loop().schedule(() -> updateRoutes(router), UPDATE_MILLIS, TimeUnit.MILLISECONDS);
     }
   }
 
@@ -101,7 +121,8 @@ final class MqttFeature implements Feature {
   @Override
   public List<Condition> conditions() {
     List<Condition> all = new ArrayList<>(new SessionAlarms(sessions).all());
-    all.add(olderNodes.condition());
+    all.add(
+        new Condition("mqtt_older_node", Condition.Severity.WARNING, service.olderNodes()::warnings));
     return all;
   }
 

@@ -8,6 +8,7 @@ import io.netty.channel.embedded.EmbeddedChannel;
 import io.starling.mqtt.persistent.Loss;
 import io.starling.mqtt.session.MqttService;
 import io.starling.mqtt.session.MqttSettings;
+import io.starling.mqtt.session.OlderNodes;
 import io.starling.mqtt.session.Statistics;
 import io.starling.router.Router;
 import io.starling.router.RouterLoop;
@@ -264,6 +265,10 @@ final class TestBroker implements AutoCloseable {
     SimulatedDisk disk = sessions.cutPower();
     close();
     return new TestBroker(Limits.DEFAULT, MqttSettings.DEFAULT, RemoteRoutes.NONE, disk, elapsed);
+  }
+
+  OlderNodes olderNodes() {
+    return service.olderNodes();
   }
 
   TestStore store() {

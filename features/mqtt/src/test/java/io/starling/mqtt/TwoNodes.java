@@ -36,6 +36,17 @@ final class TwoNodes implements AutoCloseable {
     link();
   }
 
+  /** Returns nodes of which the second has no session store, as far as the first knows. */
+  static TwoNodes withOlderSecondNode() {
+    TwoNodes nodes = new TwoNodes();
+    nodes.b.isOlder = true;
+    return nodes;
+  }
+
+  List<Route> routesOfA() {
+    return a.routes;
+  }
+
   TestBroker a() {
     return a.broker;
   }
@@ -127,6 +138,7 @@ final class TwoNodes implements AutoCloseable {
     final List<Route> routes = new ArrayList<>();
     final TestBroker broker;
     @Nullable Peer peer;
+    boolean isOlder;
 
     Node(int tag) {
       this.tag = tag;
@@ -219,6 +231,11 @@ final class TwoNodes implements AutoCloseable {
     @Override
     public boolean takesCalls() {
       return isReachable();
+    }
+
+    @Override
+    public boolean holdsClientSessions() {
+      return !to.isOlder;
     }
 
     @Override

@@ -28,6 +28,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Topics {
 
+  private static final Uri EMPTY_PREFIX = Uri.of("");
+
   private final Object writeSection;
   private final Uri realm;
   private final RoutingIds ids;
@@ -38,6 +40,9 @@ public final class Topics {
 
   // Guarded by the write section.
   private final SubscriptionsById byId = new SubscriptionsById();
+
+  /** The route that {@link #attractAll} has announced, or null. */
+  private @Nullable Interest attraction;
 
   /** One list for all subscriptions that only one other node has, as is usual with devices. */
   private final Map<RemoteNode, List<RemoteNode>> soleOwners = new HashMap<>();
@@ -146,7 +151,7 @@ public final class Topics {
       Subscription next = presentOrNew(match, uri, now).withLoop(loopBit);
       beforeSwap.accept(next.id());
       put(next);
-      if (present == null || present.loops() == 0) {
+      if ((present == null || present.loops() == 0) && !isAttraction(match, uri)) {
         nodes.changed(realm, new Interest(match, uri, next.created()), true);
       }
     }
@@ -168,10 +173,45 @@ public final class Topics {
       }
       Subscription next = present.withoutLoop(loopBit);
       put(next);
-      if (next.loops() == 0) {
+      if (next.loops() == 0 && !isAttraction(match, uri)) {
         nodes.changed(realm, new Interest(match, uri, next.created()), false);
       }
     }
+  }
+
+  /**
+   * Makes the other nodes send all events to this node, like a subscription to the empty prefix.
+   *
+   * @param now milliseconds since 1970
+   */
+  public void attractAll(long now) {
+    synchronized (writeSection) {
+      if (attraction == null) {
+        attraction = new Interest(MatchPolicy.PREFIX, EMPTY_PREFIX, now);
+        if (!hasSubscriberToAll()) {
+          nodes.changed(realm, attraction, true);
+        }
+      }
+    }
+  }
+
+  /** Ends {@link #attractAll}. */
+  public void stopAttracting() {
+    synchronized (writeSection) {
+      if (attraction != null && !hasSubscriberToAll()) {
+        nodes.changed(realm, attraction, false);
+      }
+      attraction = null;
+    }
+  }
+
+  private boolean isAttraction(MatchPolicy match, Uri uri) {
+    return attraction != null && match == MatchPolicy.PREFIX && uri.equals(EMPTY_PREFIX);
+  }
+
+  private boolean hasSubscriberToAll() {
+    Subscription all = find(MatchPolicy.PREFIX, EMPTY_PREFIX);
+    return all != null && all.loops() != 0;
   }
 
   private void put(Subscription next) {

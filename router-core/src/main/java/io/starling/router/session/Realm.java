@@ -212,7 +212,8 @@ public final class Realm {
     return topics.outages();
   }
 
-  Topics topics() {
+  /** Returns the realm's subscriptions. */
+  public Topics topics() {
     return topics;
   }
 

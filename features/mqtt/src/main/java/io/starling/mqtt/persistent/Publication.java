@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
  * A message that may match stored subscriptions.
  *
  * @param publisher the publisher's session id in the router, or 0
- * @param isLocalOnly whether it is only for clients of this node. An older node stores nothing, and
- *     sends the message to each node that has a connected subscriber
+ * @param isLocalOnly whether it is only for clients of this node. That is the case for an older
+ *     node's message while no node is ready to queue it for all sessions
  * @param sender not null for a QoS 2 message from a persistent session
  */
 public record Publication(

@@ -18,6 +18,7 @@ public final class MqttService {
   private final MqttSettings settings;
   private final String version;
   private final StoreExecutor sessions;
+  private final OlderNodes olderNodes;
   private final SessionOutlet outlet;
   private final long startedNanos = System.nanoTime();
   private final Map<Uri, MqttRealm> realms = new ConcurrentHashMap<>();
@@ -30,9 +31,15 @@ public final class MqttService {
    */
   public MqttService(MqttSettings settings, String version, StoreExecutor sessions) {
     this.sessions = sessions;
-    this.outlet = new SessionOutlet(sessions, realms::containsKey);
+    this.olderNodes = new OlderNodes(sessions);
+    this.outlet = new SessionOutlet(sessions, realms::containsKey, olderNodes);
     this.settings = settings;
     this.version = version;
+  }
+
+  /** Returns what handles the events of nodes without a session store. */
+  public OlderNodes olderNodes() {
+    return olderNodes;
   }
 
   /** Returns the protocol for all listeners of a realm. The realm need not exist yet. */
