@@ -24,7 +24,6 @@ import io.starling.transport.link.StreamProtocol;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -122,7 +121,8 @@ final class MqttFeature implements Feature {
   public List<Condition> conditions() {
     List<Condition> all = new ArrayList<>(new SessionAlarms(sessions).all());
     all.add(
-        new Condition("mqtt_older_node", Condition.Severity.WARNING, service.olderNodes()::warnings));
+        new Condition(
+            "mqtt_older_node", Condition.Severity.WARNING, service.olderNodes()::warnings));
     return all;
   }
 
