@@ -7,6 +7,7 @@ import io.starling.router.port.Outlet.Failure;
 import io.starling.router.port.Outlet.Taken;
 import io.starling.router.port.Told;
 import io.starling.wamp.message.Payload;
+import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,6 +58,19 @@ class OutletsTest {
     assertThat(answers).isEmpty();
     first.taken.getFirst().accept(null);
     assertThat(answers).containsExactly(failure);
+  }
+
+  @Test
+  void failureThatNeedsARetryIsNotHiddenByAnother() {
+    Recorder first = new Recorder(TOPIC, Taken.LATER);
+    Recorder second = new Recorder(TOPIC, Taken.LATER);
+    Failure retryable = new Failure(WampUris.UNAVAILABLE, "not stored");
+    Outlets.of(List.of(first, second)).take(EVENT, answers::add);
+
+    first.taken.getFirst().accept(new Failure(Uri.of("starling.error.deferred"), "stored later"));
+    second.taken.getFirst().accept(retryable);
+
+    assertThat(answers).containsExactly(retryable);
   }
 
   @Test
