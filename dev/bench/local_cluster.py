@@ -31,16 +31,17 @@ class LocalCluster(contextlib.ExitStack):
 
     def grow_to(self, size: int) -> None:
         if not self.nodes:
-            self._add().start()
-        added = [self._add() for _ in range(size - len(self.nodes))]
+            self.add().start()
+        added = [self.add() for _ in range(size - len(self.nodes))]
         pool = concurrent.futures.ThreadPoolExecutor(CONCURRENT_STARTS)
         try:
             list(pool.map(Node.start, added))
         finally:
             pool.shutdown(wait=False, cancel_futures=True)
 
-    def _add(self) -> Node:
-        node = Node(node__name=f'n{len(self.nodes)}', cluster__name='bench', cluster__secret=self._secret, listeners__cluster__bind='127.0.0.1:0')
+    def add(self, kind: type[Node] = Node) -> Node:
+        """Returns a new node that has not been started."""
+        node = kind(node__name=f'n{len(self.nodes)}', cluster__name='bench', cluster__secret=self._secret, listeners__cluster__bind='127.0.0.1:0')
         if self.nodes:
             node.settings['cluster.join'] = f'["{self.nodes[0].ready["listeners"]["cluster"]}"]'
         node.environment = {**os.environ, 'STARLING_JAVA_OPTS': JAVA_OPTIONS}
