@@ -49,6 +49,7 @@
     <module>dev/bench</module>
     <module>dev/example</module>
     <module>dev/contract</module>
+    <module>dev/analysis</module>
   </modules>
 
   <properties>
@@ -66,7 +67,6 @@
     <awaitility.version>4.3.0</awaitility.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <caffeine.version>3.3.1</caffeine.version>
-    <errorprone.version>2.50.0</errorprone.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <json-schema.version>1.8.2</json-schema.version>
     <jackson.version>2.23.0</jackson.version>
@@ -83,7 +83,6 @@
     <msgpack.version>0.9.12</msgpack.version>
     <nimbus-jose-jwt.version>10.10</nimbus-jose-jwt.version>
     <netty.version>4.2.21.Final</netty.version>
-    <nullaway.version>0.14.3</nullaway.version>
     <opentelemetry.version>1.68.0</opentelemetry.version>
     <opentelemetry-proto.version>1.10.0-alpha</opentelemetry-proto.version>
     <picocli.version>4.7.7</picocli.version>
@@ -96,10 +95,7 @@
     <starling.java>${java.home}/bin/java</starling.java>
     <skipTests>false</skipTests>
 
-    <!-- What the gates have not seen stays apart, so that verify compiles it again. -->
-    <starling.classes>classes</starling.classes>
     <starling.cache>make</starling.cache>
-
 
     <!-- Modules that manage Netty's buffers themselves raise it to paranoid. -->
     <starling.leak-detection>simple</starling.leak-detection>
@@ -486,8 +482,6 @@
   </dependencyManagement>
 
   <build>
-    <outputDirectory>${project.build.directory}/${starling.classes}</outputDirectory>
-    <testOutputDirectory>${project.build.directory}/test-${starling.classes}</testOutputDirectory>
     <pluginManagement>
       <plugins>
         <plugin>
@@ -670,7 +664,6 @@
         </property>
       </activation>
       <properties>
-        <starling.classes>quick-classes</starling.classes>
         <starling.cache>skip</starling.cache>
       </properties>
     </profile>
@@ -799,73 +792,19 @@
           </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>default-compile</id>
-                <configuration>
-                  <annotationProcessorPaths>
-                    <path>
-                      <groupId>com.google.errorprone</groupId>
-                      <artifactId>error_prone_core</artifactId>
-                      <version>${errorprone.version}</version>
-                    </path>
-                    <path>
-                      <groupId>com.uber.nullaway</groupId>
-                      <artifactId>nullaway</artifactId>
-                      <version>${nullaway.version}</version>
-                    </path>
-                  </annotationProcessorPaths>
-                  <compilerArgs combine.children="append">
-                    <arg>-XDcompilePolicy=simple</arg>
-                    <arg>--should-stop=ifError=FLOW</arg>
-                    <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.* -Xep:MissingSummary:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.starling -XepOpt:NullAway:JSpecifyMode=true</arg>
-                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-                    <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-                    <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
-                  </compilerArgs>
-                </configuration>
-              </execution>
-              <execution>
-                <id>default-testCompile</id>
-                <configuration>
-                  <annotationProcessorPaths>
-                    <path>
-                      <groupId>com.google.errorprone</groupId>
-                      <artifactId>error_prone_core</artifactId>
-                      <version>${errorprone.version}</version>
-                    </path>
-                  </annotationProcessorPaths>
-                  <compilerArgs combine.children="append">
-                    <arg>-XDcompilePolicy=simple</arg>
-                    <arg>--should-stop=ifError=FLOW</arg>
-                    <arg>-Xplugin:ErrorProne -XepDisableAllWarnings</arg>
-                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-                    <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-                    <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
-                  </compilerArgs>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-dependency-plugin</artifactId>
             <executions>
+              <execution>
+                <!-- For dev/analysis. -->
+                <id>class-path</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>build-classpath</goal>
+                </goals>
+                <configuration>
+                  <outputFile>${project.build.directory}/analysis.classpath</outputFile>
+                </configuration>
+              </execution>
               <execution>
                 <id>analyze</id>
                 <phase>verify</phase>
@@ -933,9 +872,6 @@
           <value>true</value>
         </property>
       </activation>
-      <properties>
-        <starling.classes>quick-classes</starling.classes>
-      </properties>
       <build>
         <plugins>
           <plugin>
@@ -953,18 +889,8 @@
             <artifactId>maven-compiler-plugin</artifactId>
             <executions>
               <execution>
-                <id>default-compile</id>
-                <phase>none</phase>
-              </execution>
-              <execution>
                 <id>default-testCompile</id>
                 <phase>none</phase>
-              </execution>
-              <execution>
-                <id>without-gates</id>
-                <goals>
-                  <goal>compile</goal>
-                </goals>
               </execution>
             </executions>
           </plugin>
@@ -996,6 +922,10 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-dependency-plugin</artifactId>
             <executions>
+              <execution>
+                <id>class-path</id>
+                <phase>none</phase>
+              </execution>
               <execution>
                 <id>analyze</id>
                 <phase>none</phase>

@@ -114,7 +114,7 @@
                 <annotationProcessor>org.openjdk.jmh.generators.BenchmarkProcessor</annotationProcessor>
                 <annotationProcessor>org.openjdk.jcstress.infra.processors.JCStressTestProcessor</annotationProcessor>
               </annotationProcessors>
-              <annotationProcessorPaths combine.children="append">
+              <annotationProcessorPaths>
                 <path>
                   <groupId>org.openjdk.jmh</groupId>
                   <artifactId>jmh-generator-annprocess</artifactId>
@@ -183,7 +183,7 @@
             <artifactId>maven-compiler-plugin</artifactId>
             <executions>
               <execution>
-                <id>without-gates</id>
+                <id>default-compile</id>
                 <phase>none</phase>
               </execution>
               <execution>

@@ -79,7 +79,6 @@ class ArchitectureTest {
     classes =
         new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-            .withImportOption(location -> !location.contains("/test-quick-classes/"))
             .withImportOption(location -> !location.contains("-tests.jar"))
             .importPackages("io.starling");
   }

@@ -86,7 +86,6 @@ class ReadableMessagesTest {
     List<URI> files = new ArrayList<>();
     new ClassFileImporter()
         .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-        .withImportOption(location -> !location.contains("/test-quick-classes/"))
         .withImportOption(location -> !location.contains("-tests.jar"))
         .withImportOption(
             location -> {
