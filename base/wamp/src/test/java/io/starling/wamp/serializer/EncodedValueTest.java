@@ -51,9 +51,9 @@ class EncodedValueTest {
                       serializers.of(to).args(event.payload()),
                       "kwargs",
                       serializers.of(to).kwargs(event.payload()));
-              assertThat(serializers.of(to).args(result.payload()))
-                  .usingRecursiveComparison()
-                  .isEqualTo(List.of(expected, "behind", List.of(expected)));
+              Object all = Oracle.normal(List.of(expected, "behind", List.of(expected)));
+              Object found = Oracle.normal(serializers.of(to).args(result.payload()));
+              assertThat(Oracle.difference(all, found)).as("%s to %s", from, to).isNull();
             }
           }
         });
