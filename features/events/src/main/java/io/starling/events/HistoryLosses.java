@@ -6,6 +6,7 @@ import io.starling.kit.FeatureContext;
 import io.starling.kit.report.LossCause;
 import io.starling.kit.report.Subject;
 import io.starling.router.memory.TopicMatch;
+import io.starling.router.port.HistoryList;
 import io.starling.router.port.HistorySettings;
 import io.starling.router.port.TopicPattern;
 import io.starling.router.routing.Matches;
@@ -20,7 +21,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -57,8 +57,8 @@ final class HistoryLosses {
   private final EarlierReaders earlier;
   private final AbandonedPositions abandoned;
 
-  /** The durable histories of each realm that has some, as of its last change. */
-  private final Map<Uri, List<HistorySettings>> durable = new ConcurrentHashMap<>();
+  /** The histories of each realm that has some, as of its last change. */
+  private final Map<Uri, HistoryList> histories = new ConcurrentHashMap<>();
 
   private final Map<Uri, PatternTable<Stranded>> stranded = new ConcurrentHashMap<>();
   private boolean hasStarted;
@@ -87,7 +87,7 @@ final class HistoryLosses {
     hasStarted = true;
     List<Runnable> saves = new ArrayList<>();
     for (Realm realm : node.directory().realms()) {
-      List<HistorySettings> present = record(realm.uri());
+      List<HistorySettings> present = record(realm.uri()).durable();
       List<HistoryReader> readers = node.historyReaders(realm.uri());
       findStranded(realm.uri(), readers);
       countBacklog(realm.uri(), readers, present);
@@ -109,26 +109,35 @@ final class HistoryLosses {
         && (change instanceof Change.DefinitionChanged
             || change instanceof Change.RealmAdded
             || change instanceof Change.RealmRemoved)) {
-      compare(change.realm());
-      node.directory().inheriting(change.realm()).forEach(heir -> compare(heir.uri()));
+      compare(change);
     }
   }
 
-  private void compare(Uri realm) {
-    List<HistorySettings> before = durable.getOrDefault(realm, List.of());
-    List<HistorySettings> present = record(realm);
+  private void compare(Change change) {
+    Uri realm = change.realm();
+    HistoryList before = histories.getOrDefault(realm, HistoryList.EMPTY);
+    HistoryList after = record(realm);
     if (node.directory().realm(realm) == null) {
       stranded.remove(realm);
       earlier.forget(realm);
       return;
     }
+    List<HistoryList.Change> changes = after.changesSince(before);
+    boolean hasRemoved = changes.stream().anyMatch(HistoryList.Change::endsDurable);
+    boolean mayRelieve =
+        changes.stream().anyMatch(HistoryList.Change::beginsDurable)
+            && (stranded.containsKey(realm) || abandoned.hasAny(realm));
+    // A bridge can be loaded before its realm exists.
+    if (!hasRemoved && !mayRelieve && !(change instanceof Change.RealmAdded)) {
+      return;
+    }
     List<HistoryReader> readers = node.historyReaders(realm);
-    findStranded(realm, readers); // A bridge can be loaded before its realm exists.
-    if (!Set.copyOf(names(realm, present)).containsAll(names(realm, before))) {
-      countBacklog(realm, readers, present);
-      savePositions(realm, readers, present);
-    } else if (present.size() > before.size() && abandoned.hasAny(realm)) {
-      savePositions(realm, readers, present);
+    findStranded(realm, readers);
+    if (hasRemoved) {
+      countBacklog(realm, readers, after.durable());
+    }
+    if (hasRemoved || abandoned.hasAny(realm)) {
+      savePositions(realm, readers, after.durable());
     }
     earlier.remember(realm);
   }
@@ -143,16 +152,15 @@ final class HistoryLosses {
     return histories.stream().map(one -> new Name(realm, one.match(), one.uri())).toList();
   }
 
-  private List<HistorySettings> record(Uri uri) {
+  private HistoryList record(Uri uri) {
     Realm realm = node.directory().realm(uri);
-    List<HistorySettings> present =
-        realm == null
-            ? List.of()
-            : realm.effectiveRouting().histories().stream()
-                .filter(HistorySettings::durable)
-                .toList();
-    durable.compute(uri, (_, _) -> present.isEmpty() ? null : present);
+    HistoryList present = realm == null ? HistoryList.EMPTY : realm.definition().histories();
+    histories.compute(uri, (_, _) -> present.isEmpty() ? null : present);
     return present;
+  }
+
+  private List<HistorySettings> durableIn(Uri realm) {
+    return histories.getOrDefault(realm, HistoryList.EMPTY).durable();
   }
 
   private void countBacklog(Uri realm, List<HistoryReader> readers, List<HistorySettings> left) {
@@ -174,7 +182,7 @@ final class HistoryLosses {
 
   /** The count runs a second after the removal. A history that is back by then has lost nothing. */
   private boolean existsAgain(Uri realm, TopicPattern history) {
-    return durable.getOrDefault(realm, List.of()).stream()
+    return durableIn(realm).stream()
         .anyMatch(one -> one.match() == history.match() && one.uri().equals(history.uri()));
   }
 
@@ -193,11 +201,11 @@ final class HistoryLosses {
   }
 
   private void findStranded(Uri realm, List<HistoryReader> readers) {
-    List<HistorySettings> histories = durable.getOrDefault(realm, List.of());
+    List<HistorySettings> durable = durableIn(realm);
     PatternTable<Stranded> table = PatternTable.empty();
     boolean isAnyStranded = false;
     for (HistoryReader reader : readers) {
-      if (TopicMatch.closest(histories, reader.match(), reader.topic()) == null) {
+      if (TopicMatch.closest(durable, reader.match(), reader.topic()) == null) {
         Stranded same =
             Objects.requireNonNullElse(
                 table.get(reader.match(), reader.topic()),

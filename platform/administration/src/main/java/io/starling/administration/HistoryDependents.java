@@ -69,7 +69,7 @@ final class HistoryDependents {
   private final List<HistoryReader> readers;
 
   HistoryDependents(Realm realm, List<HistoryReader> readers) {
-    this.durable = durableIn(realm);
+    this.durable = readers.isEmpty() ? List.of() : durableIn(realm);
     this.readers = readers;
   }
 
@@ -194,14 +194,13 @@ final class HistoryDependents {
   }
 
   private static List<HistorySettings> durableIn(Realm realm) {
-    return realm.effectiveRouting().histories().stream().filter(HistorySettings::durable).toList();
+    return realm.effectiveRouting().histories().durable();
   }
 
-  /** Warns of the readers for which a history was the only durable one, until this change. */
+  /**
+   * Warns of the readers for which a history was the only durable one, until it was put in memory.
+   */
   void warnOfStranded(AdminCall call, HistorySettings changed) {
-    if (changed.durable()) {
-      return;
-    }
     List<HistorySettings> left =
         durable.stream().filter(one -> !name(one).equals(name(changed))).toList();
     for (HistoryReader reader : readers) {
@@ -220,9 +219,6 @@ final class HistoryDependents {
    * Warns of the consumers that a history with {@code full: refuse} covers but does not protect.
    */
   void warnOfUnprotected(AdminCall call, HistorySettings history) {
-    if (history.full() != Full.REFUSE) {
-      return;
-    }
     for (HistoryReader reader : readers) {
       HistorySettings own = position(reader).historyAmong(durable, reader.match(), reader.topic());
       if (reader.isAwaited()

@@ -16,12 +16,10 @@ import io.starling.security.model.Histories;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -70,32 +68,41 @@ final class HistoryProcedures {
 
   /** Adds a history, or changes what the document says of one that is there. */
   private Object set(AdminCall call) {
-    dependents(call)
-        .checkEdit(
-            () -> {
-              SecurityDirectory draft = context.directory().draft();
-              set(new AdminCall(call.call(), call.realm(), List.of(call.dict(0))), draft);
-              return call.realm(draft);
-            });
-    HistorySettings saved = context.changes().call(draft -> set(call, draft));
-    HistoryDependents dependents = dependents(call);
-    dependents.warnOfUnprotected(call, saved);
-    dependents.warnOfStranded(call, saved);
+    // A call of its own, so that the document's warnings are not reported twice.
+    AdminCall trial = new AdminCall(call.call(), call.realm(), List.of(call.dict(0)));
+    HistorySettings requested = context.documents(trial, call.realm()).history(trial.dict(0));
+    HistorySettings old =
+        call.realm().definition().histories().find(requested.match(), requested.uri());
+    if (old != null && old.durable() && !requested.durable()) {
+      dependents(call).checkEdit(() -> withHistory(call, requested));
+    }
+    HistorySettings saved =
+        context
+            .changes()
+            .call(
+                draft -> {
+                  Realm in = call.realm(draft);
+                  HistorySettings history = context.documents(call, in).history(call.dict(0));
+                  put(draft, in, history);
+                  return history;
+                });
+    if (saved.full() == HistorySettings.Full.REFUSE) {
+      dependents(call).warnOfUnprotected(call, saved);
+    } else if (!saved.durable()) {
+      dependents(call).warnOfStranded(call, saved);
+    }
     return ObjectForms.history(saved);
   }
 
-  private HistorySettings set(AdminCall call, SecurityDirectory draft) {
-    Realm in = call.realm(draft);
-    HistorySettings history = context.documents(call, in).history(call.dict(0));
-    List<HistorySettings> all = new ArrayList<>(in.definition().histories());
-    HistorySettings old = Histories.find(all, history.match(), history.uri());
-    if (old == null) {
-      all.add(history);
-    } else {
-      all.set(all.indexOf(old), history);
-    }
-    draft.define(in.definition().withHistories(all));
-    return history;
+  /** Returns the realm as it would be with a history. */
+  private Realm withHistory(AdminCall call, HistorySettings history) {
+    SecurityDirectory draft = context.directory().draft();
+    put(draft, call.realm(draft), history);
+    return call.realm(draft);
+  }
+
+  private static void put(SecurityDirectory draft, Realm realm, HistorySettings history) {
+    draft.define(realm.definition().withHistories(realm.definition().histories().with(history)));
   }
 
   private HistoryDependents dependents(AdminCall call) {
@@ -103,7 +110,7 @@ final class HistoryProcedures {
   }
 
   private @Nullable Object delete(AdminCall call) {
-    String name = named(call, Histories.byName(call.realm().definition().histories()));
+    String name = name(named(call, call.realm()));
     List<Effect> effects = dependents(call).ofDeleting(name, call.flagKeyword(FORCE));
     String end = end(call);
     context
@@ -111,8 +118,7 @@ final class HistoryProcedures {
         .run(
             draft -> {
               Realm in = call.realm(draft);
-              Map<String, HistorySettings> all = Histories.byName(in.definition().histories());
-              HistorySettings deleted = Objects.requireNonNull(all.remove(named(call, all)));
+              HistorySettings deleted = named(call, in);
               context
                   .changes()
                   .deleteEvents(
@@ -121,7 +127,8 @@ final class HistoryProcedures {
                       deleted.uri(),
                       HistoryDependents.counted(effects),
                       end);
-              draft.define(in.definition().withHistories(List.copyOf(all.values())));
+              draft.define(
+                  in.definition().withHistories(in.definition().histories().without(name)));
               effects.forEach(Effect::countWithHistory);
             });
     effects.forEach(effect -> effect.report(call));
@@ -141,17 +148,22 @@ final class HistoryProcedures {
     return call.has(1) ? call.text(1) : MatchPolicy.EXACT.wireName();
   }
 
-  /** Returns the name of the history that the arguments name, which is there. */
-  private static String named(AdminCall call, Map<String, HistorySettings> all) {
+  private static String name(HistorySettings history) {
+    return Histories.name(history.match(), history.uri());
+  }
+
+  /** Returns the history that the arguments name. */
+  private static HistorySettings named(AdminCall call, Realm realm) {
     MatchPolicy match = call.has(1) ? MatchPolicy.of(call.text(1)) : MatchPolicy.EXACT;
     if (match == null) {
       throw AdminException.invalid("match: expected exact, prefix or wildcard");
     }
     String name = Histories.name(match, Uri.of(call.text(0)));
-    if (!all.containsKey(name)) {
+    HistorySettings history = realm.definition().histories().find(name);
+    if (history == null) {
       throw new AdminException("no_such_history", "there is no history " + name);
     }
-    return name;
+    return history;
   }
 
   // ---------------------------------------------------------------------------------- events
@@ -167,8 +179,7 @@ final class HistoryProcedures {
   }
 
   private Object get(AdminCall call) {
-    Map<String, HistorySettings> all = Histories.byName(call.realm().definition().histories());
-    return view(Objects.requireNonNull(all.get(named(call, all))), contents(call));
+    return view(named(call, call.realm()), contents(call));
   }
 
   /** Returns what is set of a history, and what all nodes together have stored. */
@@ -180,7 +191,7 @@ final class HistoryProcedures {
     view.put("oldest_at", null);
     view.put("latest_at", null);
     contents
-        .getOrDefault(Histories.name(history.match(), history.uri()), Map.of())
+        .getOrDefault(name(history), Map.of())
         .forEach((key, value) -> view.put(String.valueOf(key), value));
     return view;
   }
@@ -199,7 +210,7 @@ final class HistoryProcedures {
 
   /** Has all nodes forget the events of a history, and returns how many there were. */
   private Object clear(AdminCall call) {
-    String name = named(call, Histories.byName(call.realm().definition().histories()));
+    String name = name(named(call, call.realm()));
     List<Effect> effects = dependents(call).ofClearing(name, call.flagKeyword(FORCE));
     HistoryDependents.readUpTo(effects)
         .ifPresent(end -> context.changes().recordClearing(call.realm().uri(), name, end.text()));

@@ -8,10 +8,13 @@ import io.starling.security.model.Group;
 import io.starling.security.model.RealmDefinition;
 import io.starling.security.model.Source;
 import io.starling.security.model.User;
+import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Objects as administrators see them: as Bondy tells them, without secrets. */
@@ -78,8 +81,9 @@ final class Views {
   /** Returns the histories of a topic or pattern, however they match; null when there is none. */
   static @Nullable Map<String, Object> histories(Realm realm, String uri) {
     List<Map<String, Object>> histories =
-        realm.definition().histories().stream()
-            .filter(history -> history.uri().text().equals(uri))
+        Arrays.stream(MatchPolicy.values())
+            .map(match -> realm.definition().histories().find(match, Uri.of(uri)))
+            .filter(Objects::nonNull)
             .map(ObjectForms::history)
             .toList();
     return histories.isEmpty() ? null : Map.of(HISTORIES, histories);

@@ -3,6 +3,7 @@ package io.starling.router.broker;
 import io.starling.router.history.Histories;
 import io.starling.router.history.History;
 import io.starling.router.history.HistoryMeta;
+import io.starling.router.port.HistoryList;
 import io.starling.router.port.HistorySettings;
 import io.starling.router.port.RemoteNode;
 import io.starling.router.port.RemoteRoutes;
@@ -123,7 +124,7 @@ public final class Topics {
 
   /** Sets which topics and patterns have a history. */
   public void setHistories(List<HistorySettings> settings) {
-    inWriteSection(() -> histories.set(settings, this::idOf));
+    inWriteSection(() -> histories.set(HistoryList.of(settings), this::idOf));
   }
 
   private long idOf(MatchPolicy match, Uri uri) {

@@ -6,14 +6,15 @@ import io.starling.router.history.api.HistoryStorage;
 import io.starling.router.loop.Stamps;
 import io.starling.router.memory.NamedPublications;
 import io.starling.router.memory.TopicMatch;
+import io.starling.router.port.HistoryList;
 import io.starling.router.port.HistorySettings;
 import io.starling.router.port.MemoryAccount;
 import io.starling.router.routing.PatternTable;
+import io.starling.router.routing.PersistentMap;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
+import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -29,8 +30,31 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Histories {
 
-  private volatile PatternTable<History> byUri = PatternTable.empty();
-  private volatile Map<Long, History> byId = Map.of();
+  /** The histories of one version of the settings. Their list is made when it is first read. */
+  private static final class Snapshot {
+    private final HistoryList settings;
+    private final PatternTable<History> byUri;
+    private final PersistentMap<Long, History> byId;
+    private volatile @Nullable List<History> all;
+
+    Snapshot(HistoryList settings, PatternTable<History> byUri, PersistentMap<Long, History> byId) {
+      this.settings = settings;
+      this.byUri = byUri;
+      this.byId = byId;
+    }
+
+    List<History> all() {
+      List<History> known = all;
+      if (known == null) {
+        known = settings.stream().map(one -> byUri.get(one.match(), one.uri())).toList();
+        all = known;
+      }
+      return known;
+    }
+  }
+
+  private volatile Snapshot current =
+      new Snapshot(HistoryList.EMPTY, PatternTable.empty(), PersistentMap.empty());
 
   /** Those that {@link #set} is adding, so that no two of them get the same id. */
   private final Map<Long, History> opening = new ConcurrentHashMap<>();
@@ -68,29 +92,31 @@ public final class Histories {
    *
    * @param ids the ids that subscriptions have or will have
    */
-  public void set(List<HistorySettings> settings, BiFunction<MatchPolicy, Uri, Long> ids) {
-    PatternTable<History> table = byUri;
-    Map<Long, History> left = LinkedHashMap.newLinkedHashMap(settings.size());
-    for (HistorySettings one : settings) {
-      History history = find(one.match(), one.uri());
-      if (history == null || history.isDurable() != one.durable()) {
-        history = open(one, ids.apply(one.match(), one.uri()));
-        opening.put(history.id(), history);
-        table = table.put(one.match(), one.uri(), history);
-      } else {
-        history.events().setBounds(one);
+  public void set(HistoryList settings, BiFunction<MatchPolicy, Uri, Long> ids) {
+    PatternTable<History> table = current.byUri;
+    PersistentMap<Long, History> byId = current.byId;
+    List<History> unused = new ArrayList<>();
+    for (HistoryList.Change change : settings.changesSince(current.settings)) {
+      HistorySettings before = change.before();
+      HistorySettings after = change.after();
+      History old = before == null ? null : find(before.match(), before.uri());
+      if (old != null && after != null && old.isDurable() == after.durable()) {
+        old.events().setBounds(after);
+        continue;
       }
-      left.put(history.id(), history);
+      if (old != null) {
+        unused.add(old);
+        table = table.remove(old.match(), old.uri());
+        byId = byId.remove(old.id());
+      }
+      if (after != null) {
+        History history = open(after, ids.apply(after.match(), after.uri()));
+        opening.put(history.id(), history);
+        table = table.put(after.match(), after.uri(), history);
+        byId = byId.put(history.id(), history);
+      }
     }
-    List<History> unused = all().stream().filter(old -> !old.equals(left.get(old.id()))).toList();
-    for (History old : unused) {
-      table =
-          old.equals(table.get(old.match(), old.uri()))
-              ? table.remove(old.match(), old.uri())
-              : table;
-    }
-    byUri = left.isEmpty() ? PatternTable.empty() : table;
-    byId = Collections.unmodifiableMap(left);
+    current = new Snapshot(settings, settings.isEmpty() ? PatternTable.empty() : table, byId);
     opening.clear();
     unused.forEach(history -> history.events().release());
   }
@@ -109,12 +135,12 @@ public final class Histories {
 
   /** Returns the histories by topic or pattern; another table when one was added or removed. */
   public PatternTable<History> table() {
-    return byUri;
+    return current.byUri;
   }
 
   /** Returns all of them. */
   Collection<History> all() {
-    return byId.values();
+    return current.all();
   }
 
   /** Returns those that readers can follow from a position. */
@@ -134,12 +160,12 @@ public final class Histories {
   /** Returns the history of an id, or null. */
   public @Nullable History get(long id) {
     History history = opening.get(id);
-    return history == null ? byId.get(id) : history;
+    return history == null ? current.byId.get(id) : history;
   }
 
   /** Returns the history of exactly this topic or pattern, or null. */
   public @Nullable History find(MatchPolicy match, Uri uri) {
-    return byUri.get(match, uri);
+    return current.byUri.get(match, uri);
   }
 
   /**
@@ -148,7 +174,7 @@ public final class Histories {
    */
   public @Nullable History covering(MatchPolicy match, Uri uri) {
     History own = find(match, uri);
-    return own == null ? TopicMatch.closest(byId.values(), match, uri) : own;
+    return own == null ? TopicMatch.closest(all(), match, uri) : own;
   }
 
   /** Removes some events from the histories that are not durable, and returns their number. */

@@ -132,7 +132,7 @@ public record RoutingSettings(
       roleCheck = conformance;
     }
     relayCustomAttributes = List.copyOf(relayCustomAttributes);
-    eventHistory = List.copyOf(eventHistory);
+    eventHistory = HistoryList.of(eventHistory);
     circuitBreakers = List.copyOf(circuitBreakers);
   }
 

@@ -1,5 +1,7 @@
 package io.starling.router.routing;
 
+import java.util.List;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,6 +58,35 @@ final class BitmapNode<K, V> implements MapNode<K, V> {
       node = (BitmapNode<K, V>) child;
     }
     throw new IllegalStateException("a node lies below the last bits of the hash");
+  }
+
+  /**
+   * Visits the entries of two nodes of the same level, except those in subtrees that they share.
+   */
+  void forEachUnshared(BitmapNode<K, V> other, BiConsumer<K, V> visitor) {
+    if (equals(other)) {
+      return;
+    }
+    for (BitmapNode<K, V> node : List.of(this, other)) {
+      for (int i = 0; i < node.entryCount(); i++) {
+        visitor.accept(node.keyAt(i), node.valueAt(i));
+      }
+    }
+    for (int left = nodes | other.nodes; left != 0; left &= left - 1) {
+      int bit = Integer.lowestOneBit(left);
+      MapNode<K, V> ours = childOrEmpty(bit);
+      MapNode<K, V> theirs = other.childOrEmpty(bit);
+      if (ours instanceof BitmapNode<K, V> one && theirs instanceof BitmapNode<K, V> another) {
+        one.forEachUnshared(another, visitor);
+      } else {
+        ours.forEach(visitor);
+        theirs.forEach(visitor);
+      }
+    }
+  }
+
+  private MapNode<K, V> childOrEmpty(int bit) {
+    return (nodes & bit) == 0 ? empty() : nodeIn(nodeSlot(bit));
   }
 
   @Override

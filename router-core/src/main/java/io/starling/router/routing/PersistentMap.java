@@ -1,8 +1,10 @@
 package io.starling.router.routing;
 
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -68,6 +70,17 @@ public final class PersistentMap<K, V> implements Iterable<Map.Entry<K, V>> {
       return this;
     }
     return size == 1 ? empty() : new PersistentMap<>(root.remove(key, hash(key), 0), size - 1);
+  }
+
+  /**
+   * Returns the keys that only one of two maps has, or whose values are not equal. Shared nodes are
+   * skipped, so this costs O(log n) for each change if one map was derived from the other.
+   */
+  public Set<K> differingKeys(PersistentMap<K, V> other) {
+    Set<K> keys = new HashSet<>();
+    root.forEachUnshared(other.root, (key, _) -> keys.add(key));
+    keys.removeIf(key -> Objects.equals(get(key), other.get(key)));
+    return keys;
   }
 
   /** Returns the number of entries. */

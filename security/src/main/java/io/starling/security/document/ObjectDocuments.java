@@ -4,7 +4,6 @@ import io.starling.router.port.HistorySettings;
 import io.starling.security.directory.Realm;
 import io.starling.security.model.Grant;
 import io.starling.security.model.Group;
-import io.starling.security.model.Histories;
 import io.starling.security.model.Source;
 import io.starling.security.model.User;
 import java.util.LinkedHashMap;
@@ -111,8 +110,7 @@ public final class ObjectDocuments {
   /** Reads a history; what is not said stays as it is when the realm has it already. */
   public HistorySettings history(Map<String, ?> document) {
     HistorySettings said = read(document, HistoryDocument::readPartial);
-    HistorySettings present =
-        Histories.find(realm.definition().histories(), said.match(), said.uri());
+    HistorySettings present = realm.definition().histories().find(said.match(), said.uri());
     if (present == null) {
       return read(document, HistoryDocument::read);
     }

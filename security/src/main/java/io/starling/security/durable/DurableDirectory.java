@@ -213,7 +213,7 @@ public final class DurableDirectory implements Changes {
         throw failure;
       }
       while (true) {
-        Proposal proposal = new Proposal(seen(), this::isKept);
+        Proposal proposal = new Proposal(seen(), directory, this::isKept);
         T result = propose(proposal, change);
         if (isCarriedOut(proposal)) {
           proposal.unkept().forEach(following::take);

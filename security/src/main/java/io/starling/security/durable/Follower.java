@@ -2,10 +2,13 @@ package io.starling.security.durable;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.starling.router.port.HistoryList;
 import io.starling.security.directory.Change;
 import io.starling.security.directory.Changer;
+import io.starling.security.directory.Realm;
 import io.starling.security.directory.RealmUpdate;
 import io.starling.security.directory.SecurityDirectory;
+import io.starling.security.model.RealmDefinition;
 import io.starling.security.token.SecretStore;
 import io.starling.store.Cell;
 import io.starling.store.Commit;
@@ -19,6 +22,7 @@ import io.starling.store.View;
 import io.starling.store.Write;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -182,15 +186,16 @@ final class Follower implements Listener {
 
   // ---------------------------------------------------------------------------- the directory
 
-  private void take(View view, Uri realm, Iterable<Commit.Change> changes) {
+  private void take(View view, Uri realm, Collection<Commit.Change> changes) {
     Integer known = incarnations.put(realm, view.incarnation(realm.text()));
     if (known != null && known < view.incarnation(realm.text())) {
       following.drop(realm); // It may be there again already, after this node was away.
     }
     Entry definition = view.get(new Key(realm.text(), EntryForms.REALM, ""));
+    Realm present = directory.realm(realm);
     if (definition == null || !EntryForms.isWhole(definition)) {
       following.drop(realm);
-    } else if (directory.realm(realm) == null) {
+    } else if (present == null) {
       take(
           realm,
           view.entries(realm.text())
@@ -198,10 +203,13 @@ final class Follower implements Listener {
               .toList());
     } else {
       RealmUpdate update = new RealmUpdate(realm);
+      List<Key> ofDefinition =
+          changes.stream().map(Commit.Change::key).filter(EntryForms::isOfDefinition).toList();
+      if (!ofDefinition.isEmpty()) {
+        update.define(redefined(present.definition(), view, definition, ofDefinition));
+      }
       for (Commit.Change change : changes) {
         if (EntryForms.isOfDefinition(change.key())) {
-          update.define(
-              EntryForms.definition(definition, view.entries(realm.text(), EntryForms.HISTORY)));
           continue;
         }
         Entry now = view.get(change.key());
@@ -214,6 +222,19 @@ final class Follower implements Listener {
       }
       following.take(update);
     }
+  }
+
+  /** Reads only the changed histories, unless the realm's own entry has changed too. */
+  private static RealmDefinition redefined(
+      RealmDefinition before, View view, Entry realm, List<Key> changed) {
+    if (changed.contains(realm.key())) {
+      return EntryForms.definition(realm, view.entries(realm.key().realm(), EntryForms.HISTORY));
+    }
+    HistoryList histories = before.histories();
+    for (Key key : changed) {
+      histories = StoredHistories.updated(histories, view, realm, key);
+    }
+    return before.withHistories(histories);
   }
 
   /** Takes a realm as a whole. */

@@ -2,10 +2,13 @@ package io.starling.security.durable;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.starling.router.port.HistoryList;
 import io.starling.router.port.HistorySettings;
 import io.starling.router.port.RealmSettings;
 import io.starling.security.directory.Edits;
+import io.starling.security.directory.Realm;
 import io.starling.security.directory.RealmUpdate;
+import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.document.ObjectForms;
 import io.starling.security.document.RoutingDocument;
 import io.starling.security.model.RealmDefinition;
@@ -57,6 +60,7 @@ final class Proposal implements Edits, SecretStore.Writing {
   private record EditedUser(@Nullable User user, boolean isNew, boolean isRestated) {}
 
   private final View seen;
+  private final SecurityDirectory directory;
   private final Predicate<Key> isKept;
   private final Set<String> removedRealms = new LinkedHashSet<>();
   private final Map<Key, Value> entries = new LinkedHashMap<>();
@@ -72,9 +76,11 @@ final class Proposal implements Edits, SecretStore.Writing {
    * Makes one that changes nothing, yet.
    *
    * @param seen what the change starts from
+   * @param directory has taken everything in {@code seen}
    * @param isKept whether a user is one of the store's
    */
-  Proposal(View seen, Predicate<Key> isKept) {
+  Proposal(View seen, SecurityDirectory directory, Predicate<Key> isKept) {
+    this.directory = directory;
     this.seen = seen;
     this.isKept = isKept;
   }
@@ -283,7 +289,7 @@ final class Proposal implements Edits, SecretStore.Writing {
                   RoutingDocument.write(definition.withHistories(histories).routing().routing()),
                   made));
           write(transaction, key, before, fields);
-          writeHistories(transaction, definition, histories);
+          writeHistories(transaction, definition, HistoryList.of(histories));
         });
     users.forEach((key, edited) -> write(transaction, key, edited));
     entries.forEach(
@@ -311,15 +317,11 @@ final class Proposal implements Edits, SecretStore.Writing {
    * @param made those that the realm was made with
    */
   private void writeHistories(
-      Transaction transaction, RealmDefinition definition, List<HistorySettings> made) {
+      Transaction transaction, RealmDefinition definition, HistoryList made) {
     Uri realm = definition.uri();
-    Entry entry = seen.get(EntryForms.key(definition));
     StoredHistories.write(
         made,
-        entry == null || !EntryForms.isWhole(entry) || removedRealms.contains(realm.text())
-            ? made
-            : EntryForms.definition(entry, seen.entries(realm.text(), EntryForms.HISTORY))
-                .histories(),
+        historiesBefore(definition, made),
         definition.histories(),
         (name, value) -> {
           Key key = StoredHistories.key(realm, name);
@@ -330,6 +332,17 @@ final class Proposal implements Edits, SecretStore.Writing {
             transaction.put(key, value);
           }
         });
+  }
+
+  /**
+   * The directory can be ahead of {@link #seen}. A history that differs for that reason has a newer
+   * version in the store, so the transaction is refused and the change runs again.
+   */
+  private HistoryList historiesBefore(RealmDefinition definition, HistoryList made) {
+    Realm realm = directory.realm(definition.uri());
+    return realm == null || !fieldsOf(EntryForms.key(definition)).containsKey(Cell.WHOLE)
+        ? made
+        : realm.definition().histories();
   }
 
   private void write(Transaction transaction, Key key, EditedUser edited) {

@@ -1,7 +1,6 @@
 package io.starling.security.durable;
 
-import com.github.benmanes.caffeine.cache.Caffeine;
-import com.github.benmanes.caffeine.cache.LoadingCache;
+import io.starling.router.port.HistoryList;
 import io.starling.router.port.HistorySettings;
 import io.starling.security.document.RoutingDocument;
 import io.starling.security.model.Histories;
@@ -9,17 +8,16 @@ import io.starling.store.Cell;
 import io.starling.store.Entry;
 import io.starling.store.Key;
 import io.starling.store.Store;
+import io.starling.store.View;
 import io.starling.wamp.message.SerializerFormat;
 import io.starling.wamp.serializer.Dicts;
 import io.starling.wamp.uri.Uri;
 import java.util.Arrays;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -33,13 +31,6 @@ final class StoredHistories {
 
   /** What an entry says of a history that the realm was made with, and that was deleted. */
   private static final byte[] GONE = Dicts.write(SerializerFormat.CBOR, Map.of());
-
-  /** A change of one history reads all of its realm. Keys are compared by identity. */
-  private static final LoadingCache<Entry, Optional<HistorySettings>> PARSED =
-      Caffeine.newBuilder()
-          .weakKeys()
-          .executor(Runnable::run)
-          .build(entry -> Optional.ofNullable(read(entry.value())));
 
   private StoredHistories() {}
 
@@ -58,18 +49,36 @@ final class StoredHistories {
    * @param made those that it was made with
    * @param entries what became of them and of others, by their names
    */
-  static List<HistorySettings> over(List<HistorySettings> made, Map<String, byte[]> entries) {
-    Map<String, HistorySettings> all = Histories.byName(made);
-    entries.forEach((name, value) -> all.compute(name, (_, _) -> read(value)));
-    return List.copyOf(all.values());
+  static HistoryList over(HistoryList made, Map<String, byte[]> entries) {
+    HistoryList all = made;
+    for (Map.Entry<String, byte[]> entry : entries.entrySet()) {
+      all = with(all, entry.getKey(), read(entry.getValue()));
+    }
+    return all;
   }
 
   /** Like the other method, for entries of the store. */
-  static List<HistorySettings> over(List<HistorySettings> made, Stream<Entry> entries) {
-    Map<String, HistorySettings> all = Histories.byName(made);
-    entries.forEach(
-        entry -> all.compute(entry.key().id(), (_, _) -> PARSED.get(entry).orElse(null)));
-    return List.copyOf(all.values());
+  static HistoryList over(HistoryList made, Stream<Entry> entries) {
+    return over(made, entries.collect(Collectors.toMap(entry -> entry.key().id(), Entry::value)));
+  }
+
+  /**
+   * Returns a realm's histories after one of them has changed in the store.
+   *
+   * @param realm the entry of the realm
+   */
+  static HistoryList updated(HistoryList before, View store, Entry realm, Key changed) {
+    Entry entry = store.get(changed);
+    return with(
+        before,
+        changed.id(),
+        entry != null && EntryForms.isWhole(entry)
+            ? read(entry.value())
+            : EntryForms.definition(realm, Stream.empty()).histories().find(changed.id()));
+  }
+
+  private static HistoryList with(HistoryList all, String name, @Nullable HistorySettings history) {
+    return history == null ? all.without(name) : all.with(history);
   }
 
   /** Returns the history that an entry is; null when it is one that was deleted. */
@@ -85,28 +94,19 @@ final class StoredHistories {
    * @param writer gets the name and the value of each entry; null for one that goes
    */
   static void write(
-      List<HistorySettings> made,
-      List<HistorySettings> before,
-      List<HistorySettings> after,
+      HistoryList made,
+      HistoryList before,
+      HistoryList after,
       BiConsumer<String, byte @Nullable []> writer) {
-    int unchanged = 0; // A new history comes last, so the others need no names.
-    while (unchanged < Math.min(before.size(), after.size())
-        && before.get(unchanged).equals(after.get(unchanged))) {
-      unchanged++;
+    for (HistoryList.Change change : after.changesSince(before)) {
+      HistorySettings history = change.after();
+      if (history != null) {
+        writer.accept(
+            change.name(), Dicts.write(SerializerFormat.CBOR, RoutingDocument.history(history)));
+      } else {
+        writer.accept(change.name(), made.find(change.name()) == null ? null : GONE);
+      }
     }
-    Map<String, HistorySettings> old = Histories.byName(before.subList(unchanged, before.size()));
-    Map<String, HistorySettings> now = Histories.byName(after.subList(unchanged, after.size()));
-    now.forEach(
-        (name, history) -> {
-          if (!history.equals(old.get(name))) {
-            writer.accept(
-                name, Dicts.write(SerializerFormat.CBOR, RoutingDocument.history(history)));
-          }
-        });
-    Set<String> gone = new HashSet<>(old.keySet());
-    gone.removeAll(now.keySet());
-    Set<String> beneath = Histories.byName(made).keySet();
-    gone.forEach(name -> writer.accept(name, beneath.contains(name) ? GONE : null));
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.starling.security.model;
 
 import io.starling.router.port.DynamicAuthorizer;
+import io.starling.router.port.HistoryList;
 import io.starling.router.port.HistorySettings;
 import io.starling.router.port.Quotas;
 import io.starling.router.port.RealmSettings;
@@ -111,7 +112,7 @@ public record RealmDefinition(
   }
 
   /** Returns the topics and patterns whose events are remembered. */
-  public List<HistorySettings> histories() {
+  public HistoryList histories() {
     return routing.histories();
   }
 

@@ -4,6 +4,7 @@ import io.starling.events.EventStorage.Name;
 import io.starling.events.consumer.DurableConsumer.FullName;
 import io.starling.router.history.api.Place;
 import io.starling.router.history.api.Start;
+import io.starling.router.port.HistoryList;
 import io.starling.router.port.HistorySettings;
 import io.starling.router.port.HistorySettings.Full;
 import io.starling.security.directory.Realm;
@@ -85,8 +86,7 @@ final class Unread {
     /** Histories ask at every write. */
     private final Map<Name, List<Place>> answers = new HashMap<>();
 
-    private List<HistorySettings> histories = List.of();
-    private List<HistorySettings> durable = List.of();
+    private HistoryList histories = HistoryList.EMPTY;
 
     InRealm(Uri uri) {
       this.uri = uri;
@@ -123,7 +123,8 @@ final class Unread {
 
     private void assign(String name, Reader reader) {
       HistorySettings history =
-          reader.place.historyAmong(durable, reader.document.match(), reader.document.topic());
+          reader.place.historyAmong(
+              histories.durable(), reader.document.match(), reader.document.topic());
       if (history != null) {
         historyOf.put(name, history);
         placesIn(history).put(name, reader.place);
@@ -133,11 +134,11 @@ final class Unread {
 
     private void refresh() {
       Realm realm = directory.realm(uri);
-      List<HistorySettings> current =
-          realm == null ? List.of() : realm.effectiveRouting().histories();
+      HistoryList current =
+          realm == null ? HistoryList.EMPTY : realm.effectiveRouting().histories();
       if (!current.equals(histories)) {
         histories = current;
-        durable = current.stream().filter(HistorySettings::durable).toList();
+
         historyOf.clear();
         byHistory.clear();
         answers.clear();
