@@ -8,6 +8,7 @@ sum for all servers. The data is in TMPDIR. The nodes come from STARLING_HOME or
 import argparse
 import contextlib
 import functools
+import itertools
 import json
 import math
 import os
@@ -33,6 +34,7 @@ REALMS = json.dumps([MASTER_REALM, {'uri': REALM, 'security_enabled': False, 'ev
 CLUSTER = {'cluster__name': 'bench', 'cluster__secret': 'of-the-nodes-of-this-bench', 'listeners__cluster__bind': '127.0.0.1:0'}
 READ_BACK_MAX = 500_000
 TOPIC_READS = 200
+CONSUMERS_PER_LIST = 1_000
 DEADLINE = 120
 
 
@@ -131,17 +133,30 @@ def topic_index(options: argparse.Namespace) -> None:
 
 
 def consumers(options: argparse.Namespace) -> None:
-    with cluster(1) as hosts, hosts[0].join('starling.master', 'root') as root:
-        def create() -> int:
-            for _ in range(options.consumers // 2):
-                name = f'consumer{root.request}'
-                root.call('starling.consumer.create', [REALM, {'name': name, 'topic': DEVICES + name, 'procedure': 'com.example.' + name}])
-                expect(root, RESULT)
-            return int(options.consumers // 2)
+    """Creates consumers on a fresh node with one call each, and on another fresh node with lists. Each call waits for the previous one."""
+    def cost(title: str, per_call: int) -> None:
+        names = (f'consumer{number}' for number in itertools.count())
+        half = options.consumers // 2
 
-        first, second = (measure(f'create consumers, {half} half', pids(hosts), create, 1, 0) for half in ('first', 'second'))
-        seconds = options.consumers / 2 * (1 / first.rate + 1 / second.rate)
-        print(f'=> {options.consumers:,} consumers: {seconds:.1f} s; the second half takes {second.cpu / first.cpu:.2f} times the CPU of the first')
+        def create() -> int:
+            for done in range(0, half, per_call):
+                documents = [
+                    {'name': name, 'topic': DEVICES + name, 'procedure': 'com.example.' + name} for name in itertools.islice(names, min(per_call, half - done))]
+                if per_call == 1:
+                    root.call('starling.consumer.create', [REALM, documents[0]])
+                else:
+                    root.call('starling.consumer.load', [REALM, documents])
+                expect(root, RESULT)
+            return int(half)
+
+        with cluster(1) as hosts, hosts[0].join('starling.master', 'root') as root:
+            root.connection.socket.settimeout(DEADLINE)
+            first, second = (measure(f'create consumers {title}, {which} half', pids(hosts), create, 1, 0) for which in ('first', 'second'))
+        seconds = half / first.rate + half / second.rate
+        print(f'=> {options.consumers:,} consumers {title}: {seconds:.1f} s; the second half takes {second.cpu / first.cpu:.2f} times the CPU of the first')
+
+    cost(f'in lists of {CONSUMERS_PER_LIST:,}', CONSUMERS_PER_LIST)
+    cost('one by one', 1)
 
 
 def histories(options: argparse.Namespace) -> None:

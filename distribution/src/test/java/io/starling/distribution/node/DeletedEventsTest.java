@@ -12,6 +12,9 @@ import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.router.history.api.Place;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.WebSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -128,6 +132,54 @@ class DeletedEventsTest {
     assertThat(first.get("missed")).isEqualTo(3L);
     assertThat(first.get("deleted")).isEqualTo(3L);
     assertThat(queryAfter((String) first.get("place")).kwargs()).containsOnlyKeys("place");
+  }
+
+  @Test
+  void aGraphqlSubscriptionReportsTheGap() {
+    admin(
+        "graphql.load",
+        realm,
+        """
+        type Query { price: Float @call(procedure: "com.shop.price") }
+        type Subscription { sold: JSON @events(topic: "com.shop.sold") }
+        """);
+    String position = readOneAndLeave(3);
+    recreate();
+    publish(1);
+
+    StringBuffer received = new StringBuffer();
+    WebSocket.Listener listener =
+        new WebSocket.Listener() {
+          @Override
+          public CompletionStage<?> onText(WebSocket socket, CharSequence text, boolean isLast) {
+            received.append(text);
+            return WebSocket.Listener.super.onText(socket, text, isLast);
+          }
+        };
+    URI url =
+        URI.create("ws://" + node.node().listeners().get("http").getFirst() + "/graphql/" + realm);
+    try (HttpClient http = HttpClient.newHttpClient()) {
+      WebSocket socket =
+          http.newWebSocketBuilder()
+              .subprotocols("graphql-transport-ws")
+              .buildAsync(url, listener)
+              .join();
+      try {
+        socket.sendText("{\"type\":\"connection_init\"}", true).join();
+        await().atMost(PATIENCE).until(() -> received.indexOf("connection_ack") >= 0);
+        String subscribe =
+            """
+            {"type": "subscribe", "id": "1", "payload": {"query": "subscription {sold(after: \\"@\\")}"}}
+            """;
+        socket.sendText(subscribe.replace("@", position), true).join();
+
+        await()
+            .atMost(PATIENCE)
+            .untilAsserted(() -> assertThat(received).contains("\"missed\":3,\"deleted\":3"));
+      } finally {
+        socket.abort();
+      }
+    }
   }
 
   /** A bridge has only a time until its first event arrives. */

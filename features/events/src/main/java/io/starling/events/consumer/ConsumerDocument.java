@@ -109,6 +109,10 @@ public record ConsumerDocument(
 
   private static final Schema<ConsumerDocument> SCHEMA = Schema.of(ConsumerDocument.class);
   private static final Pattern NAME = Pattern.compile("[\\w.-]{1,100}");
+
+  /** RFC 3339 allows a space between date and time. */
+  private static final Pattern DATE_AND_SPACE = Pattern.compile("^(\\d{4}-\\d\\d-\\d\\d) +(?=\\d)");
+
   private static final int WINDOW_WITH_KEY = 100;
   private static final int ATTEMPTS = 10;
 
@@ -119,10 +123,7 @@ public record ConsumerDocument(
   public ConsumerDocument {
     window = window == 0 ? key == null ? 1 : WINDOW_WITH_KEY : window;
     attempts = attempts == 0 && deadLetter != null ? ATTEMPTS : attempts;
-    start =
-        start
-            .strip()
-            .replaceFirst("^(\\d{4}-\\d\\d-\\d\\d) +(?=\\d)", "$1T"); // RFC 3339 allows a space.
+    start = DATE_AND_SPACE.matcher(start.strip()).replaceFirst("$1T");
   }
 
   private void check() {

@@ -7,16 +7,11 @@ import io.starling.kit.document.Document;
 import io.starling.kit.document.DocumentHandler;
 import io.starling.kit.document.Edit;
 import io.starling.kit.report.Subject;
-import io.starling.router.history.api.Place;
-import io.starling.router.history.api.Start;
 import io.starling.router.memory.TopicMatch;
-import io.starling.router.port.HistorySettings;
-import io.starling.security.directory.Realm;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.token.SecretStore;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,8 +25,6 @@ final class ConsumerEdits implements DocumentHandler<Definition> {
 
   /** Counts the losses of deleted consumers, so that a new one with the same name has none. */
   private static final String DELETED = "(deleted)";
-
-  private static final Duration FIRST_EVENT_TIME = Duration.ofSeconds(10);
 
   private final Consumers consumers;
   private final SecurityDirectory directory;
@@ -60,10 +53,24 @@ final class ConsumerEdits implements DocumentHandler<Definition> {
 
   @Override
   public void prepare(Edit<Definition> edit) {
+    prepareAll(List.of(edit));
+  }
+
+  @Override
+  public void prepareAll(List<Edit<Definition>> edits) {
+    StartPositions starts = starts();
+    edits.forEach(edit -> prepare(edit, starts));
+  }
+
+  StartPositions starts() {
+    return new StartPositions(consumers, directory);
+  }
+
+  private void prepare(Edit<Definition> edit, StartPositions starts) {
     AdminCall call = edit.call();
     Definition next = edit.document().content();
     if (edit.action() == Edit.Action.LOAD) {
-      next = loaded(edit);
+      next = loaded(edit, starts);
     } else if (call != null) {
       access.checkOperation(call, next);
     }
@@ -75,10 +82,10 @@ final class ConsumerEdits implements DocumentHandler<Definition> {
     edit.store(edit.document().with(next.withPaused(edit.document().isPaused())));
   }
 
-  private Definition loaded(Edit<Definition> edit) {
+  private Definition loaded(Edit<Definition> edit, StartPositions starts) {
     Document<Definition> stored = edit.before();
     Definition next = stored == null ? created(edit) : edited(edit, stored.content());
-    check(edit, next.document());
+    check(edit, next.document(), starts);
     CreatorRights rights = consumers.rightsOf(next);
     boolean mayWait = edit.call() == null || next.creator().kind() == Creator.Kind.REMOVED;
     String refusal = mayWait ? null : rights.refusal();
@@ -92,8 +99,8 @@ final class ConsumerEdits implements DocumentHandler<Definition> {
       return next;
     }
     return edit.call() == null
-        ? declared(next)
-        : next.restartedAt(resolveStart(next.realm(), next.document()));
+        ? starts.declared(next)
+        : next.restartedAt(starts.resolve(next.realm(), next.document()));
   }
 
   private void reportDiscards(Edit<Definition> edit, Definition before, ConsumerDocument next) {
@@ -161,7 +168,7 @@ final class ConsumerEdits implements DocumentHandler<Definition> {
   }
 
   /** A file must not keep the node from starting, so its consumer waits for a missing history. */
-  private void check(Edit<Definition> edit, ConsumerDocument document) {
+  private void check(Edit<Definition> edit, ConsumerDocument document, StartPositions starts) {
     Uri realm = edit.document().realm();
     Uri deadLetter = document.deadLetter();
     if (deadLetter != null && TopicMatch.matches(document.match(), document.topic(), deadLetter)) {
@@ -174,9 +181,9 @@ final class ConsumerEdits implements DocumentHandler<Definition> {
               + " first");
     }
     try {
-      requireHistory(realm, document.match(), document.topic());
+      starts.requireHistory(realm, document.match(), document.topic());
       if (deadLetter != null) {
-        requireHistory(realm, MatchPolicy.EXACT, deadLetter);
+        starts.requireHistory(realm, MatchPolicy.EXACT, deadLetter);
       }
     } catch (AdminException missing) {
       if (edit.call() != null) {
@@ -206,65 +213,6 @@ final class ConsumerEdits implements DocumentHandler<Definition> {
               + saved.creator().name()
               + " has no grant of wamp.register on exactly that URI");
     }
-  }
-
-  /**
-   * An empty node that cannot reach its cluster declares the consumers of its file again, and its
-   * definition can win when the stores merge. That definition must neither void the saved progress
-   * nor start after the backlog. So {@code now} means {@code earliest} while the topic is empty.
-   */
-  private Definition declared(Definition consumer) {
-    if (!(consumer.document().firstEvent() instanceof Start.Now)) {
-      return consumer.declaredAt(null);
-    }
-    long now = System.currentTimeMillis();
-    Scan.Target topic = Scan.Target.topicOf(consumer, consumers.source());
-    Scan.Result first =
-        Scan.run(topic, Acknowledged.upTo(Place.START), FIRST_EVENT_TIME, _ -> Scan.Action.STOP);
-    return consumer.declaredAt(
-        first.progress().open().isEmpty()
-            ? first.progress().place()
-            : beforeFirstEvent(topic, Place.at(now)));
-  }
-
-  /** The position names its history, so a history that is added later cannot hide its events. */
-  Place resolveStart(Uri realm, ConsumerDocument document) {
-    HistorySettings history = requireHistory(realm, document.match(), document.topic());
-    Place place = StartLookup.resolve(consumers.source(), realm, document);
-    return place.numbers().isEmpty()
-        ? beforeFirstEvent(
-            new Scan.Target(consumers.source(), realm, document.match(), document.topic()),
-            place.equals(Place.START) ? place.in(history) : place)
-        : place;
-  }
-
-  /** Only a position with event numbers shows how many events expire before the first read. */
-  private static Place beforeFirstEvent(Scan.Target topic, Place start) {
-    return Scan.run(topic, Acknowledged.upTo(start), Duration.ZERO, _ -> Scan.Action.KEEP)
-        .progress()
-        .place();
-  }
-
-  private HistorySettings requireHistory(Uri uri, MatchPolicy match, Uri topic) {
-    Realm realm = directory.realm(uri);
-    List<HistorySettings> durable =
-        realm == null
-            ? List.of()
-            : realm.effectiveRouting().histories().stream()
-                .filter(HistorySettings::durable)
-                .toList();
-    HistorySettings history = Place.START.historyAmong(durable, match, topic);
-    if (history == null) {
-      throw new AdminException(
-          "no_such_history",
-          topic
-              + " has no durable history; add one with: starling history set "
-              + uri
-              + " "
-              + topic
-              + " --durable");
-    }
-    return history;
   }
 
   @Override

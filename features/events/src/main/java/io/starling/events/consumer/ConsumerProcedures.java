@@ -72,11 +72,7 @@ final class ConsumerProcedures {
     call.about("");
     Plan<Definition> plan = documents.editor().load(call.value(0), Request.of(call));
     call.about(plan.documents().stream().map(Document::id).collect(Collectors.joining(", ")));
-    List<?> answers =
-        plan.documents().stream()
-            .map(each -> Map.of("name", each.id(), "warnings", plan.warnings()))
-            .toList();
-    return plan.isList() ? answers : answers.getFirst();
+    return plan.answer("name");
   }
 
   /** Creates a consumer, or changes the named fields of one and keeps its position. */
@@ -117,7 +113,7 @@ final class ConsumerProcedures {
     if (excess != null) {
       throw AdminException.invalid(excess);
     }
-    Place position = edits.resolveStart(before.realm(), document);
+    Place position = edits.starts().resolve(before.realm(), document);
     Discards discards = Discards.ofSeek(consumers, before, position);
     if (!discards.isNone() && !call.flagKeyword(FORCE)) {
       throw AdminException.invalid(

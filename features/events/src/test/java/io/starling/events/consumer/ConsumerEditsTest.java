@@ -13,6 +13,7 @@ import io.starling.security.token.SecretStore.Entry;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -35,6 +36,22 @@ class ConsumerEditsTest {
     changes.put("name", "billing");
     call(shop.root(), "create", changes);
     return shop.get("billing");
+  }
+
+  @Test
+  void theConsumersOfOneListStartNowWithOneLookup() {
+    shop.history.publish(0L, Map.of());
+
+    call(
+        shop.root(),
+        "load",
+        Stream.of("a", "b", "c").map(name -> ConsumerNode.billing("name", name)).toList());
+    shop.history.publish(1L, Map.of());
+    List<Object> processed = shop.work();
+
+    await().until(() -> processed.size() >= 3);
+    assertThat(processed).containsExactly(1L, 1L, 1L);
+    assertThat(shop.history.lookups).hasValue(1);
   }
 
   @Test

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** A durable history in memory, of one topic and one node. */
 final class FakeHistory implements Surroundings.Source, AutoCloseable {
@@ -28,6 +29,9 @@ final class FakeHistory implements Surroundings.Source, AutoCloseable {
   private final List<PlacedEvent> events = new ArrayList<>();
   private final List<Reading> readings = new CopyOnWriteArrayList<>();
   private int expired;
+
+  /** How often a start was resolved. */
+  final AtomicInteger lookups = new AtomicInteger();
 
   void publish(Object argument, Map<String, ?> keywords) {
     publish(Payload.of(List.of(argument), keywords));
@@ -83,6 +87,7 @@ final class FakeHistory implements Surroundings.Source, AutoCloseable {
   @Override
   public Following follow(
       Uri realm, MatchPolicy match, Uri topic, Start start, EventReader reader) {
+    lookups.addAndGet(reader instanceof StartLookup ? 1 : 0);
     Reading reading = new Reading(reader);
     readings.add(reading);
     loop.execute(() -> reading.begin(topic, start));

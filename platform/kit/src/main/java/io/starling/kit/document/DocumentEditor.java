@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -60,9 +61,33 @@ public final class DocumentEditor<T> {
   /**
    * The edits of one operation.
    *
+   * @param inputWarnings the warnings that belong to no edit
    * @param isList whether the input was a list
    */
-  public record Plan<T>(List<Edit<T>> edits, List<String> warnings, boolean isList) {
+  public record Plan<T>(List<Edit<T>> edits, List<String> inputWarnings, boolean isList) {
+
+    /** Returns the warnings about the input and about all edits. */
+    public List<String> warnings() {
+      return warningsWith(edits);
+    }
+
+    private List<String> warningsWith(List<Edit<T>> some) {
+      return Stream.concat(
+              inputWarnings.stream(), some.stream().flatMap(it -> it.warnings.stream()))
+          .toList();
+    }
+
+    /** Returns the result of {@code load}: each document's id under a key, and its warnings. */
+    public Object answer(String key) {
+      List<Map<String, Object>> answers = new ArrayList<>();
+      for (Edit<T> edit : edits) {
+        Map<String, Object> answer = new LinkedHashMap<>();
+        answer.put(key, edit.document().id());
+        answer.put("warnings", warningsWith(List.of(edit)));
+        answers.add(answer);
+      }
+      return isList ? answers : answers.getFirst();
+    }
 
     /** Returns the documents after the edits. */
     public List<Document<T>> documents() {
@@ -139,7 +164,7 @@ public final class DocumentEditor<T> {
                 String objection = edit.objection();
                 if (objection != null) {
                   plan.edits().remove(edit);
-                  plan.warnings().add(objection);
+                  plan.inputWarnings().add(objection);
                   store.report(
                       DocumentId.of(edit.document()), origin + " is ignored: " + objection);
                 }
@@ -180,7 +205,9 @@ public final class DocumentEditor<T> {
           for (Document<T> before : documents.get()) {
             Document<T> after =
                 action == Action.DELETE ? before : before.withPaused(action == Action.PAUSE);
-            prepare(new Edit<>(action, request, before, after), plan);
+            Edit<T> edit = new Edit<>(action, request, before, after);
+            handler.prepare(edit);
+            plan.edits().add(edit);
           }
           return requireHarmless(plan, request);
         });
@@ -261,10 +288,9 @@ public final class DocumentEditor<T> {
     if (request.isStrict() && !parsed.warnings().isEmpty()) {
       throw new IllegalArgumentException(String.join("\n", parsed.warnings()));
     }
-    Plan<T> plan =
-        new Plan<>(new ArrayList<>(), new ArrayList<>(parsed.warnings()), parsed.isList());
-    parsed.items().forEach(item -> prepare(edit(item, request), plan));
-    return plan;
+    List<Edit<T>> edits = parsed.items().stream().map(item -> edit(item, request)).toList();
+    handler.prepareAll(edits);
+    return new Plan<>(new ArrayList<>(edits), new ArrayList<>(parsed.warnings()), parsed.isList());
   }
 
   Edit<T> edit(ParsedDocuments.Item<T> item, Request request) {
@@ -280,12 +306,6 @@ public final class DocumentEditor<T> {
     boolean isPaused = paused == null ? before != null && before.isPaused() : paused;
     return new Edit<>(
         Action.LOAD, request, before, new Document<>(realm, id, item.content(), isPaused));
-  }
-
-  private void prepare(Edit<T> edit, Plan<T> plan) {
-    handler.prepare(edit);
-    plan.edits().add(edit);
-    plan.warnings().addAll(edit.warnings);
   }
 
   private Plan<T> requireHarmless(Plan<T> plan, Request request) {
@@ -311,7 +331,7 @@ public final class DocumentEditor<T> {
       }
       for (Edit<T> edit : plan.edits()) {
         store.report(DocumentId.of(edit.document()), null);
-        edit.discards.forEach(discard -> plan.warnings().add("discarded " + discard.description()));
+        edit.discards.forEach(discard -> edit.warn("discarded " + discard.description()));
       }
       return plan;
     }

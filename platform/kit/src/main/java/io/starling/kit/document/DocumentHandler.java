@@ -40,6 +40,11 @@ public interface DocumentHandler<T> {
    */
   default void prepare(Edit<T> edit) {}
 
+  /** Prepares all documents of one {@code load}. Override it to share work between them. */
+  default void prepareAll(List<Edit<T>> edits) {
+    edits.forEach(this::prepare);
+  }
+
   /**
    * Runs inside the transaction that stores the edits, to check conditions that involve other
    * documents, and to write or remove related entries. {@code check} calls it with a transaction

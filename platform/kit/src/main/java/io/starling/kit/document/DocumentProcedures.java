@@ -12,7 +12,6 @@ import io.starling.kit.document.DocumentEditor.Plan;
 import io.starling.kit.document.DocumentEditor.Request;
 import io.starling.kit.document.DocumentKind.Scope;
 import io.starling.kit.document.Edit.Action;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -83,14 +82,7 @@ final class DocumentProcedures<T> {
     Plan<T> plan = editor.load(call.value(0), Request.of(call));
     List<String> ids = plan.documents().stream().map(Document::id).toList();
     call.about(String.join(", ", ids));
-    List<Object> answers = new ArrayList<>();
-    for (String id : ids) {
-      Map<String, Object> answer = new LinkedHashMap<>();
-      answer.put(kind.key(), id);
-      answer.put("warnings", plan.warnings());
-      answers.add(answer);
-    }
-    return plan.isList() ? answers : answers.getFirst();
+    return plan.answer(kind.key());
   }
 
   private Object check(AdminCall call) {

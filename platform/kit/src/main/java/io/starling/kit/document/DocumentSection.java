@@ -200,7 +200,7 @@ final class DocumentSection<T> implements RealmSection {
   private void run(AdminCall call, Supplier<DocumentEditor.Plan<T>> change) {
     try {
       DocumentEditor.Plan<T> plan = change.get();
-      plan.edits().forEach(edit -> edit.consequences().forEach(call::warn));
+      plan.edits().forEach(edit -> edit.warnings.forEach(call::warn));
     } catch (IllegalArgumentException | AdminException refused) {
       throw AdminException.invalid(
           key() + ": not applied, although the realm's own settings were: " + refused.getMessage());

@@ -115,13 +115,6 @@ public final class Edit<T> {
     discards.add(new Discard(description, count));
   }
 
-  /** Returns the warnings about an edit that has been made. */
-  List<String> consequences() {
-    List<String> all = new ArrayList<>(warnings);
-    discards.forEach(discard -> all.add("discarded " + discard.description()));
-    return all;
-  }
-
   /** Returns why the edit needs to be forced; null if it does not. */
   @Nullable String objection() {
     List<String> effects = new ArrayList<>();

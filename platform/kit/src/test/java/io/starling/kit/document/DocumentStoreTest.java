@@ -147,6 +147,19 @@ class DocumentStoreTest {
   }
 
   @Test
+  void eachDocumentOfAListGetsOnlyItsOwnWarnings() {
+    prepare = edit -> edit.warn("about " + edit.document().id());
+
+    Object answer = hooks.editor().load("[{name: a}, {name: b}]", ASKED).answer("name");
+
+    assertThat(answer)
+        .isEqualTo(
+            List.of(
+                Map.of("name", "a", "warnings", List.of("about a")),
+                Map.of("name", "b", "warnings", List.of("about b"))));
+  }
+
+  @Test
   void aPauseDoesNotUndoAConcurrentEdit() {
     load("name: a");
     prepare =

@@ -1,0 +1,97 @@
+package io.starling.events.consumer;
+
+import io.starling.administration.AdminException;
+import io.starling.events.EventStorage.Name;
+import io.starling.router.history.api.Place;
+import io.starling.router.history.api.Start;
+import io.starling.router.port.HistorySettings;
+import io.starling.security.directory.Realm;
+import io.starling.security.directory.SecurityDirectory;
+import io.starling.wamp.uri.MatchPolicy;
+import io.starling.wamp.uri.Uri;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/**
+ * Resolves where the consumers of one operation start. Those that start {@code now} in the same
+ * history share one lookup, which asks every node.
+ *
+ * <p>Threads: one; blocks.
+ */
+final class StartPositions {
+
+  private static final Duration FIRST_EVENT_TIME = Duration.ofSeconds(10);
+
+  private final Consumers consumers;
+  private final SecurityDirectory directory;
+  private final Map<Name, Place> ends = new HashMap<>();
+
+  StartPositions(Consumers consumers, SecurityDirectory directory) {
+    this.consumers = consumers;
+    this.directory = directory;
+  }
+
+  /**
+   * An empty node that cannot reach its cluster declares the consumers of its file again, and its
+   * definition can win when the stores merge. That definition must neither void the saved progress
+   * nor start after the backlog. So {@code now} means {@code earliest} while the topic is empty.
+   */
+  Definition declared(Definition consumer) {
+    if (!(consumer.document().firstEvent() instanceof Start.Now)) {
+      return consumer.declaredAt(null);
+    }
+    long now = System.currentTimeMillis();
+    Scan.Target topic = Scan.Target.topicOf(consumer, consumers.source());
+    Scan.Result first =
+        Scan.run(topic, Acknowledged.upTo(Place.START), FIRST_EVENT_TIME, _ -> Scan.Action.STOP);
+    return consumer.declaredAt(
+        first.progress().open().isEmpty()
+            ? first.progress().place()
+            : beforeFirstEvent(topic, Place.at(now)));
+  }
+
+  /** The position names its history, so a history that is added later cannot hide its events. */
+  Place resolve(Uri realm, ConsumerDocument document) {
+    HistorySettings history = requireHistory(realm, document.match(), document.topic());
+    Supplier<Place> lookup = () -> StartLookup.resolve(consumers.source(), realm, document);
+    Place place =
+        document.firstEvent() instanceof Start.Now
+            ? ends.computeIfAbsent(
+                new Name(realm, history.match(), history.uri()), _ -> lookup.get())
+            : lookup.get();
+    return place.numbers().isEmpty()
+        ? beforeFirstEvent(
+            new Scan.Target(consumers.source(), realm, document.match(), document.topic()),
+            place.equals(Place.START) ? place.in(history) : place)
+        : place;
+  }
+
+  /** Only a position with event numbers shows how many events expire before the first read. */
+  private static Place beforeFirstEvent(Scan.Target topic, Place start) {
+    return Scan.run(topic, Acknowledged.upTo(start), Duration.ZERO, _ -> Scan.Action.KEEP)
+        .progress()
+        .place();
+  }
+
+  /** Returns the durable history that a new consumer of a topic reads. */
+  HistorySettings requireHistory(Uri uri, MatchPolicy match, Uri topic) {
+    Realm realm = directory.realm(uri);
+    List<HistorySettings> durable =
+        realm == null ? List.of() : realm.effectiveRouting().histories().durable();
+    HistorySettings history = Place.START.historyAmong(durable, match, topic);
+    if (history == null) {
+      throw new AdminException(
+          "no_such_history",
+          topic
+              + " has no durable history; add one with: starling history set "
+              + uri
+              + " "
+              + topic
+              + " --durable");
+    }
+    return history;
+  }
+}
