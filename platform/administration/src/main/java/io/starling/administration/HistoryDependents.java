@@ -194,7 +194,7 @@ final class HistoryDependents {
   }
 
   private static List<HistorySettings> durableIn(Realm realm) {
-    return realm.effectiveRouting().histories().durable();
+    return realm.definition().histories().durable();
   }
 
   /**

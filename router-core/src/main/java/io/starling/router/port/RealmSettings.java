@@ -139,8 +139,8 @@ public record RealmSettings(Uri uri, RoutingSettings routing, Quotas quotas) {
   }
 
   /** Returns the topics and patterns whose events are remembered. */
-  public HistoryList histories() {
-    return HistoryList.of(routing.eventHistory());
+  public List<HistorySettings> histories() {
+    return routing.eventHistory();
   }
 
   /** Returns whether clients are held to the letter of WAMP, and may expect it of the router. */

@@ -1,5 +1,6 @@
 package io.starling.security.durable;
 
+import io.starling.router.port.HistoryList;
 import io.starling.router.port.RealmSettings;
 import io.starling.security.directory.RealmUpdate;
 import io.starling.security.document.DocumentException;
@@ -81,7 +82,8 @@ public final class StoredDocuments {
                     document,
                     of.withHistories(
                         StoredHistories.over(
-                            of.histories(), histories.getOrDefault(uri, Map.of())))));
+                            HistoryList.of(of.histories()),
+                            histories.getOrDefault(uri, Map.of())))));
           }
         });
     return all;

@@ -113,7 +113,7 @@ public record RealmDefinition(
 
   /** Returns the topics and patterns whose events are remembered. */
   public HistoryList histories() {
-    return routing.histories();
+    return HistoryList.of(routing.histories());
   }
 
   /** Returns this realm, with {@link #histories} set. */

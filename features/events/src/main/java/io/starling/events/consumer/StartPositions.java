@@ -80,7 +80,7 @@ final class StartPositions {
   HistorySettings requireHistory(Uri uri, MatchPolicy match, Uri topic) {
     Realm realm = directory.realm(uri);
     List<HistorySettings> durable =
-        realm == null ? List.of() : realm.effectiveRouting().histories().durable();
+        realm == null ? List.of() : realm.definition().histories().durable();
     HistorySettings history = Place.START.historyAmong(durable, match, topic);
     if (history == null) {
       throw new AdminException(

@@ -134,8 +134,7 @@ final class Unread {
 
     private void refresh() {
       Realm realm = directory.realm(uri);
-      HistoryList current =
-          realm == null ? HistoryList.EMPTY : realm.effectiveRouting().histories();
+      HistoryList current = realm == null ? HistoryList.EMPTY : realm.definition().histories();
       if (!current.equals(histories)) {
         histories = current;
 
