@@ -4,7 +4,8 @@
     dev/run mqtt-sessions [rate | SESSIONS]
 
 `rate` publishes 50,000 QoS 1 messages of 256 bytes to 100 sleeping sessions on one node, with 256 in flight, and then reads them.
-It needs Debian's mosquitto, which runs with persistence, but does not sync before PUBACK.
+It prints the median of three rounds, after a warm-up. It needs Debian's mosquitto, which runs with persistence,
+but does not sync before PUBACK.
 SESSIONS creates that many sleeping sessions on three nodes. Without an argument, both run, with 100,000 sessions.
 """
 
@@ -12,6 +13,7 @@ import contextlib
 import os
 import pathlib
 import socket
+import statistics
 import struct
 import sys
 import time
@@ -24,8 +26,9 @@ from mqtt_packets import connect, resume, subscribe
 from node import Node
 
 MESSAGES, READERS, WINDOW, PAYLOAD_BYTES = 50_000, 100, 256, 256
+WARM_UP_ROUNDS, ROUNDS = 5, 3
 CONNECTIONS_AT_ONCE = 500
-IDLE_SECONDS = 10
+IDLE_SECONDS = 5
 CONNACK_BYTES = ACK_BYTES = 4
 SUBSCRIBED = bytes([0x90, 3, 0, 1, 1])
 PERSISTENCE = 'persistence true\nuser root\nmax_queued_messages 0\npersistence_location {folder}/\n'
@@ -103,25 +106,28 @@ def cpu_seconds(pid: int) -> float:
     return ticks_by_thread(pid).total() / os.sysconf('SC_CLK_TCK')
 
 
-def measure_rate(address: Address, pid: int) -> str:
-    """The first of two rounds warms the broker up."""
+def measure(step: Callable[[], None], pid: int) -> tuple[float, float]:
+    """Returns the messages per second, and the broker's CPU time per message in microseconds."""
+    began, cpu = time.monotonic(), cpu_seconds(pid)
+    step()
+    return MESSAGES / (time.monotonic() - began), 1e6 * (cpu_seconds(pid) - cpu) / MESSAGES
+
+
+def measure_rate(address: Address, pid: int, warm_up_rounds: int) -> str:
     put_to_sleep(address, range(READERS))
     messages = [message(number) for number in range(MESSAGES)]
-    cells = []
-    steps: list[Callable[[], None]] = [lambda: publish_all(address, messages), lambda: read_all(address)]
-    for step in 2 * steps:
-        began, cpu = time.monotonic(), cpu_seconds(pid)
-        step()
-        cells += [f'{MESSAGES / (time.monotonic() - began):.0f}', f'{1e6 * (cpu_seconds(pid) - cpu) / MESSAGES:.1f}']
-    return ' | '.join(cells[4:])
+    rounds = [measure(lambda: publish_all(address, messages), pid) + measure(lambda: read_all(address), pid)
+              for _ in range(warm_up_rounds + ROUNDS)]
+    queued, queuing_cpu, delivered, delivery_cpu = map(statistics.median, zip(*rounds[warm_up_rounds:], strict=True))
+    return f'{queued:.0f} | {queuing_cpu:.1f} | {delivered:.0f} | {delivery_cpu:.1f}'
 
 
 def compare_rates() -> None:
     print('| broker | queued per second | CPU, µs | read per second | CPU, µs |\n|---|--:|--:|--:|--:|')
     with Node(listeners__mqtt__bind='127.0.0.1:0', listeners__mqtt__realm='realm1') as node, contextlib.ExitStack() as stack:
         other, pid = start_mosquitto(stack, node.directory, PERSISTENCE.format(folder=node.directory))
-        print(f"| Starling | {measure_rate(address_of(node.ready['listeners']['mqtt']), node.pid)} |", flush=True)
-        print(f'| Mosquitto | {measure_rate(address_of(other), pid)} |', flush=True)
+        print(f"| Starling | {measure_rate(address_of(node.ready['listeners']['mqtt']), node.pid, WARM_UP_ROUNDS)} |", flush=True)
+        print(f'| Mosquitto | {measure_rate(address_of(other), pid, 1)} |', flush=True)
 
 
 def measure_sleepers(sessions: int) -> None:
