@@ -1,6 +1,7 @@
 package io.starling.distribution.cli;
 
 import io.starling.administration.backup.Backup;
+import io.starling.administration.backup.CombinedArchive;
 import io.starling.cli.AdminOptions;
 import io.starling.cli.CommandFailure;
 import io.starling.cli.ExitCode;
@@ -10,9 +11,12 @@ import io.starling.distribution.config.EffectiveConfiguration;
 import io.starling.distribution.config.StorageSettings;
 import io.starling.events.EventFeature;
 import io.starling.events.EventRestore;
+import io.starling.kit.BackupLoad;
+import io.starling.kit.FeatureProvider;
 import io.starling.security.sealing.JournalSealing;
 import io.starling.security.sealing.SealingCodec;
 import io.starling.settings.FileTrouble;
+import io.starling.settings.SectionProvider;
 import io.starling.store.Store;
 import io.starling.store.disk.OwnerOnly;
 import io.starling.wamp.uri.Uri;
@@ -49,7 +53,9 @@ final class BackupCommand {
           @Nullable List<String> realms,
       @Option(
               names = "--events",
-              description = "Includes the durable and retained events of the whole cluster.")
+              description =
+                  "Includes the durable and retained events and the MQTT sessions of the whole"
+                      + " cluster.")
           boolean events,
       @Parameters(
               paramLabel = "NAME",
@@ -148,6 +154,18 @@ final class BackupCommand {
         }
         long restored = backup.restoreTo(store, only);
         EventFeature.keepRetained(data, replaced);
+        if (backup.hasEvents() && !withoutEvents) {
+          Map<String, Integer> incarnations =
+              replaced.stream()
+                  .map(Uri::text)
+                  .collect(Collectors.toMap(uri -> uri, store.view()::incarnation));
+          loadFeatures(
+              new BackupLoad(
+                  data,
+                  incarnations,
+                  new JournalSealing(settings.keyRing()),
+                  archives(file, settings)));
+        }
         terminal.print(restored + " entries of " + backup.created() + " are in " + data);
       }
     } catch (IOException e) {
@@ -160,8 +178,20 @@ final class BackupCommand {
       throws IOException {
     try (EventRestore events =
         new EventRestore(data, realms, new JournalSealing(settings.keyRing()))) {
-      Backup.readEvents(file, new SealingCodec(settings.keyRing()), events::write);
+      archives(file, settings).read(EventRestore.ARCHIVE, events::write);
       terminal.print(events.finish() + " durable events and the retained events are in " + data);
     }
+  }
+
+  private void loadFeatures(BackupLoad backup) throws IOException {
+    for (FeatureProvider<?> provider : SectionProvider.load(FeatureProvider.class)) {
+      provider.restore(backup).forEach(terminal::print);
+    }
+  }
+
+  private static BackupLoad.Reader archives(Path file, StorageSettings settings) {
+    return (name, sink) ->
+        Backup.readEvents(
+            file, new SealingCodec(settings.keyRing()), CombinedArchive.select(name, sink));
   }
 }

@@ -101,12 +101,10 @@ final class Features implements Feature {
   }
 
   @Override
-  public EventArchive eventArchive() {
+  public Map<String, EventArchive> archives() {
     return all.stream()
-        .map(Feature::eventArchive)
-        .filter(it -> !it.equals(EventArchive.NONE))
-        .findFirst()
-        .orElse(EventArchive.NONE);
+        .flatMap(feature -> feature.archives().entrySet().stream())
+        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.starling.distribution.node;
 import io.netty.channel.EventLoop;
 import io.starling.administration.AdminProcedure;
 import io.starling.administration.AdminProcedures;
+import io.starling.administration.backup.CombinedArchive;
 import io.starling.cluster.ClusterNode;
 import io.starling.cluster.port.ClusterMember;
 import io.starling.distribution.config.Configuration;
@@ -158,7 +159,7 @@ public final class Node {
     administration.procedures().explain(features.explainer());
     administration.procedures().consult(features::historyReaders, features::durableLosses);
     administration.procedures().saveLossesWith(context.losses()::flush);
-    administration.procedures().backUp(features.eventArchive());
+    administration.procedures().backUp(new CombinedArchive(features.archives()));
     administration.onOtherCredentials(features::credentialsChanged);
     administration.onRealmRemoved(features::realmRemoved);
     this.cluster =

@@ -139,8 +139,8 @@ public final class EventFeature implements Feature {
   }
 
   @Override
-  public EventArchive eventArchive() {
-    return new EventBackup(logs);
+  public Map<String, EventArchive> archives() {
+    return Map.of(EventRestore.ARCHIVE, new EventBackup(logs));
   }
 
   @Override

@@ -29,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EventRestore implements Closeable {
 
+  /** The name of the events' archive in a backup. */
+  public static final String ARCHIVE = "events";
+
   private final HistoryFolders folders;
   private final OpenFiles files;
   private final JournalKeys keys;

@@ -2,6 +2,7 @@ package io.starling.mqtt;
 
 import io.starling.administration.AdminProcedure;
 import io.starling.administration.Explainer;
+import io.starling.administration.backup.EventArchive;
 import io.starling.kit.Condition;
 import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
@@ -10,6 +11,7 @@ import io.starling.kit.Metrics;
 import io.starling.kit.assignment.LiveNodes;
 import io.starling.mqtt.node.QueueExplainer;
 import io.starling.mqtt.node.SessionAlarms;
+import io.starling.mqtt.node.SessionArchive;
 import io.starling.mqtt.node.SessionProcedures;
 import io.starling.mqtt.node.StoreThread;
 import io.starling.mqtt.persistent.state.Usage;
@@ -24,6 +26,7 @@ import io.starling.transport.link.StreamProtocol;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -115,6 +118,11 @@ final class MqttFeature implements Feature {
   @Override
   public List<AdminProcedure> procedures() {
     return new SessionProcedures(sessions).all();
+  }
+
+  @Override
+  public Map<String, EventArchive> archives() {
+    return Map.of(SessionArchive.NAME, new SessionArchive(sessions));
   }
 
   @Override

@@ -1,14 +1,17 @@
 package io.starling.mqtt;
 
+import io.starling.kit.BackupLoad;
 import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
 import io.starling.kit.FeatureProvider;
 import io.starling.kit.Metrics;
 import io.starling.mqtt.cli.MqttCommand;
+import io.starling.mqtt.node.SessionArchive;
 import io.starling.mqtt.node.StoreThread;
 import io.starling.mqtt.session.MqttService;
 import io.starling.mqtt.session.MqttSettings;
 import io.starling.settings.Key;
+import java.io.IOException;
 import java.util.List;
 
 /** Declares MQTT. */
@@ -27,6 +30,11 @@ public final class MqttProvider implements FeatureProvider<MqttSettings> {
   public Feature open(MqttSettings settings, FeatureContext node) {
     StoreThread sessions = new StoreThread(settings.sessions(), node);
     return new MqttFeature(node, sessions, new MqttService(settings, node.version(), sessions));
+  }
+
+  @Override
+  public List<String> restore(BackupLoad backup) throws IOException {
+    return SessionArchive.restore(backup);
   }
 
   @Override

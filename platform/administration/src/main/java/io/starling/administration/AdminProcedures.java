@@ -5,6 +5,7 @@ import static io.starling.administration.AdminProcedure.ofRealm;
 
 import io.starling.administration.AdminProcedure.Scope;
 import io.starling.administration.backup.Backups;
+import io.starling.administration.backup.CombinedArchive;
 import io.starling.administration.backup.EventArchive;
 import io.starling.router.port.MemoryBudget;
 import io.starling.router.port.Quotas;
@@ -82,7 +83,7 @@ public final class AdminProcedures implements Services {
   private volatile Function<Uri, List<HistoryReader>> historyReaders = _ -> List.of();
   private volatile Supplier<List<DurableLoss>> durableLosses = List::of;
   private volatile Explainer explainer = Explainer.NONE;
-  private volatile EventArchive eventArchive = EventArchive.NONE;
+  private volatile EventArchive eventArchive = new CombinedArchive(Map.of());
   private volatile Runnable saveLosses = () -> {};
   private volatile BooleanSupplier awaitHolders = () -> true;
   private volatile Supplier<List<String>> absentNodes = List::of;

@@ -98,13 +98,15 @@ final class BackupProcedures {
   private Object withoutEvents(AdminCall call, @Nullable String filename, List<String> realms)
       throws IOException {
     Object view = view(backups.create(filename, realms));
-    EventArchive.Contents left = archive.get().survey(backups.realms(realms));
-    if (left.histories() > 0 || left.retained() > 0) {
+    List<String> left =
+        archive.get().survey(backups.realms(realms)).stream()
+            .filter(count -> count.number() > 0)
+            .map(count -> count.kind() + ": " + count.number())
+            .toList();
+    if (!left.isEmpty()) {
       call.warn(
-          "the backup leaves out events (durable histories: "
-              + left.histories()
-              + ", retained events: "
-              + left.retained()
+          "the backup leaves out events ("
+              + String.join(", ", left)
               + "); add --events to include them");
     }
     return view;
@@ -115,8 +117,7 @@ final class BackupProcedures {
     Backups.WithEvents made = backups.createWithEvents(filename, realms, archive.get());
     made.events().warnings().forEach(call::warn);
     Map<String, Object> view = view(made.file());
-    view.put("durable_events", made.events().durable());
-    view.put("retained_events", made.events().retained());
+    made.events().counts().forEach(count -> view.put(count.kind(), count.number()));
     return view;
   }
 

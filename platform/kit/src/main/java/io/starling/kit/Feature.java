@@ -70,9 +70,9 @@ public interface Feature extends AutoCloseable {
     return HistoryStorage.NONE;
   }
 
-  /** Returns what provides the stored events for backups. */
-  default EventArchive eventArchive() {
-    return EventArchive.NONE;
+  /** Returns the sources of stored messages for backups, by name. See {@link BackupLoad}. */
+  default Map<String, EventArchive> archives() {
+    return Map.of();
   }
 
   /** Returns the procedures that clients call. */

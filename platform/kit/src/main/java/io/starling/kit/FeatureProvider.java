@@ -2,6 +2,7 @@ package io.starling.kit;
 
 import io.starling.kit.document.DocumentKind;
 import io.starling.settings.SectionProvider;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 
@@ -56,6 +57,15 @@ public interface FeatureProvider<S extends Record> extends SectionProvider<S> {
    * @throws io.starling.settings.ConfigException if a file cannot be read or has errors
    */
   default List<String> check(S settings) {
+    return List.of();
+  }
+
+  /**
+   * Restores the feature's {@link Feature#archives}, for {@code starling backup load}.
+   *
+   * @return the lines that the command prints
+   */
+  default List<String> restore(BackupLoad backup) throws IOException {
     return List.of();
   }
 

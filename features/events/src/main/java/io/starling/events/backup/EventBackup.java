@@ -23,10 +23,15 @@ public final class EventBackup implements EventArchive {
   }
 
   @Override
-  public Contents survey(Collection<Uri> realms) {
-    return new Contents(
-        realms.stream().mapToInt(realm -> source.histories(realm).size()).sum(),
-        realms.stream().mapToLong(source::countRetained).sum());
+  public List<Count> survey(Collection<Uri> realms) {
+    long histories = realms.stream().mapToInt(realm -> source.histories(realm).size()).sum();
+    return List.of(
+        new Count("durable histories", histories),
+        new Count("retained events", countRetained(realms)));
+  }
+
+  private long countRetained(Collection<Uri> realms) {
+    return realms.stream().mapToLong(source::countRetained).sum();
   }
 
   @Override
@@ -37,7 +42,7 @@ public final class EventBackup implements EventArchive {
         copies.add(new HistoryCopy(source, history));
       }
     }
-    long retained = survey(realms).retained();
+    long retained = countRetained(realms);
     for (Uri realm : realms) {
       source.readRetained(realm, batch -> sink.write(batch.encode()));
     }
@@ -45,7 +50,9 @@ public final class EventBackup implements EventArchive {
       copy.writeTo(sink);
     }
     long events = copies.stream().mapToLong(HistoryCopy::events).sum();
-    return new Outcome(events, retained, warnings(copies));
+    return new Outcome(
+        List.of(new Count("durable_events", events), new Count("retained_events", retained)),
+        warnings(copies));
   }
 
   private static List<String> warnings(List<HistoryCopy> copies) {

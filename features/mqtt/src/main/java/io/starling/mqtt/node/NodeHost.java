@@ -8,8 +8,10 @@ import io.starling.mqtt.persistent.state.Owner;
 import io.starling.mqtt.session.SessionCounterpart;
 import io.starling.router.Router;
 import io.starling.router.port.SessionPeers;
+import io.starling.store.disk.Disk;
 import io.starling.store.disk.FileDisk;
 import io.starling.store.log.Journal;
+import io.starling.store.log.JournalKeys;
 import io.starling.store.log.JournalSettings;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
@@ -28,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 /** The clocks, network and disk of a running node, for its session store. */
 final class NodeHost implements Host {
 
-  private static final String FOLDER = "mqtt-sessions";
+  static final String FOLDER = "mqtt-sessions";
 
   /** Sessions and queue indexes can take this fraction of the heap. */
   private static final int HEAP_DIVISOR = 3;
@@ -110,6 +112,10 @@ final class NodeHost implements Host {
     if (disk == null) {
       disk = FileDisk.open(folder);
     }
+    return openJournal(disk, node.journalKeys());
+  }
+
+  static Journal openJournal(Disk disk, JournalKeys keys) throws IOException {
     Duration unlimited = ChronoUnit.MILLENNIA.getDuration();
     return Journal.open(
         disk,
@@ -120,7 +126,7 @@ final class NodeHost implements Host {
                 unlimited,
                 true,
                 UUID.randomUUID())
-            .withKeys(node.journalKeys()));
+            .withKeys(keys));
   }
 
   void close() throws IOException {

@@ -3,7 +3,9 @@ package io.starling.mqtt.persistent;
 import io.starling.mqtt.persistent.replica.PeerListener;
 import io.starling.mqtt.persistent.replica.PeerMessage;
 import io.starling.mqtt.persistent.replica.Replica;
+import io.starling.mqtt.persistent.replica.SessionBackup;
 import io.starling.mqtt.persistent.state.Mailbox;
+import io.starling.mqtt.persistent.state.Owner;
 import io.starling.mqtt.persistent.state.SessionRecord;
 import io.starling.mqtt.persistent.state.SessionTable;
 import java.io.Closeable;
@@ -13,6 +15,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -183,6 +186,20 @@ public final class SessionStore implements Closeable {
    */
   public boolean isCopyingSessions() {
     return isCopyingSessions;
+  }
+
+  /**
+   * Starts a backup once this node has what all responsive nodes have now.
+   *
+   * @param then gets null if the nodes have not answered in time, or if the store has failed
+   */
+  public void backUp(Predicate<Owner> isWanted, Consumer<@Nullable SessionBackup> then) {
+    replica.barrier(
+        hasPassed ->
+            then.accept(
+                hasPassed && replica.failure() == null
+                    ? new SessionBackup(replica, isWanted)
+                    : null));
   }
 
   /** Returns false while this node may not know all subscriptions. Safe for all threads. */

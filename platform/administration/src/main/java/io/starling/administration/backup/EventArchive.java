@@ -12,20 +12,6 @@ import java.util.List;
  */
 public interface EventArchive {
 
-  /** For a node that stores no events. */
-  EventArchive NONE =
-      new EventArchive() {
-        @Override
-        public Contents survey(Collection<Uri> realms) {
-          return new Contents(0, 0);
-        }
-
-        @Override
-        public Outcome write(Collection<Uri> realms, Sink sink) {
-          return new Outcome(0, 0, List.of());
-        }
-      };
-
   /** Takes the chunks in order. */
   @FunctionalInterface
   interface Sink {
@@ -33,18 +19,19 @@ public interface EventArchive {
     void write(byte[] chunk) throws IOException;
   }
 
-  /** The number of durable histories and of retained events in some realms. */
-  record Contents(int histories, long retained) {}
+  /** The number of things of one kind, such as retained events. */
+  record Count(String kind, long number) {}
 
   /**
-   * The number of durable and of retained events that were written.
+   * What was written.
    *
+   * @param counts whose kinds are the keys in the result of {@code starling.backup.create}
    * @param warnings name the events that are missing
    */
-  record Outcome(long durable, long retained, List<String> warnings) {}
+  record Outcome(List<Count> counts, List<String> warnings) {}
 
-  /** Returns what a backup without events leaves out. */
-  Contents survey(Collection<Uri> realms);
+  /** Returns what a backup without events leaves out. The kinds are for a warning. */
+  List<Count> survey(Collection<Uri> realms);
 
   /** Writes the events that these realms have now, on all nodes. */
   Outcome write(Collection<Uri> realms, Sink sink) throws IOException;

@@ -1,6 +1,5 @@
 package io.starling.mqtt.persistent.replica;
 
-import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.starling.mqtt.persistent.state.Batch;
 import io.starling.mqtt.persistent.state.Change;
@@ -21,7 +20,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -93,7 +91,7 @@ final class SessionLog {
   /** Writes the queued batches with one sync. After an exception, they are still queued. */
   void sync() throws IOException {
     if (!unwritten.isEmpty()) {
-      append(unwritten, EntryKind.BATCH);
+      append(journal(), unwritten, EntryKind.BATCH, environment.latestMillis());
       unwritten.forEach(batch -> batch.messages().forEach(this::keepInCache));
       unwritten.clear();
     }
@@ -102,25 +100,23 @@ final class SessionLog {
     }
   }
 
-  private void append(List<Batch> batches, EntryKind kind) throws IOException {
-    long first = journal().last() + 1;
+  /** Appends batches with the contents of their messages, which must be in memory. */
+  static void append(Journal to, List<Batch> batches, EntryKind kind, long millis)
+      throws IOException {
+    long first = to.last() + 1;
     List<JournalEntry> entries = new ArrayList<>();
     for (Batch batch : batches) {
       for (StoredMessage message : batch.messages()) {
         Content content = Objects.requireNonNull(message.content());
+        long id = EntryKind.CONTENT.idOf(first + entries.size());
         entries.add(
-            entry(
-                first + entries.size(),
-                EntryKind.CONTENT,
-                out -> ContentCodec.write(out, content)));
+            new JournalEntry(id, millis, Fields.encode(out -> ContentCodec.write(out, content))));
       }
-      entries.add(
-          entry(
-              first + entries.size(),
-              kind,
-              out -> BatchCodec.write(out.writeByte(EntryKind.FORMAT), batch)));
+      byte[] changes =
+          Fields.encode(out -> BatchCodec.write(out.writeByte(EntryKind.FORMAT), batch));
+      entries.add(new JournalEntry(kind.idOf(first + entries.size()), millis, changes));
     }
-    journal().append(entries);
+    to.append(entries);
     long number = first;
     for (Batch batch : batches) {
       for (StoredMessage message : batch.messages()) {
@@ -128,10 +124,6 @@ final class SessionLog {
       }
       number++;
     }
-  }
-
-  private JournalEntry entry(long number, EntryKind kind, Consumer<ByteBuf> writer) {
-    return new JournalEntry(kind.idOf(number), environment.latestMillis(), Fields.encode(writer));
   }
 
   /** Writes one page of a checkpoint if one is due, and returns whether more pages follow. */
@@ -154,7 +146,7 @@ final class SessionLog {
     checkpoint = null; // If a write fails, the next checkpoint starts from the beginning.
     Batch page = running.next(loader);
     if (page != null) {
-      append(List.of(page), EntryKind.PAGE);
+      append(open, List.of(page), EntryKind.PAGE, environment.latestMillis());
     }
     if (!running.isFinished()) {
       checkpoint = running;

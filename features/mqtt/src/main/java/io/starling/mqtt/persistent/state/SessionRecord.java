@@ -80,6 +80,20 @@ public record SessionRecord(
         owner, next, state, node, routerSession, sinceMillis, expirySeconds, others, will);
   }
 
+  /** Returns the record for a restored realm, as if an origin had written it. */
+  public SessionRecord movedTo(Owner restored, long origin) {
+    return new SessionRecord(
+        restored,
+        version.by(origin),
+        state,
+        node,
+        0,
+        sinceMillis,
+        expirySeconds,
+        subscriptionSet,
+        will);
+  }
+
   /** Returns the record without its will. */
   public SessionRecord withoutWill(Version next) {
     return new SessionRecord(

@@ -1,0 +1,65 @@
+package io.starling.administration.backup;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.starling.wamp.uri.Uri;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The archives of several features in one stream. Each chunk starts with its archive's name.
+ *
+ * <p>Threads: safe for all; waits for disks and other nodes.
+ */
+public final class CombinedArchive implements EventArchive {
+
+  private final Map<String, EventArchive> byName;
+
+  /** Combines archives in the order of their names. */
+  public CombinedArchive(Map<String, EventArchive> byName) {
+    this.byName = new TreeMap<>(byName);
+  }
+
+  /** Returns a sink for the combined stream that passes on the chunks of one archive. */
+  public static Sink select(String name, Sink sink) {
+    byte[] prefix = prefixOf(name);
+    return chunk -> {
+      if (chunk.length >= prefix.length
+          && Arrays.equals(chunk, 0, prefix.length, prefix, 0, prefix.length)) {
+        sink.write(Arrays.copyOfRange(chunk, prefix.length, chunk.length));
+      }
+    };
+  }
+
+  private static byte[] prefixOf(String name) {
+    return (name + ':').getBytes(UTF_8);
+  }
+
+  @Override
+  public List<Count> survey(Collection<Uri> realms) {
+    return byName.values().stream().flatMap(archive -> archive.survey(realms).stream()).toList();
+  }
+
+  @Override
+  public Outcome write(Collection<Uri> realms, Sink sink) throws IOException {
+    List<Count> counts = new ArrayList<>();
+    List<String> warnings = new ArrayList<>();
+    for (Map.Entry<String, EventArchive> archive : byName.entrySet()) {
+      byte[] prefix = prefixOf(archive.getKey());
+      Sink named =
+          chunk ->
+              sink.write(
+                  ByteBuffer.allocate(prefix.length + chunk.length).put(prefix).put(chunk).array());
+      Outcome outcome = archive.getValue().write(realms, named);
+      counts.addAll(outcome.counts());
+      warnings.addAll(outcome.warnings());
+    }
+    return new Outcome(counts, warnings);
+  }
+}

@@ -1,0 +1,25 @@
+package io.starling.kit;
+
+import io.starling.administration.backup.EventArchive;
+import io.starling.store.log.JournalKeys;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+
+/**
+ * A backup with events whose realms have just been loaded into the data directory of a stopped
+ * node.
+ *
+ * @param incarnations the new incarnation of each loaded realm, by URI
+ */
+public record BackupLoad(
+    Path data, Map<String, Integer> incarnations, JournalKeys keys, Reader archives) {
+
+  /** Reads the backup. */
+  @FunctionalInterface
+  public interface Reader {
+
+    /** Passes the chunks of one of the {@link Feature#archives} to a sink. */
+    void read(String name, EventArchive.Sink sink) throws IOException;
+  }
+}
