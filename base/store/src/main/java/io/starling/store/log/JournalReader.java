@@ -29,6 +29,10 @@ public final class JournalReader implements Closeable {
   private long behindDamage;
 
   private @Nullable DiskFile file;
+
+  /** The index of the file's segment, once {@link #seek} has needed it. */
+  private @Nullable IndexFile index;
+
   private long base;
   private long position;
 
@@ -48,6 +52,37 @@ public final class JournalReader implements Closeable {
   /** Returns the number of the entry that comes next. */
   public long number() {
     return next;
+  }
+
+  /** Continues at another entry. Within one segment, that opens no file. */
+  public void seek(long number) throws IOException {
+    if (number == next) {
+      return;
+    }
+    next = number;
+    behindDamage = 0;
+    frames = null;
+    Summary segment = journal.segmentOf(number);
+    if (segment == null || segment.base() != base || !moveWithin(segment)) {
+      close();
+    }
+  }
+
+  /** Returns false if the segment must be opened again, which also reports any damage. */
+  private boolean moveWithin(Summary segment) throws IOException {
+    DiskFile open = file;
+    if (open == null) {
+      return false;
+    }
+    try {
+      if (index == null && !journal.isOpen(segment)) {
+        index = IndexFile.open(disk, base);
+      }
+      position = index == null ? journal.position(segment, next) : index.position(next);
+      return position < open.size();
+    } catch (NoSuchFileException | DamagedException _) {
+      return false;
+    }
   }
 
   /**
@@ -185,11 +220,11 @@ public final class JournalReader implements Closeable {
   /** Closes its file; it can go on reading. */
   @Override
   public void close() throws IOException {
-    DiskFile open = file;
-    file = null;
-    frames = null;
-    if (open != null) {
-      open.close();
+    try (DiskFile _ = file;
+        IndexFile _ = index) {
+      file = null;
+      index = null;
+      frames = null;
     }
   }
 }

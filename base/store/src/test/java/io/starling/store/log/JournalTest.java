@@ -71,6 +71,24 @@ class JournalTest {
   }
 
   @Test
+  void aReaderSeeksInAnyOrderWhileTheJournalGrows() throws IOException {
+    Random random = new Random(1);
+    try (Journal journal = Journal.open(new SimulatedDisk(random), UNBOUND);
+        JournalReader reader = journal.read(1)) {
+      for (long last = 1; last <= 300; last++) {
+        fill(journal, last, last);
+        for (int reach : new int[] {5, 5, 300, 300}) {
+          long id = Math.max(1, last - random.nextInt(reach));
+
+          reader.seek(id);
+
+          assertIsEntry(reader.next(1).getFirst(), id);
+        }
+      }
+    }
+  }
+
+  @Test
   void theOldestGoWhenTheyAreTooManyTooLargeOrTooOld() throws IOException {
     for (JournalSettings bound :
         List.of(

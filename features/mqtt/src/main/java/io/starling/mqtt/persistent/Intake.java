@@ -204,9 +204,14 @@ public final class Intake {
     }
     int size = message.memory();
     boolean hasRoom = quotas.hasRoom(realm, size);
-    return Arrays.stream(ids)
-        .filter(id -> quotas.admits(replica.table().mailbox(id), size, hasRoom))
-        .toArray();
+    long[] admitted = new long[ids.length];
+    int count = 0;
+    for (long id : ids) {
+      if (quotas.admits(replica.table().mailbox(id), size, hasRoom)) {
+        admitted[count++] = id;
+      }
+    }
+    return count == ids.length ? ids : Arrays.copyOf(admitted, count);
   }
 
   /** Queues a message for one session only, such as a retained message. */

@@ -21,9 +21,13 @@ final class Fields {
   private Fields() {}
 
   static byte[] encode(Consumer<ByteBuf> writer) {
-    ByteBuf out = Unpooled.buffer();
-    writer.accept(out);
-    return ByteBufUtil.getBytes(out);
+    return encode(Unpooled.buffer(), writer);
+  }
+
+  /** Encodes with a buffer that the caller reuses. */
+  static byte[] encode(ByteBuf scratch, Consumer<ByteBuf> writer) {
+    writer.accept(scratch.clear());
+    return ByteBufUtil.getBytes(scratch);
   }
 
   /** Writes seven bits per byte, the lowest first. */

@@ -1,5 +1,6 @@
 package io.starling.mqtt.persistent.replica;
 
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.starling.mqtt.persistent.state.Batch;
 import io.starling.mqtt.persistent.state.Change;
@@ -37,11 +38,8 @@ final class SessionLog {
 
   private static final long CACHE_BYTES = 8 << 20;
 
-  /** Reading through this many entries is cheaper than seeking. */
-  private static final int SKIP_MAX = 8;
-
   /** A queue's messages are scattered over the journal. */
-  private static final int READ_BYTES = 4 << 10;
+  private static final int READ_BYTES = 2 << 10;
 
   private final Environment environment;
   private final SessionTable table;
@@ -105,15 +103,17 @@ final class SessionLog {
       throws IOException {
     long first = to.last() + 1;
     List<JournalEntry> entries = new ArrayList<>();
+    ByteBuf scratch = Unpooled.buffer();
     for (Batch batch : batches) {
       for (StoredMessage message : batch.messages()) {
         Content content = Objects.requireNonNull(message.content());
         long id = EntryKind.CONTENT.idOf(first + entries.size());
         entries.add(
-            new JournalEntry(id, millis, Fields.encode(out -> ContentCodec.write(out, content))));
+            new JournalEntry(
+                id, millis, Fields.encode(scratch, out -> ContentCodec.write(out, content))));
       }
       byte[] changes =
-          Fields.encode(out -> BatchCodec.write(out.writeByte(EntryKind.FORMAT), batch));
+          Fields.encode(scratch, out -> BatchCodec.write(out.writeByte(EntryKind.FORMAT), batch));
       entries.add(new JournalEntry(kind.idOf(first + entries.size()), millis, changes));
     }
     to.append(entries);
@@ -211,20 +211,11 @@ final class SessionLog {
   }
 
   private JournalEntry read(long number) throws IOException {
-    JournalReader near = reader;
-    if (near != null && near.number() <= number && number - near.number() <= SKIP_MAX) {
-      try {
-        near.next((int) (number - near.number()), READ_BYTES);
-      } catch (DamagedException otherEntry) {
-        near.close();
-      }
+    if (reader == null) {
+      reader = journal().read(number, READ_BYTES);
     }
-    if (near == null || near.number() != number) {
-      closeReader();
-      near = journal().read(number, READ_BYTES);
-      reader = near;
-    }
-    List<JournalEntry> found = near.next(1);
+    reader.seek(number);
+    List<JournalEntry> found = reader.next(1);
     if (found.isEmpty()) {
       throw new DamagedException("the session journal", 0, "entry " + number + " is missing");
     }
