@@ -21,6 +21,7 @@ import io.starling.cluster.wire.FieldWriter;
 import io.starling.cluster.wire.MemberFields;
 import io.starling.cluster.wire.WireViolation;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -39,6 +40,9 @@ import org.slf4j.LoggerFactory;
  * <p>Threads: confined to the cluster's event loop, but for {@link #members} and {@link #table}.
  */
 final class MemberLinks implements Effects<MemberMessage> {
+
+  /** A node that has found no other member for this long is a whole cluster by itself. */
+  private static final Duration SEARCH = Duration.ofSeconds(5);
 
   private static final Logger LOG = LoggerFactory.getLogger(MemberLinks.class);
 
@@ -60,6 +64,7 @@ final class MemberLinks implements Effects<MemberMessage> {
    */
   private final Set<UUID> stopped = new HashSet<>();
 
+  private final long startedNanos = System.nanoTime();
   private volatile List<String> outOfReach = List.of();
   private volatile boolean isWhole;
 
@@ -236,6 +241,9 @@ final class MemberLinks implements Effects<MemberMessage> {
   /** Time has passed. */
   void tick(long now) {
     deaths.tick(now);
+    if (!isWhole && table.members().size() == 1 && now - startedNanos >= SEARCH.toNanos()) {
+      lookForUnknown();
+    }
   }
 
   void close() {
