@@ -82,9 +82,7 @@ final class Feed {
   private final Map<Long, Reload> reloads = new HashMap<>();
   private final OpenEventCheck check;
   private final long openBytesMax;
-
-  /** For each restored log, the last number that still belongs to the event that was read. */
-  private final Map<Long, Long> restored = new HashMap<>();
+  private final RestoredLogs restored = new RestoredLogs();
 
   private @Nullable Acknowledgements progress;
   private @Nullable Reading reading;
@@ -220,7 +218,7 @@ final class Feed {
       return true;
     }
     if (progress().reusesNumber(stored)) {
-      restored.merge(stored.sequence(), stored.number() - 1, Math::min);
+      restored.reused(stored);
       renumbered();
       return false;
     }
@@ -324,7 +322,7 @@ final class Feed {
     public void moved(Place place) {
       ifCurrent(
           () -> {
-            noteRestoredLogs(progress().received(), place);
+            restored.moved(progress().received(), place);
             if (hasFed && !window.isEmpty()) {
               renumbered();
             } else if (origin == Origin.TOPIC) {
@@ -369,29 +367,13 @@ final class Feed {
     stop();
   }
 
-  /** A position moves backwards in a log only if that log was restored. */
-  void noteRestoredLogs(Place before, Place after) {
-    after
-        .numbers()
-        .forEach(
-            (sequence, number) -> {
-              if (number < before.of(sequence)) {
-                restored.merge(sequence, number, Math::min);
-              }
-            });
+  RestoredLogs restoredLogs() {
+    return restored;
   }
 
   /** Counts the open events that restored logs may lack, before the progress drops them. */
   void countRestored() {
-    if (restored.isEmpty()) {
-      return;
-    }
-    EventSet open = progress().now().open().copy();
-    long events = 0;
-    for (Map.Entry<Long, Long> log : restored.entrySet()) {
-      events += open.removeRange(log.getKey(), log.getValue() + 1, Long.MAX_VALUE);
-    }
-    restored.clear();
+    long events = restored.isEmpty() ? 0 : restored.takeLost(progress().now().open());
     if (events > 0) {
       host.lost(origin, Missed.HISTORY_RESTORED, events);
     }

@@ -177,7 +177,7 @@ final class Reload {
     public void moved(Place place) {
       ifCurrent(
           () -> {
-            feed.noteRestoredLogs(feed.progress().received().with(sequence, position), place);
+            feed.restoredLogs().moved(feed.progress().received().with(sequence, position), place);
             feed.renumbered();
           });
     }
