@@ -59,8 +59,8 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <starling.root>${maven.multiModuleProjectDirectory}</starling.root>
 
-    <!-- Declared dependencies that a module does not use in its classes yet (groupId:artifactId). -->
-    <starling.declared-ahead>none:none</starling.declared-ahead>
+    <!-- A dependency that a module needs for compiling, although its classes do not use it (groupId:artifactId). -->
+    <starling.indirect-dependency>none:none</starling.indirect-dependency>
 
     <archunit.version>1.5.0</archunit.version>
     <assertj.version>3.27.7</assertj.version>
@@ -815,17 +815,14 @@
                   <failOnWarning>true</failOnWarning>
                   <ignoreNonCompile>true</ignoreNonCompile>
                   <ignoredUnusedDeclaredDependencies>
-                    <ignored>${starling.declared-ahead}</ignored>
+                    <ignored>${starling.indirect-dependency}</ignored>
                   </ignoredUnusedDeclaredDependencies>
                   <ignoredNonTestScopedDependencies>
                     <!-- A module needs all that the kit requires on its module path, even if only its tests import it. -->
                     <ignored>io.starling:*</ignored>
-                    <!-- The kit needs these on the module path, even where only a feature's tests use them. -->
-                    <ignored>io.starling:starling-administration</ignored>
-                    <ignored>io.starling:starling-client</ignored>
-                    <ignored>io.starling:starling-security</ignored>
+                    <ignored>io.netty:netty-buffer</ignored>
                     <ignored>io.netty:netty-transport</ignored>
-                    <ignored>${starling.declared-ahead}</ignored>
+                    <ignored>${starling.indirect-dependency}</ignored>
                   </ignoredNonTestScopedDependencies>
                 </configuration>
               </execution>

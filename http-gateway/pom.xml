@@ -16,7 +16,7 @@
   <properties>
     <starling.leak-detection>paranoid</starling.leak-detection>
     <!-- Only tests use it, but modules that this one is compiled with require it. -->
-    <starling.declared-ahead>io.starling:starling-store</starling.declared-ahead>
+    <starling.indirect-dependency>io.starling:starling-store</starling.indirect-dependency>
   </properties>
 
   <dependencies>

@@ -15,8 +15,8 @@
 
   <properties>
     <starling.leak-detection>paranoid</starling.leak-detection>
-    <!-- Until the module's code has arrived; then remove, so that unused dependencies fail the build. -->
-    <starling.declared-ahead>*:*</starling.declared-ahead>
+    <!-- The compiler needs it for the supertypes of buffers. -->
+    <starling.indirect-dependency>io.netty:netty-common</starling.indirect-dependency>
   </properties>
 
   <dependencies>

@@ -16,8 +16,6 @@
   <properties>
     <!-- The tests generate RSA keys and hash passwords, which is slow without the optimizing JIT. -->
     <starling.jit-level>4</starling.jit-level>
-    <!-- Until the module's code has arrived; then remove, so that unused dependencies fail the build. -->
-    <starling.declared-ahead>*:*</starling.declared-ahead>
   </properties>
 
   <dependencies>

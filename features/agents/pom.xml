@@ -15,8 +15,8 @@
   <description>Procedures as tools of AI agents</description>
 
   <properties>
-    <!-- Only tests use the store and the client, but modules that this one is compiled with require them. -->
-    <starling.declared-ahead>io.starling:*</starling.declared-ahead>
+    <!-- The kit requires it on the module path. -->
+    <starling.indirect-dependency>io.starling:starling-store</starling.indirect-dependency>
   </properties>
 
   <dependencies>

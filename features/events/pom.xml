@@ -14,11 +14,6 @@
   <name>Starling :: events</name>
   <description>Events on disk: histories that outlive the node</description>
 
-  <properties>
-    <!-- Modules that this one is compiled with require them. -->
-    <starling.declared-ahead>io.starling:*</starling.declared-ahead>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.starling</groupId>

@@ -15,8 +15,8 @@
   <description>The RabbitMQ bridge</description>
 
   <properties>
-    <!-- Only tests use the store and buffers, but modules that this one is compiled with require them. -->
-    <starling.declared-ahead>*:*</starling.declared-ahead>
+    <!-- The kit requires it on the module path. -->
+    <starling.indirect-dependency>io.starling:starling-store</starling.indirect-dependency>
   </properties>
 
   <dependencies>

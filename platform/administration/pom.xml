@@ -14,11 +14,6 @@
   <name>Starling :: administration</name>
   <description>The procedures that administer a node, the audit log and backups</description>
 
-  <properties>
-    <!-- Until the module's code has arrived; then remove, so that unused dependencies fail the build. -->
-    <starling.declared-ahead>*:*</starling.declared-ahead>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.starling</groupId>
@@ -39,14 +34,6 @@
     <dependency>
       <groupId>io.starling</groupId>
       <artifactId>starling-security</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.starling</groupId>
-      <artifactId>starling-transport-netty</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-transport</artifactId>
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>

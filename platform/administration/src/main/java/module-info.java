@@ -10,7 +10,6 @@ module io.starling.administration {
   requires transitive io.starling.security;
   requires transitive io.starling.settings;
   requires transitive io.starling.store;
-  requires transitive io.starling.transport;
   requires transitive io.starling.wamp;
   requires org.slf4j;
 
