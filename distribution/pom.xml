@@ -434,8 +434,8 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- These tests run last, when no other module is left for the second core. -->
-          <forkCount>2</forkCount>
+          <!-- These tests run last, when no other module is left, and they often wait for their nodes. -->
+          <forkCount>3</forkCount>
         </configuration>
       </plugin>
       <plugin>
