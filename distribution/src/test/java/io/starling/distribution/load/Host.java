@@ -1,6 +1,7 @@
 package io.starling.distribution.load;
 
 import io.starling.administration.backup.Backup;
+import io.starling.administration.backup.CombinedArchive;
 import io.starling.distribution.config.ConfigurationSources;
 import io.starling.distribution.config.Configurations;
 import io.starling.distribution.config.EffectiveConfiguration;
@@ -168,7 +169,8 @@ final class Host {
     Files.createDirectories(data, OwnerOnly.folder());
     try (Store store = Store.open(data.resolve("store"), StoreSettings.defaults());
         EventRestore events = new EventRestore(data, realms, JournalKeys.NONE)) {
-      Backup.readEvents(file, ValueCodec.PLAIN, events::write);
+      Backup.readEvents(
+          file, ValueCodec.PLAIN, CombinedArchive.select(EventRestore.ARCHIVE, events::write));
       events.finish();
       backup.restoreTo(store, null);
     }
