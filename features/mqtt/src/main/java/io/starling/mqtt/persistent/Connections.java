@@ -182,7 +182,9 @@ public final class Connections {
             true,
             resumed != null,
             record.subscriptions(),
-            mailbox.progress().receipts().unreleased());
+            mailbox.progress().receipts().unreleased().stream()
+                .filter(receipt -> receipt.isCoveredBy(replica.table().seen()))
+                .toList());
     replica.whenCommitted(then(attachment, () -> admit(attachment, welcome)));
   }
 

@@ -95,7 +95,7 @@ final class Exchange {
     this.mailbox = mailbox;
     this.epoch = epoch;
     this.openMax = Math.min(openMax, SPAN_MAX);
-    this.inbox = new Inbox(mailbox.progress().receipts());
+    this.inbox = new Inbox(replica, mailbox.progress().receipts());
     for (Progress.Flight flight : mailbox.progress().flights()) {
       StoredMessage message = mailbox.find(flight.origin(), flight.sequence());
       if (message != null) {

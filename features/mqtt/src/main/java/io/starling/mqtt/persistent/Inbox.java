@@ -1,6 +1,7 @@
 package io.starling.mqtt.persistent;
 
 import io.starling.mqtt.packet.MqttMessage;
+import io.starling.mqtt.persistent.replica.Replica;
 import io.starling.mqtt.persistent.state.Receipt;
 import io.starling.mqtt.persistent.state.Receipts;
 import java.util.ArrayList;
@@ -13,11 +14,13 @@ final class Inbox {
 
   private static final int REPEATS_MAX = 256;
 
+  private final Replica replica;
   private final Map<Integer, Receipt> unreleased = new LinkedHashMap<>();
   private final List<Receipt> repeats;
   private long count;
 
-  Inbox(Receipts stored) {
+  Inbox(Replica replica, Receipts stored) {
+    this.replica = replica;
     count = stored.count();
     repeats = new ArrayList<>(stored.repeats());
     stored.unreleased().forEach(receipt -> unreleased.put(receipt.packetId(), receipt));
@@ -29,8 +32,12 @@ final class Inbox {
     return receipt != null && receipt.epoch() == epoch;
   }
 
+  /** Adds the receipt of a message that is queued with the next change, if at all. */
   Receipt add(int packetId, MqttMessage message, long epoch) {
-    Receipt receipt = new Receipt(++count, packetId, Receipt.checksum(message), epoch);
+    long origin = replica.environment().origin();
+    long sequence = replica.table().seen().get(origin) + 1;
+    Receipt receipt =
+        new Receipt(++count, packetId, Receipt.checksum(message), epoch, origin, sequence);
     unreleased.put(packetId, receipt);
     return receipt;
   }

@@ -143,7 +143,12 @@ public final class Intake {
     connections.exchanges().wake(attachment);
     Receipt receipt = inbox.add(sender.packetId(), publication.message(), attachment.stamp);
     if (sender.isDuplicate()) {
-      if (replica.table().mailbox(attachment.id).progress().receipts().hasStray(receipt)) {
+      if (replica
+          .table()
+          .mailbox(attachment.id)
+          .progress()
+          .receipts()
+          .hasStray(receipt, replica.table().seen())) {
         return null;
       }
       inbox.repeated(receipt);

@@ -53,6 +53,7 @@ final class NodeFailureTest {
     publish("t/1");
 
     assertThat(publisher.acknowledged()).isEmpty();
+    assertThat(cluster.nodes()).filteredOn(node -> node.store().isIsolated()).containsExactly(a);
   }
 
   @Test
@@ -77,6 +78,33 @@ final class NodeFailureTest {
     cluster.run(5000);
 
     assertThat(reader.received()).containsExactly("q2 publisher 1");
+  }
+
+  @Test
+  void repetitionIsQueuedIfOnlyTheReceiptOfTheFirstCopyHasArrived() {
+    boolean hasMore = true;
+    for (int arriving = 1; hasMore; arriving++) {
+      start(2);
+      a.linkTo(b).hold();
+      a.linkTo(c).hold();
+      publisher.publish(2);
+      cluster.run(500);
+      a.kill();
+      cluster.run(6000);
+      a.linkTo(b).hold();
+      a.linkTo(c).hold();
+      a.start();
+      cluster.run(1500);
+      hasMore = a.linkTo(b).releaseOnly(arriving);
+      cluster.run(500);
+
+      a.wipe();
+      cluster.run(6000);
+      connect(publisher, b);
+
+      assertThat(publisher.acknowledged()).hasSize(1);
+      assertThat(reader.received()).as("after %d messages", arriving).hasSize(1);
+    }
   }
 
   @Test
@@ -117,12 +145,14 @@ final class NodeFailureTest {
 
     cluster.run(HOUR_MILLIS - 60_000);
     assertThat(reader.filtersOn(a)).isNotNull();
+    assertThat(a.store().lacksMember()).isTrue();
     cluster.run(300_000);
 
     assertThat(cluster.losses()).isEqualTo(Map.of(Loss.SESSION_ENDED, 1L));
     assertThat(a.store().table().mailboxes()).as("only the publisher is left").hasSize(1);
     c.start();
     cluster.run(70_000);
+    assertThat(a.store().lacksMember()).isFalse();
     assertThat(cluster.nodes()).allSatisfy(node -> assertThat(reader.filtersOn(node)).isNull());
   }
 

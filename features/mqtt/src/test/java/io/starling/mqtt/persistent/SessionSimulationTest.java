@@ -30,7 +30,6 @@ final class SessionSimulationTest {
     BROKEN_LINKS,
     WIPE,
     PARTITION,
-    SLOW_LINK,
     DAMAGE_WHILE_STOPPED,
     DAMAGE_WHILE_RUNNING
   }
@@ -123,7 +122,6 @@ final class SessionSimulationTest {
         case FREEZE -> node.freeze(true);
         case BROKEN_LINKS -> node.breakLinks();
         case WIPE -> node.wipe();
-        case SLOW_LINK -> slowDown(node.linkTo(cluster.anyNode()));
         case DAMAGE_WHILE_STOPPED -> {
           node.kill();
           Damage.values()[random.nextInt(Damage.values().length)].inflict(node.disk(), random);
@@ -132,6 +130,9 @@ final class SessionSimulationTest {
         case PARTITION -> cluster.isolate(node);
       }
       cluster.run(random.nextInt(random.nextBoolean() ? 1000 : 12_000));
+      if (random.nextBoolean()) {
+        slowDown(cluster.anyNode().linkTo(cluster.anyNode()));
+      }
       if (fault == Fault.FREEZE) {
         node.freeze(false);
       } else if (fault == Fault.PARTITION) {

@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -146,6 +147,15 @@ final class SimulatedCluster {
       List<Runnable> delayed = Objects.requireNonNull(held);
       held = null;
       delayed.forEach(this::send);
+    }
+
+    /** Delivers the first held messages, and returns false if there were fewer. */
+    boolean releaseOnly(int count) {
+      List<Runnable> delayed = Objects.requireNonNull(held);
+      held = delayed.stream().limit(count).collect(Collectors.toList());
+      release();
+      hold();
+      return delayed.size() >= count;
     }
 
     void destroy() {

@@ -49,10 +49,17 @@ final class ContentCodec {
   static void writeReceipt(ByteBuf out, Receipt receipt) {
     writeNumber(out, receipt.number());
     out.writeShort(receipt.packetId()).writeInt(receipt.checksum()).writeLong(receipt.epoch());
+    writeNumber(out.writeLong(receipt.origin()), receipt.sequence());
   }
 
   static Receipt readReceipt(ByteBuf in) {
-    return new Receipt(readNumber(in), in.readUnsignedShort(), in.readInt(), in.readLong());
+    return new Receipt(
+        readNumber(in),
+        in.readUnsignedShort(),
+        in.readInt(),
+        in.readLong(),
+        in.readLong(),
+        readNumber(in));
   }
 
   static void writeMessage(ByteBuf out, MqttMessage message) {

@@ -29,8 +29,9 @@ public record Receipts(
   }
 
   /** Returns whether a first copy of a message is already queued. */
-  public boolean hasStray(Receipt receipt) {
-    return strays.stream().anyMatch(receipt::isSameMessage);
+  public boolean hasStray(Receipt receipt, VersionVector seen) {
+    return strays.stream()
+        .anyMatch(stray -> stray.isSameMessage(receipt) && stray.isCoveredBy(seen));
   }
 
   /** Returns whether a later copy replaces a message. */
