@@ -213,6 +213,7 @@ public final class Realm {
   }
 
   /** Returns the realm's subscriptions. */
+  @SuppressWarnings("exports") // Only the core uses it.
   public Topics topics() {
     return topics;
   }
