@@ -9,6 +9,7 @@ module io.starling.kit {
   requires transitive io.starling.administration;
   requires transitive io.starling.client;
   requires transitive io.starling.documents;
+  requires transitive io.starling.transport;
   requires io.netty.codec;
   requires transitive io.netty.codec.http;
   requires io.netty.common;
