@@ -502,8 +502,20 @@ public final class Router {
    */
   public Following follow(
       Uri realm, MatchPolicy match, Uri topic, Start start, EventReader reader) {
-    int loop = Math.floorMod(topic.hashCode(), loops.size());
-    return loops.get(loop).postFollowing(realm, match, topic, start, reader);
+    return readerOf(topic).postFollowing(realm, match, topic, start, reader);
+  }
+
+  /**
+   * Reports the revision of a topic's durable history, without waiting for other nodes. A caller
+   * that asks regularly gets the same object until the history may have changed on any node, which
+   * is detected about a second later. From any thread; never blocks.
+   */
+  public void historyRevision(Uri realm, MatchPolicy match, Uri topic, Consumer<Object> then) {
+    readerOf(topic).postHistoryRevision(realm, match, topic, then);
+  }
+
+  private RouterLoop readerOf(Uri topic) {
+    return loops.get(Math.floorMod(topic.hashCode(), loops.size()));
   }
 
   // ---------------------------------------------------------------------------- other nodes

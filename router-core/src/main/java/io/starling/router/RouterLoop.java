@@ -557,6 +557,17 @@ public final class RouterLoop {
     return reading;
   }
 
+  /** See {@link Router#historyRevision}; from any thread. */
+  void postHistoryRevision(Uri realm, MatchPolicy match, Uri topic, Consumer<Object> then) {
+    Loop.postFromOutside(
+        loop,
+        () -> {
+          LocalRealm local = realm(realm);
+          then.accept(local == null ? new Object() : local.broker().historyRevision(match, topic));
+        },
+        0);
+  }
+
   /** Does something with a realm that this loop has or had sessions of; from any thread. */
   void post(Uri realm, Consumer<LocalRealm> work) {
     Loop.postFromOutside(

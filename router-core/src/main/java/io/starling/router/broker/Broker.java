@@ -3,6 +3,7 @@ package io.starling.router.broker;
 import io.starling.router.history.Histories;
 import io.starling.router.history.HistoryMeta;
 import io.starling.router.history.HistoryParts;
+import io.starling.router.history.HistoryTail;
 import io.starling.router.history.HistoryTails;
 import io.starling.router.history.HistoryUpkeep;
 import io.starling.router.history.api.EventReader;
@@ -139,6 +140,12 @@ public final class Broker implements MetaEvents {
       EventReader reader,
       BiConsumer<String, Start> otherwise) {
     follows.follow(subscriber, match, topic, start, reader, otherwise);
+  }
+
+  /** See {@link HistoryTail#revision}. Returns a new object if no history covers the topic. */
+  public Object historyRevision(MatchPolicy match, Uri topic) {
+    HistoryTail tail = tails.of(match, topic);
+    return tail == null ? new Object() : tail.revision();
   }
 
   /** Takes up that there may be other histories. */

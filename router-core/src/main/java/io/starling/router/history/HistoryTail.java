@@ -277,6 +277,11 @@ public final class HistoryTail extends Timer {
     lookLater();
   }
 
+  /** Returns an object that is replaced when the history may have changed on any node. */
+  public Object revision() {
+    return pages.watch().revision(this::changed);
+  }
+
   /** Repeats the reads that are in progress, and catches up on a skipped sweep. */
   private void changed() {
     heard++;

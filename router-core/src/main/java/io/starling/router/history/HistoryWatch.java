@@ -43,6 +43,7 @@ final class HistoryWatch {
   private long localVersion = WatchRequests.UNKNOWN;
   private boolean wasWhole;
   private int sweepsDue;
+  private Object revision = new Object();
 
   HistoryWatch(Loop loop, MetaProcedures procedures, History history) {
     this.loop = loop;
@@ -56,6 +57,21 @@ final class HistoryWatch {
    * @param onChange runs when a change is detected, during this call or later
    */
   boolean needsSweep(Runnable onChange) {
+    renew(onChange);
+    if (sweepsDue == 0) {
+      return false;
+    }
+    sweepsDue--;
+    return true;
+  }
+
+  /** Renews the requests that have ended, and returns an object that every change replaces. */
+  Object revision(Runnable onChange) {
+    renew(onChange);
+    return revision;
+  }
+
+  private void renew(Runnable onChange) {
     List<RemoteNode> nodes = loop.nodes().nodes();
     if (hasChangedHere(nodes)) {
       doubt();
@@ -67,16 +83,12 @@ final class HistoryWatch {
         request(node, hold, onChange);
       }
     }
-    if (sweepsDue == 0) {
-      return false;
-    }
-    sweepsDue--;
-    return true;
   }
 
   /** Notes that followers may have missed events, for example because a node did not answer. */
   void doubt() {
     sweepsDue = SWEEPS_PER_CHANGE;
+    revision = new Object();
   }
 
   /** Compares the local logs and the set of nodes with the last call. */

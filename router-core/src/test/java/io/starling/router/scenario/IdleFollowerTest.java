@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.starling.router.port.Limits;
 import io.starling.router.port.NodeMessage;
 import io.starling.wamp.message.Payload;
+import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
@@ -43,7 +45,9 @@ class IdleFollowerTest {
     try (Scenario scenario = following(nodes)) {
       questions = 0;
       scenario.cluster().network().distort(0, this::count);
-      pass(scenario, 1_200);
+      for (int i = 0; i < 200; i++) {
+        scenario.cluster().after(Duration.ofSeconds(6));
+      }
       return questions;
     }
   }
@@ -107,6 +111,30 @@ class IdleFollowerTest {
       pass(scenario, 6);
 
       assertDelivered(scenario);
+    }
+  }
+
+  private static Object revisionAfter(Scenario scenario, int seconds) {
+    List<Object> revisions = new ArrayList<>();
+    for (int i = 0; i < seconds; i++) {
+      scenario
+          .router()
+          .router()
+          .historyRevision(Uri.of("durable"), MatchPolicy.EXACT, Uri.of("com.x"), revisions::add);
+      pass(scenario, 1);
+    }
+    return revisions.getLast();
+  }
+
+  @Test
+  void revisionChangesOnlyWithTheHistory() {
+    try (Scenario scenario = following(3)) {
+      Object before = revisionAfter(scenario, 3);
+      assertThat(revisionAfter(scenario, 200)).isSameAs(before);
+
+      scenario.play("P -> [16, 1, {}, 'com.x', [1]]");
+
+      assertThat(revisionAfter(scenario, 3)).isNotSameAs(before);
     }
   }
 

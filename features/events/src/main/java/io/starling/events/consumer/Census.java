@@ -21,7 +21,7 @@ final class Census {
   private static final Duration STEP = Duration.ofSeconds(2);
 
   /** Dead letters can arrive late from a node that was unreachable. */
-  private static final int STEPS_BETWEEN_LETTER_SCANS = 60;
+  static final int STEPS_BETWEEN_LETTER_SCANS = 60;
 
   /**
    * The consumer at one moment.

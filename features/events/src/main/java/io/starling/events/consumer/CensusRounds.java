@@ -1,9 +1,10 @@
 package io.starling.events.consumer;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
@@ -32,7 +33,10 @@ final class CensusRounds implements AutoCloseable {
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().daemon().name("consumers-census").factory());
-  private Map<DurableConsumer, Census> censuses = Map.of();
+
+  private record Counter(Census census, CensusRest rest) {}
+
+  private Map<DurableConsumer, Counter> counters = Map.of();
 
   CensusRounds(Consumers consumers, Executor consumerThread) {
     this.consumers = consumers;
@@ -52,15 +56,18 @@ final class CensusRounds implements AutoCloseable {
   private void round() {
     long start = System.nanoTime();
     try {
-      Map<DurableConsumer, Census> next = new HashMap<>();
+      Map<DurableConsumer, Counter> next = new HashMap<>();
       for (DurableConsumer consumer : consumers.owned().toList()) {
-        Census census = censuses.get(consumer);
-        next.put(consumer, census == null ? new Census(consumers.source()) : census);
+        Counter counter = counters.get(consumer);
+        if (counter == null) {
+          counter = new Counter(new Census(consumers.source()), new CensusRest());
+        }
+        next.put(consumer, counter);
         if (needsCount(consumer) && !thread.isShutdown()) {
-          take(consumer, Objects.requireNonNull(next.get(consumer)));
+          take(consumer, counter);
         }
       }
-      censuses = next;
+      counters = next;
     } catch (RuntimeException failure) {
       if (!thread.isShutdown()) {
         LOG.atError().setCause(failure).log("counting the backlog of durable consumers failed");
@@ -82,14 +89,16 @@ final class CensusRounds implements AutoCloseable {
         || !saved.backlog().equals(Backlog.NONE);
   }
 
-  private void take(DurableConsumer consumer, Census census) {
+  private void take(DurableConsumer consumer, Counter counter) {
     LocalConsumer local = consumer.local();
     Census.Input input = CompletableFuture.supplyAsync(local::censusInput, consumerThread).join();
-    if (input == null) {
+    if (input == null || !isDue(input, counter.rest)) {
       return;
     }
-    Census.Count count = census.count(input);
-    Census.LetterCount letters = census.countLetters(input);
+    Census.Count count = counter.census.count(input);
+    Census.LetterCount letters = counter.census.countLetters(input);
+    boolean isComplete = count.isComplete() && (letters == null || letters.isComplete());
+    counter.rest.counted(isComplete, System.nanoTime());
     Runnable apply =
         () -> {
           Definition definition = input.definition();
@@ -105,6 +114,30 @@ final class CensusRounds implements AutoCloseable {
           }
         };
     CompletableFuture.runAsync(apply, consumerThread).join();
+  }
+
+  private boolean isDue(Census.Input input, CensusRest rest) {
+    int nodes = consumers.clusterSize();
+    if (nodes <= CensusRest.SMALL_CLUSTER_MAX) {
+      return true;
+    }
+    List<Object> revisions = new ArrayList<>();
+    revisions.add(revision(Scan.Target.topicOf(input.definition(), consumers.source())));
+    if (input.definition().document().deadLetter() != null) {
+      revisions.add(revision(Scan.Target.deadLettersOf(input.definition(), consumers.source())));
+    }
+    return rest.isDue(input, revisions, nodes, System.nanoTime());
+  }
+
+  /** A loop that does not answer in time counts as a change. */
+  private Object revision(Scan.Target target) {
+    CompletableFuture<Object> revision = new CompletableFuture<>();
+    consumers
+        .router()
+        .historyRevision(target.realm(), target.match(), target.topic(), revision::complete);
+    return revision
+        .completeOnTimeout(new Object(), PAUSE_MIN.toNanos(), TimeUnit.NANOSECONDS)
+        .join();
   }
 
   @Override

@@ -60,6 +60,7 @@ final class Consumers implements Surroundings {
   private final Set<DurableConsumer> busy = ConcurrentHashMap.newKeySet();
 
   private volatile boolean hasLegacyNodes;
+  private volatile int clusterSize;
   private volatile @Nullable Router router;
   private volatile @Nullable Source source;
 
@@ -81,6 +82,7 @@ final class Consumers implements Surroundings {
     context.followNodes(
         live -> {
           hasLegacyNodes = live.hasLegacyNodes();
+          clusterSize = live.all().size();
           scheduler.assign(assignments -> assignments.setNodes(live));
         });
   }
@@ -260,6 +262,10 @@ final class Consumers implements Surroundings {
 
   boolean hasLegacyNodes() {
     return hasLegacyNodes;
+  }
+
+  int clusterSize() {
+    return clusterSize;
   }
 
   /** Returns the consumers that this node owns. */
