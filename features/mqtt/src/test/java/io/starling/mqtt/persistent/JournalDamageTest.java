@@ -137,6 +137,40 @@ final class JournalDamageTest {
     backlog.assertIsWholeOn(wiped);
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void twoDamagedNodesWaitForTheThirdAndReportIfItIsEmpty(boolean isWiped) throws IOException {
+    Backlog backlog = new Backlog(3, 1, "t/#");
+    List<SimulatedCluster.Node> damaged = backlog.cluster.nodes().subList(0, 2);
+    SimulatedCluster.Node third = backlog.cluster.nodes().getLast();
+    third.kill();
+    for (SimulatedCluster.Node node : damaged) {
+      node.store().close();
+      node.kill();
+      Damage.MISSING_SEGMENT.inflict(
+          node.disk(), Damage.segments(node.disk()).getLast(), backlog.random);
+    }
+    for (int starts = 0; starts < 2; starts++) {
+      damaged.forEach(SimulatedCluster.Node::start);
+      backlog.cluster.run(15_000);
+      assertThat(damaged)
+          .allSatisfy(node -> assertThat(node.store().failure()).contains("damaged"));
+    }
+
+    if (isWiped) {
+      third.wipe();
+    }
+    third.start();
+    backlog.cluster.run(5000);
+
+    if (isWiped) {
+      assertThat(backlog.read(backlog.victim)).isNotEmpty();
+      assertThat(backlog.cluster.losses()).containsKey(Loss.DAMAGED);
+    } else {
+      backlog.assertIsWholeOn(backlog.victim);
+    }
+  }
+
   @Test
   void singleNodeCountsDamagedContentAndDeliversTheRest() throws IOException {
     Backlog backlog = new Backlog(1, 1, "t/#");

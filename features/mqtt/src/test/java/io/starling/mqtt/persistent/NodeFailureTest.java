@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -54,6 +55,19 @@ final class NodeFailureTest {
 
     assertThat(publisher.acknowledged()).isEmpty();
     assertThat(cluster.nodes()).filteredOn(node -> node.store().isIsolated()).containsExactly(a);
+  }
+
+  @Test
+  void nodeThatLearnsOfALossBeforeItsClusterDoesAcknowledgesNothingAlone() {
+    start(2);
+    a.linkTo(b).hold();
+    a.linkTo(c).hold();
+    publish("t/1");
+
+    a.process().execute(store -> store.setNodes(Set.of()));
+    cluster.run(1000);
+
+    assertThat(publisher.acknowledged()).isEmpty();
   }
 
   @Test
@@ -151,7 +165,7 @@ final class NodeFailureTest {
     assertThat(cluster.losses()).isEqualTo(Map.of(Loss.SESSION_ENDED, 1L));
     assertThat(a.store().table().mailboxes()).as("only the publisher is left").hasSize(1);
     c.start();
-    cluster.run(70_000);
+    cluster.run(80_000);
     assertThat(a.store().lacksMember()).isFalse();
     assertThat(cluster.nodes()).allSatisfy(node -> assertThat(reader.filtersOn(node)).isNull());
   }

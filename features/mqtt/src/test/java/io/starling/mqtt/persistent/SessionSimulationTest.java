@@ -60,6 +60,7 @@ final class SessionSimulationTest {
     final List<SimulatedDevice> all = new ArrayList<>();
     final Map<SimulatedDevice, List<String>> granted = new HashMap<>();
     boolean isBusy = true;
+    boolean hasStartedWithDamage;
 
     Scenario(long seed) {
       random = new Random(new SplittableRandom(seed).nextLong());
@@ -140,6 +141,9 @@ final class SessionSimulationTest {
       }
       for (SimulatedCluster.Node each : cluster.nodes()) {
         if (each.process() == null) {
+          hasStartedWithDamage |=
+              faults.contains(Fault.DAMAGE_WHILE_STOPPED)
+                  || faults.contains(Fault.DAMAGE_WHILE_RUNNING);
           each.start();
           cluster.run(random.nextInt(1000));
         }
@@ -194,13 +198,13 @@ final class SessionSimulationTest {
               .isEmpty();
         }
       }
-      if (faults.contains(Fault.DAMAGE_WHILE_STOPPED)) {
+      if (hasStartedWithDamage) {
         cluster
             .losses()
             .remove(Loss.DAMAGED); // It can have hit changes that were never replicated.
       }
       assertThat(cluster.losses()).isEmpty();
-      cluster.run(3000);
+      cluster.run(5000);
       long traffic = cluster.traffic();
       cluster.run(3000);
       assertThat(cluster.traffic()).as("idle traffic").isEqualTo(traffic);

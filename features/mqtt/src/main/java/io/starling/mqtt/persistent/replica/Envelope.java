@@ -47,7 +47,8 @@ record Envelope(long origin, long round, long counter, long clock, PeerMessage m
 
   private void writeMessage(ByteBuf out) {
     switch (message) {
-      case PeerMessage.Request request -> writeVector(out.writeByte(REQUEST), request.position());
+      case PeerMessage.Request request ->
+          writeVector(out.writeByte(REQUEST).writeBoolean(request.isIntact()), request.position());
       case PeerMessage.Changes changes ->
           writeBytes(
               out.writeByte(CHANGES).writeByte(STAGES.indexOf(changes.stage())), changes.batch());
@@ -101,7 +102,10 @@ record Envelope(long origin, long round, long counter, long clock, PeerMessage m
   private static PeerMessage read(ByteBuf in) {
     int kind = in.readByte();
     return switch (kind) {
-      case REQUEST -> new PeerMessage.Request(readVector(in));
+      case REQUEST -> {
+        boolean isIntact = in.readBoolean();
+        yield new PeerMessage.Request(readVector(in), isIntact);
+      }
       case CHANGES -> new PeerMessage.Changes(STAGES.get(in.readByte()), readBytes(in));
       case STATUS ->
           new PeerMessage.Status(

@@ -39,6 +39,7 @@ final class Peer {
     long sentBytes;
     long acknowledgedBytes;
 
+    boolean isIntact;
     boolean hasSessions;
     boolean awaitsSnapshot;
     long receivedBytes;
@@ -122,6 +123,11 @@ final class Peer {
     return round.hasSessions;
   }
 
+  /** See {@link PeerMessage.Request}. */
+  boolean isIntact() {
+    return round.isIntact;
+  }
+
   boolean awaitsSnapshot() {
     return round.awaitsSnapshot;
   }
@@ -160,9 +166,9 @@ final class Peer {
 
   // Changes from the peer.
 
-  void request(VersionVector position) {
+  void request(VersionVector position, boolean isIntact) {
     round.awaitsSnapshot = true;
-    send(new PeerMessage.Request(position));
+    send(new PeerMessage.Request(position, isIntact));
   }
 
   void received(PeerMessage.Changes changes) {
@@ -224,7 +230,8 @@ final class Peer {
     return passedProbe;
   }
 
-  void feed(Snapshot snapshot) {
+  void feed(Snapshot snapshot, boolean isIntact) {
+    round.isIntact = isIntact;
     round.isFeeding = true;
     round.snapshot = snapshot;
     round.backlog.clear();

@@ -10,8 +10,13 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("ArrayRecordComponent") // Never compared.
 public sealed interface PeerMessage {
 
-  /** Asks for a snapshot of everything after a position, and then for the sender's new changes. */
-  record Request(VersionVector position) implements PeerMessage {}
+  /**
+   * Asks for a snapshot of everything after a position, and then for the sender's new changes.
+   *
+   * @param isIntact false if the sender has started with a damaged or empty disk, and has not
+   *     copied an intact node since
+   */
+  record Request(VersionVector position, boolean isIntact) implements PeerMessage {}
 
   /** Carries an encoded batch. */
   record Changes(Stage stage, byte[] batch) implements PeerMessage {}

@@ -39,6 +39,9 @@ public final class Peers {
   /** How long such a node looks for the remaining nodes once it has found one. */
   private static final long PARTIAL_SEARCH_MILLIS = 3000;
 
+  /** The list of nodes and the cluster's completeness change separately, within this time. */
+  private static final long VIEW_LAG_MILLIS = 2000;
+
   private static final int CLAIMS_PER_PROBE = 10_000;
 
   private final Environment environment;
@@ -55,6 +58,7 @@ public final class Peers {
   private boolean isProbeDue;
   private long turnMillis;
   private long pingMillis;
+  private long incompleteMillis = -VIEW_LAG_MILLIS;
   private long searchEndMillis;
   private long partialSearchEndMillis;
 
@@ -86,6 +90,7 @@ public final class Peers {
     for (String gone : List.copyOf(all.keySet())) {
       if (!names.contains(gone)) {
         all.remove(gone);
+        incompleteMillis = turnMillis;
         listener.interrupted(gone);
       }
     }
@@ -112,6 +117,9 @@ public final class Peers {
       restartAll();
     }
     turnMillis = now;
+    if (!environment.isClusterComplete()) {
+      incompleteMillis = now;
+    }
     review();
     if (now - pingMillis >= PING_MILLIS) {
       pingMillis = now;
@@ -161,7 +169,7 @@ public final class Peers {
     peer.startRound(number);
     listener.interrupted(peer.name());
     sendProbe(peer, listener.claims());
-    peer.request(table.seen());
+    peer.request(table.seen(), repair.isIntact());
   }
 
   private void sendProbe(Peer peer, List<PeerMessage.Claim> claims) {
@@ -216,7 +224,8 @@ public final class Peers {
 
   private void handle(Peer peer, PeerMessage message) {
     switch (message) {
-      case PeerMessage.Request request -> peer.feed(new Snapshot(table, request.position()));
+      case PeerMessage.Request request ->
+          peer.feed(new Snapshot(table, request.position()), request.isIntact());
       case PeerMessage.Changes changes -> {
         Batch effective = table.apply(BatchCodec.fromNetwork(changes.batch()));
         if (effective != null) {
@@ -241,7 +250,7 @@ public final class Peers {
 
   private void requestOrphanedChanges(Peer peer) {
     if (!peer.awaitsSnapshot() && hasOrphanedChanges(peer.stored().beyond(table.seen()))) {
-      peer.request(table.seen());
+      peer.request(table.seen(), repair.isIntact());
     }
   }
 
@@ -352,7 +361,7 @@ public final class Peers {
    * Returns whether this node knows the sessions and connections of all nodes that it can reach.
    */
   public boolean isCaughtUp() {
-    return hasAllSessions() && (isAlone() || !repair.hasGap());
+    return repair.hasGap() ? hasAllSnapshots() : hasAllSessions();
   }
 
   /** Returns whether this node has whole snapshots from all nodes that it can reach. */
@@ -379,7 +388,9 @@ public final class Peers {
 
   /** Returns whether no member of the cluster is missing. */
   boolean reachesAll() {
-    return responsive.size() == all.size() && environment.isClusterComplete();
+    return responsive.size() == all.size()
+        && environment.isClusterComplete()
+        && turnMillis - incompleteMillis >= VIEW_LAG_MILLIS;
   }
 
   /** Returns whether this node does the work that one node does for a session or a group. */

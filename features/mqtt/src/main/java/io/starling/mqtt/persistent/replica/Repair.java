@@ -47,6 +47,7 @@ final class Repair {
   private final PeerListener listener;
   private final Map<Id, Wanted> wanted = new LinkedHashMap<>();
   private volatile Replay.@Nullable Gap gap;
+  private boolean isIntact;
 
   Repair(
       Environment environment,
@@ -65,6 +66,12 @@ final class Repair {
 
   void replay() throws IOException {
     gap = log.replay();
+    isIntact = gap == null && table.seen().size() > 0;
+  }
+
+  /** See {@link PeerMessage.Request}. */
+  boolean isIntact() {
+    return isIntact;
   }
 
   /** Safe for all threads. */
@@ -72,21 +79,28 @@ final class Repair {
     return gap != null;
   }
 
-  /** Ends the wait once all responsive nodes have sent a snapshot, or if there is no other node. */
+  /** Ends the wait once an intact node has filled the gap, or once no member is left to ask. */
   void closeGap() {
+    if (isIntact || !peers.hasAllSnapshots()) {
+      return;
+    }
     Replay.Gap open = gap;
-    if (open == null || !peers.hasAllSnapshots() || (peers.isAlone() && !peers.reachesAll())) {
+    boolean isRestored =
+        peers.responsive().stream().anyMatch(Peer::isIntact)
+            && (open == null || table.seen().covers(open.salvaged()));
+    isIntact = isRestored || peers.reachesAll();
+    if (open == null || !isIntact) {
       return;
     }
     gap = null;
-    log.checkpointSoon();
-    if (peers.isAlone() || !table.seen().covers(open.salvaged())) {
+    if (isRestored) {
+      LOG.atInfo().log("the damaged MQTT sessions are restored from other nodes");
+    } else {
       listener.unrecoverable(null, open.entries());
       table.apply(new Batch(List.of(), VersionVector.EMPTY, open.salvaged()));
-      peers.restartAll();
-    } else {
-      LOG.atInfo().log("the damaged MQTT sessions are restored from other nodes");
     }
+    log.checkpointSoon();
+    peers.restartAll();
   }
 
   // Contents.

@@ -55,11 +55,22 @@ final class Replay {
     }
     replay(start == 0 ? journal.first() : start, journal.last(), EntryKind.BATCH);
     if (journal.wasCut()) {
-      damage.put(journal.last() + 1, 1L);
+      damage.put(markCut(), 1L);
     }
     return damage.isEmpty()
         ? null
         : new Gap(damage.values().stream().mapToLong(Long::longValue).sum(), salvaged);
+  }
+
+  /** Appends an empty batch entry, so that a restart before the repair finds the gap again. */
+  private long markCut() {
+    long number = journal.last() + 1;
+    try {
+      journal.append(List.of(new JournalEntry(EntryKind.BATCH.idOf(number), 0, new byte[0])));
+    } catch (IOException full) {
+      LOG.atWarn().setCause(full).log("the damage to the MQTT session journal cannot be recorded");
+    }
+    return number;
   }
 
   /** Returns the number of the checkpoint's first entry, or 0 if there is no readable one. */
@@ -94,6 +105,8 @@ final class Replay {
         JournalEntry entry = nextOrNull(entries);
         if (entry == null) {
           damage.put(number, skipDamage(entries));
+        } else if (kind.isKindOf(entry) && entry.bytes().length == 0) {
+          damage.put(number, 1L);
         } else if (kind.isKindOf(entry) && damage.isEmpty()) {
           table.apply(decode(entry, number));
         } else if (kind.isKindOf(entry)) {
