@@ -7,6 +7,7 @@ import subprocess
 import time
 import urllib.request
 
+import paho.mqtt.client as paho
 import pytest
 
 from node import POLL_SECONDS
@@ -86,6 +87,22 @@ def test_why_knows_offline_sessions_and_groups(node):
 
     http(node, 'POST', f'{REALM}/grants', {'effect': 'deny', 'permissions': ['wamp.subscribe'], 'roles': ['pump'], 'uri': 'site.pumps.1'})
     assert 'does not reach pump-1: pump may not subscribe' in why('site/pumps/1')
+
+
+def test_why_knows_a_subscription_that_was_forbidden_at_the_reconnect(node, stack):
+    denial = {'effect': 'deny', 'permissions': ['wamp.subscribe'], 'roles': ['pump'], 'uri': 'site.', 'match': 'prefix'}
+    http(node, 'POST', f'{REALM}/grants', denial)
+    pump = paho.Client('pump-1', clean_session=False)
+    pump.username_pw_set('pump', PASSWORD)
+    pump.connect(*node.address('sessions'))
+    stack.callback(pump.disconnect)
+    while not pump.is_connected():
+        assert pump.loop() == paho.MQTT_ERR_SUCCESS
+    http(node, 'PUT', f'{REALM}/grants', denial)  # Revokes it.
+
+    verdict = http(node, 'GET', f'{REALM}/why/event?topic=site/pumps/1&from=plant&to=pump-1')['verdict']
+
+    assert 'the stored subscription site/pumps/# of client pump-1 is inactive' in verdict
 
 
 def test_commands_list_show_and_delete_a_session(node):

@@ -337,6 +337,19 @@ class PersistentSessionTest {
   }
 
   @Test
+  void messageThatIsNotCommittedInTimeIsCountedAndItsErrorNamesTheCause() {
+    subscribed(5, "a", 1).drop();
+    WampPeer publisher = broker.wamp();
+    broker.store().disk().limit(broker.store().disk().used());
+
+    publisher.send("[16,1,{'acknowledge':true},'a',['x']]");
+    broker.advance(Duration.ofSeconds(25));
+
+    assertThat(publisher.received()).singleElement().asString().contains("second node");
+    assertThat(losses()).isEqualTo(Map.of(Loss.UNCONFIRMED, 1L));
+  }
+
+  @Test
   void fullDiskAcknowledgesNothingAndRecovers() {
     subscribed(5, "a", 1).drop();
     TestClient publisher = broker.client(5);

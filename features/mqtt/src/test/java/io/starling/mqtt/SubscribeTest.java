@@ -10,6 +10,7 @@ import static io.starling.mqtt.packet.PacketType.PUBREC;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.mqtt.Wire.Reply;
+import io.starling.router.port.Counter;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
 import java.util.HashMap;
@@ -192,6 +193,17 @@ class SubscribeTest {
     assertThat(client.publish("a", "").publish("a/b", "").received()).containsExactly("a/b q0: ");
     assertThat(client.send(packet(0xA2, (short) 2, sized(), "a/#")).publish("a/b", "").received())
         .containsExactly("UNSUBACK 2 00");
+  }
+
+  @Test
+  void onlyFiltersThatAreRefusedCountAsRefusals() {
+    broker.deny(uri -> uri.text().equals("a.#") || uri.text().startsWith("b"));
+
+    broker.client(5).subscribe("a/#", 1).subscribe("$share/g/a/#", 1);
+    assertThat(broker.count(Counter.NOT_AUTHORIZED)).isZero();
+
+    broker.client(5).request("b/#", 1).request("$share/g/b/#", 1);
+    assertThat(broker.count(Counter.NOT_AUTHORIZED)).isEqualTo(2);
   }
 
   @Test

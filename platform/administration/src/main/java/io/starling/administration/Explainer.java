@@ -47,6 +47,11 @@ public interface Explainer {
     return List.of();
   }
 
+  /** Returns why a connected subscriber lacks a subscription that the feature has stored. */
+  default List<Check> onMissingSubscription(Uri realm, Uri topic, String subscriber) {
+    return List.of();
+  }
+
   /** Returns why a procedure that the feature should provide has no callee. */
   default List<Check> onMissingCallee(Uri realm, Uri procedure) {
     return List.of();
@@ -73,6 +78,13 @@ public interface Explainer {
       public List<Queue> queues(Uri realm, Uri topic, String subscriber, Receivers receivers) {
         return Stream.of(first, second)
             .flatMap(each -> each.queues(realm, topic, subscriber, receivers).stream())
+            .toList();
+      }
+
+      @Override
+      public List<Check> onMissingSubscription(Uri realm, Uri topic, String subscriber) {
+        return Stream.of(first, second)
+            .flatMap(each -> each.onMissingSubscription(realm, topic, subscriber).stream())
             .toList();
       }
 

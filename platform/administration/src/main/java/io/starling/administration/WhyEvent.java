@@ -46,6 +46,7 @@ record WhyEvent(
         && !sessions.isEmpty()
         && sessions.stream().noneMatch(WhyEvent::isSubscribed)) {
       explainLostPermission(String.valueOf(((Map<?, ?>) sessions.getFirst()).get("authid")));
+      features.onMissingSubscription(realm().uri(), topic, subscriber).forEach(report::require);
     }
     List<Fate> fates = sessions.stream().map(each -> check((Map<?, ?>) each, receivers)).toList();
     int served = (int) fates.stream().filter(Fate.DELIVERED::equals).count();

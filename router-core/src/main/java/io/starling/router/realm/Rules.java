@@ -142,6 +142,11 @@ public final class Rules {
         || (dynamic != null && !permissions.denies(rights, action, uri));
   }
 
+  /** Returns whether grants alone refuse an action, without counting a refusal. */
+  public boolean isRefusedByGrants(Peer peer, Action action, Uri uri, MatchPolicy match) {
+    return dynamic == null && forbids(peer, action, uri, match);
+  }
+
   /** Returns another number when rights have changed. */
   public long rightsVersion() {
     return permissions.version();

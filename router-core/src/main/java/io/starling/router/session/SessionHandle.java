@@ -61,6 +61,11 @@ public final class SessionHandle {
     return rules().isOpenToClients(uri, MatchPolicy.EXACT) && rules().may(session, action, uri);
   }
 
+  /** Returns whether a subscription is certain to be refused. It records no refusal. */
+  public boolean refusesSubscription(Uri pattern, MatchPolicy match) {
+    return rules().isRefusedByGrants(session, Action.SUBSCRIBE, pattern, match);
+  }
+
   /** Returns whether messages of the client still wait for a dynamic authorizer. */
   public boolean isWaiting() {
     return session.waiting() != null;

@@ -52,7 +52,8 @@ public final class QueueExplainer implements Explainer {
     var publication = new Publication(realm.text(), sample, receivers, 0, false, null);
     return queries.ask(
         store -> {
-          Forecast forecast = new Forecast(store, uri, store.intake().forecast(publication));
+          Forecast forecast =
+              new Forecast(store, uri, store.intake().forecast(publication), outage(store));
           return queries.stream(
                   realm.text(), (_, record) -> isNamed(record, subscriber), forecast::explain)
               .flatMap(queues -> queues)
@@ -60,6 +61,51 @@ public final class QueueExplainer implements Explainer {
               .limit(QUEUES_MAX)
               .toList();
         });
+  }
+
+  /** Returns why no queue can confirm a message at the moment, or null. */
+  private @Nullable Check outage(SessionStore store) {
+    if (store.failure() != null) {
+      return Check.fails(
+          "queue", "MQTT queues take no messages: " + store.failure(), "see `starling alarm list`");
+    }
+    return store.isIsolated() && queries.sessions().settings().minReplicas() > 1
+        ? Check.fails(
+            "replicas",
+            "no second node is reachable, which mqtt.sessions.min-replicas requires",
+            "start another node, or run `starling cluster forget` for lost nodes")
+        : null;
+  }
+
+  @Override
+  public List<Check> onMissingSubscription(Uri realm, Uri topic, String subscriber) {
+    List<Stream<Check>> inactive =
+        queries.find(
+            realm.text(),
+            (_, record) -> isOnline(record) && isNamed(record, subscriber),
+            (_, record) ->
+                record.subscriptions().stream()
+                    .filter(stored -> !stored.isShared() && matches(stored, topic))
+                    .map(stored -> inactive(record, stored)));
+    return inactive.stream().flatMap(checks -> checks).limit(1).toList();
+  }
+
+  private static Check inactive(SessionRecord record, Subscription stored) {
+    return Check.fails(
+        "subscription",
+        "the stored subscription "
+            + stored.filter()
+            + " of client "
+            + record.owner().clientId()
+            + " is inactive, because it was forbidden when the client connected",
+        "grant wamp.subscribe on the filter, and then make the client reconnect");
+  }
+
+  private static boolean matches(Subscription subscription, Uri topic) {
+    TopicFilter pattern = subscription.pattern();
+    return PatternTable.<Subscription>empty()
+        .put(pattern.match(), pattern.uri(), subscription)
+        .matchesAny(topic);
   }
 
   private static boolean isNamed(SessionRecord record, String name) {
@@ -76,12 +122,15 @@ public final class QueueExplainer implements Explainer {
    * The store's decision on one event.
    *
    * @param hasRoom by the id of each session and group that the event matches
+   * @param outage why no queue can confirm it, or null
    */
-  private record Forecast(SessionStore store, Uri topic, Map<Long, Boolean> hasRoom) {
+  private record Forecast(
+      SessionStore store, Uri topic, Map<Long, Boolean> hasRoom, @Nullable Check outage) {
 
-    /** The router explains a connected client's own subscriptions, unless its queue is full. */
+    /** The router explains a connected client's own subscriptions, unless its queue fails. */
     Stream<Queue> explain(Mailbox mailbox, SessionRecord record) {
-      List<Subscription> matching = record.subscriptions().stream().filter(this::matches).toList();
+      List<Subscription> matching =
+          record.subscriptions().stream().filter(it -> matches(it, topic)).toList();
       Stream<Queue> groups =
           matching.stream().filter(Subscription::isShared).map(shared -> ofGroup(record, shared));
       Subscription own =
@@ -91,18 +140,11 @@ public final class QueueExplainer implements Explainer {
               .orElse(null);
       boolean isExplained =
           isOnline(record)
-              ? hasRoom.getOrDefault(mailbox.id(), true)
+              ? !hasRoom.containsKey(mailbox.id()) || (hasRoom.get(mailbox.id()) && outage == null)
               : own == null && !matching.isEmpty();
       return isExplained
           ? groups
           : Stream.concat(Stream.of(ofSession(mailbox, record, own)), groups);
-    }
-
-    private boolean matches(Subscription subscription) {
-      TopicFilter pattern = subscription.pattern();
-      return PatternTable.<Subscription>empty()
-          .put(pattern.match(), pattern.uri(), subscription)
-          .matchesAny(topic);
     }
 
     private Queue ofSession(Mailbox mailbox, SessionRecord record, @Nullable Subscription own) {
@@ -153,6 +195,9 @@ public final class QueueExplainer implements Explainer {
       Boolean fits = hasRoom.get(mailbox.id());
       if (fits == null) {
         return Check.fails("lists", owner + " is excluded by the options", Fate.NOT_LISTED);
+      }
+      if (outage != null) {
+        return outage;
       }
       String length = "; messages in the queue: " + mailbox.size();
       return fits

@@ -95,6 +95,11 @@ final class QueueLosses {
               "not_stored",
               "the disk failed or did not keep up; publishers that wait were told",
               "check the disk, and publish with QoS 1 or acknowledgement");
+      case UNCONFIRMED ->
+          LossCause.live(
+              "not_confirmed",
+              "no second node or no disk confirmed a message in time; it may still be delivered",
+              "see 'starling alarm list', start a second node, and publish the message again");
       case DAMAGED ->
           LossCause.durable("damaged", "the session journal is damaged", "replace the disk");
       case MESSAGE_EXPIRED ->
@@ -106,12 +111,13 @@ final class QueueLosses {
           LossCause.live(
               "session_ended",
               "a session expired, it or its user was deleted, or a group lost its last member",
-              "connect with a longer session expiry interval, up to mqtt.sessions.max-expiry");
+              "the audit log shows deletions; if it expired, connect with a longer session expiry"
+                  + " interval, up to mqtt.sessions.max-expiry");
       case NOT_AUTHORIZED ->
           LossCause.live(
               "not_authorized",
               "the client lost the permission for a queued message",
-              "grant wamp.subscribe on the topic");
+              "grant wamp.subscribe on the topic, and then make the client reconnect");
       case TOO_LARGE ->
           LossCause.live(
               "too_large",

@@ -7,6 +7,8 @@ public enum Loss {
   QUEUE_FULL,
   REFUSED,
   STORAGE_FAILED,
+  /** It was queued, but not committed in time. */
+  UNCONFIRMED,
   DAMAGED,
   MESSAGE_EXPIRED,
   SESSION_ENDED,

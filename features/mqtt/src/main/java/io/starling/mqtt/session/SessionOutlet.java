@@ -34,7 +34,14 @@ public final class SessionOutlet implements Outlet {
   private static final Failure FULL =
       new Failure(WampUris.LIMIT_EXCEEDED, "the queue of a persistent MQTT session is full");
   private static final Failure UNAVAILABLE =
-      new Failure(WampUris.UNAVAILABLE, "the message could not be stored for MQTT sessions");
+      new Failure(
+          WampUris.UNAVAILABLE,
+          "the disk for MQTT sessions has failed or does not keep up; see the alarms");
+  private static final Failure UNCONFIRMED =
+      new Failure(
+          WampUris.UNAVAILABLE,
+          "the message for MQTT sessions did not reach the disk or a second node in time; see the"
+              + " alarms");
 
   private final StoreExecutor sessions;
   private final Predicate<Uri> isServed;
@@ -123,6 +130,9 @@ public final class SessionOutlet implements Outlet {
     Consumer<Publication.Result> finished =
         result -> {
           pendingBytes.addAndGet(-size);
+          if (result == Publication.Result.UNCONFIRMED) {
+            sessions.host().lost(realm, null, Loss.UNCONFIRMED, 1);
+          }
           then.accept(failureOf(result));
         };
     boolean hasNoDeadline = event.source() == Source.BRIDGE;
@@ -147,7 +157,8 @@ public final class SessionOutlet implements Outlet {
     return switch (result) {
       case STORED -> null;
       case FULL -> FULL;
-      case UNAVAILABLE, UNCONFIRMED -> UNAVAILABLE;
+      case UNAVAILABLE -> UNAVAILABLE;
+      case UNCONFIRMED -> UNCONFIRMED;
     };
   }
 

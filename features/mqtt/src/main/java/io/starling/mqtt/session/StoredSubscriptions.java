@@ -96,7 +96,9 @@ final class StoredSubscriptions {
               ReasonCode.TOPIC_FILTER_INVALID,
               "expected $share/GROUP/FILTER, with no wildcard in GROUP"));
     } else {
-      authorize(shared, null, then);
+      TopicFilter whole = shared.pattern();
+      boolean excludesParent = !session.subscriptions().firstChoice(whole).equals(whole);
+      authorize(new Subscription(shared.filter(), excludesParent, options), null, then);
     }
   }
 
@@ -111,7 +113,8 @@ final class StoredSubscriptions {
               if (refusal == null) {
                 put(shared);
                 then.accept(new Outcome(ReasonCode.granted(shared.options().qos()), ""));
-              } else if (refusal.isPermanent() && pattern.withoutParent() != null) {
+              } else if (refusal.isPermanent()
+                  && session.subscriptions().secondChoice(pattern) != null) {
                 authorize(new Subscription(shared.filter(), true, shared.options()), refusal, then);
               } else {
                 then.accept(first == null ? refusal : first);

@@ -60,7 +60,7 @@ final class Subscriptions {
     TopicFilter pattern = TopicFilter.of(wanted.filter());
     Filter present = find(pattern);
     subscribe(
-        present == null ? pattern : present.pattern(),
+        present == null ? firstChoice(pattern) : present.pattern(),
         options,
         outcome -> {
           if (session.persistent() != null && !outcome.reason().isFailure()) {
@@ -70,6 +70,25 @@ final class Subscriptions {
           }
           then.accept(outcome);
         });
+  }
+
+  /** Omits the parent topic at once if only that is refused, so that no refusal is reported. */
+  TopicFilter firstChoice(TopicFilter pattern) {
+    TopicFilter narrower = secondChoice(pattern);
+    return narrower != null && isRefused(pattern) ? narrower : pattern;
+  }
+
+  /**
+   * Returns what to ask for if a pattern is refused, or null. A grant on the prefix {@code a.}
+   * allows {@code a/#}, but without the parent topic {@code a}.
+   */
+  @Nullable TopicFilter secondChoice(TopicFilter pattern) {
+    TopicFilter narrower = pattern.withoutParent();
+    return narrower == null || isRefused(narrower) ? null : narrower;
+  }
+
+  private boolean isRefused(TopicFilter pattern) {
+    return session.handle().refusesSubscription(pattern.uri(), pattern.match());
   }
 
   /** Asks the router whether the client can subscribe to a pattern, and reports any refusal. */
@@ -132,15 +151,12 @@ final class Subscriptions {
     }
   }
 
-  /**
-   * A grant on the prefix {@code a.} allows {@code a/#}, but without the parent topic {@code a}.
-   */
   private void refused(
       TopicFilter pattern,
       Packet.SubscriptionOptions options,
       Outcome refusal,
       Consumer<Outcome> then) {
-    TopicFilter narrower = pattern.withoutParent();
+    TopicFilter narrower = secondChoice(pattern);
     if (refusal.reason() == ReasonCode.NOT_AUTHORIZED && narrower != null) {
       Consumer<Outcome> asWritten =
           retried -> then.accept(retried.reason().isFailure() ? refusal : retried);
