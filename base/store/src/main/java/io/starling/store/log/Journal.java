@@ -284,9 +284,12 @@ public final class Journal implements Closeable {
     log.beginGeneration();
   }
 
-  /** Returns whether opening the journal has cut off a damaged end. */
-  public boolean wasCut() {
-    return log.opening().wasCut();
+  /**
+   * Returns how many entries were cut off with a damaged end when the journal was opened. After a
+   * power cut, the true number can be higher.
+   */
+  public long cutEntries() {
+    return log.cutRecords();
   }
 
   /** Returns the size of its segments. */

@@ -51,6 +51,7 @@ public final class Log implements Closeable {
   private int generation;
   private final long epoch;
   private final Opening opening;
+  private final long cutRecords;
   private final List<Segment> segments;
   private final List<Long> checkpoints;
   private DiskFile file;
@@ -74,6 +75,7 @@ public final class Log implements Closeable {
     this.generation = recovery.generation();
     this.epoch = recovery.epoch();
     this.opening = recovery.opening();
+    this.cutRecords = recovery.cutRecords();
     this.segments = recovery.segments();
     this.checkpoints = recovery.checkpoints();
     boolean isNew = segments.isEmpty() && recovery.last() == 0;
@@ -415,6 +417,11 @@ public final class Log implements Closeable {
   /** Returns what opening it came upon. */
   public Opening opening() {
     return opening;
+  }
+
+  /** See {@link Journal#cutEntries}. */
+  long cutRecords() {
+    return cutRecords;
   }
 
   /** Returns how often it has waited for the medium. */

@@ -50,6 +50,7 @@ final class Recovery {
 
   private boolean wasTorn;
   private boolean wasCut;
+  private long cutRecords;
   private int spoiledCheckpoints;
 
   /**
@@ -325,6 +326,7 @@ final class Recovery {
       }
     }
     wasCut = true;
+    cutRecords = Math.max(1, acknowledged - last);
   }
 
   private void setAside(Segment segment, String suffix) throws IOException {
@@ -379,6 +381,10 @@ final class Recovery {
 
   long last() {
     return last;
+  }
+
+  long cutRecords() {
+    return cutRecords;
   }
 
   Log.Opening opening() {

@@ -196,7 +196,9 @@ final class JournalDamageTest {
 
       backlog.restart();
 
-      assertThat(backlog.read(backlog.victim)).hasSizeGreaterThan(MESSAGES / 3);
+      List<String> received = backlog.read(backlog.victim);
+      assertThat(received).hasSizeGreaterThan(MESSAGES / 3);
+      assertThat(counted.get(Loss.DAMAGED)).isGreaterThanOrEqualTo(MESSAGES - received.size());
       assertThat(backlog.cluster.losses()).containsKey(Loss.DAMAGED).isEqualTo(counted);
     }
   }

@@ -24,6 +24,9 @@ final class Replay {
 
   private static final Logger LOG = LoggerFactory.getLogger(Replay.class);
 
+  /** Replaces the format byte in a batch entry that only has the number of cut-off entries. */
+  private static final byte CUT = 0;
+
   /**
    * Changes that are missing from the table because the journal is damaged.
    *
@@ -54,19 +57,20 @@ final class Replay {
       replay(journal.first(), journal.last(), EntryKind.PAGE);
     }
     replay(start == 0 ? journal.first() : start, journal.last(), EntryKind.BATCH);
-    if (journal.wasCut()) {
-      damage.put(markCut(), 1L);
+    if (journal.cutEntries() > 0) {
+      damage.put(markCut(), journal.cutEntries());
     }
     return damage.isEmpty()
         ? null
         : new Gap(damage.values().stream().mapToLong(Long::longValue).sum(), salvaged);
   }
 
-  /** Appends an empty batch entry, so that a restart before the repair finds the gap again. */
+  /** Appends a marker, so that a restart before the repair finds the gap again. */
   private long markCut() {
     long number = journal.last() + 1;
+    byte[] marker = Fields.encode(out -> out.writeByte(CUT).writeLong(journal.cutEntries()));
     try {
-      journal.append(List.of(new JournalEntry(EntryKind.BATCH.idOf(number), 0, new byte[0])));
+      journal.append(List.of(new JournalEntry(EntryKind.BATCH.idOf(number), 0, marker)));
     } catch (IOException full) {
       LOG.atWarn().setCause(full).log("the damage to the MQTT session journal cannot be recorded");
     }
@@ -105,8 +109,8 @@ final class Replay {
         JournalEntry entry = nextOrNull(entries);
         if (entry == null) {
           damage.put(number, skipDamage(entries));
-        } else if (kind.isKindOf(entry) && entry.bytes().length == 0) {
-          damage.put(number, 1L);
+        } else if (kind.isKindOf(entry) && entry.bytes()[0] == CUT) {
+          damage.put(number, ByteBuffer.wrap(entry.bytes()).getLong(1));
         } else if (kind.isKindOf(entry) && damage.isEmpty()) {
           table.apply(decode(entry, number));
         } else if (kind.isKindOf(entry)) {
