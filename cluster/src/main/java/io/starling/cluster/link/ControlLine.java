@@ -1,9 +1,13 @@
 package io.starling.cluster.link;
 
 import io.netty.buffer.ByteBuf;
+import io.starling.cluster.relay.OnDemandLink;
+import io.starling.cluster.wire.ControlCodec;
 import io.starling.cluster.wire.ControlMessage;
+import io.starling.cluster.wire.Octets;
 import io.starling.cluster.wire.WireViolation;
 import java.security.cert.Certificate;
+import java.util.Objects;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
 
@@ -11,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  * The control connection of a link. Another one can take its place, while messages go on in order:
  * each end says with an empty frame that it sends on the other one from then on, and reads that one
  * when it has read such a frame.
+ *
+ * <p>If no connection takes its place, the empty frames close an idle link. Its {@link
+ * OnDemandLink} then relays the messages until a connection is attached again.
  *
  * <p>Threads: confined to the cluster's event loop.
  */
@@ -20,7 +27,16 @@ final class ControlLine implements FrameChannel.Owner {
 
   private final FrameChannel.Owner link;
   private final Runnable moved;
-  private FrameChannel connection;
+  private volatile FrameChannel connection;
+  private @Nullable Certificate acceptor;
+
+  /** Null until the link is up. */
+  private @Nullable OnDemandLink<Octets> onDemand;
+
+  private boolean isDetached;
+
+  /** Replaces the connection's writability while messages are relayed; read by any thread. */
+  private volatile @Nullable Boolean relayHasRoom;
 
   /** The one that takes its place. */
   private @Nullable FrameChannel next;
@@ -55,11 +71,17 @@ final class ControlLine implements FrameChannel.Owner {
   }
 
   void send(ControlMessage message) {
-    output().send(message);
+    if (onDemand == null || onDemand.isConnected()) {
+      output().send(message);
+    } else {
+      onDemand.send(ControlCodec.encode(message));
+      relayHasRoom = onDemand.isWritable();
+    }
   }
 
   boolean isWritable() {
-    return output().isWritable();
+    Boolean hasRoom = relayHasRoom;
+    return hasRoom == null ? output().isWritable() : hasRoom;
   }
 
   /** Returns this end's host, as it is written. */
@@ -69,7 +91,20 @@ final class ControlLine implements FrameChannel.Owner {
 
   /** Returns who answers at the other end, when this one has dialled. */
   Certificate acceptor() {
-    return acceptorOf(connection);
+    if (!isDetached) {
+      acceptor = acceptorOf(connection);
+    }
+    return Objects.requireNonNull(acceptor, "only the dialer knows the acceptor's certificate");
+  }
+
+  /**
+   * Returns whether a later connection may be given the link's ticket. Without a secret, any
+   * certificate of the authority admits its holder anyway.
+   */
+  boolean trusts(FrameChannel later, NodeLink.Home home) {
+    return home.hasNoSecret()
+        || acceptor().equals(acceptorOf(later))
+        || home.isRenewal(acceptor(), acceptorOf(later));
   }
 
   /** Returns who answers a connection that this end has dialled. */
@@ -86,6 +121,54 @@ final class ControlLine implements FrameChannel.Owner {
     if (next != null) {
       next.close();
     }
+  }
+
+  // No connection.
+
+  /** Lets the link close and reopen its connections from now on. */
+  void setOnDemand(OnDemandLink<Octets> link) {
+    onDemand = link;
+  }
+
+  OnDemandLink<Octets> onDemand() {
+    return Objects.requireNonNull(onDemand, "the link is not up");
+  }
+
+  /** Returns whether the other node's messages arrive through other nodes. */
+  boolean isDetached() {
+    return isDetached;
+  }
+
+  /** Sends the last frame on this connection. */
+  void endOutput() {
+    relayHasRoom = true;
+    connection.send(LAST);
+  }
+
+  /** The dialer ends its output first, and closes the connection when the acceptor has replied. */
+  private void detach() {
+    if (onDemand == null) {
+      throw new WireViolation("expected a control message, found an empty frame");
+    }
+    boolean isReply = !onDemand.isConnected();
+    connection.setOwner(new Over());
+    if (isReply) {
+      acceptor = acceptorOf(connection);
+      connection.close();
+    }
+    isDetached = true;
+    onDemand.inputEnded();
+  }
+
+  /** Continues on a reopened connection. */
+  void attach(FrameChannel reopened) {
+    connection.close();
+    connection = reopened;
+    isDetached = false;
+    relayHasRoom = null;
+    begin();
+    onDemand().connected();
+    link.writable();
   }
 
   // Another connection.
@@ -114,7 +197,8 @@ final class ControlLine implements FrameChannel.Owner {
   private void moveInput() {
     FrameChannel other = next;
     if (other == null) {
-      throw new WireViolation("expected a control message, found an empty frame");
+      detach();
+      return;
     }
     FrameChannel before = connection;
     before.setOwner(new Over());

@@ -21,25 +21,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class DataConnections implements Lane.Owner {
 
-  /** The link that the connections belong to. */
-  interface Owner {
-
-    /** Called when all connections have arrived on their loops. */
-    void lanesOpen();
-
-    /** Called for each connection that fails or closes. */
-    void laneFailed(String reason);
-  }
-
   static final byte[] READY = GreetingCodec.write(new Ready());
 
   private final NodeLink.Home home;
   private final LinkTerms terms;
   private final ControlLine control;
   private final LinkedNode node;
-  private final Owner owner;
+  private final NodeLink owner;
   private final Lane[] lanes;
   private final Shortcut shortcut;
+  private final Reconnector reconnector;
 
   /** Connections that this end has dialled, and that the other end has not answered yet. */
   private final Map<Integer, FrameChannel> greeting = new HashMap<>();
@@ -51,7 +42,7 @@ final class DataConnections implements Lane.Owner {
   private boolean isClosing;
 
   DataConnections(
-      NodeLink.Home home, LinkTerms terms, ControlLine control, LinkedNode node, Owner owner) {
+      NodeLink.Home home, LinkTerms terms, ControlLine control, LinkedNode node, NodeLink owner) {
     this.home = home;
     this.terms = terms;
     this.control = control;
@@ -59,6 +50,7 @@ final class DataConnections implements Lane.Owner {
     this.owner = owner;
     this.lanes = new Lane[terms.lanes()];
     this.shortcut = new Shortcut(home, terms, control, lanes);
+    this.reconnector = new Reconnector(home, owner, control, lanes);
   }
 
   void dial() {
@@ -67,9 +59,13 @@ final class DataConnections implements Lane.Owner {
     }
   }
 
-  /** Takes a connection from the dialer. On a link that is up, it replaces a relayed connection. */
+  /**
+   * Takes a connection from the dialer. On a link that is up, it replaces an earlier connection.
+   */
   void accept(int number, FrameChannel connection, boolean isLinkUp) {
-    if (isLinkUp) {
+    if (isLinkUp && shortcut.isDone()) {
+      reconnector.accept(number, connection);
+    } else if (isLinkUp) {
       shortcut.accept(number, connection);
     } else if (isClosing || number >= lanes.length || lanes[number] != null) {
       throw new WireViolation("expected a data connection that is missing, found " + number);
@@ -119,6 +115,25 @@ final class DataConnections implements Lane.Owner {
     home.eventLoop().execute(() -> shortcut.moved(lane));
   }
 
+  @Override
+  public void paused(Lane lane) {
+    home.eventLoop().execute(() -> reconnector.paused(lane));
+  }
+
+  @Override
+  public void resumed(Lane lane) {
+    home.eventLoop().execute(() -> reconnector.resumed(lane));
+  }
+
+  @Override
+  public void needed() {
+    home.eventLoop().execute(owner::use);
+  }
+
+  Reconnector reconnector() {
+    return reconnector;
+  }
+
   /** Sends {@link Ready} on each connection. */
   void greet() {
     begun.forEach(lane -> lane.greet(READY));
@@ -135,6 +150,7 @@ final class DataConnections implements Lane.Owner {
   void close() {
     isClosing = true;
     shortcut.close();
+    reconnector.close();
     greeting.values().forEach(FrameChannel::close);
     begun.forEach(Lane::close);
   }

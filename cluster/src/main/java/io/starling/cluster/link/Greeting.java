@@ -61,6 +61,13 @@ sealed interface Greeting {
   record TunnelWanted(Octets pass, UUID node) implements Greeting {}
 
   /**
+   * Asks the dialer of a link to reopen its connections. The reply is {@link Ready}.
+   *
+   * @param link the link's number
+   */
+  record LinkWanted(long link) implements Greeting {}
+
+  /**
    * That the sender can take what the other one sends: on a data connection from the acceptor, on
    * the control connection from the dialer, when all data connections are there.
    */

@@ -6,6 +6,7 @@ import io.netty.buffer.Unpooled;
 import io.starling.cluster.link.Greeting.Agreed;
 import io.starling.cluster.link.Greeting.Introduced;
 import io.starling.cluster.link.Greeting.LaneOpened;
+import io.starling.cluster.link.Greeting.LinkWanted;
 import io.starling.cluster.link.Greeting.Proven;
 import io.starling.cluster.link.Greeting.Ready;
 import io.starling.cluster.link.Greeting.Refused;
@@ -36,6 +37,7 @@ final class GreetingCodec {
   private static final int LANE_OPENED = 5;
   private static final int READY = 6;
   private static final int TUNNEL_WANTED = 7;
+  private static final int LINK_WANTED = 8;
 
   private static final int NUMBER_MAX = (1 << 16) - 1;
   private static final int TEXT_MAX = 512;
@@ -76,6 +78,10 @@ final class GreetingCodec {
         out.writeByte(LANE_OPENED);
         fields.bytes(1, m.ticket().bytes());
         fields.integer(2, m.number());
+      }
+      case LinkWanted m -> {
+        out.writeByte(LINK_WANTED);
+        fields.integer(1, m.link());
       }
       case Ready _ -> out.writeByte(READY);
       case TunnelWanted m -> {
@@ -120,6 +126,7 @@ final class GreetingCodec {
         case REFUSED -> refused(fields);
         case LANE_OPENED -> laneOpened(fields);
         case READY -> new Ready();
+        case LINK_WANTED -> linkWanted(fields);
         case TUNNEL_WANTED -> tunnelWanted(fields);
         default -> throw new WireViolation("expected a greeting, found type " + greeting[0]);
       };
@@ -229,6 +236,16 @@ final class GreetingCodec {
       }
     }
     return new LaneOpened(ticket, number);
+  }
+
+  private static LinkWanted linkWanted(FieldReader in) {
+    long link = 0;
+    while (in.next()) {
+      if (in.number() == 1) {
+        link = in.integer();
+      }
+    }
+    return new LinkWanted(link);
   }
 
   private static TunnelWanted tunnelWanted(FieldReader in) {

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import io.starling.cluster.link.Greeting.Agreed;
 import io.starling.cluster.link.Greeting.Introduced;
 import io.starling.cluster.link.Greeting.LaneOpened;
+import io.starling.cluster.link.Greeting.LinkWanted;
 import io.starling.cluster.link.Greeting.Proven;
 import io.starling.cluster.link.Greeting.Ready;
 import io.starling.cluster.link.Greeting.Refused;
@@ -171,7 +172,7 @@ final class Handshake {
       case Proven proofs when !proven -> proven(known, proofs.proofs());
       case Agreed terms when proven -> agreed(known, terms);
       case Refused refused -> refused(known, refused.refusal());
-      case Introduced _, Proven _, Agreed _, LaneOpened _, TunnelWanted _, Ready _ ->
+      case Introduced _, Proven _, Agreed _, LaneOpened _, LinkWanted _, TunnelWanted _, Ready _ ->
           throw unexpected(read);
     }
   }

@@ -46,8 +46,10 @@ final class Heartbeats implements RingMonitor.Link {
 
   void take(Heartbeat heartbeat) {
     sessions = heartbeat.sessions();
-    timing.take(heartbeat, System.nanoTime(), System.currentTimeMillis());
-    node.setClockOffset(timing.clockOffsetMillis());
+    if (!control.isDetached()) { // Other nodes delay a heartbeat by an unknown time.
+      timing.take(heartbeat, System.nanoTime(), System.currentTimeMillis());
+      node.setClockOffset(timing.clockOffsetMillis());
+    }
     if (!heartbeat.isReply() && liveness.needsReply()) {
       control.send(
           timing.next(System.nanoTime(), System.currentTimeMillis(), home.sessions(), true));
@@ -85,7 +87,12 @@ final class Heartbeats implements RingMonitor.Link {
   public boolean wasUsed() {
     long before = lastTraffic;
     lastTraffic = traffic.getAsLong();
-    return lastTraffic != before;
+    return lastTraffic != before && !isClosed();
+  }
+
+  @Override
+  public boolean isClosed() {
+    return control.onDemand().isClosed();
   }
 
   @Override

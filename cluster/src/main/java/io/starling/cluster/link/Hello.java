@@ -68,6 +68,14 @@ record Hello(
     /** The first version in which nodes reply to heartbeats, and report overdue nodes. */
     private static final int REPORTS_SUSPECTS = 5;
 
+    /** The first version in which idle links close their connections. */
+    private static final int CLOSES_IDLE_LINKS = 5;
+
+    /** Returns whether a node that speaks these can close and reopen a link's connections. */
+    boolean closeIdleLinks() {
+      return max >= CLOSES_IDLE_LINKS;
+    }
+
     /** Returns whether a node that speaks these reports overdue nodes to the others. */
     boolean reportSuspects() {
       return max >= REPORTS_SUSPECTS;

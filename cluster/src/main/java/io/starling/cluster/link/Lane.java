@@ -9,6 +9,7 @@ import io.netty.channel.EventLoop;
 import io.netty.handler.codec.DecoderException;
 import io.netty.util.ReferenceCountUtil;
 import io.netty.util.concurrent.Future;
+import io.starling.cluster.link.Handshake.Side;
 import io.starling.cluster.port.ClusterCounter;
 import io.starling.cluster.port.Core;
 import io.starling.cluster.wire.LaneReader;
@@ -28,7 +29,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Another channel can take the place of its present one, while messages go on in order. Each end
  * says with an empty frame that it sends on the other channel from then on, and reads that one when
- * it has read such a frame.
+ * it has read such a frame. If no channel takes its place, these frames pause an idle lane. It then
+ * queues its messages until the link has {@linkplain Reconnector reopened} a channel.
  *
  * <p>While the loops have more work than they should, nothing is read here; then the other node
  * feels it, and refuses calls and drops events at their origin.
@@ -58,6 +60,24 @@ final class Lane extends ChannelInboundHandlerAdapter implements Flushable {
 
     /** Called when the other end has gone to another channel, and so has this one. */
     void moved(Lane lane);
+
+    /** Called on the end that began a pause, when it has closed the channel. */
+    void paused(Lane lane);
+
+    /** Called on the dialer when the lane has a channel again. */
+    void resumed(Lane lane);
+
+    /** Called when messages are waiting for a paused lane. */
+    void needed();
+  }
+
+  private enum State {
+    ACTIVE,
+    /** This end has sent its last frame, and waits for the other end's. */
+    PAUSING,
+    PAUSED,
+    /** The acceptor has a new channel, and waits for the dialer's first frame. */
+    RESUMING
   }
 
   private final NettyLoop loop;
@@ -75,6 +95,8 @@ final class Lane extends ChannelInboundHandlerAdapter implements Flushable {
   /** Where it reads when the other end has gone there. */
   private volatile @Nullable Channel next;
 
+  private volatile State state = State.ACTIVE;
+  private boolean isChannelRequested;
   private boolean isResting;
   private boolean hasEnded;
 
@@ -118,7 +140,75 @@ final class Lane extends ChannelInboundHandlerAdapter implements Flushable {
 
   /** Ends the connection; from any thread. Its own knows which channel is the present one. */
   void close() {
-    loop.eventLoop().execute(() -> channel.close());
+    loop.eventLoop().execute(this::closeNow);
+  }
+
+  private void closeNow() {
+    if (state == State.PAUSED) {
+      end();
+    } else {
+      channel.close();
+    }
+  }
+
+  // No channel.
+
+  /** Returns false while the lane is paused; from any thread. */
+  boolean hasChannel() {
+    return state != State.PAUSED;
+  }
+
+  /** Closes the channel when both ends have sent what they have queued; from any thread. */
+  void pause() {
+    loop.eventLoop()
+        .execute(
+            () -> {
+              state = State.PAUSING;
+              output.pause();
+            });
+  }
+
+  private void inputPaused() {
+    boolean isReply = state == State.PAUSING;
+    state = State.PAUSED;
+    if (isReply) {
+      channel.close();
+      owner.paused(this);
+    } else {
+      output.pause();
+    }
+  }
+
+  /** Continues on a reopened connection; on the cluster's thread. */
+  void resume(FrameChannel connection, Side side) {
+    connection.moveTo(loop.eventLoop(), this, () -> resume(connection.channel(), side));
+  }
+
+  private void resume(Channel reopened, Side side) {
+    if (hasEnded || state != State.PAUSED) {
+      reopened.close();
+      return;
+    }
+    Channel before = channel;
+    channel = reopened;
+    state = State.RESUMING;
+    before.close();
+    if (!reopened.isActive()) {
+      end();
+      return;
+    }
+    reopened.config().setAutoRead(!isResting);
+    FrameChannel.send(reopened, side == Side.DIALER ? new byte[0] : DataConnections.READY);
+    if (side == Side.DIALER) {
+      resumeOutput();
+      owner.resumed(this);
+    }
+  }
+
+  private void resumeOutput() {
+    state = State.ACTIVE;
+    isChannelRequested = false;
+    output.resume(channel);
   }
 
   // Another channel.
@@ -148,11 +238,7 @@ final class Lane extends ChannelInboundHandlerAdapter implements Flushable {
   }
 
   /** The other end sends on the other channel from now on. */
-  private void moveInput() {
-    Channel other = next;
-    if (other == null) {
-      throw new WireViolation("expected a frame, found an empty one");
-    }
+  private void moveInput(Channel other) {
     Channel before = channel;
     channel = other;
     next = null;
@@ -176,26 +262,31 @@ final class Lane extends ChannelInboundHandlerAdapter implements Flushable {
   /** Writes what a loop has appended; on the thread of that loop. */
   void flushFrom(NettyLoop sender) {
     if (sender == loop) {
-      output.flush();
+      flush();
     } else {
-      loop.eventLoop().execute(output::flush);
+      loop.eventLoop().execute(this::flush);
     }
   }
 
   /** Ends the link with a node that does not take what cannot be dropped. */
   void endIfOverfull() {
-    if (output.isOverfull() && channel.isOpen()) {
+    if (output.isOverfull() && (channel.isOpen() || state == State.PAUSED)) {
       LOG.atWarn()
           .addKeyValue("node", node.name())
           .addKeyValue("bytes", output.queuedBytes())
           .log("another node is not reading its responses; closing the link");
       channel.close();
+      close();
     }
   }
 
   @Override
   public void flush() {
     output.flush();
+    if (state != State.ACTIVE && !isChannelRequested && output.isWaitingForChannel()) {
+      isChannelRequested = true;
+      owner.needed();
+    }
   }
 
   @Override
@@ -205,6 +296,7 @@ final class Lane extends ChannelInboundHandlerAdapter implements Flushable {
         .addKeyValue("node", node.name())
         .log("a connection to another node failed; closing the link");
     channel.close();
+    close();
   }
 
   @Override
@@ -244,13 +336,26 @@ final class Lane extends ChannelInboundHandlerAdapter implements Flushable {
 
   private void frame(ByteBuf in, int index, int length) {
     if (length == 0) {
-      moveInput();
+      emptyFrame();
       return;
     }
     NodeMessage message = reader.read(in, index, length);
     if (message != null && channel.isOpen()) {
       node.counts().received(loopNumber, message);
       core.receive(loopNumber, node, message);
+    }
+  }
+
+  private void emptyFrame() {
+    Channel other = next;
+    if (other != null) {
+      moveInput(other);
+    } else if (state == State.RESUMING) {
+      resumeOutput();
+    } else if (state != State.PAUSED) {
+      inputPaused();
+    } else {
+      throw new WireViolation("expected no frame after the last one, found an empty one");
     }
   }
 
@@ -276,7 +381,7 @@ final class Lane extends ChannelInboundHandlerAdapter implements Flushable {
   @Override
   public void channelInactive(ChannelHandlerContext context) {
     Channel gone = context.channel();
-    if (gone.equals(channel) || output.leadsTo(gone)) {
+    if ((gone.equals(channel) && state != State.PAUSED) || output.leadsTo(gone)) {
       end();
     } else if (gone.equals(next)) {
       next = null;

@@ -47,6 +47,12 @@ final class LaneOutput {
   private int left;
   private boolean released;
 
+  /** Whether messages after the last frame must wait until {@link #resume}. */
+  private boolean isPausing;
+
+  /** Whether that last frame has left, so that there is no channel. */
+  private volatile boolean isPaused;
+
   /** The bytes that are complete and not handed to the network. */
   private final AtomicLong waiting = new AtomicLong();
 
@@ -101,7 +107,7 @@ final class LaneOutput {
    * within its call that says so.
    */
   void flush() {
-    while (channel.isWritable()) {
+    while (!isPaused && channel.isWritable()) {
       ByteBuf next = next();
       if (next == null) {
         return;
@@ -119,6 +125,31 @@ final class LaneOutput {
    * leaves on the present one.
    */
   void moveTo(Channel other) {
+    endChannel(other);
+  }
+
+  /** Ends the output on the present channel like {@link #moveTo}, and queues later messages. */
+  void pause() {
+    if (!isPausing) {
+      isPausing = true;
+      endChannel(null);
+    }
+  }
+
+  /** Sends the queued messages on a new channel. */
+  void resume(Channel other) {
+    channel = other;
+    isPausing = false;
+    isPaused = false;
+    flush();
+  }
+
+  /** Returns whether messages are queued, and there is no channel for them; from any thread. */
+  synchronized boolean isWaitingForChannel() {
+    return isPaused && (open != null || !complete.isEmpty());
+  }
+
+  private void endChannel(@Nullable Channel other) {
     synchronized (this) {
       if (released) {
         return;
@@ -131,13 +162,14 @@ final class LaneOutput {
   }
 
   private synchronized void goOn() {
-    channel = Objects.requireNonNull(next, "another channel");
+    isPaused = next == null;
+    channel = Objects.requireNonNullElse(next, channel);
     next = null;
   }
 
   /** Returns whether it sends on a channel, or is about to. */
   synchronized boolean leadsTo(Channel one) {
-    return one.equals(next == null ? channel : next);
+    return !isPaused && one.equals(next == null ? channel : next);
   }
 
   private synchronized @Nullable ByteBuf next() {

@@ -22,10 +22,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.security.cert.Certificate;
+import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
@@ -203,6 +206,25 @@ final class LinkTls {
   /** Returns the certificate of who accepted a connection, as the dialer saw it. */
   static Certificate acceptorOf(SslHandler handler) throws SSLPeerUnverifiedException {
     return handler.engine().getSession().getPeerCertificates()[0];
+  }
+
+  /** Returns whether the authority has issued two certificates for the same names. */
+  boolean isRenewal(Certificate first, Certificate later) {
+    try {
+      return files != null
+          && first instanceof X509Certificate one
+          && later instanceof X509Certificate other
+          && one.getSubjectX500Principal().equals(other.getSubjectX500Principal())
+          && namesOf(one).equals(namesOf(other));
+    } catch (CertificateParsingException malformed) {
+      return false;
+    }
+  }
+
+  private static Set<List<?>> namesOf(X509Certificate certificate)
+      throws CertificateParsingException {
+    Collection<List<?>> names = certificate.getSubjectAlternativeNames();
+    return names == null ? Set.of() : Set.copyOf(names);
   }
 
   /**

@@ -92,6 +92,11 @@ final class LinkedNode implements RemoteNode {
     return lanes.stream().mapToLong(lane -> lane.output().queuedBytes()).sum();
   }
 
+  /** Returns whether a data connection is open. */
+  boolean isConnected() {
+    return lanes.stream().anyMatch(Lane::hasChannel);
+  }
+
   Counts counts() {
     return counts;
   }

@@ -13,6 +13,7 @@ import io.starling.cluster.port.ClusterSettings.Limits;
 import io.starling.cluster.port.ClusterStatus.State;
 import io.starling.cluster.port.Core;
 import io.starling.cluster.port.Endpoint;
+import io.starling.cluster.relay.Relay;
 import io.starling.cluster.routes.OwnRoutes;
 import io.starling.cluster.wire.ControlMessage;
 import io.starling.cluster.wire.ControlMessage.Durable;
@@ -26,6 +27,8 @@ import io.starling.cluster.wire.ControlMessage.Suspects;
 import io.starling.cluster.wire.Octets;
 import io.starling.cluster.wire.WireViolation;
 import io.starling.transport.link.NettyLoop;
+import java.net.InetSocketAddress;
+import java.security.cert.Certificate;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -35,6 +38,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -63,12 +67,15 @@ final class Links implements NodeLink.Home {
   private final Runnable changed;
   private final Tunnels tunnels;
   private final RingMonitor monitor;
+  private final Relay<Octets> relay;
+  private final Pacer parcelBatches;
   private final Pacer routeBatches;
 
   private final Set<NodeLink> links = new LinkedHashSet<>();
   private final Map<Octets, NodeLink> tickets = new HashMap<>();
   private final CompletableFuture<Void> quiet = new CompletableFuture<>();
   private int idsTold;
+  private boolean isParting;
   private volatile List<LinkedNode> nodes = List.of();
 
   /**
@@ -101,6 +108,19 @@ final class Links implements NodeLink.Home {
         new Pacer(eventLoop, () -> all().forEach(link -> link.routes().feed()), this::routePause);
     this.monitor =
         new RingMonitor(localNode.self().node().id(), limits.ringThreshold(), limits.silence());
+    this.relay =
+        new Relay<>(
+            localNode.self().node().id(),
+            Relay.Settings.of(
+                limits.silence(), limits.idleTimeout(), limits.handshakeTimeout(), Octets::length),
+            monitor,
+            this::flushParcelsSoon);
+    this.parcelBatches = new Pacer(eventLoop, relay::flush, relay::pauseNanos);
+  }
+
+  /** Waits for the tasks that are already queued, so that their parcels share a batch. */
+  private void flushParcelsSoon() {
+    eventLoop.execute(parcelBatches::request);
   }
 
   /** Returns all of them, also those that are not up yet. */
@@ -161,7 +181,7 @@ final class Links implements NodeLink.Home {
             link ->
                 link.peer().isSameNode(peer)
                     || link.peer().node().name().equals(peer.node().name()))
-        .forEach(link -> monitor.probe(link.heartbeats(), System.nanoTime()));
+        .forEach(link -> monitor.probe(link.heartbeats().id(), System.nanoTime()));
   }
 
   /** Called when a data connection of a link shows its ticket. */
@@ -232,6 +252,7 @@ final class Links implements NodeLink.Home {
   void tick(long now, long stoodStill) {
     all().forEach(link -> link.tick(now, stoodStill));
     monitor.tick(now);
+    relay.tick();
     all().stream()
         .filter(this::isCutInPart)
         .forEach(link -> link.end("the node that carried a part of it is lost"));
@@ -253,16 +274,28 @@ final class Links implements NodeLink.Home {
             .noneMatch(other -> other.peer().node().name().equals(link.carrier()));
   }
 
-  /** Compares what this node remembers with the one whose turn it is. */
+  /** Compares what this node remembers with the neighbour whose turn it is. */
   void compare(long now) {
     links.stream()
         .filter(NodeLink::isUp)
+        .filter(link -> monitor.isNeighbour(link.peer().node().id()))
         .map(NodeLink::meeting)
         .min(Comparator.comparingLong(meeting -> meeting.begunAt() - now))
         .ifPresent(StateTransfer::begin);
   }
 
+  /** Ends each link when its calls are answered. Connected links forward for the rest, so wait. */
+  void part() {
+    isParting = true;
+    List<NodeLink> relayed = all().stream().filter(it -> it.isUp() && !it.isConnected()).toList();
+    relay.flush();
+    (relayed.isEmpty() ? all() : relayed).forEach(NodeLink::endWhenAnswered);
+  }
+
   void endAll() {
+    isParting = false;
+    all().stream().filter(link -> !link.isConnected()).forEach(link -> link.end(NodeLink.STOPS));
+    relay.flush();
     all().forEach(link -> link.end(NodeLink.STOPS));
     closeWhenQuiet();
   }
@@ -303,6 +336,21 @@ final class Links implements NodeLink.Home {
   @Override
   public boolean hasNoSecret() {
     return hasNoSecret;
+  }
+
+  @Override
+  public boolean isRenewal(Certificate first, Certificate later) {
+    return sockets.tls().isRenewal(first, later);
+  }
+
+  @Override
+  public void locate(NodeLink link, Consumer<InetSocketAddress> then) {
+    neighbours.whereIs(link, then);
+  }
+
+  @Override
+  public Relay<Octets> relay() {
+    return relay;
   }
 
   @Override
@@ -385,6 +433,9 @@ final class Links implements NodeLink.Home {
         place.core().nodes().left(link.peer().process());
       }
       members.unlinked(link);
+      if (!localNode.isClosing()) {
+        monitor.reportLoss(id, System.nanoTime());
+      }
       // Soon enough for a new link before the node counts as missing.
       Future<?> _ = eventLoop.schedule(this::searchAgain, REDIAL_MILLIS, TimeUnit.MILLISECONDS);
     }
@@ -393,6 +444,9 @@ final class Links implements NodeLink.Home {
         .addKeyValue("reason", reason)
         .log("the link to another node has ended");
     changed();
+    if (isParting) {
+      eventLoop.execute(this::part);
+    }
     closeWhenQuiet();
   }
 

@@ -416,7 +416,7 @@ public final class Mesh implements AutoCloseable {
           members.close();
           pendingConnections.close();
           if (localNode.isLeaving() && !links.all().isEmpty()) {
-            links.all().forEach(NodeLink::endWhenAnswered);
+            links.part();
             Future<?> _ = eventLoop.schedule(links::endAll, PARTING_SECONDS, TimeUnit.SECONDS);
           } else {
             links.endAll();

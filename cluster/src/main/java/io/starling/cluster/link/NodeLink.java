@@ -8,11 +8,14 @@ import io.starling.cluster.port.ClusterSettings.Limits;
 import io.starling.cluster.port.ClusterStatus.State;
 import io.starling.cluster.port.Core;
 import io.starling.cluster.port.Endpoint;
+import io.starling.cluster.relay.OnDemandLink;
+import io.starling.cluster.relay.Relay;
 import io.starling.cluster.routes.OwnRoutes;
 import io.starling.cluster.wire.ControlCodec;
 import io.starling.cluster.wire.ControlMessage;
 import io.starling.cluster.wire.ControlMessage.ConfirmRoutes;
 import io.starling.cluster.wire.ControlMessage.Durable;
+import io.starling.cluster.wire.ControlMessage.Forwarded;
 import io.starling.cluster.wire.ControlMessage.Heartbeat;
 import io.starling.cluster.wire.ControlMessage.Ids;
 import io.starling.cluster.wire.ControlMessage.Leaving;
@@ -24,10 +27,14 @@ import io.starling.cluster.wire.ControlMessage.Routes;
 import io.starling.cluster.wire.ControlMessage.RoutesConfirmed;
 import io.starling.cluster.wire.ControlMessage.RoutesTold;
 import io.starling.cluster.wire.ControlMessage.Suspects;
+import io.starling.cluster.wire.Octets;
 import io.starling.cluster.wire.WireViolation;
 import io.starling.transport.link.NettyLoop;
 import io.starling.wamp.text.FailureText;
+import java.net.InetSocketAddress;
+import java.security.cert.Certificate;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,13 +49,15 @@ import org.jspecify.annotations.Nullable;
  *   up
  * </pre>
  *
+ * <p>An idle link can close its connections and stay up: see {@link OnDemandLink}.
+ *
  * <p>A connection that breaks ends the whole link. The router is told when nothing can come on it
  * any more.
  *
  * <p>Threads: confined to the cluster's event loop.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // What fails closes the channel, and that is seen.
-final class NodeLink implements FrameChannel.Owner, DataConnections.Owner, Admission.Present {
+final class NodeLink implements FrameChannel.Owner, Admission.Present {
 
   /** What a link needs to know of the node that it belongs to. */
   interface Home {
@@ -66,6 +75,14 @@ final class NodeLink implements FrameChannel.Owner, DataConnections.Owner, Admis
 
     /** Returns whether certificates alone prove who belongs to the cluster. */
     boolean hasNoSecret();
+
+    /** Returns whether the authority has issued two certificates for the same names. */
+    boolean isRenewal(Certificate first, Certificate later);
+
+    /** Looks up the address of a link's other end. */
+    void locate(NodeLink link, Consumer<InetSocketAddress> then);
+
+    Relay<Octets> relay();
 
     /** Returns the open sessions of this node. */
     long sessions();
@@ -137,8 +154,8 @@ final class NodeLink implements FrameChannel.Owner, DataConnections.Owner, Admis
     lanes.shortcut().controlMoved();
   }
 
-  @Override
-  public void lanesOpen() {
+  /** Called when all data connections have arrived on their loops. */
+  void lanesOpen() {
     node.setReachable(true);
     if (terms.side() == Side.DIALER) {
       control.send(DataConnections.READY);
@@ -149,14 +166,20 @@ final class NodeLink implements FrameChannel.Owner, DataConnections.Owner, Admis
     }
   }
 
-  @Override
-  public void laneFailed(String why) {
+  /** Called for each data connection that fails. */
+  void laneFailed(String why) {
     end(why);
     endWhenQuiet();
   }
 
   private void goUp() {
     up = true;
+    control.setOnDemand(
+        home.relay()
+            .add(
+                new OnDemandLink.Id(heartbeats.id(), number(), terms.side() == Side.DIALER),
+                heartbeats.liveness(),
+                new LinkTransport(this, control, lanes.reconnector())));
     node.setTakesCalls(true);
     heartbeats.sendHeartbeat();
     home.up(this);
@@ -164,6 +187,18 @@ final class NodeLink implements FrameChannel.Owner, DataConnections.Owner, Admis
     if (!ending) {
       routes.begin();
     }
+  }
+
+  /** Opens the connections of an idle link, or restarts their idle timeout. */
+  void use() {
+    if (isUp()) {
+      control.onDemand().use();
+    }
+  }
+
+  /** Returns whether the link has its own connections. */
+  boolean isConnected() {
+    return isUp() && control.onDemand().isConnected();
   }
 
   // The control connection.
@@ -195,6 +230,7 @@ final class NodeLink implements FrameChannel.Owner, DataConnections.Owner, Admis
   private void take(ControlMessage message) {
     switch (message) {
       case Heartbeat heartbeat -> heartbeats.take(heartbeat);
+      case Forwarded batch -> home.relay().receive(batch.parcels(), System.nanoTime());
       case Leaving _ -> {
         leaving = true;
         node.setTakesCalls(false);
@@ -222,6 +258,9 @@ final class NodeLink implements FrameChannel.Owner, DataConnections.Owner, Admis
 
   /** Ends the link as soon as the other node has the answers to all its calls. */
   void endWhenAnswered() {
+    if (parting) {
+      return;
+    }
     if (isUp()) {
       parting = true;
       send(new Parting());
@@ -310,6 +349,9 @@ final class NodeLink implements FrameChannel.Owner, DataConnections.Owner, Admis
     ending = true;
     reason = why;
     node.setReachable(false);
+    if (up) {
+      control.onDemand().end();
+    }
     control.close();
     routes.close();
     lanes.close();

@@ -5,6 +5,7 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.util.concurrent.Future;
 import io.starling.cluster.link.Greeting.Agreed;
 import io.starling.cluster.link.Greeting.LaneOpened;
+import io.starling.cluster.link.Greeting.LinkWanted;
 import io.starling.cluster.link.Greeting.TunnelWanted;
 import io.starling.cluster.link.Handshake.Connection;
 import io.starling.cluster.link.Handshake.Outcome;
@@ -52,6 +53,9 @@ final class PendingConnection implements FrameChannel.Owner, Handshake.Judge {
 
     /** Called when this is a data connection of a link, if the ticket is good. */
     void laneOpened(PendingConnection pendingConnection, LaneOpened lane);
+
+    /** Called when the other node asks this one to reopen a link's connections. */
+    void linkWanted(PendingConnection pendingConnection, LinkWanted link);
 
     /** Called when this connection is to lead to another node. */
     void tunnelWanted(PendingConnection pendingConnection, TunnelWanted tunnel);
@@ -201,6 +205,10 @@ final class PendingConnection implements FrameChannel.Owner, Handshake.Judge {
       case LaneOpened lane -> {
         end();
         home.laneOpened(this, lane);
+      }
+      case LinkWanted link -> {
+        end();
+        home.linkWanted(this, link);
       }
       case TunnelWanted tunnel -> {
         end();

@@ -3,6 +3,7 @@ package io.starling.cluster.link;
 import io.netty.channel.Channel;
 import io.starling.cluster.link.Greeting.Agreed;
 import io.starling.cluster.link.Greeting.LaneOpened;
+import io.starling.cluster.link.Greeting.LinkWanted;
 import io.starling.cluster.link.Greeting.TunnelWanted;
 import io.starling.cluster.link.Handshake.Outcome;
 import io.starling.cluster.link.Handshake.Side;
@@ -141,6 +142,18 @@ final class PendingConnections implements PendingConnection.Home {
   public void laneOpened(PendingConnection guest, LaneOpened lane) {
     introductions.remove(guest);
     links.laneOpened(lane, guest.connection());
+  }
+
+  @Override
+  public void linkWanted(PendingConnection guest, LinkWanted wanted) {
+    introductions.remove(guest);
+    for (NodeLink link : links.all()) {
+      if (link.isUp() && link.number() == wanted.link()) {
+        link.use();
+        guest.connection().send(DataConnections.READY);
+      }
+    }
+    guest.connection().close();
   }
 
   @Override

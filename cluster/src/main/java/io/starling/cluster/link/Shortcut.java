@@ -146,13 +146,10 @@ final class Shortcut {
       return Objects.requireNonNull(dialled.get(number), "a connection that is dialled");
     }
 
-    /**
-     * Only the node of this link gets the ticket. Where certificates are all that a node needs to
-     * join, it may show another one than before, since they are renewed.
-     */
+    /** Only the node of this link gets the ticket. */
     @Override
     public void opened() {
-      if (home.hasNoSecret() || ControlLine.acceptorOf(connection()).equals(control.acceptor())) {
+      if (control.trusts(connection(), home)) {
         connection().send(GreetingCodec.write(new LaneOpened(terms.ticket(), number)));
       } else {
         connection().close();

@@ -31,6 +31,11 @@ final class Totals implements ClusterCounters {
   }
 
   @Override
+  public int connectedLinks() {
+    return (int) links.nodes().stream().filter(LinkedNode::isConnected).count();
+  }
+
+  @Override
   public int tunnels() {
     return links.carried();
   }

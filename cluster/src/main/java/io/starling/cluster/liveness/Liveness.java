@@ -22,7 +22,6 @@ public final class Liveness {
 
   private boolean isMonitored = true;
   private boolean isWaiting = true;
-  private boolean isSuspected;
 
   /**
    * Starts as a monitored link.
@@ -45,7 +44,6 @@ public final class Liveness {
     heard = now;
     since = now;
     isWaiting = isMonitored;
-    isSuspected = false;
   }
 
   /** Returns when the last frame arrived. */
@@ -94,10 +92,12 @@ public final class Liveness {
     return now - heard > silence / BEATS && await(now);
   }
 
-  /** Like {@link #probe}, but counts the silence that another node has already observed. */
+  /**
+   * Expects a frame, and counts the silence that another node has already observed. The node may
+   * have died just after its last frame. Returns whether to ask for the next one.
+   */
   boolean suspect(long now) {
-    isSuspected = true;
-    return now - heard > silence / BEATS && await(now - overdue());
+    return await(now - overdue());
   }
 
   private boolean await(long from) {
@@ -118,12 +118,8 @@ public final class Liveness {
     return 2 * silence / BEATS;
   }
 
-  /** Returns whether all nodes were already asked to probe this one. */
-  boolean isSuspected() {
-    return isSuspected;
-  }
-
-  boolean isWaiting() {
+  /** Returns whether this node expects a frame. */
+  public boolean isWaiting() {
     return isWaiting;
   }
 }

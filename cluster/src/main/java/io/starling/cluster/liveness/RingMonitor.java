@@ -1,26 +1,32 @@
 package io.starling.cluster.liveness;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the links that carry heartbeats, so that their number does not grow with the cluster.
+ * Chooses a node's neighbours, and the links that carry heartbeats, so that neither number grows
+ * with the cluster.
  *
- * <p>Up to a threshold, all links are monitored. Above it, a node monitors the links that carry
- * traffic, and its neighbours on a ring of node ids. When a neighbour is overdue, the node asks all
- * others to probe it. Each node closes a link only after its own probe has failed, so a wrong
- * suspicion costs one round of heartbeats. The Linux kernel's TIPC supervises its links similarly.
+ * <p>Up to a threshold, all nodes are neighbours. Above it, a node monitors its neighbours on the
+ * {@link Rings}, and the links that carry traffic. When a neighbour is overdue or lost, the news
+ * spreads from neighbour to neighbour, and each node probes the suspect. A node ends a link only
+ * after its own probe has failed, so a wrong suspicion costs one round of heartbeats.
  *
- * <p>Two more rules find what the ring cannot. Several overdue neighbours suggest a network
- * partition, so the node probes all links. Each tick also probes the link that has been quiet for
- * the longest time, which finds a broken link between two healthy nodes.
+ * <p>Two more rules find what the neighbours cannot. If most neighbours are overdue, this node is
+ * probably in the minority of a network partition, so it probes all links. It also probes all links
+ * in turn, slowly, which finds a link that the other end has given up.
  */
 public final class RingMonitor {
 
@@ -36,6 +42,9 @@ public final class RingMonitor {
     /** Returns whether calls, events or routes were sent since this method was last called. */
     boolean wasUsed();
 
+    /** Returns whether the link has no connections, and cannot be used before it is watched. */
+    boolean isClosed();
+
     /** Returns whether the other node takes part in the ring; older releases do not. */
     boolean reportsSuspects();
 
@@ -50,9 +59,27 @@ public final class RingMonitor {
 
   private final UUID self;
   private final int threshold;
-  private final long reportPause;
+
+  /** The time between two reports about one node, and between two routine probes. */
+  private final long pause;
+
   private final NavigableMap<UUID, Link> links = new TreeMap<>();
-  private @Nullable Long lastReport;
+
+  /** The links that a tick visits. */
+  private final Set<Link> watched = new LinkedHashSet<>();
+
+  private final Map<UUID, Long> reportedAt = new HashMap<>();
+
+  /** Lost neighbours that have not been reported, because an earlier report was too recent. */
+  private final Set<UUID> lost = new LinkedHashSet<>();
+
+  /** Null while all nodes are neighbours. */
+  private @Nullable Rings rings;
+
+  private Set<UUID> avoided = Set.of();
+  private boolean haveLinksChanged;
+  private UUID lastProbed;
+  private @Nullable Long lastProbe;
 
   /**
    * Starts without links.
@@ -63,78 +90,154 @@ public final class RingMonitor {
   public RingMonitor(UUID self, int threshold, Duration silence) {
     this.self = self;
     this.threshold = threshold;
-    this.reportPause = silence.toNanos();
+    this.pause = silence.toNanos();
+    this.lastProbed = self;
   }
 
   /** Adds a link that has come up. */
   public void add(Link link) {
     links.put(link.id(), link);
+    watched.add(link);
+    lost.remove(link.id());
+    haveLinksChanged = true;
   }
 
-  /** Removes a link that has closed. */
+  /** Removes a link that has ended. */
   public void remove(Link link) {
-    links.remove(link.id(), link);
+    haveLinksChanged |= links.remove(link.id(), link);
+    watched.remove(link);
+  }
+
+  /** Reports a lost neighbour to the other nodes, whose closed links cannot notice the loss. */
+  public void reportLoss(UUID node, long now) {
+    if (rings != null && isNeighbour(node)) {
+      lost.add(node);
+      report(List.of(node), now);
+      updateRings(now);
+    }
+  }
+
+  /** Includes a closed link in the next ticks, because it is opening or has messages in flight. */
+  public void watch(UUID node) {
+    Link link = links.get(node);
+    if (link != null) {
+      watched.add(link);
+    }
+  }
+
+  /** Returns the links that may be waiting for a frame. No other link can become silent. */
+  public List<Link> watched() {
+    return List.copyOf(watched);
+  }
+
+  /** Returns the nodes that this node stays connected to. */
+  public List<UUID> neighbours() {
+    return List.copyOf(rings == null ? links.keySet() : rings.neighbours());
+  }
+
+  /** Returns whether this node stays connected to another. */
+  public boolean isNeighbour(UUID node) {
+    return rings == null || rings.neighbours().contains(node);
+  }
+
+  /** Returns the nodes from this one to another along the rings; empty if there is no path. */
+  public List<UUID> pathTo(UUID node) {
+    return rings == null ? List.of() : rings.pathTo(node);
   }
 
   /** Sends the heartbeats that are due. Call it once per {@link Liveness#interval}. */
   public void tick(long now) {
-    List<Link> all = List.copyOf(links.values());
-    boolean isRing = all.size() > threshold && all.stream().allMatch(Link::reportsSuspects);
-    List<Link> neighbours = isRing ? neighbours() : List.of();
-    for (Link link : all) {
-      boolean isMonitored = link.wasUsed() || !isRing || neighbours.contains(link);
+    updateRings(now);
+    List<Link> neighbours = neighbourLinks();
+    watched.addAll(neighbours);
+    for (Link link : watched()) {
+      boolean isMonitored = link.wasUsed() || isNeighbour(link.id());
       if (link.liveness().tick(isMonitored, now)) {
         link.sendHeartbeat();
+      } else if (link.isClosed() && !link.liveness().isWaiting()) {
+        watched.remove(link);
       }
     }
-    if (isRing) {
-      report(neighbours, all, now);
-      all.stream()
-          .filter(link -> !link.liveness().isWaiting())
-          .min(Comparator.comparingLong(link -> link.liveness().heardAt() - now))
-          .ifPresent(link -> probe(link, now));
+    reportedAt.values().removeIf(at -> now - at >= pause);
+    if (rings != null) {
+      checkNeighbours(neighbours, now);
+      probeInTurn(now);
     }
   }
 
-  private List<Link> neighbours() {
-    int perSide = Math.min(threshold, NEIGHBOURS_MAX) / 2;
-    return Stream.concat(
-            following(links).limit(perSide), following(links.descendingMap()).limit(perSide))
-        .toList();
-  }
-
-  private Stream<Link> following(NavigableMap<UUID, Link> ring) {
-    return Stream.concat(ring.tailMap(self, false).values().stream(), ring.values().stream());
-  }
-
-  private void report(List<Link> neighbours, List<Link> all, long now) {
-    List<Link> overdue = neighbours.stream().filter(it -> it.liveness().isOverdue(now)).toList();
-    List<UUID> suspects =
-        overdue.stream().filter(it -> !it.liveness().isSuspected()).map(Link::id).toList();
-    // The pause keeps an overloaded cluster, where everything is late, from adding to its load.
-    if (!suspects.isEmpty() && (lastReport == null || now - lastReport >= reportPause)) {
-      lastReport = now;
-      suspect(suspects, now);
-      all.forEach(link -> link.sendSuspects(suspects));
-    }
-    if (overdue.size() > 1) {
-      all.forEach(link -> probe(link, now));
+  private void updateRings(long now) {
+    Set<UUID> overdue =
+        watched.stream()
+            .filter(link -> link.liveness().isOverdue(now))
+            .map(Link::id)
+            .collect(Collectors.toSet());
+    if (haveLinksChanged || !overdue.equals(avoided)) {
+      haveLinksChanged = false;
+      avoided = overdue;
+      boolean isLarge =
+          links.size() > threshold && links.values().stream().allMatch(Link::reportsSuspects);
+      int count = Math.min(threshold, NEIGHBOURS_MAX) / 2;
+      rings = isLarge ? new Rings(self, links.keySet(), count, avoided) : null;
     }
   }
 
-  /** Probes the nodes that another node has found overdue. */
+  private List<Link> neighbourLinks() {
+    return neighbours().stream().map(links::get).filter(Objects::nonNull).toList();
+  }
+
+  private void checkNeighbours(List<Link> neighbours, long now) {
+    List<UUID> overdue = neighbours.stream().map(Link::id).filter(avoided::contains).toList();
+    List<UUID> suspects = new ArrayList<>(lost);
+    suspects.addAll(overdue);
+    report(suspects, now);
+    if (2 * overdue.size() > neighbours.size()) {
+      List.copyOf(links.keySet()).forEach(node -> probe(node, now));
+    }
+  }
+
+  /** The pause keeps an overloaded cluster, where everything is late, from adding to its load. */
+  private void report(List<UUID> suspects, long now) {
+    List<UUID> news = suspects.stream().filter(node -> !reportedAt.containsKey(node)).toList();
+    news.forEach(lost::remove);
+    suspect(news, now);
+  }
+
+  /** Probes the nodes that another node has reported, and passes the news to the neighbours. */
   public void suspect(Collection<UUID> nodes, long now) {
+    List<UUID> news = new ArrayList<>();
     for (UUID node : nodes) {
+      // Half the pause, so that the next report counts even if this one has arrived late.
+      Long last = reportedAt.get(node);
+      if (last == null || now - last >= pause / 2) {
+        reportedAt.put(node, now);
+        news.add(node);
+      }
+    }
+    for (UUID node : news) {
       Link link = links.get(node);
       if (link != null && link.liveness().suspect(now)) {
+        watched.add(link);
         link.sendHeartbeat();
       }
     }
+    if (rings != null && !news.isEmpty()) {
+      neighbourLinks().forEach(link -> link.sendSuspects(news));
+    }
   }
 
-  /** Checks that a link still works, unless that is known or being checked. */
-  public void probe(Link link, long now) {
-    if (link.liveness().probe(now)) {
+  private void probeInTurn(long now) {
+    if (lastProbe == null || now - lastProbe >= pause) {
+      lastProbe = now;
+      lastProbed = Objects.requireNonNullElse(links.higherKey(lastProbed), links.firstKey());
+      probe(lastProbed, now);
+    }
+  }
+
+  /** Checks that the link to a node still works, unless that is known or being checked. */
+  public void probe(UUID node, long now) {
+    Link link = links.get(node);
+    if (link != null && link.liveness().probe(now)) {
+      watched.add(link);
       link.sendHeartbeat();
     }
   }

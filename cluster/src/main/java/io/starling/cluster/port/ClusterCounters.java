@@ -9,6 +9,9 @@ public interface ClusterCounters {
   /** Returns the links that work now. */
   int links();
 
+  /** Returns the links that have connections. In a large cluster, idle links have none. */
+  int connectedLinks();
+
   /**
    * Returns the links between other nodes that this one carries, since they cannot reach each
    * other.

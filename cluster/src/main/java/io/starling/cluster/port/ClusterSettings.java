@@ -192,7 +192,8 @@ public record ClusterSettings(
    *     the time the link to it ends
    * @param handshakeTimeout how long a connection may take until both ends have proven themselves
    * @param tunnels how many links the node carries for others that cannot reach each other
-   * @param ringThreshold the number of links up to which all of them carry heartbeats
+   * @param ringThreshold the number of links up to which all of them stay connected
+   * @param idleTimeout how long the connections of an unused link stay open above that number
    */
   public record Limits(
       @Key(
@@ -233,9 +234,18 @@ public record ClusterSettings(
               min = "2",
               max = "4096",
               doc =
-                  "Number of links up to which a node sends heartbeats on all of them. Above it,"
-                      + " a node monitors 8 neighbors and the links that carry traffic.")
-          int ringThreshold) {
+                  "Number of other nodes up to which a node stays connected to all of them. Above"
+                      + " it, a node stays connected to 8 neighbors, and connects to the others on"
+                      + " demand.")
+          int ringThreshold,
+      @Key(
+              fallback = "30s",
+              min = "100ms",
+              max = "24h",
+              doc =
+                  "Time without calls or events after which the connections to another node"
+                      + " close. Applies only above `ring-threshold`, and not to neighbors.")
+          Duration idleTimeout) {
 
     /** The defaults. */
     public static final Limits DEFAULT = Schema.defaults(Limits.class);

@@ -1,9 +1,12 @@
 package io.starling.cluster.wire;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
 import io.starling.cluster.members.MemberMessage;
 import io.starling.cluster.wire.ControlMessage.ConfirmRoutes;
 import io.starling.cluster.wire.ControlMessage.Durable;
+import io.starling.cluster.wire.ControlMessage.Forwarded;
 import io.starling.cluster.wire.ControlMessage.Heartbeat;
 import io.starling.cluster.wire.ControlMessage.Ids;
 import io.starling.cluster.wire.ControlMessage.Leaving;
@@ -50,6 +53,7 @@ public final class ControlCodec {
   private static final int CONFIRM_ROUTES = 0x83;
   private static final int ROUTES_CONFIRMED = 0x84;
   private static final int SUSPECTS = 0x88;
+  private static final int FORWARDED = 0x89;
   private static final int DURABLE = 0x90;
 
   private ControlCodec() {}
@@ -78,6 +82,7 @@ public final class ControlCodec {
         }
       }
       case Suspects m -> m.nodes().forEach(node -> fields.uuid(1, node));
+      case Forwarded m -> ParcelFields.write(m.parcels(), fields);
       case Peers m -> m.peers().forEach(peer -> fields.fields(1, f -> write(peer, f)));
       case Routes m -> {
         fields.uri(1, m.realm());
@@ -108,6 +113,13 @@ public final class ControlCodec {
     out.setInt(start, length);
   }
 
+  /** Returns a message as a frame without its length, which is the content of a parcel. */
+  public static Octets encode(ControlMessage message) {
+    ByteBuf out = Unpooled.buffer();
+    write(message, out);
+    return Octets.of(ByteBufUtil.getBytes(out.skipBytes(Integer.BYTES)));
+  }
+
   /**
    * Reads a frame.
    *
@@ -124,6 +136,7 @@ public final class ControlCodec {
     return switch (type) {
       case BEAT -> beat(fields);
       case SUSPECTS -> suspects(fields);
+      case FORWARDED -> new Forwarded(ParcelFields.read(fields));
       case LEAVING -> new Leaving();
       case PARTING -> new Parting();
       case PEERS -> peers(fields);
@@ -148,6 +161,7 @@ public final class ControlCodec {
     return switch (message) {
       case Heartbeat _ -> BEAT;
       case Suspects _ -> SUSPECTS;
+      case Forwarded _ -> FORWARDED;
       case Leaving _ -> LEAVING;
       case Parting _ -> PARTING;
       case Peers _ -> PEERS;

@@ -1,6 +1,7 @@
 package io.starling.cluster.wire;
 
 import io.starling.cluster.members.MemberMessage;
+import io.starling.cluster.relay.Parcel;
 import io.starling.router.port.Route;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
@@ -29,12 +30,22 @@ public sealed interface ControlMessage {
       boolean isReply)
       implements ControlMessage {}
 
-  /** Nodes that have missed heartbeats. The receiver probes its own links to them. */
+  /** Nodes that are overdue or lost. The receiver probes them, and informs its neighbours. */
   record Suspects(List<UUID> nodes) implements ControlMessage {
 
     /** Makes an immutable copy. */
     public Suspects {
       nodes = List.copyOf(nodes);
+    }
+  }
+
+  /** Messages of links without connections, to be delivered or forwarded by the receiver. */
+  @SuppressWarnings("exports") // Only the cluster itself reads it.
+  record Forwarded(List<Parcel<Octets>> parcels) implements ControlMessage {
+
+    /** Makes an immutable copy. */
+    public Forwarded {
+      parcels = List.copyOf(parcels);
     }
   }
 

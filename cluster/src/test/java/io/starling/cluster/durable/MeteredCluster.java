@@ -2,6 +2,7 @@ package io.starling.cluster.durable;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.starling.cluster.port.ClusterSettings.Limits;
 import io.starling.cluster.simulation.SimulatedNode;
 import io.starling.cluster.simulation.SimulatedNode.End;
 import io.starling.cluster.simulation.Simulation;
@@ -12,12 +13,17 @@ import io.starling.store.Transaction;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.LongSummaryStatistics;
 import java.util.function.BooleanSupplier;
 
 /** A simulated cluster that reports what each operation costs. */
 final class MeteredCluster {
 
   private static final Duration STEP = Duration.ofMillis(10);
+
+  /** Shorter than the default, because a full mesh is expensive to simulate. */
+  private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(3);
+
   private static final Duration DEADLINE = Duration.ofSeconds(60);
 
   /** Traffic is counted for this long after all nodes agree. */
@@ -39,11 +45,28 @@ final class MeteredCluster {
   /** Starts all nodes at once. */
   MeteredCluster(int size) {
     this.size = size;
+    simulation.network().setOnDemand(Limits.DEFAULT.ringThreshold(), IDLE_TIMEOUT);
     for (int i = 0; i < size; i++) {
       simulation.add(MeteredNode::new);
     }
     measure("cold start", this::isWhole);
-    simulation.run(Duration.ofSeconds(2));
+    rest();
+  }
+
+  /** Waits until unused links have closed their connections. */
+  void rest() {
+    simulation.run(IDLE_TIMEOUT.plusSeconds(2));
+  }
+
+  /** Returns the highest number of other nodes that one node is connected to. */
+  long connections() {
+    return connectionsPerNode().getMax();
+  }
+
+  private LongSummaryStatistics connectionsPerNode() {
+    return simulation.running().stream()
+        .mapToLong(simulation.network()::connections)
+        .summaryStatistics();
   }
 
   /** Returns the bytes that a node sends per second. */
@@ -130,12 +153,15 @@ final class MeteredCluster {
     simulation.run(AFTERMATH);
     System.out.printf(
         Locale.ROOT,
-        "%d nodes | %-22s | %5.2f s | %7.1f kB and %5d messages per node%n",
+        "%d nodes | %-22s | %5.2f s | %7.1f kB and %5d messages per node | %5.1f reopened and %5.1f"
+            + " connected links per node%n",
         size,
         operation,
         time.toMillis() / 1e3,
         traffic.bytes() / 1e3 / size,
-        traffic.messages() / size);
+        traffic.messages() / size,
+        2.0 * traffic.reopenings() / size,
+        connectionsPerNode().getAverage());
     return new Cost(time, traffic.bytes() / size);
   }
 }

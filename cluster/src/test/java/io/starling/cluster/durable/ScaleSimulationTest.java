@@ -17,6 +17,7 @@ class ScaleSimulationTest {
     MeteredCluster forty = new MeteredCluster(40);
 
     assertThat(forty.idle()).isLessThan(ten.idle() * 3 / 2);
+    assertThat(forty.connections()).isLessThanOrEqualTo(ten.connections());
     assertThat(restartBytes(forty)).isLessThan(4 * restartBytes(ten));
   }
 

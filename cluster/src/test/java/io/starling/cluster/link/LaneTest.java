@@ -2,11 +2,14 @@ package io.starling.cluster.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.starling.cluster.wire.LaneReader;
 import io.starling.router.Router;
 import io.starling.router.port.Limits;
+import io.starling.router.port.NodeMessage;
 import io.starling.router.port.Ports;
 import io.starling.router.port.RealmDirectory;
 import io.starling.transport.link.LinkSettings;
@@ -86,6 +89,29 @@ class LaneTest {
     assertThat(told).containsExactly("begun", "moved");
   }
 
+  @Test
+  void aPausedLaneSendsEarlierMessagesFirstAndKeepsLaterOnes() {
+    lane.output().append(new NodeMessage.Accepted(1));
+
+    carried.writeInbound(Unpooled.buffer().writeInt(0));
+    lane.output().append(new NodeMessage.Accepted(2));
+    lane.flush();
+    lane.flush();
+
+    ByteBuf sent = carried.readOutbound();
+    assertThat(new LaneReader().read(sent, 4, sent.getInt(0)))
+        .isEqualTo(new NodeMessage.Accepted(1));
+    assertThat(sent.skipBytes(4 + sent.getInt(0))).isEqualTo(Unpooled.buffer().writeInt(0));
+    sent.release();
+    assertThat(carried.outboundMessages()).isEmpty();
+    carried.close();
+    assertThat(told).containsExactly("begun", "needed");
+
+    lane.close();
+    carried.runPendingTasks();
+    assertThat(told).endsWith("ended");
+  }
+
   private final class Told implements Lane.Owner {
     @Override
     public void begun(Lane begun) {
@@ -100,6 +126,21 @@ class LaneTest {
     @Override
     public void moved(Lane moved) {
       told.add("moved");
+    }
+
+    @Override
+    public void paused(Lane paused) {
+      told.add("paused");
+    }
+
+    @Override
+    public void resumed(Lane resumed) {
+      told.add("resumed");
+    }
+
+    @Override
+    public void needed() {
+      told.add("needed");
     }
   }
 }

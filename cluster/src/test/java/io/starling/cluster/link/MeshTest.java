@@ -425,7 +425,9 @@ class MeshTest {
 
   @Test
   void aNodeThatDoesNotReadGetsNoMoreThanTheLimitAndCatchesUp() throws Exception {
-    Limits limits = new Limits(4 << 20, Duration.ofSeconds(2), Duration.ofSeconds(5), 64, 16);
+    Limits limits =
+        new Limits(
+            4 << 20, Duration.ofSeconds(2), Duration.ofSeconds(5), 64, 16, Duration.ofSeconds(30));
     TestNode a = start(TestNode.named("a").loops(1).limits(limits));
     TestNode b = start(TestNode.named("b").loops(1).join(a));
     a.awaitLinks("b");
@@ -463,7 +465,9 @@ class MeshTest {
 
   @Test
   void aLinkEndsWhenWhatCannotBeDroppedDoesNotGetThrough() throws Exception {
-    Limits limits = new Limits(1 << 20, Duration.ofSeconds(2), Duration.ofSeconds(5), 64, 16);
+    Limits limits =
+        new Limits(
+            1 << 20, Duration.ofSeconds(2), Duration.ofSeconds(5), 64, 16, Duration.ofSeconds(30));
     TestNode a = start(TestNode.named("a").loops(1).limits(limits));
     TestNode b = start(TestNode.named("b").loops(1).join(a));
     a.awaitLinks("b");
@@ -556,7 +560,14 @@ class MeshTest {
 
   @Test
   void aCableThatIsPulledShowsWithinSeconds() throws Exception {
-    Limits limits = new Limits(16 << 20, Duration.ofMillis(400), Duration.ofSeconds(5), 64, 16);
+    Limits limits =
+        new Limits(
+            16 << 20,
+            Duration.ofMillis(400),
+            Duration.ofSeconds(5),
+            64,
+            16,
+            Duration.ofSeconds(30));
     TestNode a = start(TestNode.named("a").limits(limits));
     try (Cable cable = new Cable(a.port())) {
       TestNode b = start(TestNode.named("b").limits(limits).join(cable.port()));
@@ -577,7 +588,9 @@ class MeshTest {
 
   @Test
   void aNodeThatStoodStillDoesNotBlameTheOthers() throws Exception {
-    Limits impatient = new Limits(16 << 20, Duration.ofSeconds(1), Duration.ofSeconds(5), 64, 16);
+    Limits impatient =
+        new Limits(
+            16 << 20, Duration.ofSeconds(1), Duration.ofSeconds(5), 64, 16, Duration.ofSeconds(30));
     TestNode a = start(TestNode.named("a"));
     TestNode b = start(TestNode.named("b").limits(impatient).join(a));
     b.awaitLinks("a");
@@ -597,7 +610,13 @@ class MeshTest {
   @Test
   void aNodeThatHangsIsDownAndNobodyIsBlamedWhenItGoesOn() throws Exception {
     Limits impatient =
-        new Limits(16 << 20, Duration.ofMillis(300), Duration.ofMillis(1500), 64, 16);
+        new Limits(
+            16 << 20,
+            Duration.ofMillis(300),
+            Duration.ofMillis(1500),
+            64,
+            16,
+            Duration.ofSeconds(30));
     int[] ports = freePorts(2);
     TestNode a = start(TestNode.named("a").port(ports[0]).join(ports).limits(impatient));
     TestNode b = start(TestNode.named("b").port(ports[1]).join(ports).limits(impatient));

@@ -13,15 +13,18 @@ import io.starling.cluster.link.Handshake.Side;
 import io.starling.cluster.port.ClusterSettings.Limits;
 import io.starling.cluster.port.Core;
 import io.starling.cluster.port.Endpoint;
+import io.starling.cluster.relay.Relay;
 import io.starling.cluster.routes.OwnRoutes;
 import io.starling.cluster.wire.ControlMessage;
 import io.starling.cluster.wire.Octets;
 import io.starling.transport.link.NettyLoop;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
+import java.security.cert.Certificate;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -144,6 +147,21 @@ class ShortcutTest {
     @Override
     public boolean hasNoSecret() {
       return hasNoSecret;
+    }
+
+    @Override
+    public boolean isRenewal(Certificate first, Certificate later) {
+      return false;
+    }
+
+    @Override
+    public void locate(NodeLink link, Consumer<InetSocketAddress> then) {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public Relay<Octets> relay() {
+      throw new UnsupportedOperationException();
     }
 
     @Override

@@ -44,6 +44,11 @@ class RingMonitorTest {
     }
 
     @Override
+    public boolean isClosed() {
+      return false;
+    }
+
+    @Override
     public boolean reportsSuspects() {
       return !isOld;
     }
@@ -77,6 +82,10 @@ class RingMonitorTest {
     }
   }
 
+  private FakeLink otherThanNeighbour() {
+    return links.stream().filter(link -> !monitor.isNeighbour(link.id())).findFirst().orElseThrow();
+  }
+
   private List<Integer> monitored() {
     links.forEach(link -> link.heartbeats = 0);
     tick(4);
@@ -93,43 +102,81 @@ class RingMonitorTest {
   @Test
   void aboveItOnlyNeighboursAndLinksInUseAreMonitored() {
     link(40);
-    links.get(19).isUsed = true;
+    FakeLink used = otherThanNeighbour();
+    used.isUsed = true;
 
-    assertThat(monitored()).containsExactly(1, 2, 3, 4, 20, 37, 38, 39, 40);
+    assertThat(monitor.neighbours()).hasSizeBetween(6, 8);
+    assertThat(monitored())
+        .containsExactlyElementsOf(
+            links.stream()
+                .filter(link -> link == used || monitor.isNeighbour(link.id()))
+                .map(link -> link.number)
+                .toList());
   }
 
   @Test
   void oneNodeOfAnOlderReleaseTurnsTheRingOff() {
     link(40);
-    links.get(19).isOld = true;
+    links.add(new FakeLink());
+    links.getLast().isOld = true;
+    monitor.add(links.getLast());
 
-    assertThat(monitored()).hasSize(40);
+    assertThat(monitored()).hasSize(41);
   }
 
   @Test
   void aBrokenQuietLinkIsFoundInItsTurnAndNotReported() {
     link(40);
-    FakeLink broken = links.get(19);
+    FakeLink broken = otherThanNeighbour();
     broken.isBroken = true;
 
-    tick(32 + 9);
+    tick(4 * 40 + 9);
 
     assertThat(links).filteredOn(link -> link.liveness.isDead(now)).containsExactly(broken);
     assertThat(links).allMatch(link -> link.suspects.isEmpty());
   }
 
   @Test
-  void anOverdueNeighbourIsReportedOnce() {
+  void anOverdueNeighbourIsReportedOnceAndOnlyToNeighbours() {
     link(40);
     links.getFirst().isBroken = true;
 
-    tick(8);
+    tick(6);
 
-    assertThat(links).allMatch(link -> link.suspects.equals(List.of(links.getFirst().id())));
+    List<UUID> report = List.of(links.getFirst().id());
+    assertThat(links)
+        .allMatch(
+            link -> link.suspects.equals(monitor.isNeighbour(link.id()) ? report : List.of()));
   }
 
   @Test
-  void aFloodOfWrongSuspicionsClosesNothingAndCostsAtMostAHeartbeatPerTick() {
+  void aLossJustAfterAWrongSuspicionIsReportedLater() {
+    link(40);
+    FakeLink lost = links.getFirst();
+    monitor.suspect(List.of(lost.id()), now);
+
+    monitor.remove(lost);
+    monitor.reportLoss(lost.id(), now);
+    tick(4);
+
+    assertThat(links.getLast().suspects).containsExactly(lost.id(), lost.id());
+  }
+
+  @Test
+  void pathsAvoidAnOverdueNode() {
+    link(40);
+    FakeLink hung = links.getFirst();
+    hung.isBroken = true;
+
+    tick(4);
+
+    for (FakeLink link : links.subList(1, 40)) {
+      assertThat(monitor.pathTo(link.id())).endsWith(link.id()).doesNotContain(hung.id());
+    }
+  }
+
+  @Test
+  void aFloodOfWrongSuspicionsClosesNothingAndAddsAtMostAHeartbeatPerSecond() {
     link(40);
     links.forEach(link -> link.heartbeats = 0);
     List<UUID> all = links.stream().map(FakeLink::id).toList();
@@ -139,6 +186,6 @@ class RingMonitorTest {
       IntStream.range(0, 10).forEach(_ -> monitor.suspect(all, now));
     }
 
-    assertThat(links).allMatch(link -> link.heartbeats <= 20 && !link.liveness.isSilent(now));
+    assertThat(links).allMatch(link -> link.heartbeats <= 30 && !link.liveness.isSilent(now));
   }
 }

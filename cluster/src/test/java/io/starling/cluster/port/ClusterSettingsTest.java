@@ -33,7 +33,14 @@ class ClusterSettingsTest {
   @Test
   void theDefaults() {
     assertThat(Limits.DEFAULT)
-        .isEqualTo(new Limits(16 << 20, Duration.ofSeconds(2), Duration.ofSeconds(5), 64, 16));
+        .isEqualTo(
+            new Limits(
+                16 << 20,
+                Duration.ofSeconds(2),
+                Duration.ofSeconds(5),
+                64,
+                16,
+                Duration.ofSeconds(30)));
     assertThat(Endpoint.PORT).isEqualTo(18086);
   }
 

@@ -10,7 +10,7 @@ import java.util.random.RandomGenerator;
 
 /**
  * Makes trouble. Which kinds there are is drawn once for a run: some faults show only where others
- * are absent. In half of the runs, nodes monitor only two neighbours, as if the cluster were large.
+ * are absent. In half of the runs, nodes keep only two neighbours, as if the cluster were large.
  */
 public final class Faults {
 
@@ -51,7 +51,7 @@ public final class Faults {
     }
     this.kinds = List.copyOf(new ArrayList<>(drawn));
     if (random().nextBoolean()) {
-      simulation.network().setRingThreshold(2);
+      simulation.network().setOnDemand(2, Duration.ofSeconds(1));
     }
   }
 

@@ -1,17 +1,13 @@
 package io.starling.cluster.simulation;
 
-import io.starling.cluster.liveness.Liveness;
-import io.starling.cluster.liveness.RingMonitor;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.starling.cluster.port.ClusterSettings.Limits;
-import io.starling.cluster.wire.ControlMessage.Heartbeat;
-import io.starling.cluster.wire.ControlMessage.Suspects;
+import io.starling.cluster.relay.OnDemandLink.Id;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -21,26 +17,14 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A network of TCP connections: what is lost on the wire is sent again after a pause that doubles,
- * which delays all later messages. Each node runs the real {@link RingMonitor}, and closes the
- * links that it finds dead. Any direction between two nodes can be cut. Then a third node can
- * {@linkplain #carry carry} a link of the two.
+ * A network of simulated {@linkplain LinkEnd links}. Any direction between two nodes can be cut.
+ * Then a third node can {@linkplain #carry carry} a link of the two.
  *
  * <p>In {@link #setHostile hostile} mode links lose, repeat and re-order messages as well, which
  * TCP never does: planes must get over that too.
  */
 public final class Network {
 
-  private static final Duration SILENCE = Limits.DEFAULT.silence();
-  private static final long BEAT = Liveness.interval(SILENCE);
-
-  /** Stands for the plane of a message that belongs to failure detection. */
-  private static final int MONITORING = -1;
-
-  private static final Sent PROBE = new Sent(MONITORING, heartbeat(false));
-  private static final Sent REPLY = new Sent(MONITORING, heartbeat(true));
-  private static final int HEARTBEAT_BYTES = Traffic.sizeOf(heartbeat(true));
-  private static final long RETRANSMISSION = Duration.ofMillis(200).toNanos();
   private static final long DIAL_PAUSE = Duration.ofMillis(300).toNanos();
 
   private static final long LATENCY_MIN = 100_000;
@@ -49,20 +33,19 @@ public final class Network {
 
   private record Pair(SimulatedNode from, SimulatedNode to) {}
 
-  private record Sent(int plane, Object message) {}
-
   private final Simulation simulation;
   private final Map<Pair, Link> links = new HashMap<>();
   private final Set<Link> carried = new LinkedHashSet<>();
-  private final Map<SimulatedNode, Map<UUID, End>> ends = new HashMap<>();
+  private final Map<SimulatedNode, Host> hosts = new HashMap<>();
   private final Set<Pair> cuts = new HashSet<>();
   private final Traffic traffic = new Traffic();
-  private final Map<SimulatedNode, RingMonitor> monitors = new HashMap<>();
 
   /** Pairs that cannot connect until the network is mended or a node starts. */
   private final List<Pair> blocked = new ArrayList<>();
 
   private int ringThreshold = Limits.DEFAULT.ringThreshold();
+  private Duration idleTimeout = Limits.DEFAULT.idleTimeout();
+  private long linksOpened;
   private double loss;
   private double hostility;
 
@@ -70,15 +53,25 @@ public final class Network {
     this.simulation = simulation;
   }
 
-  /** Returns a heartbeat with numbers of a realistic length. */
-  private static Heartbeat heartbeat(boolean isReply) {
-    return new Heartbeat(1L << 50, 1L << 50, BEAT, 1L << 41, 10_000, isReply);
+  /** Sets when links close their connections. Call it before any node has a link. */
+  public void setOnDemand(int threshold, Duration idle) {
+    assertThat(linksOpened).isZero();
+    ringThreshold = threshold;
+    idleTimeout = idle;
+    simulation.running().forEach(this::renewHost);
   }
 
-  /** Sets the number of links above which nodes monitor only their neighbours. */
-  public void setRingThreshold(int links) {
-    ringThreshold = links;
-    simulation.running().forEach(this::renewMonitor);
+  /** Returns the number of a node's links that have connections, or are opening them. */
+  public long connections(SimulatedNode node) {
+    return hostOf(node).ends.values().stream().filter(end -> !end.isClosed()).count();
+  }
+
+  /** Opens the connections of a link, as a call or an event would. */
+  public void use(SimulatedNode from, SimulatedNode to) {
+    LinkEnd end = hostOf(from).ends.get(to.identity().id());
+    if (end != null) {
+      from.input(end.onDemand()::use);
+    }
   }
 
   public Traffic traffic() {
@@ -125,15 +118,19 @@ public final class Network {
     return !cuts.isEmpty() && cuts.contains(new Pair(from, to));
   }
 
-  private long latency() {
+  /** Draws whether the next message is lost, repeated or late. */
+  boolean isHostile() {
+    return hostility > 0 && simulation.random().nextDouble() < hostility;
+  }
+
+  long latency() {
     return simulation.random().nextLong(LATENCY_MIN, LATENCY_MAX);
   }
 
   // Nodes.
 
   void added(SimulatedNode node) {
-    ends.put(node, new LinkedHashMap<>());
-    simulation.after(simulation.random().nextLong(BEAT), () -> tick(node));
+    simulation.after(simulation.random().nextLong(Host.BEAT), () -> tick(node));
     for (SimulatedNode other : simulation.nodes()) {
       if (other != node) {
         dialLater(new Pair(other, node));
@@ -142,53 +139,50 @@ public final class Network {
   }
 
   void started(SimulatedNode node) {
-    renewMonitor(node);
+    renewHost(node);
     unblock();
   }
 
-  private void renewMonitor(SimulatedNode node) {
-    RingMonitor monitor = new RingMonitor(node.identity().id(), ringThreshold, SILENCE);
-    endsOf(node).forEach(monitor::add);
-    monitors.put(node, monitor);
+  private void renewHost(SimulatedNode node) {
+    Host before = hosts.put(node, new Host(node, ringThreshold, idleTimeout));
+    if (before != null) {
+      before.hasPower = true; // The machine now refuses the links of its last process.
+    }
   }
 
-  private RingMonitor monitorOf(SimulatedNode node) {
-    return Objects.requireNonNull(monitors.get(node));
+  private Host hostOf(SimulatedNode node) {
+    return Objects.requireNonNull(hosts.get(node));
   }
 
   private void tick(SimulatedNode node) {
     if (node.isRunning() && !node.isFrozen()) {
-      List.copyOf(endsOf(node)).forEach(End::checkDeadline);
-      monitorOf(node).tick(simulation.now());
+      hostOf(node).tick();
     }
-    simulation.after(BEAT, () -> tick(node));
+    simulation.after(Host.BEAT, () -> tick(node));
   }
 
   void ended(SimulatedNode node, boolean isNoticed) {
+    hostOf(node).hasPower = isNoticed;
     for (Link link : List.copyOf(carried)) {
       if (link.carrier == node && isNoticed) {
-        simulation.after(latency(), link.one::close);
-        simulation.after(latency(), link.other::close);
+        simulation.after(latency(), () -> link.one.fail("the carrier ended"));
+        simulation.after(latency(), () -> link.other.fail("the carrier ended"));
       }
     }
-    for (End end : List.copyOf(endsOf(node))) {
+    for (LinkEnd end : List.copyOf(hostOf(node).ends.values())) {
       end.shut();
       if (isNoticed) {
-        end.sayFarewell();
+        end.closeSocket();
       }
     }
   }
 
   void thawed(SimulatedNode node, long frozenNanos) {
-    endsOf(node).forEach(end -> end.liveness.stoodStill(frozenNanos));
-  }
-
-  private Collection<End> endsOf(SimulatedNode node) {
-    return Objects.requireNonNull(ends.get(node)).values();
+    hostOf(node).ends.values().forEach(end -> end.liveness().stoodStill(frozenNanos));
   }
 
   private boolean isLinked(SimulatedNode node, UUID peer) {
-    return Objects.requireNonNull(ends.get(node)).containsKey(peer);
+    return hostOf(node).ends.containsKey(peer);
   }
 
   private void unblock() {
@@ -226,9 +220,8 @@ public final class Network {
 
   /** A node that is dialled by a linked node checks the old link. */
   private void probe(SimulatedNode node, UUID peer) {
-    End end = Objects.requireNonNull(ends.get(node)).get(peer);
-    if (end != null && !node.isFrozen()) {
-      monitorOf(node).probe(end, simulation.now());
+    if (node.isRunning() && !node.isFrozen()) {
+      hostOf(node).monitor.probe(peer, simulation.now());
     }
   }
 
@@ -258,8 +251,6 @@ public final class Network {
     } else {
       carried.add(link);
     }
-    link.one.join();
-    link.other.join();
     pair.from.linked(pair.to.identity().id());
     pair.to.linked(pair.from.identity().id());
   }
@@ -288,217 +279,53 @@ public final class Network {
   }
 
   void send(SimulatedNode from, UUID to, int plane, Object message) {
-    End end = Objects.requireNonNull(ends.get(from)).get(to);
+    LinkEnd end = hostOf(from).ends.get(to);
     if (end != null) {
-      traffic.add(from.program().sizeOf(message));
-      end.send(new Sent(plane, message));
+      end.onDemand().send(new LinkEnd.Sent(plane, message, from.program().sizeOf(message)));
     }
   }
 
-  /** Two ends that may disagree for a while about whether there is a link. */
-  private final class Link {
+  /** The two ends of a link, and the way between them. */
+  final class Link {
 
     private final Pair pair;
     private final @Nullable SimulatedNode carrier;
-    private final End one;
-    private final End other;
+    private final LinkEnd one;
+    private final LinkEnd other;
 
-    Link(Pair pair, @Nullable SimulatedNode carrier) {
+    private Link(Pair pair, @Nullable SimulatedNode carrier) {
+      long number = ++linksOpened;
       this.pair = pair;
       this.carrier = carrier;
-      this.one = new End(this, pair.from, pair.to.identity().id());
-      this.other = new End(this, pair.to, pair.from.identity().id());
+      this.one = new LinkEnd(this, hostOf(pair.from), new Id(idOf(pair.to), number, true));
+      this.other = new LinkEnd(this, hostOf(pair.to), new Id(idOf(pair.from), number, false));
     }
 
-    End across(End end) {
+    private static UUID idOf(SimulatedNode node) {
+      return node.identity().id();
+    }
+
+    LinkEnd across(LinkEnd end) {
       return end == one ? other : one;
     }
 
-    void closed() {
-      if (!one.isOpen && !other.isOpen && !carried.remove(this) && links.remove(pair, this)) {
-        dialLater(pair);
-      }
-    }
-  }
-
-  /** One end of a link, with what it sends. */
-  private final class End implements RingMonitor.Link {
-
-    private final Link link;
-    private final SimulatedNode node;
-    private final UUID peer;
-    private final ArrayDeque<Sent> stuck = new ArrayDeque<>(0);
-    private final Liveness liveness = new Liveness(SILENCE, simulation.now());
-    private boolean isOpen = true;
-    private boolean isStuck;
-    private long lastArrival;
-
-    End(Link link, SimulatedNode node, UUID peer) {
-      this.link = link;
-      this.node = node;
-      this.peer = peer;
+    boolean isCarried() {
+      return carrier != null;
     }
 
-    private End across() {
-      return link.across(this);
-    }
-
-    private boolean passes() {
-      SimulatedNode carrier = link.carrier;
+    boolean passes(SimulatedNode from, SimulatedNode to) {
       return carrier == null
-          ? Network.this.passes(node, across().node)
+          ? Network.this.passes(from, to)
           : carrier.isRunning()
               && !carrier.isFrozen()
-              && Network.this.passes(node, carrier)
-              && Network.this.passes(carrier, across().node);
+              && Network.this.passes(from, carrier)
+              && Network.this.passes(carrier, to);
     }
 
-    @Override
-    public UUID id() {
-      return peer;
-    }
-
-    @Override
-    public Liveness liveness() {
-      return liveness;
-    }
-
-    @Override
-    public boolean wasUsed() {
-      return false;
-    }
-
-    @Override
-    public boolean reportsSuspects() {
-      return true;
-    }
-
-    @Override
-    public void sendHeartbeat() {
-      traffic.add(HEARTBEAT_BYTES);
-      send(PROBE);
-    }
-
-    @Override
-    public void sendSuspects(List<UUID> nodes) {
-      Suspects suspects = new Suspects(nodes);
-      traffic.add(Traffic.sizeOf(suspects));
-      send(new Sent(MONITORING, suspects));
-    }
-
-    /** The other end hears something a moment from now. */
-    private long arrive() {
-      lastArrival = Math.max(lastArrival, simulation.now() + latency());
-      return lastArrival - simulation.now();
-    }
-
-    void send(Sent sent) {
-      if (!isOpen) {
-        return;
+    void ended() {
+      if (!one.isUp() && !other.isUp() && !carried.remove(this) && links.remove(pair, this)) {
+        dialLater(pair);
       }
-      if (!isStuck && passes()) {
-        if (sent == PROBE && !across().liveness.needsReply() && !across().node.isFrozen()) {
-          across().liveness.heard(simulation.now()); // Saves most events of a long simulation.
-        } else {
-          deliver(sent, arrive());
-        }
-      } else {
-        stuck.add(sent);
-        stick();
-      }
-    }
-
-    private void stick() {
-      if (!isStuck) {
-        isStuck = true;
-        simulation.after(RETRANSMISSION, () -> again(2 * RETRANSMISSION));
-      }
-    }
-
-    private void again(long pause) {
-      if (!isOpen) {
-        return;
-      }
-      if (passes()) {
-        isStuck = false;
-        long late = arrive();
-        stuck.forEach(sent -> deliver(sent, late));
-        stuck.clear();
-      } else {
-        simulation.after(pause, () -> again(2 * pause));
-      }
-    }
-
-    private void deliver(Sent sent, long late) {
-      if (hostility > 0
-          && sent.plane != MONITORING
-          && simulation.random().nextDouble() < hostility) {
-        int times = simulation.random().nextInt(3); // None: it is lost.
-        for (int i = 0; i < times; i++) {
-          simulation.after(late + simulation.random().nextLong(BEAT), () -> across().take(sent));
-        }
-      } else {
-        simulation.after(late, () -> across().take(sent));
-      }
-    }
-
-    private void take(Sent sent) {
-      if (isOpen) {
-        node.input(() -> read(sent));
-      }
-    }
-
-    private void read(Sent sent) {
-      liveness.heard(simulation.now());
-      if (sent.plane != MONITORING) {
-        node.received(peer, sent.plane, sent.message);
-      } else if (sent.message instanceof Suspects suspects) {
-        monitorOf(node).suspect(suspects.nodes(), simulation.now());
-      } else if (sent == PROBE && liveness.needsReply()) {
-        traffic.add(HEARTBEAT_BYTES);
-        send(REPLY);
-      }
-    }
-
-    /** Closes a dead link, now or at the exact time if that is before the next tick. */
-    void checkDeadline() {
-      long left = liveness.deadAt() - simulation.now();
-      if (!isOpen || node.isFrozen() || !liveness.isSilent(simulation.now())) {
-        return;
-      }
-      if (left < 0) {
-        close();
-        sayFarewell();
-      } else if (left < BEAT) {
-        simulation.after(left + 1, this::checkDeadline);
-      }
-    }
-
-    /** The other end is told that this one is closed, if it can be. */
-    void sayFarewell() {
-      if (passes()) {
-        simulation.after(latency(), across()::close);
-      }
-    }
-
-    private void close() {
-      if (isOpen) {
-        shut();
-        node.unlinked(peer);
-      }
-    }
-
-    void join() {
-      Objects.requireNonNull(ends.get(node)).put(peer, this);
-      monitorOf(node).add(this);
-    }
-
-    /** Closes the end without a word. */
-    void shut() {
-      isOpen = false;
-      Objects.requireNonNull(ends.get(node)).remove(peer, this);
-      monitorOf(node).remove(this);
-      link.closed();
     }
   }
 }

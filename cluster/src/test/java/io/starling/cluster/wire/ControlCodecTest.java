@@ -7,7 +7,9 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.starling.cluster.Seeds;
+import io.starling.cluster.relay.Parcel;
 import io.starling.cluster.wire.ControlMessage.Durable;
+import io.starling.cluster.wire.ControlMessage.Forwarded;
 import io.starling.cluster.wire.ControlMessage.Heartbeat;
 import io.starling.cluster.wire.ControlMessage.Ids;
 import io.starling.cluster.wire.ControlMessage.Leaving;
@@ -84,7 +86,8 @@ class ControlCodecTest {
 
   static ControlMessage message(RandomGenerator random) {
     RandomRoutes routes = new RandomRoutes(random);
-    return switch (random.nextInt(8)) {
+    return switch (random.nextInt(9)) {
+      case 8 -> new Forwarded(Stream.generate(() -> parcel(random)).limit(4).toList());
       case 7 -> new Suspects(List.of(new UUID(random.nextLong(), 1), new UUID(2, 3)));
       case 6 -> new Durable(Octets.random(random.nextInt(100), random));
       case 0 -> beat(random);
@@ -105,6 +108,13 @@ class ControlCodecTest {
         random.nextLong(1L << 45),
         random.nextInt(1_000_000),
         random.nextBoolean());
+  }
+
+  private static Parcel<Octets> parcel(RandomGenerator random) {
+    Parcel.Kind kind = Parcel.Kind.values()[random.nextInt(Parcel.Kind.values().length)];
+    List<UUID> path = List.of(new UUID(random.nextLong(), 1), new UUID(2, 3), new UUID(4, 5));
+    Octets content = kind == Parcel.Kind.MESSAGE ? Octets.random(random.nextInt(2), random) : null;
+    return new Parcel<>(kind, random.nextLong(), path, random.nextInt(300), 7, content);
   }
 
   private static Peer peer(RandomGenerator random) {

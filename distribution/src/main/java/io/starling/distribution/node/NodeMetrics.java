@@ -167,6 +167,10 @@ final class NodeMetrics {
     }
     all.gauge("cluster.links", "Nodes that this node has a link to.", cluster.links());
     all.gauge(
+        "cluster.links.connected",
+        "Links with open connections. In a large cluster, idle links have none.",
+        cluster.connectedLinks());
+    all.gauge(
         "cluster.tunnels",
         "Links that this node relays between nodes that cannot connect directly.",
         cluster.tunnels());

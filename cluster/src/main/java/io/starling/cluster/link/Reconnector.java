@@ -1,0 +1,191 @@
+package io.starling.cluster.link;
+
+import io.netty.buffer.ByteBuf;
+import io.starling.cluster.link.Greeting.LaneOpened;
+import io.starling.cluster.link.Greeting.LinkWanted;
+import io.starling.cluster.link.Handshake.Side;
+import io.starling.cluster.wire.WireViolation;
+import java.net.ConnectException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Closes the data connections of an idle link, and reopens all its connections on demand.
+ *
+ * <pre>
+ *   dialer                                       acceptor
+ *                                       &lt;------- LinkWanted, if it cannot ask through other nodes
+ *   LaneOpened on a new control connection ----&gt;
+ *                                       &lt;------- Ready, then control messages
+ *   LaneOpened on each new data connection ----&gt;
+ *                                       &lt;------- Ready
+ *   an empty frame, then calls and events  ----&gt; sends its own calls and events
+ * </pre>
+ *
+ * <p>Threads: confined to the cluster's event loop.
+ */
+final class Reconnector {
+
+  private final NodeLink.Home home;
+  private final NodeLink link;
+  private final LinkTerms terms;
+  private final ControlLine control;
+  private final Lane[] lanes;
+
+  /** Connections that are not in use yet, by number. */
+  private final Map<Integer, Attempt> attempts = new HashMap<>();
+
+  /** The numbers of the data connections that are closed. */
+  private final Set<Integer> paused = new HashSet<>();
+
+  private boolean isEnded;
+
+  Reconnector(NodeLink.Home home, NodeLink link, ControlLine control, Lane[] lanes) {
+    this.home = home;
+    this.link = link;
+    this.terms = link.terms();
+    this.control = control;
+    this.lanes = lanes;
+  }
+
+  private int controlNumber() {
+    return lanes.length;
+  }
+
+  /** Starts to close the data connections. Only the dialer does this. */
+  void drain() {
+    for (Lane lane : lanes) {
+      lane.pause();
+    }
+  }
+
+  /** Called on the dialer when both nodes have finished with a data connection. */
+  void paused(Lane lane) {
+    paused.add(List.of(lanes).indexOf(lane));
+    if (paused.size() == lanes.length) {
+      control.onDemand().drained();
+    }
+  }
+
+  boolean hasWaitingData() {
+    return List.of(lanes).stream().anyMatch(lane -> lane.output().isWaitingForChannel());
+  }
+
+  /** Dials the connections that are neither open nor being dialed. */
+  void connect() {
+    if (terms.side() == Side.ACCEPTOR) {
+      home.locate(link, address -> dial(controlNumber(), NodePath.straightTo(address)));
+    } else if (control.onDemand().isConnected()) {
+      List.copyOf(paused).forEach(number -> dial(number, link.shortcut().way()));
+    } else {
+      dial(controlNumber(), link.shortcut().way());
+    }
+  }
+
+  private void dial(int number, NodePath path) {
+    if (!isEnded && !attempts.containsKey(number)) {
+      Attempt attempt = new Attempt(number);
+      attempts.put(number, attempt);
+      attempt.connection = home.dial(path, attempt);
+    }
+  }
+
+  /** Takes a connection that the dialer has reopened. */
+  void accept(int number, FrameChannel connection) {
+    if (terms.side() == Side.ACCEPTOR && number < lanes.length) {
+      lanes[number].resume(connection, Side.ACCEPTOR);
+    } else if (terms.side() == Side.ACCEPTOR && number == controlNumber() && control.isDetached()) {
+      connection.send(DataConnections.READY);
+      control.attach(connection);
+    } else {
+      throw new WireViolation("expected a connection that is missing, found " + number);
+    }
+  }
+
+  private void opened(int number, FrameChannel connection) {
+    if (terms.side() == Side.ACCEPTOR) {
+      attempts.remove(number);
+      connection.close(); // The dialer has been asked.
+    } else if (number == controlNumber()) {
+      attempts.remove(number);
+      control.attach(connection);
+      connect();
+    } else {
+      lanes[number].resume(connection, Side.DIALER);
+    }
+  }
+
+  /** Called on the dialer when a reopened connection has arrived on its loop. */
+  void resumed(Lane lane) {
+    int number = List.of(lanes).indexOf(lane);
+    attempts.remove(number);
+    paused.remove(number);
+    if (paused.isEmpty()) {
+      control.onDemand().resumed();
+    }
+  }
+
+  /** Called when the link has ended. */
+  void close() {
+    isEnded = true;
+    List.copyOf(attempts.values()).forEach(Attempt::abandon);
+  }
+
+  /** One new connection, until the other node has replied. */
+  private final class Attempt implements FrameChannel.Owner {
+
+    private final int number;
+    private @Nullable FrameChannel connection;
+    private boolean isEstablished;
+
+    Attempt(int number) {
+      this.number = number;
+    }
+
+    /** Only the node of this link gets the ticket. The link's number grants no access. */
+    @Override
+    public void opened() {
+      FrameChannel open = connection();
+      isEstablished = true;
+      if (terms.side() == Side.ACCEPTOR) {
+        open.send(GreetingCodec.write(new LinkWanted(terms.number())));
+      } else if (control.trusts(open, home)) {
+        open.send(GreetingCodec.write(new LaneOpened(terms.ticket(), number)));
+      } else {
+        open.close();
+      }
+    }
+
+    @Override
+    public void frame(ByteBuf in, int index, int length) {
+      DataConnections.expectReady(in, index, length);
+      if (!isEnded) {
+        Reconnector.this.opened(number, connection());
+      }
+    }
+
+    /** A busy node also drops connections, but before it has completed TLS. */
+    @Override
+    public void closed(@Nullable Throwable cause) {
+      if (attempts.remove(number, this) && (isEstablished || cause instanceof ConnectException)) {
+        control
+            .onDemand()
+            .refused("it is no longer at its address" + NodeLink.because(cause), System.nanoTime());
+      }
+    }
+
+    void abandon() {
+      attempts.remove(number, this);
+      connection().close();
+    }
+
+    private FrameChannel connection() {
+      return Objects.requireNonNull(connection, "a connection that is being dialed");
+    }
+  }
+}

@@ -1,0 +1,131 @@
+package io.starling.cluster.link;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.starling.cluster.port.ClusterSettings.Limits;
+import io.starling.router.port.NodeMessage.Published;
+import io.starling.router.port.RemoteNode;
+import io.starling.router.port.Route;
+import io.starling.router.port.Told;
+import io.starling.wamp.message.Payload;
+import io.starling.wamp.message.Receivers;
+import io.starling.wamp.uri.MatchPolicy;
+import io.starling.wamp.uri.Uri;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Real links of four nodes on the ring a, b, c, d. The links a-c and b-d close when idle. */
+class OnDemandTest {
+
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Uri REALM = Uri.of("realm1");
+  private static final int LOOPS = 2;
+  private static final int BURST = 1000;
+  private static final Limits RING =
+      new Limits(
+          16 << 20, Duration.ofSeconds(3), Duration.ofSeconds(20), 64, 2, Duration.ofMillis(100));
+
+  private final List<TestNode> nodes = new ArrayList<>();
+  private TestNode a;
+  private TestNode c;
+
+  @BeforeEach
+  void start() throws IOException {
+    for (String name : List.of("a", "b", "c", "d")) {
+      TestNode.Plan plan =
+          TestNode.named(name).id(new UUID(1, nodes.size())).loops(LOOPS).limits(RING);
+      nodes.add((nodes.isEmpty() ? plan : plan.join(nodes.getFirst())).start());
+    }
+    a = nodes.get(0);
+    c = nodes.get(2);
+    awaitIdle();
+  }
+
+  @AfterEach
+  void stop() {
+    nodes.forEach(TestNode::close);
+    nodes.forEach(node -> assertThat(node.core.mistakes).isEmpty());
+  }
+
+  private void awaitIdle() {
+    await()
+        .atMost(PATIENCE)
+        .until(
+            () ->
+                nodes.stream()
+                    .map(node -> node.mesh.counters())
+                    .allMatch(counters -> counters.links() == 3 && counters.connectedLinks() == 2));
+  }
+
+  @Test
+  void eitherEndReopensTheLinkAndNoEventIsLostOrReordered() {
+    List<RemoteNode> before = List.of(a.node("c"), c.node("a"));
+
+    publish(a, "c", 0);
+    awaitEvents(c, BURST);
+    awaitIdle();
+    publish(c, "a", 0);
+    awaitEvents(a, BURST);
+    awaitIdle();
+    publish(a, "c", BURST);
+    publish(c, "a", BURST);
+
+    awaitEvents(a, 2 * BURST);
+    awaitEvents(c, 2 * BURST);
+    assertThat(before).allMatch(RemoteNode::isReachable);
+  }
+
+  private static void publish(TestNode from, String to, long first) {
+    RemoteNode node = from.node(to);
+    for (int i = 0; i < LOOPS; i++) {
+      int loop = i;
+      from.loop(loop)
+          .execute(
+              () ->
+                  LongStream.range(first, first + BURST).forEach(id -> node.send(loop, event(id))));
+    }
+  }
+
+  private static Published event(long id) {
+    return new Published(
+        REALM, id + 1, Uri.of("topic"), Receivers.ALL, Told.NOTHING, Payload.of("x".repeat(100)));
+  }
+
+  private static void awaitEvents(TestNode node, int perLoop) {
+    await().atMost(PATIENCE).until(() -> node.core.events.size() >= LOOPS * perLoop);
+    for (int i = 0; i < LOOPS; i++) {
+      int loop = i;
+      assertThat(node.core.events.stream().filter(it -> it.loop() == loop).map(FakeCore.Came::id))
+          .isEqualTo(LongStream.rangeClosed(1, perLoop).boxed().toList());
+    }
+  }
+
+  @Test
+  void routesAndAGracefulStopReachANodeWithoutConnections() {
+    Route route = new Route.Interest(MatchPolicy.EXACT, Uri.of("topic"), 1);
+    CompletableFuture<List<Route>> installed = new CompletableFuture<>();
+
+    a.routes.changed(REALM, route, true);
+    a.mesh.whenInstalled(() -> installed.complete(c.core.routes.get("a")));
+
+    assertThat(installed).succeedsWithin(PATIENCE).isEqualTo(List.of(route));
+
+    UUID process = c.node("a").process();
+    a.mesh.leave();
+    nodes.remove(a);
+    a.close();
+
+    c.awaitLinks("b", "d");
+    assertThat(c.core.left).containsExactly(process);
+    await().atMost(PATIENCE).until(() -> nodes.getFirst().mesh.counters().connectedLinks() == 2);
+  }
+}
