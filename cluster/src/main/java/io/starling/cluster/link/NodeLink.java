@@ -329,7 +329,8 @@ final class NodeLink implements FrameChannel.Owner, Admission.Present {
         end("its data connections took too long");
       }
     } else {
-      node.setTakesCalls(!leaving && !heartbeats.liveness().isSilent(now));
+      boolean isSilent = heartbeats.liveness().isSilent(now) || control.onDemand().isSlowToOpen();
+      node.setTakesCalls(!leaving && !isSilent);
       heartbeats.checkDeadline(now, this::end);
     }
   }

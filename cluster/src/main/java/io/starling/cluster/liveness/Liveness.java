@@ -12,7 +12,7 @@ import java.time.Duration;
 public final class Liveness {
 
   /** Heartbeats within the time after which a node counts as silent. */
-  private static final int BEATS = 4;
+  public static final int BEATS = 4;
 
   private final long silence;
   private long heard;

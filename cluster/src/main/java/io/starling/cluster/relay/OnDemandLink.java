@@ -90,6 +90,11 @@ public final class OnDemandLink<M> {
     return state == State.CLOSED;
   }
 
+  /** Returns whether the connections take so long to open that the node should get no new calls. */
+  public boolean isSlowToOpen() {
+    return (state == State.OPENING || state == State.RESUMING) && ticksInState > Liveness.BEATS;
+  }
+
   /** Returns whether the link accepts more messages. Those that can wait should not be sent. */
   public boolean isWritable() {
     return isConnected() ? transport.isWritable() : heldBytes < HELD_BYTES_MAX;

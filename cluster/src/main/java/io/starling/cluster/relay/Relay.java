@@ -47,7 +47,7 @@ public final class Relay<M> {
     public static <M> Settings<M> of(
         Duration silence, Duration idle, Duration handshake, ToIntFunction<M> size) {
       long tick = Liveness.interval(silence);
-      long timeout = Math.max(handshake.toNanos(), 2 * silence.toNanos());
+      long timeout = 2 * Math.max(handshake.toNanos(), silence.toNanos()); // Allows one retry.
       return new Settings<>(
           (int) Math.ceilDiv(idle.toNanos(), tick), (int) Math.ceilDiv(timeout, tick), size);
     }
