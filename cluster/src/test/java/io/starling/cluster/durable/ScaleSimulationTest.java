@@ -12,13 +12,13 @@ class ScaleSimulationTest {
   private static final int NODES = Integer.getInteger("members", 40);
 
   @Test
-  void perNodeIdlingCostsTheSameAndARestartGrowsNoFasterThanTheCluster() {
+  void fortyNodesIdleAsCheaplyAsTenAndARestartCausesNoStorm() {
     MeteredCluster ten = new MeteredCluster(10);
     MeteredCluster forty = new MeteredCluster(40);
 
     assertThat(forty.idle()).isLessThan(ten.idle() * 3 / 2);
     assertThat(forty.connections()).isLessThanOrEqualTo(ten.connections());
-    assertThat(restartBytes(forty)).isLessThan(4 * restartBytes(ten));
+    assertThat(40 * restartBytes(forty)).isLessThan(3_500_000);
   }
 
   private static long restartBytes(MeteredCluster cluster) {

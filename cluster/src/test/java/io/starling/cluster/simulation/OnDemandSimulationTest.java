@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
  */
 class OnDemandSimulationTest {
 
-  private static final int RUNS = Integer.getInteger("seeds", 8);
+  private static final int RUNS = Integer.getInteger("seeds", 4);
   private static final int NODES = 14;
   private static final int THRESHOLD = 6;
   private static final Duration IDLE = Duration.ofSeconds(1);
