@@ -107,8 +107,8 @@ final class Heartbeats implements RingMonitor.Link {
   }
 
   @Override
-  public void sendSuspects(List<UUID> nodes) {
-    control.send(new Suspects(nodes));
+  public void sendSuspects(long report, List<UUID> nodes) {
+    control.send(new Suspects(report, nodes));
   }
 
   long silentMillis(long now) {

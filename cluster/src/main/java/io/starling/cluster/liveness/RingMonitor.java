@@ -3,16 +3,15 @@ package io.starling.cluster.liveness;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,7 +51,7 @@ public final class RingMonitor {
     void sendHeartbeat();
 
     /** Asks the other node to probe some nodes. */
-    void sendSuspects(List<UUID> nodes);
+    void sendSuspects(long report, List<UUID> nodes);
   }
 
   private static final int NEIGHBOURS_MAX = 8;
@@ -60,7 +59,7 @@ public final class RingMonitor {
   private final UUID self;
   private final int threshold;
 
-  /** The time between two reports about one node, and between two routine probes. */
+  /** The time between two routine probes. */
   private final long pause;
 
   private final NavigableMap<UUID, Link> links = new TreeMap<>();
@@ -68,7 +67,8 @@ public final class RingMonitor {
   /** The links that a tick visits. */
   private final Set<Link> watched = new LinkedHashSet<>();
 
-  private final Map<UUID, Long> reportedAt = new HashMap<>();
+  private final RecentReports reports;
+  private final SplittableRandom reportNumbers;
 
   /** Lost neighbours that have not been reported, because an earlier report was too recent. */
   private final Set<UUID> lost = new LinkedHashSet<>();
@@ -92,6 +92,8 @@ public final class RingMonitor {
     this.threshold = threshold;
     this.pause = silence.toNanos();
     this.lastProbed = self;
+    this.reports = new RecentReports(silence);
+    this.reportNumbers = new SplittableRandom(self.getLeastSignificantBits());
   }
 
   /** Adds a link that has come up. */
@@ -148,8 +150,6 @@ public final class RingMonitor {
   /** Sends the heartbeats that are due. Call it once per {@link Liveness#interval}. */
   public void tick(long now) {
     updateRings(now);
-    List<Link> neighbours = neighbourLinks();
-    watched.addAll(neighbours);
     for (Link link : watched()) {
       boolean isMonitored = link.wasUsed() || isNeighbour(link.id());
       if (link.liveness().tick(isMonitored, now)) {
@@ -158,19 +158,20 @@ public final class RingMonitor {
         watched.remove(link);
       }
     }
-    reportedAt.values().removeIf(at -> now - at >= pause);
+    reports.expire(now);
     if (rings != null) {
-      checkNeighbours(neighbours, now);
+      checkNeighbours(now);
       probeInTurn(now);
     }
   }
 
   private void updateRings(long now) {
-    Set<UUID> overdue =
-        watched.stream()
-            .filter(link -> link.liveness().isOverdue(now))
-            .map(Link::id)
-            .collect(Collectors.toSet());
+    Set<UUID> overdue = new HashSet<>();
+    for (Link link : watched) {
+      if (link.liveness().isOverdue(now)) {
+        overdue.add(link.id());
+      }
+    }
     if (haveLinksChanged || !overdue.equals(avoided)) {
       haveLinksChanged = false;
       avoided = overdue;
@@ -178,6 +179,7 @@ public final class RingMonitor {
           links.size() > threshold && links.values().stream().allMatch(Link::reportsSuspects);
       int count = Math.min(threshold, NEIGHBOURS_MAX) / 2;
       rings = isLarge ? new Rings(self, links.keySet(), count, avoided) : null;
+      watched.addAll(neighbourLinks());
     }
   }
 
@@ -185,8 +187,12 @@ public final class RingMonitor {
     return neighbours().stream().map(links::get).filter(Objects::nonNull).toList();
   }
 
-  private void checkNeighbours(List<Link> neighbours, long now) {
-    List<UUID> overdue = neighbours.stream().map(Link::id).filter(avoided::contains).toList();
+  private void checkNeighbours(long now) {
+    if (avoided.isEmpty() && lost.isEmpty()) {
+      return;
+    }
+    List<UUID> neighbours = neighbours();
+    List<UUID> overdue = neighbours.stream().filter(avoided::contains).toList();
     List<UUID> suspects = new ArrayList<>(lost);
     suspects.addAll(overdue);
     report(suspects, now);
@@ -195,24 +201,21 @@ public final class RingMonitor {
     }
   }
 
-  /** The pause keeps an overloaded cluster, where everything is late, from adding to its load. */
   private void report(List<UUID> suspects, long now) {
-    List<UUID> news = suspects.stream().filter(node -> !reportedAt.containsKey(node)).toList();
-    news.forEach(lost::remove);
-    suspect(news, now);
+    List<UUID> news = suspects.stream().filter(node -> !reports.covers(node)).toList();
+    if (!news.isEmpty()) {
+      news.forEach(lost::remove);
+      suspect(reportNumbers.nextLong() ^ now, news, now);
+    }
   }
 
-  /** Probes the nodes that another node has reported, and passes the news to the neighbours. */
-  public void suspect(Collection<UUID> nodes, long now) {
-    List<UUID> news = new ArrayList<>();
-    for (UUID node : nodes) {
-      // Half the pause, so that the next report counts even if this one has arrived late.
-      Long last = reportedAt.get(node);
-      if (last == null || now - last >= pause / 2) {
-        reportedAt.put(node, now);
-        news.add(node);
-      }
-    }
+  /**
+   * Probes the nodes that another node has reported, and passes the news to the neighbours.
+   *
+   * @param report identifies the report, which arrives from several neighbours
+   */
+  public void suspect(long report, Collection<UUID> nodes, long now) {
+    List<UUID> news = reports.add(report, nodes, now);
     for (UUID node : news) {
       Link link = links.get(node);
       if (link != null && link.liveness().suspect(now)) {
@@ -221,7 +224,7 @@ public final class RingMonitor {
       }
     }
     if (rings != null && !news.isEmpty()) {
-      neighbourLinks().forEach(link -> link.sendSuspects(news));
+      neighbourLinks().forEach(link -> link.sendSuspects(report, news));
     }
   }
 

@@ -244,6 +244,9 @@ public final class OnDemandLink<M> {
   /** Does what is due, and returns whether the link needs further ticks. */
   boolean tick(boolean isNeighbour) {
     ticksInState++;
+    if (isNeighbour) {
+      use();
+    }
     switch (state) {
       case OPEN -> countIdleTime(transport.isNeeded() || isNeighbour);
       case DRAINING, ENDED -> {}

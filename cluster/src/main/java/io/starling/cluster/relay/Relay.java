@@ -99,6 +99,12 @@ public final class Relay<M> {
         active.remove(link);
       }
     }
+    if (active.size() < links.size()) {
+      openNeighbours();
+    }
+  }
+
+  private void openNeighbours() {
     for (UUID neighbour : monitor.neighbours()) {
       OnDemandLink<M> link = links.get(neighbour);
       if (link != null) {

@@ -81,7 +81,10 @@ public final class ControlCodec {
           fields.integer(6, 1);
         }
       }
-      case Suspects m -> m.nodes().forEach(node -> fields.uuid(1, node));
+      case Suspects m -> {
+        m.nodes().forEach(node -> fields.uuid(1, node));
+        fields.integer(2, m.report());
+      }
       case Forwarded m -> ParcelFields.write(m.parcels(), fields);
       case Peers m -> m.peers().forEach(peer -> fields.fields(1, f -> write(peer, f)));
       case Routes m -> {
@@ -201,12 +204,15 @@ public final class ControlCodec {
 
   private static Suspects suspects(FieldReader in) {
     List<UUID> nodes = new ArrayList<>();
+    long report = 0;
     while (in.next()) {
-      if (in.number() == 1) {
-        nodes.add(in.uuid());
+      switch (in.number()) {
+        case 1 -> nodes.add(in.uuid());
+        case 2 -> report = in.integer();
+        default -> {}
       }
     }
-    return new Suspects(nodes);
+    return new Suspects(report, nodes);
   }
 
   private static Peers peers(FieldReader in) {

@@ -31,7 +31,7 @@ public sealed interface ControlMessage {
       implements ControlMessage {}
 
   /** Nodes that are overdue or lost. The receiver probes them, and informs its neighbours. */
-  record Suspects(List<UUID> nodes) implements ControlMessage {
+  record Suspects(long report, List<UUID> nodes) implements ControlMessage {
 
     /** Makes an immutable copy. */
     public Suspects {

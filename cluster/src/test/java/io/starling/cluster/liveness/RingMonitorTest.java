@@ -62,7 +62,7 @@ class RingMonitorTest {
     }
 
     @Override
-    public void sendSuspects(List<UUID> nodes) {
+    public void sendSuspects(long report, List<UUID> nodes) {
       suspects.addAll(nodes);
     }
   }
@@ -153,13 +153,25 @@ class RingMonitorTest {
   void aLossJustAfterAWrongSuspicionIsReportedLater() {
     link(40);
     FakeLink lost = links.getFirst();
-    monitor.suspect(List.of(lost.id()), now);
+    monitor.suspect(1, List.of(lost.id()), now);
 
     monitor.remove(lost);
     monitor.reportLoss(lost.id(), now);
     tick(4);
 
     assertThat(links.getLast().suspects).containsExactly(lost.id(), lost.id());
+  }
+
+  @Test
+  void aLateCopyOfAReportIsNotForwardedAgain() {
+    link(40);
+    List<UUID> report = List.of(otherThanNeighbour().id());
+
+    monitor.suspect(7, report, now);
+    tick(8);
+    monitor.suspect(7, report, now);
+
+    assertThat(links.getFirst().suspects).isEqualTo(report);
   }
 
   @Test
@@ -183,7 +195,7 @@ class RingMonitorTest {
 
     for (int i = 0; i < 20; i++) {
       tick(1);
-      IntStream.range(0, 10).forEach(_ -> monitor.suspect(all, now));
+      IntStream.range(0, 10).forEach(copy -> monitor.suspect(now + copy, all, now));
     }
 
     assertThat(links).allMatch(link -> link.heartbeats <= 30 && !link.liveness.isSilent(now));

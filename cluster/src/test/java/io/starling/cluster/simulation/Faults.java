@@ -1,5 +1,6 @@
 package io.starling.cluster.simulation;
 
+import io.starling.cluster.port.ClusterSettings.Limits;
 import io.starling.cluster.simulation.SimulatedNode.End;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -10,7 +11,7 @@ import java.util.random.RandomGenerator;
 
 /**
  * Makes trouble. Which kinds there are is drawn once for a run: some faults show only where others
- * are absent. In half of the runs, nodes keep only two neighbours, as if the cluster were large.
+ * are absent. In half of the runs, idle links close quickly, even in a small cluster.
  */
 public final class Faults {
 
@@ -51,7 +52,8 @@ public final class Faults {
     }
     this.kinds = List.copyOf(new ArrayList<>(drawn));
     if (random().nextBoolean()) {
-      simulation.network().setOnDemand(2, Duration.ofSeconds(1));
+      int threshold = Limits.DEFAULT.ringThreshold();
+      simulation.network().setOnDemand(nodesMax > threshold ? threshold : 2, Duration.ofSeconds(1));
     }
   }
 

@@ -126,8 +126,8 @@ final class LinkEnd extends Pipe implements RingMonitor.Link, Transport<LinkEnd.
   }
 
   @Override
-  public void sendSuspects(List<UUID> nodes) {
-    Suspects suspects = new Suspects(nodes);
+  public void sendSuspects(long report, List<UUID> nodes) {
+    Suspects suspects = new Suspects(report, nodes);
     onDemand.send(new Sent(MONITORING, suspects, Traffic.sizeOf(suspects)));
   }
 
@@ -176,7 +176,7 @@ final class LinkEnd extends Pipe implements RingMonitor.Link, Transport<LinkEnd.
   public void deliver(Sent sent) {
     liveness.heard(now());
     if (sent.message instanceof Suspects suspects) {
-      host.monitor.suspect(suspects.nodes(), now());
+      host.monitor.suspect(suspects.report(), suspects.nodes(), now());
     } else if (sent.plane == MONITORING) {
       if (sent == PROBE && liveness.needsReply()) {
         onDemand.send(REPLY);

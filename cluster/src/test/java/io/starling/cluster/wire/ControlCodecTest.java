@@ -88,7 +88,8 @@ class ControlCodecTest {
     RandomRoutes routes = new RandomRoutes(random);
     return switch (random.nextInt(9)) {
       case 8 -> new Forwarded(Stream.generate(() -> parcel(random)).limit(4).toList());
-      case 7 -> new Suspects(List.of(new UUID(random.nextLong(), 1), new UUID(2, 3)));
+      case 7 ->
+          new Suspects(random.nextLong(), List.of(new UUID(random.nextLong(), 1), new UUID(2, 3)));
       case 6 -> new Durable(Octets.random(random.nextInt(100), random));
       case 0 -> beat(random);
       case 1 -> new Leaving();
