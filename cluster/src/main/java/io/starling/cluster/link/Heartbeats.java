@@ -2,6 +2,7 @@ package io.starling.cluster.link;
 
 import io.starling.cluster.liveness.Liveness;
 import io.starling.cluster.liveness.RingMonitor;
+import io.starling.cluster.liveness.Suspicion;
 import io.starling.cluster.wire.ControlMessage.Heartbeat;
 import io.starling.cluster.wire.ControlMessage.Suspects;
 import java.util.List;
@@ -107,8 +108,8 @@ final class Heartbeats implements RingMonitor.Link {
   }
 
   @Override
-  public void sendSuspects(long report, List<UUID> nodes) {
-    control.send(new Suspects(report, nodes));
+  public void sendSuspects(List<Suspicion> suspicions) {
+    control.send(new Suspects(suspicions));
   }
 
   long silentMillis(long now) {

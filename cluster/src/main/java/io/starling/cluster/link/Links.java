@@ -397,8 +397,7 @@ final class Links implements NodeLink.Home {
         place.ids().meet(link.peer().node().id(), theirs, this::isTaken);
       }
       case Peers peers -> peers.peers().forEach(this::told);
-      case Suspects suspects ->
-          monitor.suspect(suspects.report(), suspects.nodes(), System.nanoTime());
+      case Suspects suspects -> monitor.suspect(suspects.suspicions(), System.nanoTime());
       case RoutesTold _ -> members.lookForUnknown();
       case Members about -> members.received(link, about.message());
       case Durable durable ->

@@ -2,7 +2,6 @@ package io.starling.cluster.liveness;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,9 +16,13 @@ final class RecentReports {
   /** Longer than any delay on a link that stays up, in units of the pause. */
   private static final int NUMBER_LIFETIME = 30;
 
+  private static final int BATCHES_PER_TICK = 5;
+
   private final long pause;
   private final Map<UUID, Long> suspects = new HashMap<>();
   private final Map<Long, Long> numbers = new HashMap<>();
+  private final List<Suspicion> unsent = new ArrayList<>();
+  private int batches;
 
   /** Takes the time between two of this node's reports about one suspect. */
   RecentReports(Duration pause) {
@@ -31,23 +34,32 @@ final class RecentReports {
     return suspects.containsKey(suspect);
   }
 
-  /** Records a report, and returns the suspects to act on. A late copy has none. */
-  List<UUID> add(long number, Collection<UUID> nodes, long now) {
-    List<UUID> news = new ArrayList<>();
-    if (numbers.putIfAbsent(number, now) == null) {
-      for (UUID node : nodes) {
-        // Half the pause, so that the next report counts even if the last one arrived late.
-        Long last = suspects.get(node);
-        if (last == null || now - last >= pause / 2) {
-          suspects.put(node, now);
-          news.add(node);
-        }
-      }
+  /** Records a report, and returns whether it is news. A late copy is not. */
+  boolean add(Suspicion report, long now) {
+    // Half the pause, so that the next report counts even if the last one arrived late.
+    Long last = suspects.get(report.node());
+    if (numbers.putIfAbsent(report.number(), now) != null
+        || (last != null && now - last < pause / 2)) {
+      return false;
     }
-    return news;
+    suspects.put(report.node(), now);
+    unsent.add(report);
+    return true;
   }
 
-  void expire(long now) {
+  /** Returns the reports to forward now. In a burst, they wait for the next tick. */
+  List<Suspicion> nextBatch() {
+    if (unsent.isEmpty() || batches == BATCHES_PER_TICK) {
+      return List.of();
+    }
+    batches++;
+    List<Suspicion> batch = List.copyOf(unsent);
+    unsent.clear();
+    return batch;
+  }
+
+  void tick(long now) {
+    batches = 0;
     suspects.values().removeIf(at -> now - at >= pause);
     numbers.values().removeIf(at -> now - at >= NUMBER_LIFETIME * pause);
   }

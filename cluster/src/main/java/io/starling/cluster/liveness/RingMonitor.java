@@ -2,7 +2,6 @@ package io.starling.cluster.liveness;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -51,7 +50,7 @@ public final class RingMonitor {
     void sendHeartbeat();
 
     /** Asks the other node to probe some nodes. */
-    void sendSuspects(long report, List<UUID> nodes);
+    void sendSuspects(List<Suspicion> suspicions);
   }
 
   private static final int NEIGHBOURS_MAX = 8;
@@ -158,7 +157,8 @@ public final class RingMonitor {
         watched.remove(link);
       }
     }
-    reports.expire(now);
+    reports.tick(now);
+    forwardReports();
     if (rings != null) {
       checkNeighbours(now);
       probeInTurn(now);
@@ -203,28 +203,27 @@ public final class RingMonitor {
 
   private void report(List<UUID> suspects, long now) {
     List<UUID> news = suspects.stream().filter(node -> !reports.covers(node)).toList();
-    if (!news.isEmpty()) {
-      news.forEach(lost::remove);
-      suspect(reportNumbers.nextLong() ^ now, news, now);
-    }
+    news.forEach(lost::remove);
+    suspect(
+        news.stream().map(it -> new Suspicion(it, reportNumbers.nextLong() ^ now)).toList(), now);
   }
 
-  /**
-   * Probes the nodes that another node has reported, and passes the news to the neighbours.
-   *
-   * @param report identifies the report, which arrives from several neighbours
-   */
-  public void suspect(long report, Collection<UUID> nodes, long now) {
-    List<UUID> news = reports.add(report, nodes, now);
-    for (UUID node : news) {
-      Link link = links.get(node);
+  /** Probes the nodes that another node has reported, and passes the news to the neighbours. */
+  public void suspect(List<Suspicion> suspicions, long now) {
+    for (Suspicion suspicion : suspicions) {
+      Link link = reports.add(suspicion, now) ? links.get(suspicion.node()) : null;
       if (link != null && link.liveness().suspect(now)) {
         watched.add(link);
         link.sendHeartbeat();
       }
     }
-    if (rings != null && !news.isEmpty()) {
-      neighbourLinks().forEach(link -> link.sendSuspects(report, news));
+    forwardReports();
+  }
+
+  private void forwardReports() {
+    List<Suspicion> batch = reports.nextBatch();
+    if (rings != null && !batch.isEmpty()) {
+      neighbourLinks().forEach(link -> link.sendSuspects(batch));
     }
   }
 

@@ -3,6 +3,7 @@ package io.starling.cluster.wire;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
+import io.starling.cluster.liveness.Suspicion;
 import io.starling.cluster.members.MemberMessage;
 import io.starling.cluster.wire.ControlMessage.ConfirmRoutes;
 import io.starling.cluster.wire.ControlMessage.Durable;
@@ -81,10 +82,7 @@ public final class ControlCodec {
           fields.integer(6, 1);
         }
       }
-      case Suspects m -> {
-        m.nodes().forEach(node -> fields.uuid(1, node));
-        fields.integer(2, m.report());
-      }
+      case Suspects m -> m.suspicions().forEach(each -> fields.fields(1, f -> write(each, f)));
       case Forwarded m -> ParcelFields.write(m.parcels(), fields);
       case Peers m -> m.peers().forEach(peer -> fields.fields(1, f -> write(peer, f)));
       case Routes m -> {
@@ -203,16 +201,34 @@ public final class ControlCodec {
   }
 
   private static Suspects suspects(FieldReader in) {
-    List<UUID> nodes = new ArrayList<>();
-    long report = 0;
+    List<Suspicion> suspicions = new ArrayList<>();
+    while (in.next()) {
+      if (in.number() == 1) {
+        suspicions.add(suspicion(in.fields()));
+      }
+    }
+    return new Suspects(suspicions);
+  }
+
+  private static void write(Suspicion suspicion, FieldWriter out) {
+    out.uuid(1, suspicion.node());
+    out.integer(2, suspicion.number());
+  }
+
+  private static Suspicion suspicion(FieldReader in) {
+    UUID node = null;
+    long number = 0;
     while (in.next()) {
       switch (in.number()) {
-        case 1 -> nodes.add(in.uuid());
-        case 2 -> report = in.integer();
+        case 1 -> node = in.uuid();
+        case 2 -> number = in.integer();
         default -> {}
       }
     }
-    return new Suspects(report, nodes);
+    if (node == null) {
+      throw FieldReader.missing("the id of a suspect");
+    }
+    return new Suspicion(node, number);
   }
 
   private static Peers peers(FieldReader in) {

@@ -1,5 +1,6 @@
 package io.starling.cluster.wire;
 
+import io.starling.cluster.liveness.Suspicion;
 import io.starling.cluster.members.MemberMessage;
 import io.starling.cluster.relay.Parcel;
 import io.starling.router.port.Route;
@@ -31,11 +32,12 @@ public sealed interface ControlMessage {
       implements ControlMessage {}
 
   /** Nodes that are overdue or lost. The receiver probes them, and informs its neighbours. */
-  record Suspects(long report, List<UUID> nodes) implements ControlMessage {
+  @SuppressWarnings("exports") // Only the cluster itself reads it.
+  record Suspects(List<Suspicion> suspicions) implements ControlMessage {
 
     /** Makes an immutable copy. */
     public Suspects {
-      nodes = List.copyOf(nodes);
+      suspicions = List.copyOf(suspicions);
     }
   }
 

@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** The node has the id 0, and its links lead to the ids from 1 on. */
@@ -27,6 +26,7 @@ class RingMonitorTest {
     boolean isOld;
     boolean isBroken;
     int heartbeats;
+    int batches;
 
     @Override
     public UUID id() {
@@ -62,8 +62,9 @@ class RingMonitorTest {
     }
 
     @Override
-    public void sendSuspects(long report, List<UUID> nodes) {
-      suspects.addAll(nodes);
+    public void sendSuspects(List<Suspicion> suspicions) {
+      batches++;
+      suspicions.forEach(each -> suspects.add(each.node()));
     }
   }
 
@@ -153,7 +154,7 @@ class RingMonitorTest {
   void aLossJustAfterAWrongSuspicionIsReportedLater() {
     link(40);
     FakeLink lost = links.getFirst();
-    monitor.suspect(1, List.of(lost.id()), now);
+    monitor.suspect(List.of(new Suspicion(lost.id(), 1)), now);
 
     monitor.remove(lost);
     monitor.reportLoss(lost.id(), now);
@@ -165,13 +166,14 @@ class RingMonitorTest {
   @Test
   void aLateCopyOfAReportIsNotForwardedAgain() {
     link(40);
-    List<UUID> report = List.of(otherThanNeighbour().id());
+    UUID suspect = otherThanNeighbour().id();
+    List<Suspicion> report = List.of(new Suspicion(suspect, 7));
 
-    monitor.suspect(7, report, now);
+    monitor.suspect(report, now);
     tick(8);
-    monitor.suspect(7, report, now);
+    monitor.suspect(report, now);
 
-    assertThat(links.getFirst().suspects).isEqualTo(report);
+    assertThat(links.getFirst().suspects).containsExactly(suspect);
   }
 
   @Test
@@ -191,13 +193,13 @@ class RingMonitorTest {
   void aFloodOfWrongSuspicionsClosesNothingAndAddsAtMostAHeartbeatPerSecond() {
     link(40);
     links.forEach(link -> link.heartbeats = 0);
-    List<UUID> all = links.stream().map(FakeLink::id).toList();
 
     for (int i = 0; i < 20; i++) {
       tick(1);
-      IntStream.range(0, 10).forEach(copy -> monitor.suspect(now + copy, all, now));
+      links.forEach(it -> monitor.suspect(List.of(new Suspicion(it.id(), now + it.number)), now));
     }
 
     assertThat(links).allMatch(link -> link.heartbeats <= 30 && !link.liveness.isSilent(now));
+    assertThat(links).allMatch(link -> link.batches <= 5 * 20);
   }
 }

@@ -2,6 +2,7 @@ package io.starling.cluster.simulation;
 
 import io.starling.cluster.liveness.Liveness;
 import io.starling.cluster.liveness.RingMonitor;
+import io.starling.cluster.liveness.Suspicion;
 import io.starling.cluster.relay.OnDemandLink;
 import io.starling.cluster.relay.Parcel;
 import io.starling.cluster.relay.Transport;
@@ -126,8 +127,8 @@ final class LinkEnd extends Pipe implements RingMonitor.Link, Transport<LinkEnd.
   }
 
   @Override
-  public void sendSuspects(long report, List<UUID> nodes) {
-    Suspects suspects = new Suspects(report, nodes);
+  public void sendSuspects(List<Suspicion> suspicions) {
+    Suspects suspects = new Suspects(suspicions);
     onDemand.send(new Sent(MONITORING, suspects, Traffic.sizeOf(suspects)));
   }
 
@@ -176,7 +177,7 @@ final class LinkEnd extends Pipe implements RingMonitor.Link, Transport<LinkEnd.
   public void deliver(Sent sent) {
     liveness.heard(now());
     if (sent.message instanceof Suspects suspects) {
-      host.monitor.suspect(suspects.report(), suspects.nodes(), now());
+      host.monitor.suspect(suspects.suspicions(), now());
     } else if (sent.plane == MONITORING) {
       if (sent == PROBE && liveness.needsReply()) {
         onDemand.send(REPLY);

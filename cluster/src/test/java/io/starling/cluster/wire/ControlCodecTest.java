@@ -7,6 +7,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.starling.cluster.Seeds;
+import io.starling.cluster.liveness.Suspicion;
 import io.starling.cluster.relay.Parcel;
 import io.starling.cluster.wire.ControlMessage.Durable;
 import io.starling.cluster.wire.ControlMessage.Forwarded;
@@ -88,8 +89,7 @@ class ControlCodecTest {
     RandomRoutes routes = new RandomRoutes(random);
     return switch (random.nextInt(9)) {
       case 8 -> new Forwarded(Stream.generate(() -> parcel(random)).limit(4).toList());
-      case 7 ->
-          new Suspects(random.nextLong(), List.of(new UUID(random.nextLong(), 1), new UUID(2, 3)));
+      case 7 -> new Suspects(List.of(new Suspicion(new UUID(2, 3), random.nextLong())));
       case 6 -> new Durable(Octets.random(random.nextInt(100), random));
       case 0 -> beat(random);
       case 1 -> new Leaving();
