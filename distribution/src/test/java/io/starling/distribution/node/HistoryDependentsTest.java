@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -136,6 +137,34 @@ class HistoryDependentsTest {
 
     forceSeekToNow();
     assertThat(missed()).isEqualTo(Map.of("history_deleted", 3L, "discarded", 2L));
+  }
+
+  @Test
+  void aRefusalNamesTheFirstReadersAndCountsTheOthers() {
+    addNarrowHistory();
+    admin(
+        "consumer.load",
+        "shop",
+        IntStream.range(0, 7).mapToObj(i -> consumer("k" + i, TOPIC)).toList());
+    publish(1);
+
+    assertThatThrownBy(() -> admin("history.delete", "shop", TOPIC))
+        .hasMessageContainingAll(
+            "deleting the history com.shop.sold would", "consumer k4", "events of 2 more readers")
+        .hasMessageNotContaining("k5");
+  }
+
+  @Test
+  void aListNamesTheConsumerThatHasNoHistory() {
+    addNarrowHistory();
+    List<?> list = List.of(consumer("a", TOPIC), consumer("b", "com.other"));
+
+    assertThatThrownBy(() -> admin("consumer.load", "shop", list))
+        .hasMessageContainingAll("no_such_history", "consumer b: com.other has no durable history");
+  }
+
+  private static Map<String, ?> consumer(String name, String topic) {
+    return Map.of("name", name, "topic", topic, "procedure", "com.bill", "paused", true);
   }
 
   @Test

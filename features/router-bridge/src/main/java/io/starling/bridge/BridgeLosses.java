@@ -63,9 +63,10 @@ final class BridgeLosses {
   static final LossCause REMOTE_HISTORY_DELETED =
       LossCause.durable(
           "remote_history_deleted",
-          "the remote history was deleted with the events that waited there, and stored none until"
-              + " it was created again; each deletion counts as at least one",
-          "have the remote side publish the events again");
+          "the remote history was deleted, so events may be lost: any that waited there, and any"
+              + " that were published before it was created again; each deletion counts as at"
+              + " least one",
+          "if the remote side published events in that time, have it publish them again");
 
   private BridgeLosses() {}
 }

@@ -54,4 +54,9 @@ public final class AdminException extends RuntimeException {
   String text() {
     return String.valueOf(getMessage());
   }
+
+  /** Returns the same error, with a message that starts with the item that it is about. */
+  public AdminException about(String item) {
+    return new AdminException(code, item + ": " + text());
+  }
 }

@@ -8,6 +8,7 @@ import io.starling.router.port.HistorySettings;
 import io.starling.router.port.HistorySettings.Full;
 import io.starling.security.directory.Realm;
 import io.starling.security.model.Histories;
+import io.starling.wamp.uri.MatchPolicy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class HistoryDependents {
 
   private static final Duration COUNTING_TIME = Duration.ofSeconds(8);
+  private static final int NAMED_READERS_MAX = 5;
 
   /**
    * What a deletion does to one reader.
@@ -78,11 +80,11 @@ final class HistoryDependents {
    *
    * @throws AdminException if unread events would be lost and the deletion is not forced
    */
-  List<Effect> ofDeleting(String history, boolean isForced) {
+  List<Effect> ofDeleting(HistorySettings history, boolean isForced) {
     List<Effect> effects =
-        effectsOfKeeping(durable.stream().filter(one -> !name(one).equals(history)).toList());
+        effectsOfKeeping(durable.stream().filter(one -> !name(one).equals(name(history))).toList());
     if (!isForced) {
-      requireNoLoss(effects, "deleting the history " + history, "set force");
+      requireNoLoss(effects, "deleting " + describe(history), "set force");
     }
     return effects;
   }
@@ -93,17 +95,17 @@ final class HistoryDependents {
    *
    * @throws AdminException if unread events would be lost and the clearing is not forced
    */
-  List<Effect> ofClearing(String history, boolean isForced) {
+  List<Effect> ofClearing(HistorySettings history, boolean isForced) {
     long deadline = System.nanoTime() + COUNTING_TIME.toNanos();
     List<Effect> effects = new ArrayList<>();
     for (HistoryReader reader : readers) {
       HistorySettings own = position(reader).historyAmong(durable, reader.match(), reader.topic());
-      if (own != null && name(own).equals(history)) {
+      if (own != null && name(own).equals(name(history))) {
         effects.add(new Effect(reader, own, UnreadEvents.of(reader, null, deadline)));
       }
     }
     if (!isForced) {
-      requireNoLoss(effects, "clearing the history " + history, "set force");
+      requireNoLoss(effects, "clearing " + describe(history), "set force");
     }
     return effects;
   }
@@ -184,10 +186,13 @@ final class HistoryDependents {
     List<String> losses =
         effects.stream().filter(effect -> !effect.lost.isNone()).map(Effect::loss).toList();
     if (!losses.isEmpty()) {
+      int named = Math.min(losses.size(), NAMED_READERS_MAX);
+      int others = losses.size() - named;
       throw AdminException.invalid(
           change
               + " would discard "
-              + String.join(" and ", losses)
+              + String.join(" and ", losses.subList(0, named))
+              + (others == 0 ? "" : ", and unread events of " + others + " more readers")
               + "; wait until they are read, or "
               + remedy);
     }
@@ -250,6 +255,11 @@ final class HistoryDependents {
 
   private static boolean covers(HistorySettings history, HistoryReader reader) {
     return TopicMatch.covers(history.match(), history.uri(), reader.match(), reader.topic());
+  }
+
+  private static String describe(HistorySettings history) {
+    String kind = history.match() == MatchPolicy.EXACT ? "" : history.match().wireName() + " ";
+    return "the " + kind + "history " + history.uri();
   }
 
   private static String name(HistorySettings history) {

@@ -110,8 +110,8 @@ final class HistoryProcedures {
   }
 
   private @Nullable Object delete(AdminCall call) {
-    String name = name(named(call, call.realm()));
-    List<Effect> effects = dependents(call).ofDeleting(name, call.flagKeyword(FORCE));
+    List<Effect> effects =
+        dependents(call).ofDeleting(named(call, call.realm()), call.flagKeyword(FORCE));
     String end = end(call);
     context
         .changes()
@@ -128,7 +128,8 @@ final class HistoryProcedures {
                       HistoryDependents.counted(effects),
                       end);
               draft.define(
-                  in.definition().withHistories(in.definition().histories().without(name)));
+                  in.definition()
+                      .withHistories(in.definition().histories().without(name(deleted))));
               effects.forEach(Effect::countWithHistory);
             });
     effects.forEach(effect -> effect.report(call));
@@ -210,10 +211,11 @@ final class HistoryProcedures {
 
   /** Has all nodes forget the events of a history, and returns how many there were. */
   private Object clear(AdminCall call) {
-    String name = name(named(call, call.realm()));
-    List<Effect> effects = dependents(call).ofClearing(name, call.flagKeyword(FORCE));
+    HistorySettings history = named(call, call.realm());
+    List<Effect> effects = dependents(call).ofClearing(history, call.flagKeyword(FORCE));
     HistoryDependents.readUpTo(effects)
-        .ifPresent(end -> context.changes().recordClearing(call.realm().uri(), name, end.text()));
+        .ifPresent(
+            end -> context.changes().recordClearing(call.realm().uri(), name(history), end.text()));
     Object cleared = ask(call, CLEAR, "stays there", call.text(0), match(call));
     effects.forEach(effect -> effect.warnOfLoss(call));
     return cleared == null ? 0L : cleared;

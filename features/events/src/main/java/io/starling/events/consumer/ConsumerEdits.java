@@ -59,7 +59,13 @@ final class ConsumerEdits implements DocumentHandler<Definition> {
   @Override
   public void prepareAll(List<Edit<Definition>> edits) {
     StartPositions starts = starts();
-    edits.forEach(edit -> prepare(edit, starts));
+    for (Edit<Definition> edit : edits) {
+      try {
+        prepare(edit, starts);
+      } catch (AdminException refused) {
+        throw edits.size() == 1 ? refused : refused.about("consumer " + edit.document().id());
+      }
+    }
   }
 
   StartPositions starts() {
