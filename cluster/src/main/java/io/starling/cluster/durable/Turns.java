@@ -1,11 +1,11 @@
 package io.starling.cluster.durable;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.UUID;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** Takes nodes in turns, a few at a time, so that periodic traffic does not grow with a cluster. */
 final class Turns {
@@ -22,14 +22,15 @@ final class Turns {
 
   /** Returns the next nodes that meet a condition. */
   <T> List<UUID> next(NavigableMap<UUID, T> nodes, Predicate<T> condition) {
-    List<UUID> turn =
-        Stream.concat(
-                nodes.tailMap(last, false).entrySet().stream(),
-                nodes.headMap(last, true).entrySet().stream())
-            .filter(node -> condition.test(node.getValue()))
-            .limit(SIZE)
-            .map(Map.Entry::getKey)
-            .toList();
+    List<UUID> turn = new ArrayList<>();
+    for (Map<UUID, T> part : List.of(nodes.tailMap(last, false), nodes.headMap(last, true))) {
+      for (var each = part.entrySet().iterator(); turn.size() < SIZE && each.hasNext(); ) {
+        Map.Entry<UUID, T> node = each.next();
+        if (condition.test(node.getValue())) {
+          turn.add(node.getKey());
+        }
+      }
+    }
     if (!turn.isEmpty()) {
       last = turn.getLast();
     }

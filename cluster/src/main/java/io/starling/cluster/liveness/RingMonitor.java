@@ -118,7 +118,7 @@ public final class RingMonitor {
     }
   }
 
-  /** Includes a closed link in the next ticks, because it is opening or has messages in flight. */
+  /** Includes a closed link in the next ticks, because it is opening. */
   public void watch(UUID node) {
     Link link = links.get(node);
     if (link != null) {

@@ -294,7 +294,7 @@ public final class OnDemandLink<M> {
   private void enter(State next) {
     state = next;
     ticksInState = 0;
-    relay.activate(this);
+    relay.stateChanged(this);
   }
 
   /** Sends a parcel through other nodes. Returns false if there is no such path. */

@@ -172,6 +172,10 @@ public final class Relay<M> {
 
   void activate(OnDemandLink<M> link) {
     active.add(link);
+  }
+
+  void stateChanged(OnDemandLink<M> link) {
+    active.add(link);
     monitor.watch(link.id().peer());
   }
 

@@ -22,7 +22,7 @@ final class MeteredCluster {
   private static final Duration STEP = Duration.ofMillis(10);
 
   /** Shorter than the default, because a full mesh is expensive to simulate. */
-  private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(3);
+  private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(2);
 
   private static final Duration DEADLINE = Duration.ofSeconds(60);
 
@@ -55,7 +55,7 @@ final class MeteredCluster {
 
   /** Waits until unused links have closed their connections. */
   void rest() {
-    simulation.run(IDLE_TIMEOUT.plusSeconds(2));
+    simulation.run(IDLE_TIMEOUT.plusSeconds(1));
   }
 
   /** Returns the highest number of other nodes that one node is connected to. */

@@ -38,7 +38,7 @@ final class MeteredNode extends DurableProgram {
 
   @Override
   public List<Plane<?>> planes() {
-    return List.of(super.planes().getFirst(), membership());
+    return List.of(replication(), membership());
   }
 
   @Override
@@ -46,7 +46,7 @@ final class MeteredNode extends DurableProgram {
 
   @Override
   public int sizeOf(Object message) {
-    if (message != last) {
+    if (!message.equals(last)) {
       last = message;
       size =
           Traffic.sizeOf(
