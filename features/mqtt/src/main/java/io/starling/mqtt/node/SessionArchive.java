@@ -8,6 +8,7 @@ import io.starling.mqtt.persistent.state.Owner;
 import io.starling.mqtt.persistent.state.SessionTable;
 import io.starling.store.disk.FileDisk;
 import io.starling.store.log.Journal;
+import io.starling.wamp.text.FailureText;
 import io.starling.wamp.uri.Uri;
 import java.io.Closeable;
 import java.io.IOException;
@@ -110,7 +111,8 @@ public final class SessionArchive implements EventArchive {
     } catch (TimeoutException slow) {
       throw new IOException("the MQTT session store does not answer", slow);
     } catch (ExecutionException failure) {
-      throw new IOException("the MQTT sessions cannot be read: " + failure.getMessage(), failure);
+      throw new IOException(
+          "the MQTT sessions cannot be read: " + FailureText.of(failure), failure);
     }
   }
 
