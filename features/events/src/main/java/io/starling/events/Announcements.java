@@ -22,10 +22,18 @@ final class Announcements {
 
   private static final int NODES_PER_TURN = 4;
 
+  /** Longer than a restart. Announcements from every node open all links of a large cluster. */
+  private static final long SHORT_OUTAGE_MILLIS = 60_000;
+
   /** The nodes that have not been told, starting with the one that has waited longest. */
   private final Set<Holder> untold = new LinkedHashSet<>();
 
   private long announcedOldest = 1;
+
+  /** Returns whether a member has been missing long enough to announce the latest number. */
+  static boolean areDue(Collection<Holder> all, long outageMillis) {
+    return all.size() <= SMALL_CLUSTER_MAX || outageMillis >= SHORT_OUTAGE_MILLIS;
+  }
 
   /** Queues an announcement for all nodes. */
   void add(Collection<Holder> all) {

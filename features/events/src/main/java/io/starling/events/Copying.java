@@ -211,6 +211,10 @@ final class Copying {
     announceNext();
   }
 
+  synchronized boolean announcesDuring(long outageMillis) {
+    return Announcements.areDue(holders, outageMillis);
+  }
+
   /** Queues an announcement of the latest event for all nodes; see {@link #announceNext}. */
   synchronized void queueAnnouncement() {
     announcements.add(holders);

@@ -36,6 +36,7 @@ final class Horizon {
   /** What readers had when a member began to be missing. */
   private Place base = Place.START;
 
+  private long firstApart;
   private long lastApart = NEVER;
 
   /** Until then members are missing only because the node has yet to find them. */
@@ -61,6 +62,7 @@ final class Horizon {
   /** Takes down whether all members are linked; before events are written, and once a second. */
   synchronized void look(long now, boolean isWhole) {
     if (!isWhole) {
+      firstApart = isApart(now) ? firstApart : now;
       lastApart = now;
     } else if (isStarting) {
       lastApart = NEVER;
@@ -80,6 +82,11 @@ final class Horizon {
   /** Returns whether a member is missing, or was so lately that readers may not have caught up. */
   synchronized boolean isApart(long unixMillis) {
     return unixMillis <= lastApart + MARGIN;
+  }
+
+  /** Returns how long the current outage has lasted. Valid only while {@link #isApart}. */
+  synchronized long outageMillis() {
+    return lastApart - firstApart;
   }
 
   /** Returns the place that an event of this time notes; null for none. */

@@ -556,13 +556,14 @@ final class Recording {
     if (lacksNodes && isStrict()) {
       safe.disappoint(deferred("too few nodes can be reached"));
     }
-    if (hasNews && horizon.isApart(now)) { // Others note how far this one is.
+    boolean announces = horizon.isApart(now) && copying.announcesDuring(horizon.outageMillis());
+    if (hasNews && announces) { // Others note how far this one is.
       hasNews = false;
       copying.queueAnnouncement();
     }
     if (lacksNodes) {
       work.read(copying::ask);
-    } else if (horizon.isApart(now) && copying.hasQueuedAnnouncement()) {
+    } else if (announces && copying.hasQueuedAnnouncement()) {
       work.read(copying::announceNext);
     }
   }

@@ -229,6 +229,24 @@ class ReplicaTrafficTest {
   }
 
   @Test
+  void restartInALargeClusterIsNotAnnounced() throws IOException {
+    Copying large = new Replicated(20).copying;
+    Horizon horizon = new Horizon();
+
+    for (int restart = 0; restart < 2; restart++) {
+      horizon.look(restart * 100_000L, false);
+      horizon.look(restart * 100_000L + 9_000, false);
+      assertThat(large.announcesDuring(horizon.outageMillis())).isFalse();
+    }
+    for (long now = 110_000; now <= 160_000; now += 1_000) {
+      horizon.look(now, false);
+    }
+
+    assertThat(large.announcesDuring(horizon.outageMillis())).isTrue();
+    assertThat(new Replicated(16).copying.announcesDuring(0)).isTrue();
+  }
+
+  @Test
   void logsSpreadTheirReplicasOverAllNodes() {
     List<Peer> peers = IntStream.range(0, 20).mapToObj(Peer::new).toList();
 
