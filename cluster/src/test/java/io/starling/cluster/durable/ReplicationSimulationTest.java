@@ -102,11 +102,17 @@ class ReplicationSimulationTest {
 
   /**
    * Nodes accept no changes from a node whose disk lacks removals that they have purged. A full
-   * disk can prolong that, so such a node may be ahead of the others, but never behind them.
+   * disk can prolong that. A node also passes on only what it has saved, even if the author has lost
+   * it. Such nodes may be ahead of the others, but never behind them.
    */
   private static void checkEqualWhileFull(Simulation simulation, History history) {
+    Clock saved =
+        simulation.running().stream()
+            .map(node -> DurableProgram.of(node).kept())
+            .reduce(Clock.EMPTY, Clock::join);
     List<SimulatedNode> current =
         simulation.running().stream()
+            .filter(node -> saved.covers(DurableProgram.of(node).clock()))
             .filter(node -> DurableProgram.of(node).kept().covers(DurableProgram.of(node).agreed()))
             .toList();
     if (current.isEmpty()) {

@@ -37,6 +37,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
@@ -286,17 +287,20 @@ final class TestNode implements AutoCloseable {
     return transport.loops().get(number).eventLoop();
   }
 
-  /** Keeps the thread of the links from doing anything for a while. */
+  /** Blocks the thread of the links until a latch opens. Returns when the thread is blocked. */
   void standStill(CountDownLatch over) {
+    CompletableFuture<Boolean> blocked = new CompletableFuture<>();
     mesh.eventLoop()
         .execute(
             () -> {
+              blocked.complete(true);
               try {
                 over.await();
               } catch (InterruptedException interrupted) {
                 Thread.currentThread().interrupt();
               }
             });
+    blocked.join();
   }
 
   /** The row of the status for a node; null while there is none. */
