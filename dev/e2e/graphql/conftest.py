@@ -5,13 +5,14 @@ import os
 import pathlib
 import signal
 import sys
+import time
 
 import pytest
 
 sys.path += [str(pathlib.Path(__file__).resolve().parents[1] / folder) for folder in ('wire', 'pages')]
 
-from node import Node, await_converged  # noqa: E402 (the path is set above)
-from wire import CALL, HELLO, RESULT, WELCOME, RawSocket, Session  # noqa: E402
+from node import POLL_SECONDS, Node, await_converged  # noqa: E402 (the path is set above)
+from wire import CALL, HELLO, RESULT, WELCOME, RawSocket, Session, http_get  # noqa: E402
 
 # If the suite is terminated, its fixtures still stop what they have started.
 signal.signal(signal.SIGTERM, signal.default_int_handler)
@@ -58,10 +59,18 @@ class Member(Node):
         assert answer[0] == RESULT, answer
         return answer[3][0]
 
+    def await_schema(self):
+        """A node that has stored a schema still has to load the library and compile it."""
+        end = time.monotonic() + DEADLINE
+        while (answer := http_get(self.address('http'), '/graphql/shop?query=%7B__typename%7D'))[0] != 200:
+            assert time.monotonic() < end, answer
+            time.sleep(POLL_SECONDS)
+
 
 @pytest.fixture(scope='module')
 def nodes():
     with Member('a') as a, Member('b', cluster__join=a.ready['listeners']['cluster']) as b:
         a.call('graphql.load', 'shop', SCHEMA)
         await_converged(lambda: a.call('cluster.status'), ['a', 'b'])
+        b.await_schema()
         yield a, b

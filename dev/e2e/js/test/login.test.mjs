@@ -26,11 +26,20 @@ const transports = {
 };
 
 const ticket = (authid, secret) => ({ authid, authmethods: ['ticket'], onchallenge: () => secret });
+const derivedKeys = new Map();
+
+/** Autobahn derives keys in plain JavaScript, which takes seconds on a busy machine. */
+function derivedKey(secret, { salt, iterations, keylen }) {
+  const id = JSON.stringify([secret, salt, iterations, keylen]);
+  if (!derivedKeys.has(id)) derivedKeys.set(id, autobahn.auth_cra.derive_key(secret, salt, iterations, keylen));
+  return derivedKeys.get(id);
+}
+
 const wampcra = (authid, secret) => ({
   authid,
   authmethods: ['wampcra'],
   onchallenge: (session, method, extra) => {
-    const key = extra.salt ? autobahn.auth_cra.derive_key(secret, extra.salt, extra.iterations, extra.keylen) : secret;
+    const key = extra.salt ? derivedKey(secret, extra) : secret;
     return autobahn.auth_cra.sign(key, extra.challenge);
   },
 });
@@ -69,7 +78,7 @@ function join(t, transport, credentials, realm = REALM) {
   });
   t.after(() => connection.session?.isOpen && connection.close());
   connection.open();
-  return within(10_000, joined, 'WELCOME or ABORT');
+  return within(60_000, joined, 'WELCOME or ABORT');
 }
 
 for (const [name, transport] of Object.entries(transports)) {

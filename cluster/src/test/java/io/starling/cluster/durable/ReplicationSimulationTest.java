@@ -102,8 +102,8 @@ class ReplicationSimulationTest {
 
   /**
    * Nodes accept no changes from a node whose disk lacks removals that they have purged. A full
-   * disk can prolong that. A node also passes on only what it has saved, even if the author has lost
-   * it. Such nodes may be ahead of the others, but never behind them.
+   * disk can prolong that. A node also passes on only what it has saved, even if the author has
+   * lost it. Such nodes may be ahead of the others, but never behind them.
    */
   private static void checkEqualWhileFull(Simulation simulation, History history) {
     Clock saved =
