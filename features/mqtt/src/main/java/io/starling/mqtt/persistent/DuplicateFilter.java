@@ -23,8 +23,8 @@ final class DuplicateFilter {
 
   /**
    * Returns whether another node may be queuing a repetition without knowing this copy. That ends
-   * when the publisher's newer connection has counted the receipt, or when all nodes have this
-   * copy.
+   * when the publisher's newer connection has its own receipt for the message or has released it,
+   * or when all nodes have this copy.
    */
   boolean isUndecided(StoredMessage message, Content content) {
     Receipt receipt = content.receipt();
@@ -35,6 +35,7 @@ final class DuplicateFilter {
     boolean isOpen =
         publisher.epoch() > receipt.epoch()
             ? publisher.receipts().count() < receipt.number()
+                || publisher.receipts().unreleased().contains(receipt)
             : claims.isClaimed(content.publisher(), receipt.epoch(), Long.MAX_VALUE);
     return isOpen && !replica.peers().allKnow(message);
   }

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** The QoS 2 messages that a connected client has published and not released. */
 final class Inbox {
@@ -32,12 +33,30 @@ final class Inbox {
     return receipt != null && receipt.epoch() == epoch;
   }
 
+  /** Returns the unreleased receipt that an earlier connection has left for a message, or null. */
+  @Nullable Receipt inherited(int packetId, MqttMessage message, long epoch) {
+    Receipt receipt = unreleased.get(packetId);
+    return receipt != null
+            && receipt.epoch() < epoch
+            && receipt.checksum() == Receipt.checksum(message)
+        ? receipt
+        : null;
+  }
+
   /** Adds the receipt of a message that is queued with the next change, if at all. */
   Receipt add(int packetId, MqttMessage message, long epoch) {
+    return put(++count, packetId, Receipt.checksum(message), epoch);
+  }
+
+  /** Replaces an inherited receipt with that of the repetition, which keeps the number. */
+  Receipt renew(Receipt inherited, long epoch) {
+    return put(inherited.number(), inherited.packetId(), inherited.checksum(), epoch);
+  }
+
+  private Receipt put(long number, int packetId, int checksum, long epoch) {
     long origin = replica.environment().origin();
     long sequence = replica.table().seen().get(origin) + 1;
-    Receipt receipt =
-        new Receipt(++count, packetId, Receipt.checksum(message), epoch, origin, sequence);
+    Receipt receipt = new Receipt(number, packetId, checksum, epoch, origin, sequence);
     unreleased.put(packetId, receipt);
     return receipt;
   }

@@ -7,9 +7,11 @@ import io.starling.mqtt.persistent.state.Content;
 import io.starling.mqtt.persistent.state.Group;
 import io.starling.mqtt.persistent.state.Owner;
 import io.starling.mqtt.persistent.state.Receipt;
+import io.starling.mqtt.persistent.state.Receipts;
 import io.starling.mqtt.persistent.state.SessionRecord;
 import io.starling.mqtt.persistent.state.SessionTable;
 import io.starling.mqtt.persistent.state.Subscription;
+import io.starling.mqtt.persistent.state.VersionVector;
 import io.starling.wamp.message.Receivers;
 import java.util.ArrayDeque;
 import java.util.Arrays;
@@ -141,19 +143,22 @@ public final class Intake {
     Attachment attachment = sender.attachment();
     Inbox inbox = Objects.requireNonNull(attachment.exchange).changeInbox();
     connections.exchanges().wake(attachment);
-    Receipt receipt = inbox.add(sender.packetId(), publication.message(), attachment.stamp);
+    MqttMessage message = publication.message();
+    Receipt first =
+        sender.isDuplicate() ? inbox.inherited(sender.packetId(), message, attachment.stamp) : null;
+    Receipt receipt =
+        first == null
+            ? inbox.add(sender.packetId(), message, attachment.stamp)
+            : inbox.renew(first, attachment.stamp);
     if (sender.isDuplicate()) {
-      if (replica
-          .table()
-          .mailbox(attachment.id)
-          .progress()
-          .receipts()
-          .hasStray(receipt, replica.table().seen())) {
+      VersionVector seen = replica.table().seen();
+      Receipts stored = replica.table().mailbox(attachment.id).progress().receipts();
+      if ((first != null && first.isCoveredBy(seen)) || stored.hasStray(receipt, seen)) {
         return null;
       }
       inbox.repeated(receipt);
     }
-    return new Content(publication.message(), null, attachment.id, receipt);
+    return new Content(message, null, attachment.id, receipt);
   }
 
   /**

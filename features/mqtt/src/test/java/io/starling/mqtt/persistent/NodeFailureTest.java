@@ -2,11 +2,14 @@ package io.starling.mqtt.persistent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.starling.mqtt.persistent.state.VersionVector;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Three session stores in chosen sequences of failures. */
 final class NodeFailureTest {
@@ -96,29 +99,72 @@ final class NodeFailureTest {
 
   @Test
   void repetitionIsQueuedIfOnlyTheReceiptOfTheFirstCopyHasArrived() {
-    boolean hasMore = true;
-    for (int arriving = 1; hasMore; arriving++) {
-      start(2);
-      a.linkTo(b).hold();
-      a.linkTo(c).hold();
-      publisher.publish(2);
-      cluster.run(500);
-      a.kill();
-      cluster.run(6000);
-      a.linkTo(b).hold();
-      a.linkTo(c).hold();
-      a.start();
-      cluster.run(1500);
-      hasMore = a.linkTo(b).releaseOnly(arriving);
-      cluster.run(500);
+    sendOnlyTheReceiptToB();
 
-      a.wipe();
-      cluster.run(6000);
-      connect(publisher, b);
+    a.wipe();
+    cluster.run(6000);
+    connect(publisher, b);
 
-      assertThat(publisher.acknowledged()).hasSize(1);
-      assertThat(reader.received()).as("after %d messages", arriving).hasSize(1);
+    assertThat(publisher.acknowledged()).hasSize(1);
+    assertThat(reader.received()).containsExactly("q2 publisher 1");
+  }
+
+  private enum Return {
+    BEFORE_THE_REPETITION,
+    WHILE_THE_REPETITION_IS_REPLICATED,
+    AFTER_THE_REPETITION
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void firstCopyThatArrivesLaterThanItsReceiptIsDeliveredOnce(Return moment) {
+    sendOnlyTheReceiptToB();
+    a.kill();
+    cluster.run(8000);
+    VersionVector before = b.store().table().seen();
+    publisher.connect(b);
+    while (moment == Return.BEFORE_THE_REPETITION
+        ? before.covers(b.store().table().seen())
+        : !publisher.isOnline()) {
+      cluster.run(1);
     }
+    SimulatedCluster.Pipe slow =
+        switch (moment) {
+          case BEFORE_THE_REPETITION -> c.linkTo(b); // Delays the commit, and so CONNACK.
+          case WHILE_THE_REPETITION_IS_REPLICATED -> b.linkTo(c);
+          case AFTER_THE_REPETITION -> b.linkTo(a);
+        };
+    slow.hold();
+    cluster.run(500);
+
+    a.start();
+    cluster.run(3000);
+    slow.release();
+    cluster.run(5000);
+
+    assertThat(publisher.acknowledged()).hasSize(1);
+    assertThat(reader.received()).containsExactly("q2 publisher 1");
+  }
+
+  /** Restarts node a with the only copy of a QoS 2 message, and interrupts its snapshot. */
+  private void sendOnlyTheReceiptToB() {
+    start(2);
+    a.linkTo(b).hold();
+    a.linkTo(c).hold();
+    publisher.publish(2);
+    cluster.run(500);
+    a.kill();
+    cluster.run(6000);
+    a.linkTo(b).hold();
+    a.linkTo(c).hold();
+    a.start();
+    cluster.run(1500);
+    while (b.store().table().mailboxes().stream()
+        .allMatch(mailbox -> mailbox.progress().receipts().count() == 0)) {
+      a.linkTo(b).releaseFirst();
+      cluster.run(250);
+    }
+    assertThat(b.store().table().total().messages()).isZero();
   }
 
   @Test

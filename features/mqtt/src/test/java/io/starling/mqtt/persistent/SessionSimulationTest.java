@@ -50,6 +50,12 @@ final class SessionSimulationTest {
     assertThat(failures).as("failed seeds").isEmpty();
   }
 
+  /** In this seed, a node with a damaged journal sends a receipt long before its message. */
+  @Test
+  void repeatsNoQos2MessageThatWasSalvagedFromADamagedJournal() {
+    new Scenario(627).run();
+  }
+
   private static final class Scenario {
     final Random random;
     final int minReplicas;

@@ -21,7 +21,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -149,13 +148,9 @@ final class SimulatedCluster {
       delayed.forEach(this::send);
     }
 
-    /** Delivers the first held messages, and returns false if there were fewer. */
-    boolean releaseOnly(int count) {
-      List<Runnable> delayed = Objects.requireNonNull(held);
-      held = delayed.stream().limit(count).collect(Collectors.toList());
-      release();
-      hold();
-      return delayed.size() >= count;
+    /** Delivers the first held message, and keeps holding the others. */
+    void releaseFirst() {
+      Objects.requireNonNull(held).removeFirst().run();
     }
 
     void destroy() {
