@@ -68,6 +68,11 @@ final class Generations {
     }
   }
 
+  /** Returns the folders that can be deleted. Waits for a running inspection, which needs one. */
+  synchronized List<Path> leftovers() throws IOException {
+    return folders.removed();
+  }
+
   /**
    * An older version records no generation. If it has written events since the deletion, the folder
    * stays: those events were acknowledged for the new history.

@@ -112,11 +112,9 @@ record HistoryFolders(Path folder) {
     return folder.resolve(CLOCK);
   }
 
-  /** Deletes the folders that were set aside. */
-  void deleteRemoved() throws IOException {
-    for (String rest : behind(REMOVED, folder)) {
-      delete(folder.resolve(REMOVED + rest));
-    }
+  /** Returns the folders that were set aside. */
+  List<Path> removed() throws IOException {
+    return behind(REMOVED, folder).stream().map(rest -> folder.resolve(REMOVED + rest)).toList();
   }
 
   /** Returns when any history was last written to, in milliseconds since 1970. */

@@ -222,7 +222,7 @@ final class RemovedHistories {
   void sweep(Collection<Name> named) {
     Set<Path> wanted = named.stream().map(folders::of).collect(Collectors.toSet());
     try {
-      folders.deleteRemoved();
+      work.generations().leftovers().forEach(HistoryFolders::delete);
       for (Path folder : folders.all()) {
         Path mark = folder.resolve(UNNAMED);
         if (wanted.contains(folder)) {

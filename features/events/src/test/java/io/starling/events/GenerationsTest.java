@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -58,6 +59,25 @@ class GenerationsTest {
   private static void publish(CopiedNode node, long id) {
     node.publish(id, id);
     assertThat(node.published()).isEmpty();
+  }
+
+  @Test
+  void aSweepDeletesNoFolderThatIsBeingInspected(@TempDir Path events) throws Exception {
+    Generations generations = new Generations(new HistoryFolders(events), _ -> {});
+    generations.enter(events.resolve(HISTORY), 1, (_, _) -> {});
+    FutureTask<List<Path>> leftovers = new FutureTask<>(generations::leftovers);
+    Thread sweep = new Thread(leftovers);
+
+    generations.deleteOlder(
+        events.resolve(HISTORY),
+        2,
+        (_, _) -> {
+          sweep.start();
+          await().until(() -> leftovers.isDone() || sweep.getState() == Thread.State.BLOCKED);
+          assertThat(leftovers).isNotDone();
+        });
+
+    assertThat(leftovers.get()).hasSize(1);
   }
 
   @Test
