@@ -1,7 +1,10 @@
 """Persistent sessions and groups in a backup."""
 
+import test_sessions
 from node import Node, run_command
-from test_sessions import client, http, sleeping_pump  # noqa: F401 (a fixture)
+from test_sessions import client, http
+
+sleeping_pump = test_sessions.sleeping_pump  # the same fixture
 
 
 def test_sessions_and_queues_are_restored_on_a_new_node(node, tmp_path):
