@@ -411,6 +411,7 @@ final class Copying {
 
   private CopyPage page(EventLog log, Holder holder) throws IOException {
     long oldest = log.oldest();
+    long synced = log.latest(); // A page from the log cannot include the events after it.
     long first;
     synchronized (this) {
       first = firstFor(holder, oldest);
@@ -421,7 +422,7 @@ final class Copying {
       holder.sent = first + events.size() - 1;
       Batch next = waiting.peek();
       long awaited = next == null ? last + 1 : next.last - next.count + 1;
-      holder.isAwaited = first >= awaited || first + events.size() > last;
+      holder.isAwaited = first >= awaited || first + events.size() > synced;
     }
     return new CopyPage(log.sequence(), oldest, log.latest(), first, events);
   }
