@@ -60,8 +60,8 @@ public final class Mesh implements AutoCloseable {
 
   private static final long CLOSE_SECONDS = 5;
 
-  /** How long a node that has left waits until the others have the answers to their calls. */
-  private static final long PARTING_SECONDS = 1;
+  /** How long a node that has left waits until the others have its last events and answers. */
+  private static final long PARTING_SECONDS = 3;
 
   /**
    * The node that the links belong to.

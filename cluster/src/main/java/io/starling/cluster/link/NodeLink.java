@@ -252,20 +252,29 @@ final class NodeLink implements FrameChannel.Owner, Admission.Present {
     if (parting) {
       end(STOPS);
     } else {
-      home.core().nodes().draining(node, () -> home.eventLoop().execute(() -> send(new Parting())));
+      home.core().nodes().draining(node, this::sendPartingFromLoop);
     }
   }
 
-  /** Ends the link as soon as the other node has the answers to all its calls. */
+  private void sendPartingFromLoop() {
+    home.eventLoop().execute(() -> send(new Parting()));
+  }
+
+  /** Ends the link once the other node has this node's last events and the answers to its calls. */
   void endWhenAnswered() {
     if (parting) {
       return;
     }
-    if (isUp()) {
-      parting = true;
-      send(new Parting());
-    } else {
+    if (!isUp()) {
       end(STOPS);
+      return;
+    }
+    parting = true;
+    if (isConnected() || lanes.reconnector().hasWaitingData()) {
+      // The control connection can overtake the data connections, and closing discards their data.
+      home.core().nodes().flush(node, this::sendPartingFromLoop);
+    } else {
+      send(new Parting());
     }
   }
 

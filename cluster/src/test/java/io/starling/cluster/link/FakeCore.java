@@ -31,6 +31,7 @@ final class FakeCore implements Core, NodeListener {
   final Set<RemoteNode> forgotten = ConcurrentHashMap.newKeySet();
   final Queue<UUID> mourned = new ConcurrentLinkedQueue<>();
   final Queue<UUID> left = new ConcurrentLinkedQueue<>();
+  final Queue<String> flushes = new ConcurrentLinkedQueue<>();
   final Queue<String> mistakes = new ConcurrentLinkedQueue<>();
   volatile CompletableFuture<?> answered = CompletableFuture.completedFuture(null);
   volatile boolean keepsUp = true;
@@ -65,6 +66,12 @@ final class FakeCore implements Core, NodeListener {
   @Override
   public void draining(RemoteNode node, Runnable then) {
     answered.thenRun(then);
+  }
+
+  @Override
+  public void flush(RemoteNode node, Runnable then) {
+    flushes.add(node.name());
+    then.run();
   }
 
   @Override

@@ -695,6 +695,7 @@ class MeshTest {
 
     closed.get(60, TimeUnit.SECONDS);
     await().atMost(PATIENCE).until(() -> a.core.forgotten.contains(node));
+    assertThat(b.core.flushes).containsExactly("a");
   }
 
   @Test

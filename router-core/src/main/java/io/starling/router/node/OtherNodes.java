@@ -16,6 +16,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
@@ -104,14 +105,19 @@ public final class OtherNodes implements NodeListener {
 
   /** Runs an action on any loop, once every loop has handled the mail that is waiting now. */
   void afterMail(Runnable action) {
+    onEachLoop((_, done) -> done.run(), action);
+  }
+
+  /** Starts a task on each loop, and runs an action when all of them have reported completion. */
+  private void onEachLoop(BiConsumer<NodeInbox, Runnable> task, Runnable then) {
     AtomicInteger left = new AtomicInteger(inboxes.size());
-    Consumer<NodeInbox> arrive =
-        _ -> {
+    Runnable done =
+        () -> {
           if (left.decrementAndGet() == 0) {
-            action.run();
+            then.run();
           }
         };
-    inboxes.forEach(inbox -> inbox.post(arrive));
+    inboxes.forEach(each -> each.post(inbox -> task.accept(inbox, done)));
   }
 
   /** Returns who keeps the histories that outlive the node. */
@@ -133,15 +139,12 @@ public final class OtherNodes implements NodeListener {
 
   @Override
   public void draining(RemoteNode node, Runnable then) {
-    AtomicInteger left = new AtomicInteger(inboxes.size());
-    Runnable answered =
-        () -> {
-          if (left.decrementAndGet() == 0) {
-            then.run();
-          }
-        };
-    inboxes.forEach(
-        each -> each.post(inbox -> inbox.calls().outgoing().whenAnswered(node, answered)));
+    onEachLoop((inbox, done) -> inbox.calls().outgoing().whenAnswered(node, done), then);
+  }
+
+  @Override
+  public void flush(RemoteNode node, Runnable then) {
+    onEachLoop((inbox, done) -> inbox.traffic.flush(List.of(node), done), then);
   }
 
   @Override

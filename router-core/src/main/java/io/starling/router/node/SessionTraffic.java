@@ -79,15 +79,18 @@ final class SessionTraffic implements SessionPeers.Services {
           if (peers.isEmpty()) {
             nodes.afterMail(then);
           } else {
-            questions.ask(
-                peers,
-                OrphanedSessions.NO_REALM,
-                FLUSH,
-                Payload.EMPTY,
-                _ -> true,
-                _ -> nodes.afterMail(then));
+            flush(peers, () -> nodes.afterMail(then));
           }
         });
+  }
+
+  /**
+   * Runs an action once some nodes have received this loop's messages so far. A node with an older
+   * protocol replies with an error, which proves the same.
+   */
+  void flush(List<RemoteNode> peers, Runnable then) {
+    questions.ask(
+        peers, OrphanedSessions.NO_REALM, FLUSH, Payload.EMPTY, _ -> true, _ -> then.run());
   }
 
   /** Handles a question of another node. Returns false if it is not about client sessions. */

@@ -34,6 +34,13 @@ public interface NodeListener {
   void draining(RemoteNode node, Runnable then);
 
   /**
+   * Waits until a node has received everything that the loops have sent to it so far.
+   *
+   * @param then is called when the node has confirmed that, is lost, or has taken too long
+   */
+  void flush(RemoteNode node, Runnable then);
+
+  /**
    * Takes out all that a node had which cannot be reached any more: open calls to it get an error,
    * and callees that work for its callers are interrupted.
    */

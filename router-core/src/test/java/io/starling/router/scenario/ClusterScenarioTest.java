@@ -443,6 +443,32 @@ class ClusterScenarioTest extends ScriptedTest {
   }
 
   @Test
+  void aFlushEndsWhenTheOtherNodeHasTheEarlierEvents() {
+    play(
+        """
+        A joins
+        B joins
+        B -> [32, 1, {}, 'com.topic']
+        B <- [33, 1, $sub]
+        node 2 freezes
+        A -> [16, 1, {}, 'com.topic']
+        """);
+    RemoteNode frozen = scenario().cluster().network().seenFrom(0, 1);
+    List<String> told = new ArrayList<>();
+
+    scenario().cluster().router(0).router().nodes().flush(frozen, () -> told.add("flushed"));
+    play("A <- nothing");
+    assertThat(told).isEmpty();
+
+    play(
+        """
+        node 2 thaws
+        B <- [36, $sub, $publication, {}]
+        """);
+    assertThat(told).containsExactly("flushed");
+  }
+
+  @Test
   void whatDoesNotFitIntoTheLinkIsDroppedOrRefused() {
     scenario().cluster().network().setLaneBytes(1000);
     String text = "x".repeat(400);
