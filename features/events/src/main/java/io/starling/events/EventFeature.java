@@ -97,6 +97,11 @@ public final class EventFeature implements Feature {
               }
 
               @Override
+              public void saveDeletedLate(Name history, long events) {
+                losses.saveDeletedLate(history, events);
+              }
+
+              @Override
               public boolean hasStrandedReaders() {
                 return losses.hasStrandedReaders();
               }

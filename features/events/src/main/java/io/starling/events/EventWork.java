@@ -44,8 +44,9 @@ final class EventWork implements AutoCloseable {
   private final Clock clock;
   private final RetentionClock retention;
   private final Generations generations;
-  private final ThreadPoolExecutor writers = pool("events-write-");
-  private final ThreadPoolExecutor readers = pool("events-read-");
+  private final ThreadPoolExecutor writers = pool("events-write-", THREADS);
+  private final ThreadPoolExecutor readers = pool("events-read-", THREADS);
+  private final ThreadPoolExecutor removals = pool("events-removal-", 1);
   private final ExecutorService repairs =
       Executors.newSingleThreadExecutor(threads("events-repair-"));
   private final ScheduledExecutorService timer =
@@ -70,18 +71,13 @@ final class EventWork implements AutoCloseable {
     HistoryFolders folders = new HistoryFolders(folder);
     this.retention =
         new RetentionClock(folders.clock(), clock, System::nanoTime, folders::lastWrite);
-    this.generations = new Generations(folders, this::read);
+    this.generations = new Generations(folders, this::onRemoved);
   }
 
-  private static ThreadPoolExecutor pool(String name) {
+  private static ThreadPoolExecutor pool(String name, int size) {
     ThreadPoolExecutor pool =
         new ThreadPoolExecutor(
-            THREADS,
-            THREADS,
-            IDLE_SECONDS,
-            TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(),
-            threads(name));
+            size, size, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), threads(name));
     pool.allowCoreThreadTimeOut(true);
     return pool;
   }
@@ -156,6 +152,18 @@ final class EventWork implements AutoCloseable {
       Future<?> _ = timer.schedule(() -> read(task), 1, TimeUnit.SECONDS);
     } catch (RejectedExecutionException _) {
       LOG.debug("event reading has stopped");
+    }
+  }
+
+  /**
+   * Runs a task on the files of a removed history, unless the node is stopping. These tasks run one
+   * at a time, and may wait for the store.
+   */
+  void onRemoved(Runnable task) {
+    try {
+      removals.execute(task);
+    } catch (RejectedExecutionException _) {
+      LOG.debug("work on removed histories has stopped");
     }
   }
 
@@ -242,6 +250,7 @@ final class EventWork implements AutoCloseable {
     repairs.shutdown(); // It may wait for other nodes, and ends with the files.
     writers.close();
     readers.close();
+    removals.close();
     if (hasStarted.get()) {
       retention.save();
     }

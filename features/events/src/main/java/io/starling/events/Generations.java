@@ -1,5 +1,6 @@
 package io.starling.events;
 
+import io.starling.events.HistoryFolders.Uncounted;
 import io.starling.store.disk.FileDisk;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,6 +17,9 @@ import org.slf4j.LoggerFactory;
  * events. Only a higher generation deletes them: a store that was restored or has yet to catch up
  * reports a lower one.
  *
+ * <p>The old events are first set aside as {@link Uncounted}, and deleted only after their
+ * inspection has succeeded. A crash can therefore repeat an inspection, but never skips one.
+ *
  * <p>Threads: safe for all; waits for the disk.
  */
 final class Generations {
@@ -31,13 +35,14 @@ final class Generations {
   interface Inspection {
 
     /**
-     * Inspects a folder that nothing else uses.
+     * Inspects a folder that nothing else uses. If this throws, the folder stays.
      *
      * @param generation the one that replaces the events
      */
     void inspect(Path folder, long generation);
   }
 
+  /** The executor must run one task at a time. */
   Generations(HistoryFolders folders, Executor background) {
     this.folders = folders;
     this.background = background;
@@ -61,16 +66,31 @@ final class Generations {
   synchronized void deleteOlder(Path history, long generation, Inspection deleted)
       throws IOException {
     if (generation > 0 && Files.isDirectory(history) && isOlder(history, generation)) {
-      Path aside = folders.setAside(history);
-      deleted.inspect(aside, generation);
-      background.execute(() -> HistoryFolders.delete(aside));
-      LOG.atInfo().addKeyValue("folder", history).log("deleted the events of a deleted history");
+      Uncounted events = new Uncounted(history, generation);
+      folders.setAside(events);
+      dispose(events, deleted);
     }
   }
 
-  /** Returns the folders that can be deleted. Waits for a running inspection, which needs one. */
-  synchronized List<Path> leftovers() throws IOException {
-    return folders.removed();
+  /** Inspects and deletes events in the background, unless an earlier call has deleted them. */
+  void dispose(Uncounted events, Inspection deleted) {
+    background.execute(
+        () -> {
+          try {
+            if (Files.isDirectory(events.folder())) {
+              deleted.inspect(events.folder(), events.generation());
+              HistoryFolders.delete(folders.setAside(events.folder()));
+              LOG.atInfo()
+                  .addKeyValue("folder", events.history())
+                  .log("deleted the events of a deleted history");
+            }
+          } catch (IOException | RuntimeException failure) {
+            LOG.atWarn()
+                .addKeyValue("folder", events.folder())
+                .addKeyValue("error", failure)
+                .log("cannot dispose of a deleted history's events; retrying within an hour");
+          }
+        });
   }
 
   /**

@@ -11,7 +11,7 @@ import java.util.List;
 /**
  * What the rest of a node knows of its durable histories.
  *
- * <p>Threads: safe for all; never waits.
+ * <p>Threads: safe for all; only {@link #saveDeletedLate} waits.
  */
 public interface HistoryContext {
 
@@ -38,6 +38,13 @@ public interface HistoryContext {
    * too.
    */
   default void deletedLate(Name history, long events) {}
+
+  /**
+   * Like {@link #deletedLate}, but returns only when the count will survive a crash.
+   *
+   * @throws RuntimeException if it cannot be saved; nothing is counted then
+   */
+  default void saveDeletedLate(Name history, long events) {}
 
   /** See {@link HistoryStorage#hasStrandedReaders}. */
   default boolean hasStrandedReaders() {

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.UUID;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -40,6 +41,7 @@ record HistoryFolders(Path folder) {
   /** No realm has such a folder, since none begins with a dot. */
   private static final String REMOVED = ".removed-";
 
+  private static final String UNCOUNTED = ".uncounted-";
   private static final String CLOCK = ".clock";
   private static final String SEGMENT = "log-";
   private static final String RETAINED = "retained";
@@ -48,6 +50,8 @@ record HistoryFolders(Path folder) {
   private static final Pattern ENCODED = Pattern.compile("[\\w%-][\\w%.-]*");
 
   private static final Pattern HISTORY = Pattern.compile("(exact|prefix|wildcard)-[\\w%.-]*");
+
+  private static final Pattern GENERATION_AND_HISTORY = Pattern.compile("(\\d{1,18})-(.+)");
 
   /** File systems take 255 bytes. */
   private static final int NAME_MAX = 160;
@@ -96,11 +100,48 @@ record HistoryFolders(Path folder) {
     return aside;
   }
 
-  /** Renames the folder of a history, so that it is gone at once, even after a power cut. */
+  /** Renames a folder, so that it is gone at once, even after a power cut. */
   Path setAside(Path history) throws IOException {
-    Path aside = Files.move(history, unusedName());
-    FileDisk.sync(history.resolveSibling("."));
-    return aside;
+    return move(history, unusedName());
+  }
+
+  /** Moves the events of a deleted history to the folder in which they wait for their count. */
+  void setAside(Uncounted events) throws IOException {
+    move(events.history, events.folder());
+  }
+
+  private static Path move(Path from, Path to) throws IOException {
+    Files.move(from, to);
+    FileDisk.sync(from.resolveSibling("."));
+    return to;
+  }
+
+  /**
+   * The events of a deleted history whose loss has not been counted yet. They stay in their realm's
+   * folder, so a new realm of the same name does not inherit the count.
+   *
+   * @param history the folder that they were in
+   * @param generation the one that replaces them
+   */
+  record Uncounted(Path history, long generation) {
+
+    Path folder() {
+      return history.resolveSibling(UNCOUNTED + generation + "-" + history.getFileName());
+    }
+  }
+
+  /** Returns the uncounted events of all realms. */
+  List<Uncounted> uncounted() throws IOException {
+    List<Uncounted> all = new ArrayList<>();
+    for (Path realm : realms()) {
+      for (String rest : Files.isReadable(realm) ? behind(UNCOUNTED, realm) : List.<String>of()) {
+        Matcher name = GENERATION_AND_HISTORY.matcher(rest);
+        if (name.matches()) {
+          all.add(new Uncounted(realm.resolve(name.group(2)), Long.parseLong(name.group(1))));
+        }
+      }
+    }
+    return all;
   }
 
   private Path unusedName() {
@@ -140,13 +181,13 @@ record HistoryFolders(Path folder) {
 
   /** Returns the folders of all histories. */
   List<Path> all() throws IOException {
-    List<Path> all = new ArrayList<>();
-    for (Path realm : inside(folder)) {
-      if (ENCODED.matcher(String.valueOf(realm.getFileName())).matches()) {
-        all.addAll(historiesIn(realm));
-      }
-    }
-    return all;
+    return realms().stream().flatMap(realm -> historiesIn(realm).stream()).toList();
+  }
+
+  private List<Path> realms() throws IOException {
+    return inside(folder).stream()
+        .filter(realm -> ENCODED.matcher(String.valueOf(realm.getFileName())).matches())
+        .toList();
   }
 
   /** Returns the folders of a realm's histories. */

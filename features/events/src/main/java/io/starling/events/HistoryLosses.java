@@ -28,7 +28,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * backlog, and the events that are published while they are <i>stranded</i> without a history. Each
  * node counts the events that were published there.
  *
- * <p>Threads: safe for all; never waits for the disk.
+ * <p>Threads: safe for all. Only {@link #start} and {@link #saveDeletedLate} wait for the disk.
  */
 final class HistoryLosses {
 
@@ -233,6 +233,10 @@ final class HistoryLosses {
         .forEach(realm -> findStranded(realm, node.historyReaders(realm)));
   }
 
+  private static Subject subject(Name history) {
+    return new Subject(history.realm(), "history", history.uri().text());
+  }
+
   private static Subject subject(Uri realm, HistoryReader reader) {
     String[] kindAndName = reader.name().split(" ", 2);
     return new Subject(realm, kindAndName[0], kindAndName[1]);
@@ -257,7 +261,18 @@ final class HistoryLosses {
 
   /** Counts events that were acknowledged after the deletion of their history had begun. */
   void deletedLate(Name history, long events) {
-    node.losses()
-        .count(new Subject(history.realm(), "history", history.uri().text()), DELETED, events);
+    node.losses().count(subject(history), DELETED, events);
+  }
+
+  /** See {@link HistoryContext#saveDeletedLate}. A deleted realm has no counts. */
+  void saveDeletedLate(Name history, long events) {
+    node.secrets()
+        .change(
+            _ -> {
+              if (node.directory().realm(history.realm()) != null) {
+                node.losses().countAtCommit(subject(history), DELETED, events, null);
+              }
+              return true;
+            });
   }
 }

@@ -1,6 +1,7 @@
 package io.starling.events;
 
 import io.starling.events.EventStorage.Name;
+import io.starling.events.HistoryFolders.Uncounted;
 import io.starling.router.history.api.Place;
 import io.starling.router.port.HistorySettings;
 import io.starling.router.port.HistorySettings.MissingCopies;
@@ -116,13 +117,13 @@ final class RemovedHistories {
       HistoryGeneration known = generations.get(history);
       Place counted = known == null ? null : Place.of(known.counted());
       EventFiles files = unused(history.realm(), folder);
+      long late = 0;
       try {
         for (EventLog log : files.authored(unbounded(history.realm())).values()) {
           long first =
               Math.min(
                   log.firstSince(generation), counted == null ? Long.MAX_VALUE : log.next(counted));
-          context.deletedLate(
-              history, Math.max(0, log.latest() + 1 - Math.max(first, log.oldest())));
+          late += Math.max(0, log.latest() + 1 - Math.max(first, log.oldest()));
         }
       } catch (IOException unreadable) {
         LOG.atError()
@@ -132,7 +133,26 @@ final class RemovedHistories {
       } finally {
         files.end();
       }
+      if (late > 0) {
+        context.saveDeletedLate(history, late);
+      }
     };
+  }
+
+  /**
+   * Finishes the deletions that a crash or a failed count has interrupted. A store that was
+   * restored to before a deletion has no history to count the loss for.
+   */
+  private void resumeDeletions() throws IOException {
+    for (Uncounted events : folders.uncounted()) {
+      Generations.Inspection count =
+          generations.keySet().stream()
+              .filter(name -> folders.of(name).equals(events.history()))
+              .findAny()
+              .map(this::lateEventsOf)
+              .orElse((_, _) -> {});
+      work.generations().dispose(events, count);
+    }
   }
 
   /** Returns settings under which opening a log of any history removes nothing. */
@@ -222,7 +242,8 @@ final class RemovedHistories {
   void sweep(Collection<Name> named) {
     Set<Path> wanted = named.stream().map(folders::of).collect(Collectors.toSet());
     try {
-      work.generations().leftovers().forEach(HistoryFolders::delete);
+      folders.removed().forEach(HistoryFolders::delete);
+      resumeDeletions();
       for (Path folder : folders.all()) {
         Path mark = folder.resolve(UNNAMED);
         if (wanted.contains(folder)) {

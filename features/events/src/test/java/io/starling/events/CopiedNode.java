@@ -74,6 +74,7 @@ final class CopiedNode implements RemoteNode, RemoteRoutes, HistoryContext, Auto
   private String counted = "";
   private EventSettings limits = EventSettings.DEFAULT;
   private volatile boolean isOlder;
+  private volatile boolean crashesAtCount;
   private volatile String zone = "";
   private volatile Duration clockError = Duration.ZERO;
 
@@ -237,6 +238,20 @@ final class CopiedNode implements RemoteNode, RemoteRoutes, HistoryContext, Auto
   @Override
   public void deletedLate(EventStorage.Name history, long events) {
     lateEvents.addAndGet(events);
+  }
+
+  @Override
+  public void saveDeletedLate(EventStorage.Name history, long events) {
+    if (crashesAtCount) {
+      crashesAtCount = false;
+      throw new IllegalStateException("crashed before the count was saved");
+    }
+    deletedLate(history, events);
+  }
+
+  /** Abandons the next count of late events before it is saved. */
+  void crashAtNextCount() {
+    crashesAtCount = true;
   }
 
   long lateEvents() {

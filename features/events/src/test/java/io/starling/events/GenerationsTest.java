@@ -17,7 +17,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -62,22 +61,17 @@ class GenerationsTest {
   }
 
   @Test
-  void aSweepDeletesNoFolderThatIsBeingInspected(@TempDir Path events) throws Exception {
-    Generations generations = new Generations(new HistoryFolders(events), _ -> {});
+  void aSweepFindsNoRemovableFolderBeforeItsInspection(@TempDir Path events) throws IOException {
+    HistoryFolders folders = new HistoryFolders(events);
+    Generations generations = new Generations(folders, _ -> {});
     generations.enter(events.resolve(HISTORY), 1, (_, _) -> {});
-    FutureTask<List<Path>> leftovers = new FutureTask<>(generations::leftovers);
-    Thread sweep = new Thread(leftovers);
 
-    generations.deleteOlder(
-        events.resolve(HISTORY),
-        2,
-        (_, _) -> {
-          sweep.start();
-          await().until(() -> leftovers.isDone() || sweep.getState() == Thread.State.BLOCKED);
-          assertThat(leftovers).isNotDone();
-        });
+    generations.deleteOlder(events.resolve(HISTORY), 2, (_, _) -> {});
 
-    assertThat(leftovers.get()).hasSize(1);
+    assertThat(folders.removed()).isEmpty();
+    assertThat(folders.all()).isEmpty();
+    assertThat(folders.uncounted())
+        .containsExactly(new HistoryFolders.Uncounted(events.resolve(HISTORY), 2));
   }
 
   @Test
@@ -184,6 +178,28 @@ class GenerationsTest {
 
     await().until(() -> other.lateEvents() == 2);
     assertThat(other.ids()).isEmpty();
+  }
+
+  @Test
+  void aCountThatACrashHasPreventedFollowsTheRestart() {
+    other.leave();
+    long deletion = System.currentTimeMillis() + 1_000;
+    other.publish(11, 12, deletion + 1);
+    assertThat(other.published()).isEmpty();
+    other.crashAtNextCount();
+    other.learnOfGeneration(deletion);
+    await().until(() -> !Files.exists(other.folder().resolve(HISTORY + "/generation-0")));
+
+    other.restart();
+    other.storage().removed().sweep(List.of());
+    other.restart();
+    other.storage().removed().sweep(List.of());
+    other.restart(); // Waits for the background tasks.
+
+    assertThat(other.lateEvents()).isEqualTo(2);
+    assertThat(other.ids()).isEmpty();
+    assertThat(other.folder().resolve("realm1").toFile().list())
+        .containsExactly("exact-com.shop.sold");
   }
 
   @Test

@@ -6,6 +6,7 @@ import io.starling.administration.HistoryReader;
 import io.starling.gateway.testing.SmallNode;
 import io.starling.kit.Feature;
 import io.starling.kit.history.Backlog;
+import io.starling.kit.report.Losses;
 import io.starling.router.history.api.Place;
 import io.starling.router.history.api.Start;
 import io.starling.router.port.HistorySettings;
@@ -32,6 +33,21 @@ class HistoryLossesTest {
     @Override
     public List<HistoryReader> historyReaders(Uri realm) {
       return readers;
+    }
+  }
+
+  @Test
+  void lateEventsAreSavedAtOnceUnlessTheirRealmIsGone(@TempDir Path folder) {
+    try (SmallNode node = SmallNode.start(REALMS, (_, _) -> new Readers());
+        EventStorage storage =
+            new EventStorage(folder, EventSettings.DEFAULT, JournalKeys.NONE, Clock.systemUTC())) {
+      HistoryLosses losses = new HistoryLosses(node, storage);
+
+      losses.saveDeletedLate(new EventStorage.Name(SHOP, MatchPolicy.EXACT, TOPIC), 2);
+      losses.saveDeletedLate(new EventStorage.Name(Uri.of("gone"), MatchPolicy.EXACT, TOPIC), 3);
+
+      Losses restarted = new Losses("next", node.secrets(), _ -> true, Clock.systemUTC(), _ -> {});
+      assertThat(restarted.all()).extracting(Losses.Count::messages).containsExactly(2L);
     }
   }
 
