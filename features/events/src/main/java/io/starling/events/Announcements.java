@@ -29,22 +29,26 @@ final class Announcements {
   private final Set<Holder> untold = new LinkedHashSet<>();
 
   private long announcedOldest = 1;
+  private long announcedLatest;
 
   /** Returns whether a member has been missing long enough to announce the latest number. */
   static boolean areDue(Collection<Holder> all, long outageMillis) {
     return all.size() <= SMALL_CLUSTER_MAX || outageMillis >= SHORT_OUTAGE_MILLIS;
   }
 
-  /** Queues an announcement for all nodes. */
-  void add(Collection<Holder> all) {
-    untold.addAll(all);
+  /** Queues an announcement for all nodes if there are new events. */
+  void addLatest(Collection<Holder> all, long latest) {
+    if (latest != announcedLatest) {
+      announcedLatest = latest;
+      untold.addAll(all);
+    }
   }
 
   /** Queues an announcement for all nodes if events have expired, or if that is cheap. */
   void addPeriodic(Collection<Holder> all, long oldest) {
     if (oldest != announcedOldest || all.size() <= SMALL_CLUSTER_MAX) {
       announcedOldest = oldest;
-      add(all);
+      untold.addAll(all);
     }
   }
 

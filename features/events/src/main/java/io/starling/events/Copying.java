@@ -211,21 +211,24 @@ final class Copying {
     announceNext();
   }
 
-  synchronized boolean announcesDuring(long outageMillis) {
-    return Announcements.areDue(holders, outageMillis);
+  /**
+   * Announces the latest event to the nodes whose turn it is. Call it once a second while a member
+   * is missing; see {@link Horizon}. Never waits.
+   */
+  void announceLatest(long outageMillis) {
+    synchronized (this) {
+      if (current == null || !Announcements.areDue(holders, outageMillis)) {
+        return;
+      }
+      announcements.addLatest(holders, current.latest());
+      if (announcements.isEmpty()) {
+        return;
+      }
+    }
+    readers.execute(this::announceNext);
   }
 
-  /** Queues an announcement of the latest event for all nodes; see {@link #announceNext}. */
-  synchronized void queueAnnouncement() {
-    announcements.add(holders);
-  }
-
-  synchronized boolean hasQueuedAnnouncement() {
-    return !announcements.isEmpty();
-  }
-
-  /** Sends the queued announcement to the nodes whose turn it is. */
-  void announceNext() {
+  private void announceNext() {
     synchronized (this) {
       announcements.takeTurn(holders).forEach(holder -> holder.isToBeAsked = true);
     }

@@ -94,9 +94,6 @@ final class Recording {
   /** A log of which other nodes have later events. */
   private volatile @Nullable EventLog outdated;
 
-  /** Whether there are events of which not all nodes have heard. */
-  private volatile boolean hasNews;
-
   private volatile boolean hasEnded;
 
   /**
@@ -259,7 +256,6 @@ final class Recording {
     } else {
       log.add(events, horizon);
     }
-    hasNews = true;
   }
 
   /** Decides whether a log that has crashed can continue its sequence, and then writes again. */
@@ -556,15 +552,10 @@ final class Recording {
     if (lacksNodes && isStrict()) {
       safe.disappoint(deferred("too few nodes can be reached"));
     }
-    boolean announces = horizon.isApart(now) && copying.announcesDuring(horizon.outageMillis());
-    if (hasNews && announces) { // Others note how far this one is.
-      hasNews = false;
-      copying.queueAnnouncement();
-    }
     if (lacksNodes) {
       work.read(copying::ask);
-    } else if (announces && copying.hasQueuedAnnouncement()) {
-      work.read(copying::announceNext);
+    } else if (horizon.isApart(now)) {
+      copying.announceLatest(horizon.outageMillis());
     }
   }
 

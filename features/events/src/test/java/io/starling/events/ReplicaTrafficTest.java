@@ -103,6 +103,7 @@ class ReplicaTrafficTest {
   /** A log with one replica, among peers that answer at once. */
   private final class Replicated implements Copying.Nodes, Copying.Original {
     private final List<RemoteNode> peers;
+    private final CopiedNode owner = new CopiedNode(cluster, folder, SETTINGS);
     private final EventLog log;
     private final Copying copying = new Copying(this, this, Runnable::run);
     private final Map<RemoteNode, Long> stored = new HashMap<>();
@@ -110,13 +111,23 @@ class ReplicaTrafficTest {
     private final List<RemoteNode> asked = new ArrayList<>();
 
     Replicated(int nodes) throws IOException {
-      CopiedNode owner = new CopiedNode(cluster, folder, SETTINGS);
       owner.publish(1, EVENTS);
       assertThat(owner.published()).isEmpty();
       log = ((DurableHistory) owner.history()).files().own(SETTINGS);
       peers = IntStream.range(1, nodes).<RemoteNode>mapToObj(Peer::new).toList();
       copying.ask();
       assertThat(stored.values()).containsExactly((long) EVENTS);
+    }
+
+    void publish() {
+      long next = log.latest() + 1;
+      owner.publish(next, next);
+      assertThat(owner.published()).isEmpty();
+      copying.add(new Copying.Batch(1, 0, next));
+    }
+
+    List<RemoteNode> askedDuringOutage(long millis) {
+      return askedBy(() -> copying.announceLatest(millis));
     }
 
     RemoteNode replica() {
@@ -219,8 +230,8 @@ class ReplicaTrafficTest {
 
     Set<RemoteNode> told = new HashSet<>();
     for (int second = 0; second < nodes / 4; second++) {
-      history.copying.queueAnnouncement();
-      List<RemoteNode> turn = history.askedBy(history.copying::announceNext);
+      history.publish();
+      List<RemoteNode> turn = history.askedDuringOutage(60_000);
       assertThat(turn).hasSize(4);
       told.addAll(turn);
     }
@@ -230,20 +241,27 @@ class ReplicaTrafficTest {
 
   @Test
   void restartInALargeClusterIsNotAnnounced() throws IOException {
-    Copying large = new Replicated(20).copying;
+    Replicated large = new Replicated(20);
     Horizon horizon = new Horizon();
 
     for (int restart = 0; restart < 2; restart++) {
       horizon.look(restart * 100_000L, false);
       horizon.look(restart * 100_000L + 9_000, false);
-      assertThat(large.announcesDuring(horizon.outageMillis())).isFalse();
+      assertThat(large.askedDuringOutage(horizon.outageMillis())).isEmpty();
     }
     for (long now = 110_000; now <= 160_000; now += 1_000) {
       horizon.look(now, false);
     }
 
-    assertThat(large.announcesDuring(horizon.outageMillis())).isTrue();
-    assertThat(new Replicated(16).copying.announcesDuring(0)).isTrue();
+    assertThat(large.askedDuringOutage(horizon.outageMillis())).isNotEmpty();
+  }
+
+  @Test
+  void smallClusterGetsEachAnnouncementAtOnceAndOnlyOnce() throws IOException {
+    Replicated history = new Replicated(16);
+
+    assertThat(history.askedDuringOutage(0)).hasSameElementsAs(history.peers);
+    assertThat(history.askedDuringOutage(1_000)).isEmpty();
   }
 
   @Test
