@@ -46,6 +46,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;
+import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -507,10 +508,12 @@ public final class Router {
 
   /**
    * Reports the revision of a topic's durable history, without waiting for other nodes. A caller
-   * that asks regularly gets the same object until the history may have changed on any node, which
-   * is detected about a second later. From any thread; never blocks.
+   * that asks regularly gets the same number until the history may have changed on any node, which
+   * is detected about a second later. It is empty if the topic has no such history. From any
+   * thread; never blocks.
    */
-  public void historyRevision(Uri realm, MatchPolicy match, Uri topic, Consumer<Object> then) {
+  public void historyRevision(
+      Uri realm, MatchPolicy match, Uri topic, Consumer<OptionalLong> then) {
     readerOf(topic).postHistoryRevision(realm, match, topic, then);
   }
 

@@ -40,6 +40,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -558,12 +559,13 @@ public final class RouterLoop {
   }
 
   /** See {@link Router#historyRevision}; from any thread. */
-  void postHistoryRevision(Uri realm, MatchPolicy match, Uri topic, Consumer<Object> then) {
+  void postHistoryRevision(Uri realm, MatchPolicy match, Uri topic, Consumer<OptionalLong> then) {
     Loop.postFromOutside(
         loop,
         () -> {
           LocalRealm local = realm(realm);
-          then.accept(local == null ? new Object() : local.broker().historyRevision(match, topic));
+          then.accept(
+              local == null ? OptionalLong.empty() : local.broker().historyRevision(match, topic));
         },
         0);
   }

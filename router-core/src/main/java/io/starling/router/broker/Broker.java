@@ -30,6 +30,7 @@ import io.starling.wamp.message.Unsubscribe;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -142,10 +143,10 @@ public final class Broker implements MetaEvents {
     follows.follow(subscriber, match, topic, start, reader, otherwise);
   }
 
-  /** See {@link HistoryTail#revision}. Returns a new object if no history covers the topic. */
-  public Object historyRevision(MatchPolicy match, Uri topic) {
+  /** See {@link HistoryTail#revision}; empty if no durable history covers the topic. */
+  public OptionalLong historyRevision(MatchPolicy match, Uri topic) {
     HistoryTail tail = tails.of(match, topic);
-    return tail == null ? new Object() : tail.revision();
+    return tail == null ? OptionalLong.empty() : OptionalLong.of(tail.revision());
   }
 
   /** Takes up that there may be other histories. */

@@ -277,8 +277,8 @@ public final class HistoryTail extends Timer {
     lookLater();
   }
 
-  /** Returns an object that is replaced when the history may have changed on any node. */
-  public Object revision() {
+  /** Returns a number that rises when the history may have changed on any node. */
+  public long revision() {
     return pages.watch().revision(this::changed);
   }
 

@@ -43,12 +43,15 @@ final class HistoryWatch {
   private long localVersion = WatchRequests.UNKNOWN;
   private boolean wasWhole;
   private int sweepsDue;
-  private Object revision = new Object();
+
+  /** Starts at the loop's time, so that a recreated history repeats no earlier revision. */
+  private long revision;
 
   HistoryWatch(Loop loop, MetaProcedures procedures, History history) {
     this.loop = loop;
     this.procedures = procedures;
     this.history = history;
+    this.revision = loop.now();
   }
 
   /**
@@ -65,8 +68,8 @@ final class HistoryWatch {
     return true;
   }
 
-  /** Renews the requests that have ended, and returns an object that every change replaces. */
-  Object revision(Runnable onChange) {
+  /** Renews the requests that have ended, and returns a number that every change raises. */
+  long revision(Runnable onChange) {
     renew(onChange);
     return revision;
   }
@@ -88,7 +91,7 @@ final class HistoryWatch {
   /** Notes that followers may have missed events, for example because a node did not answer. */
   void doubt() {
     sweepsDue = SWEEPS_PER_CHANGE;
-    revision = new Object();
+    revision++;
   }
 
   /** Compares the local logs and the set of nodes with the last call. */

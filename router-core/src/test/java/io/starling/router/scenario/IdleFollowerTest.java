@@ -10,6 +10,7 @@ import io.starling.wamp.uri.Uri;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
@@ -114,8 +115,8 @@ class IdleFollowerTest {
     }
   }
 
-  private static Object revisionAfter(Scenario scenario, int seconds) {
-    List<Object> revisions = new ArrayList<>();
+  private static long revisionAfter(Scenario scenario, int seconds) {
+    List<OptionalLong> revisions = new ArrayList<>();
     for (int i = 0; i < seconds; i++) {
       scenario
           .router()
@@ -123,18 +124,18 @@ class IdleFollowerTest {
           .historyRevision(Uri.of("durable"), MatchPolicy.EXACT, Uri.of("com.x"), revisions::add);
       pass(scenario, 1);
     }
-    return revisions.getLast();
+    return revisions.getLast().orElseThrow();
   }
 
   @Test
   void revisionChangesOnlyWithTheHistory() {
     try (Scenario scenario = following(3)) {
-      Object before = revisionAfter(scenario, 3);
-      assertThat(revisionAfter(scenario, 200)).isSameAs(before);
+      long before = revisionAfter(scenario, 3);
+      assertThat(revisionAfter(scenario, 200)).isEqualTo(before);
 
       scenario.play("P -> [16, 1, {}, 'com.x', [1]]");
 
-      assertThat(revisionAfter(scenario, 3)).isNotSameAs(before);
+      assertThat(revisionAfter(scenario, 3)).isGreaterThan(before);
     }
   }
 

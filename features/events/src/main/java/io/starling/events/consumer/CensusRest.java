@@ -2,6 +2,7 @@ package io.starling.events.consumer;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +22,7 @@ final class CensusRest {
   private static final Duration REST_PER_NODE = Duration.ofSeconds(30);
 
   private Census.@Nullable Input input;
-  private List<Object> revisions = List.of();
+  private List<OptionalLong> revisions = List.of();
 
   /** The complete counts since the last change. */
   private long counts;
@@ -31,10 +32,13 @@ final class CensusRest {
   /**
    * Returns whether a count is needed.
    *
-   * @param currentRevisions of the histories that the census reads, taken before the count
+   * @param currentRevisions of the histories that the census reads, taken before the count. An
+   *     empty one is unknown, and counts as a change.
    */
-  boolean isDue(Census.Input current, List<Object> currentRevisions, int nodes, long nowNanos) {
-    if (!current.equals(input) || !currentRevisions.equals(revisions)) {
+  boolean isDue(
+      Census.Input current, List<OptionalLong> currentRevisions, int nodes, long nowNanos) {
+    boolean isUnknown = currentRevisions.contains(OptionalLong.empty());
+    if (isUnknown || !current.equals(input) || !currentRevisions.equals(revisions)) {
       input = current;
       revisions = currentRevisions;
       counts = 0;

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
@@ -121,7 +122,7 @@ final class CensusRounds implements AutoCloseable {
     if (nodes <= CensusRest.SMALL_CLUSTER_MAX) {
       return true;
     }
-    List<Object> revisions = new ArrayList<>();
+    List<OptionalLong> revisions = new ArrayList<>();
     revisions.add(revision(Scan.Target.topicOf(input.definition(), consumers.source())));
     if (input.definition().document().deadLetter() != null) {
       revisions.add(revision(Scan.Target.deadLettersOf(input.definition(), consumers.source())));
@@ -129,14 +130,14 @@ final class CensusRounds implements AutoCloseable {
     return rest.isDue(input, revisions, nodes, System.nanoTime());
   }
 
-  /** A loop that does not answer in time counts as a change. */
-  private Object revision(Scan.Target target) {
-    CompletableFuture<Object> revision = new CompletableFuture<>();
+  /** Returns an empty revision if the loop does not answer in time. */
+  private OptionalLong revision(Scan.Target target) {
+    CompletableFuture<OptionalLong> revision = new CompletableFuture<>();
     consumers
         .router()
         .historyRevision(target.realm(), target.match(), target.topic(), revision::complete);
     return revision
-        .completeOnTimeout(new Object(), PAUSE_MIN.toNanos(), TimeUnit.NANOSECONDS)
+        .completeOnTimeout(OptionalLong.empty(), PAUSE_MIN.toNanos(), TimeUnit.NANOSECONDS)
         .join();
   }
 

@@ -6,6 +6,7 @@ import io.starling.router.history.api.Place;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -15,7 +16,7 @@ class CensusRestTest {
 
   private final CensusRest rest = new CensusRest();
   private Census.Input input = input(Place.START, null);
-  private List<Object> revisions = List.of(new Object());
+  private List<OptionalLong> revisions = List.of(OptionalLong.of(1));
   private boolean isComplete = true;
   private long now;
 
@@ -47,11 +48,18 @@ class CensusRestTest {
   void changeOfTheHistoryOrTheConsumerIsCountedAtOnce() {
     assertThat(countsIn(10, 20)).isOne();
 
-    revisions = List.of(new Object());
+    revisions = List.of(OptionalLong.of(2));
     assertThat(countsIn(1, 20)).isOne();
 
     input = input(Place.START.with(7, 1), null);
     assertThat(countsIn(1, 20)).isOne();
+  }
+
+  @Test
+  void unknownRevisionAllowsNoRest() {
+    revisions = List.of(OptionalLong.empty());
+
+    assertThat(countsIn(10, 20)).isEqualTo(10);
   }
 
   @Test
