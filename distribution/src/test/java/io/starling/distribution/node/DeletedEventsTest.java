@@ -123,6 +123,47 @@ class DeletedEventsTest {
   }
 
   @Test
+  void aHistoryThatApplyReplacesLeavesAGap() {
+    String position = readOneAndLeave(3);
+    applyOnly(WIDE);
+    publish(2);
+
+    Map<String, Object> first = detailsAfter(position);
+
+    assertThat(gap(first)).isEqualTo(Map.of("x_missed", 3L, "x_deleted", 3L));
+    assertThat(gap(detailsAfter((String) first.get("x_place")))).isEmpty();
+    assertThat(queryAfter(position).kwargs()).containsEntry("deleted", 3L);
+  }
+
+  @Test
+  void aReplacedHistoryLeavesNoGapForAReaderThatHadCaughtUp() {
+    String position = readOneAndLeave(0);
+    applyOnly(WIDE);
+    publish(1);
+
+    assertThat(gap(detailsAfter(position))).isEmpty();
+  }
+
+  @Test
+  void aRemovedHistoryLeavesNoGapIfAWiderOneHasItsEvents() {
+    admin("history.set", realm, WIDE);
+    String position = readOneAndLeave(3);
+    applyOnly(WIDE);
+
+    assertThat(gap(detailsAfter(position))).isEmpty();
+  }
+
+  @Test
+  void aRemovedHistoryWithoutFilesLeavesAGapOfUnknownSize() {
+    String position = readOneAndLeave(3);
+    createRealm();
+    applyOnly(WIDE);
+    publish(1);
+
+    assertThat(gap(detailsAfter(position))).isEqualTo(Map.of("x_deleted", 0L));
+  }
+
+  @Test
   void aQueryReportsTheGapOnce() {
     String position = readOneAndLeave(3);
     recreate();
@@ -261,6 +302,12 @@ class DeletedEventsTest {
     Map<String, Object> gap = new HashMap<>(details);
     gap.remove("x_place");
     return gap;
+  }
+
+  private void applyOnly(Map<String, ?> history) {
+    admin(
+        "realm.apply",
+        Map.of("uri", realm, "security_enabled", false, "event_history", List.of(history)));
   }
 
   private void recreate() {

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.starling.client.CallRequest;
 import io.starling.client.PublishRequest;
+import io.starling.client.SubscribeRequest;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import java.io.IOException;
@@ -13,6 +14,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -117,6 +120,43 @@ class RemovedHistoryTest {
       start(directory.resolve("b"), TestNode.joining("b", online), WIDE_IN_FILE);
 
       awaitLosses(Map.of("consumer billing: history_removed", 3L));
+    }
+  }
+
+  @Test
+  void aSubscriberLearnsOfTheEventsThatOnlyAnotherNodeHad() throws IOException {
+    String unreplicated = "{uri: com.shop.sold, durable: true, copies: 1}";
+    String[] first = TestNode.clustered("a", "cluster.wait=1ms");
+    String position;
+    start(directory.resolve("a"), first, unreplicated);
+    try (TestNode online = node) {
+      start(directory.resolve("b"), TestNode.joining("b", online), unreplicated);
+      publish(TOPIC, 4);
+      position = (String) detailsAfter(node, "earliest").get("x_place");
+      stop();
+    }
+
+    start(directory.resolve("a"), first, WIDE_IN_FILE);
+    try (TestNode online = node) {
+      publish(TOPIC, 1);
+      start(directory.resolve("b"), TestNode.joining("b", online), WIDE_IN_FILE);
+
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .untilAsserted(
+              () -> assertThat(detailsAfter(online, position)).containsEntry("x_deleted", 3L));
+    }
+  }
+
+  private static Map<String, Object> detailsAfter(TestNode on, String position) {
+    CompletableFuture<Map<String, Object>> first = new CompletableFuture<>();
+    try (WampClient subscriber = on.join("shop", Authentication.anonymous())) {
+      subscriber
+          .subscribe(
+              SubscribeRequest.to(TOPIC).withAfter(position),
+              event -> first.complete(event.details().attributes()))
+          .join();
+      return first.orTimeout(1, TimeUnit.MINUTES).join();
     }
   }
 

@@ -5,12 +5,14 @@ import io.starling.events.HistoryFolders.Uncounted;
 import io.starling.router.history.api.Place;
 import io.starling.router.port.HistorySettings;
 import io.starling.router.port.HistorySettings.MissingCopies;
+import io.starling.router.port.TopicPattern;
 import io.starling.security.durable.HistoryGeneration;
 import io.starling.store.log.JournalKeys;
 import io.starling.store.log.Redaction;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -19,6 +21,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
@@ -53,6 +56,12 @@ final class RemovedHistories {
   private final Map<Name, HistoryGeneration> generations = new ConcurrentHashMap<>();
 
   private final DeletedSequences deleted = new DeletedSequences();
+
+  /** Spares each resuming client the opening of a closed history's logs. */
+  private final Map<Path, CachedEnd> ends = new ConcurrentHashMap<>();
+
+  /** Valid until the history is written to again. */
+  private record CachedEnd(Place position, OptionalLong lastWrite) {}
 
   /** Shares the map of open histories with the storage, which adds to it. */
   RemovedHistories(
@@ -178,7 +187,8 @@ final class RemovedHistories {
     List<Path> removed =
         folders.historiesOf(realm).stream().filter(folder -> !kept.contains(folder)).toList();
     if (!removed.isEmpty()) {
-      work.readLater(() -> removed.forEach(folder -> countBacklog(realm, folder, backlog)));
+      Runnable count = () -> removed.forEach(folder -> countBacklog(realm, folder, backlog));
+      work.readLater(() -> work.onRemoved(count));
     }
   }
 
@@ -204,6 +214,49 @@ final class RemovedHistories {
           .addKeyValue("error", unreadable)
           .log("the unread events of a removed history cannot be counted");
     }
+  }
+
+  /** See {@link EventStorage#endOfRemoved}; must run in {@link EventWork#onRemoved}. */
+  Place endOf(Uri realm, Place position) {
+    try {
+      for (Path folder : folders.historiesOf(realm)) {
+        TopicPattern history = HistoryFolders.patternOf(folder);
+        if (position.belongsTo(history)) {
+          DurableHistory inUse = open.get(new Name(realm, history.match(), history.uri()));
+          return inUse == null ? endOfClosed(realm, folder) : endOfOpen(inUse);
+        }
+      }
+      return Place.START;
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
+    }
+  }
+
+  private static Place endOfOpen(DurableHistory history) throws IOException {
+    history.recording().stored().join();
+    return endOf(history.files().all(history.recording().settings()));
+  }
+
+  private Place endOfClosed(Uri realm, Path folder) throws IOException {
+    CachedEnd cached = ends.get(folder);
+    if (cached != null && cached.lastWrite.equals(HistoryFolders.lastWrite(folder))) {
+      return cached.position;
+    }
+    Place end;
+    EventFiles files = unused(realm, folder);
+    try {
+      end = endOf(files.all(unbounded(realm)));
+    } finally {
+      files.end();
+    }
+    ends.put(folder, new CachedEnd(end, HistoryFolders.lastWrite(folder)));
+    return end;
+  }
+
+  private static Place endOf(List<EventLog> logs) {
+    return logs.stream()
+        .map(log -> Place.START.with(log.sequence(), log.latest()))
+        .reduce(Place.START, Place::merged);
   }
 
   /** Closes histories; their files stay. */
@@ -240,6 +293,7 @@ final class RemovedHistories {
    * @param named all that settings name
    */
   void sweep(Collection<Name> named) {
+    ends.clear();
     Set<Path> wanted = named.stream().map(folders::of).collect(Collectors.toSet());
     try {
       folders.removed().forEach(HistoryFolders::delete);

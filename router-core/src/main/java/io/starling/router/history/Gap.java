@@ -8,7 +8,7 @@ import java.util.OptionalLong;
  * The events before the next one that a client can no longer read.
  *
  * @param missed their number, whatever the cause
- * @param deleted how many of them were deleted with the history; empty if it was not deleted
+ * @param deleted how many of them went with a deleted or removed history; empty if there is none
  */
 public record Gap(long missed, OptionalLong deleted) {
 

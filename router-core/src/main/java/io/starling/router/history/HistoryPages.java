@@ -130,6 +130,12 @@ public final class HistoryPages {
         otherwise);
   }
 
+  /** See {@link RemovedEnd#find}. */
+  void findRemovedEnd(
+      Histories histories, Place position, Consumer<RemovedEnd> then, Consumer<Refusal> otherwise) {
+    RemovedEnd.find(loop, procedures, histories, position, then, otherwise);
+  }
+
   /** Searches where it may wait, and goes on with what is found on the loop. */
   static <T extends @Nullable Object> void search(
       Loop loop,
@@ -137,14 +143,18 @@ public final class HistoryPages {
       Supplier<T> search,
       Consumer<T> then,
       Consumer<Refusal> otherwise) {
+    onLoop(loop, events.search(search), then, otherwise);
+  }
+
+  /** Continues on a loop with the outcome of a search. */
+  static <T extends @Nullable Object> void onLoop(
+      Loop loop, CompletableFuture<T> search, Consumer<T> then, Consumer<Refusal> otherwise) {
     CompletableFuture<?> _ =
-        events
-            .search(search)
-            .handle(
-                (found, failure) -> {
-                  Loop.postFromOutside(loop, new Outcome<>(found, failure, then, otherwise), 0);
-                  return null;
-                });
+        search.handle(
+            (found, failure) -> {
+              Loop.postFromOutside(loop, new Outcome<>(found, failure, then, otherwise), 0);
+              return null;
+            });
   }
 
   /** The result of a search. The caller hears of every failure, so it can release its memory. */

@@ -42,6 +42,7 @@ public final class HistoryTails {
   public void addTo(MetaProcedures all) {
     procedures = all;
     HistoryPages.addTo(all, histories);
+    RemovedEnd.addTo(all, histories);
     watches.addTo(all);
   }
 

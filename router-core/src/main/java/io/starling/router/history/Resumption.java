@@ -7,25 +7,35 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * Continues a client's position whose history may have been deleted since. Consumers do not need
- * this, because the deletion itself counts their unread events.
+ * Continues a client's position whose history may have been deleted or removed since. Consumers do
+ * not need this, because the nodes count their unread events at that time.
  *
  * <p>Threads: belongs to one loop.
  *
  * @param pages the history in which the client continues
  */
-public record Resumption(HistoryPages pages, Place position, DeletedEvents deleted) {
+public record Resumption(
+    Histories histories, HistoryPages pages, Place position, DeletedEvents deleted) {
 
   public static Resumption of(Histories histories, HistoryPages pages, Place position) {
     return new Resumption(
-        pages, position, histories.storage().deletedSince(histories.realm(), position));
+        histories, pages, position, histories.storage().deletedSince(histories.realm(), position));
   }
 
-  /** Returns whether {@link #resolve} reads a page, for which the caller must reserve memory. */
+  /** Returns whether {@link #resolve} may read a page, for which the caller must reserve memory. */
   public boolean readsPage() {
-    return !deleted.isNone()
-        && !deleted.wereIn(pages.history())
-        && deleted.countAfter(position) > 0;
+    return isHistoryGone()
+        || (!deleted.wereIn(pages.history()) && deleted.countAfter(position) > 0);
+  }
+
+  private boolean isHandedOver() {
+    return position.hasHistory() && !position.belongsTo(pages.history());
+  }
+
+  private boolean isHistoryGone() {
+    return isHandedOver()
+        && !position.numbers().isEmpty()
+        && histories.numbered().stream().noneMatch(position::belongsTo);
   }
 
   /**
@@ -33,18 +43,39 @@ public record Resumption(HistoryPages pages, Place position, DeletedEvents delet
    * not report the gap again.
    */
   public void resolve(BiConsumer<Place, Gap> then, Consumer<Refusal> otherwise) {
+    if (isHistoryGone()) {
+      pages.findRemovedEnd(histories, position, end -> resolve(end, then, otherwise), otherwise);
+      return;
+    }
     if (deleted.isNone()) {
       then.accept(position, Gap.NONE);
       return;
     }
     // A handover to another history needs the marks, and drops the old sequences itself.
-    boolean isHandedOver = position.hasHistory() && !position.belongsTo(pages.history());
-    Place next = isHandedOver ? position : deleted.removeFrom(position);
+    Place next = isHandedOver() ? position : deleted.removeFrom(position);
     Gap gap = Gap.ofDeletion(deleted.countAfter(position));
-    if (!readsPage()) {
+    if (readsPage()) {
+      reportUnlessCovered(next, gap, then, otherwise);
+    } else {
       then.accept(next, deleted.wereIn(pages.history()) ? gap : Gap.NONE);
-      return;
     }
+  }
+
+  /** A gap of unknown size is reported with 0 events. */
+  private void resolve(RemovedEnd end, BiConsumer<Place, Gap> then, Consumer<Refusal> otherwise) {
+    long unread = deleted.plus(end.position()).countAfter(position);
+    boolean hasFiles = position.numbers().keySet().stream().anyMatch(end.position()::has);
+    boolean isKnown = hasFiles ? end.isComplete() : !deleted.isNone();
+    if (unread == 0 && isKnown) {
+      then.accept(position, Gap.NONE);
+    } else {
+      reportUnlessCovered(position, Gap.ofDeletion(unread), then, otherwise);
+    }
+  }
+
+  /** There is no gap if the next history reaches back to the position. */
+  private void reportUnlessCovered(
+      Place next, Gap gap, BiConsumer<Place, Gap> then, Consumer<Refusal> otherwise) {
     long unreadSince = position.unreadSince(position.marks().values());
     pages.next(
         Place.START,

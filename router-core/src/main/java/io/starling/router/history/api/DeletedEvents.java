@@ -4,6 +4,7 @@ import io.starling.router.port.TopicPattern;
 import java.util.Collections;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The events of a history that were deleted with it. A new history of the same name has new
@@ -29,6 +30,11 @@ public record DeletedEvents(List<Place> ends) {
             .dropWhile(
                 end -> Collections.disjoint(end.numbers().keySet(), position.numbers().keySet()))
             .toList());
+  }
+
+  /** Adds the events up to the end of a later history of the same name. */
+  public DeletedEvents plus(Place end) {
+    return new DeletedEvents(Stream.concat(ends.stream(), Stream.of(end)).toList());
   }
 
   public boolean isNone() {

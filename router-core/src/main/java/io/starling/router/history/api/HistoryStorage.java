@@ -9,6 +9,7 @@ import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.LongConsumer;
 
 /**
@@ -77,6 +78,14 @@ public interface HistoryStorage {
   /** Returns the events of a position's history that were deleted since it was saved. */
   default DeletedEvents deletedSince(Uri realm, Place position) {
     return DeletedEvents.NONE;
+  }
+
+  /**
+   * Finds the position after the last event that this node has of a position's history, which was
+   * removed from its realm. The result has no sequences if there are no files.
+   */
+  default CompletableFuture<Place> endOfRemoved(Uri realm, Place position) {
+    return CompletableFuture.completedFuture(Place.START);
   }
 
   /** Returns what keeps the retained events. */
