@@ -5,17 +5,14 @@ import static org.awaitility.Awaitility.await;
 
 import io.starling.client.CallRequest;
 import io.starling.client.CallResult;
-import io.starling.client.PublishRequest;
 import io.starling.client.SubscribeRequest;
 import io.starling.client.Subscription;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.router.history.api.Place;
-import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.WebSocket;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -25,50 +22,16 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Readers that keep their own position learn of the events that were deleted with a history. */
 @Timeout(120)
-class DeletedEventsTest {
+class DeletedEventsTest extends RealmPerTest {
 
   private static final Duration PATIENCE = Duration.ofMinutes(1);
-  private static final String TOPIC = "com.shop.sold";
-  private static final Map<String, ?> NARROW = Map.of("uri", TOPIC, "durable", true);
   private static final Map<String, ?> WIDE =
       Map.of("uri", "com.shop.", "match", "prefix", "durable", true);
-
-  private static TestNode node;
-  private static WampClient root;
-  private static int realms;
-
-  private String realm;
-  private WampClient client;
-
-  @BeforeAll
-  static void start(@TempDir Path directory) throws IOException {
-    node = TestNode.start(directory, "realms: [{uri: site, security_enabled: false}]");
-    root =
-        node.join(
-            "starling.master", Authentication.wampCra("bootstrap", node.node().bootstrapToken()));
-  }
-
-  @AfterAll
-  static void stop() {
-    node.close();
-  }
-
-  @BeforeEach
-  void createRealm() {
-    realm = "shop" + realms++;
-    admin("realm.create", Map.of("uri", realm, "security_enabled", false));
-    admin("history.set", realm, NARROW);
-    client = node.join(realm, Authentication.anonymous());
-  }
 
   @Test
   void theFirstEventAfterARecreationReportsTheGapOnce() {
@@ -238,6 +201,7 @@ class DeletedEventsTest {
   @Test
   void aBridgeCountsItsBacklogInADeletedRemoteHistory() {
     List<Object> arrived = new CopyOnWriteArrayList<>();
+    admin("realm.create", Map.of("uri", "site", "security_enabled", false));
     node.join("site", Authentication.anonymous()).subscribe(TOPIC, arrived::add).join();
     admin(
         "bridge.load",
@@ -266,8 +230,8 @@ class DeletedEventsTest {
     return (Long) client.call("wamp.session.count").join().value();
   }
 
-  private static Map<?, ?> bridge() {
-    return (Map<?, ?>) ((List<?>) admin("bridge.status").value()).getFirst();
+  private Map<?, ?> bridge() {
+    return (Map<?, ?>) ((List<?>) admin("bridge.status")).getFirst();
   }
 
   /** Returns the position after a first event, which some unread events follow. */
@@ -313,15 +277,5 @@ class DeletedEventsTest {
   private void recreate() {
     admin("history.delete", realm, TOPIC);
     admin("history.set", realm, NARROW);
-  }
-
-  private void publish(int events) {
-    for (int i = 0; i < events; i++) {
-      client.publish(PublishRequest.to(TOPIC).withArgs(i).withAcknowledge()).join();
-    }
-  }
-
-  private static CallResult admin(String procedure, Object... args) {
-    return root.call("starling." + procedure, args).join();
   }
 }

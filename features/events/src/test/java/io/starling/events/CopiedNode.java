@@ -18,7 +18,6 @@ import io.starling.router.port.EventLimits;
 import io.starling.router.port.HistorySettings;
 import io.starling.router.port.MemoryAccount;
 import io.starling.router.port.MemoryHolder;
-import io.starling.router.port.NodeMessage;
 import io.starling.router.port.Outlet.Failure;
 import io.starling.router.port.Outlet.Taken;
 import io.starling.router.port.RemoteNode;
@@ -50,12 +49,11 @@ import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 
 /** A node with one durable history, whose copies go to others without any network. */
-final class CopiedNode implements RemoteNode, RemoteRoutes, HistoryContext, AutoCloseable {
+final class CopiedNode extends StubNode implements RemoteRoutes, HistoryContext, AutoCloseable {
 
   private static final Uri REALM = Uri.of("realm1");
 
   private final List<CopiedNode> cluster;
-  private final int tag;
   private final Path folder;
   private final HistorySettings settings;
   private final AtomicInteger sent = new AtomicInteger();
@@ -80,9 +78,9 @@ final class CopiedNode implements RemoteNode, RemoteRoutes, HistoryContext, Auto
 
   /** Starts a node, and adds it to a cluster. */
   CopiedNode(List<CopiedNode> cluster, Path parent, HistorySettings settings) {
+    super(cluster.stream().mapToInt(node -> node.tag() + 1).max().orElse(0));
     this.cluster = cluster;
-    this.tag = cluster.stream().mapToInt(node -> node.tag + 1).max().orElse(0);
-    this.folder = parent.resolve("node" + tag);
+    this.folder = parent.resolve(name());
     this.settings = settings;
     this.storage = open();
     this.history = openHistory();
@@ -421,49 +419,14 @@ final class CopiedNode implements RemoteNode, RemoteRoutes, HistoryContext, Auto
   }
 
   @Override
-  public String name() {
-    return "node" + tag;
-  }
-
-  @Override
-  public int tag() {
-    return tag;
-  }
-
-  @Override
   public UUID process() {
-    return new UUID(starts.get(), tag);
+    return new UUID(starts.get(), tag());
   }
 
   /** Exact for observers whose own clock is right. */
   @Override
   public long clockOffsetMillis() {
     return clockError.toMillis();
-  }
-
-  @Override
-  public boolean takesCalls() {
-    return true;
-  }
-
-  @Override
-  public boolean keepsEvents() {
-    return true;
-  }
-
-  @Override
-  public boolean hasRoom(int loop, long bytes) {
-    return true;
-  }
-
-  @Override
-  public boolean keepsUp() {
-    return true;
-  }
-
-  @Override
-  public void send(int loop, NodeMessage message) {
-    throw new AssertionError("copies take another way");
   }
 
   @Override

@@ -9,7 +9,6 @@ import static org.awaitility.Awaitility.await;
 import io.starling.router.history.api.HistoryStorage;
 import io.starling.router.port.HistorySettings;
 import io.starling.router.port.HistorySettings.MissingCopies;
-import io.starling.router.port.NodeMessage;
 import io.starling.router.port.RemoteNode;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
@@ -25,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
@@ -58,48 +56,6 @@ class ReplicaTrafficTest {
     cluster.forEach(CopiedNode::close);
   }
 
-  private record Peer(int tag) implements RemoteNode {
-    @Override
-    public String name() {
-      return "peer" + tag;
-    }
-
-    @Override
-    public UUID process() {
-      return new UUID(0, tag);
-    }
-
-    @Override
-    public boolean isReachable() {
-      return true;
-    }
-
-    @Override
-    public boolean takesCalls() {
-      return true;
-    }
-
-    @Override
-    public boolean keepsEvents() {
-      return true;
-    }
-
-    @Override
-    public boolean hasRoom(int loop, long bytes) {
-      return true;
-    }
-
-    @Override
-    public boolean keepsUp() {
-      return true;
-    }
-
-    @Override
-    public void send(int loop, NodeMessage message) {
-      throw new AssertionError("replicas do not use lanes directly");
-    }
-  }
-
   /** A log with one replica, among peers that answer at once. */
   private final class Replicated implements Copying.Nodes, Copying.Original {
     private final List<RemoteNode> peers;
@@ -114,7 +70,7 @@ class ReplicaTrafficTest {
       owner.publish(1, EVENTS);
       assertThat(owner.published()).isEmpty();
       log = ((DurableHistory) owner.history()).files().own(SETTINGS);
-      peers = IntStream.range(1, nodes).<RemoteNode>mapToObj(Peer::new).toList();
+      peers = IntStream.range(1, nodes).<RemoteNode>mapToObj(StubNode::new).toList();
       copying.ask();
       assertThat(stored.values()).containsExactly((long) EVENTS);
     }
@@ -266,9 +222,9 @@ class ReplicaTrafficTest {
 
   @Test
   void logsSpreadTheirReplicasOverAllNodes() {
-    List<Peer> peers = IntStream.range(0, 20).mapToObj(Peer::new).toList();
+    List<StubNode> peers = IntStream.range(0, 20).mapToObj(StubNode::new).toList();
 
-    Map<Peer, Long> replicas =
+    Map<StubNode, Long> replicas =
         new SplittableRandom(1)
             .longs(2_000)
             .mapToObj(log -> Collections.min(peers, comparingInt(peer -> Copying.rank(peer, log))))
