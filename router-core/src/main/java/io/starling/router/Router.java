@@ -241,7 +241,7 @@ public final class Router {
 
   /**
    * Makes the other nodes send all events of a realm here, for an {@link
-   * io.starling.router.port.Outlet} that takes those of older nodes. From any thread.
+   * io.starling.router.port.Outlet} that takes events from older nodes. From any thread.
    */
   public void attractEvents(Uri realm, long unixMillis, long now) {
     Realm present = realm(realm, now);

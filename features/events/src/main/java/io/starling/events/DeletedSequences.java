@@ -24,7 +24,7 @@ final class DeletedSequences {
 
   private final Map<Key, DeletedEvents> byId = new ConcurrentHashMap<>();
 
-  /** Replaces the deletions of a history with those of its next generation. */
+  /** Updates a history's deletions when it gets its next generation. */
   void replace(@Nullable HistoryGeneration before, HistoryGeneration after) {
     DeletedEvents deleted = eventsOf(after);
     keys(after.realm(), deleted).forEach(key -> byId.put(key, deleted));

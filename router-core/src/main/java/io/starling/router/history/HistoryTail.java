@@ -24,10 +24,10 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A follower with a backlog reads only its own topics, through the history's index.
  *
- * <p>Who has caught up rests until a live event of its topic wakes it. These may be lost where too
- * much is queued, and nobody tells of the events that come with a node that was cut off. So a sweep
- * reads for all resting followers every five seconds, unless a {@link HistoryWatch} shows that the
- * history is unchanged on all nodes.
+ * <p>A follower that has caught up rests until a live event of its topic wakes it. Live events can
+ * be dropped from full queues, and a node that returns from a partition sends none for the events
+ * that it stored during it. So a sweep reads for all resting followers every five seconds, unless a
+ * {@link HistoryWatch} shows that the history is unchanged on all nodes.
  *
  * <p>Threads: belongs to one loop.
  */

@@ -24,7 +24,7 @@ final class QueueLosses {
   private static final int NAMES_MAX = 100;
   private static final int NAME_CHARS_MAX = 200;
 
-  /** Connections have their own names, so that they cannot use up those of stored queues. */
+  /** Connections and stored queues have separate name limits, so neither crowds out the other. */
   private record Scope(Uri realm, int incarnation, boolean isConnection) {
 
     String prefix() {

@@ -48,7 +48,7 @@ final class Inbox {
     return put(++count, packetId, Receipt.checksum(message), epoch);
   }
 
-  /** Replaces an inherited receipt with that of the repetition, which keeps the number. */
+  /** Replaces an inherited receipt with the repetition's receipt, which keeps the number. */
   Receipt renew(Receipt inherited, long epoch) {
     return put(inherited.number(), inherited.packetId(), inherited.checksum(), epoch);
   }

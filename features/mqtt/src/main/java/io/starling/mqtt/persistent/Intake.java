@@ -162,8 +162,8 @@ public final class Intake {
   }
 
   /**
-   * Returns the ids of the matching sessions and groups, sorted and each once. The routes of a
-   * realm can still include those of a deleted realm with the same name.
+   * Returns the ids of the matching sessions and groups, sorted and each once. A realm can still
+   * have routes from a deleted realm with the same name.
    */
   private long[] match(Publication publication) {
     SessionTable.RealmSessions realm = replica.table().realms().get(publication.realm());

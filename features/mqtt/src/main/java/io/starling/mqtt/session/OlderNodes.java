@@ -14,9 +14,9 @@ import java.util.stream.Collectors;
  * Decides which node queues the events that are published on nodes without a session store.
  *
  * <p>One current node, the <i>collector</i>, attracts all events of the realms that have stored
- * sessions, and queues those of older nodes for all sessions and groups. Clients can therefore
- * sleep and roam without any change of routes. While a new collector starts, the previous one
- * continues, and other nodes queue for their connected clients. This can repeat a message.
+ * sessions, and queues the events from older nodes for all sessions and groups. Clients can
+ * therefore sleep and roam without any change of routes. While a new collector starts, the previous
+ * one continues, and other nodes queue for their connected clients. This can repeat a message.
  *
  * <p>Threads: safe for all.
  */
