@@ -9,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -52,16 +53,30 @@ final class JournalDamageTest {
     /** Overwrites the payloads of the messages whose number starts with 2. */
     void damageContents() throws IOException {
       for (String segment : Damage.segments(victim.disk())) {
-        try (DiskFile file = victim.disk().open(segment)) {
-          ByteBuffer bytes = ByteBuffer.allocate((int) file.size());
-          file.read(0, bytes);
-          String text = new String(bytes.array(), ISO_8859_1);
-          for (int at = text.indexOf("publisher 2");
-              at >= 0;
-              at = text.indexOf("publisher 2", at + 1)) {
-            victim.disk().flipBit(segment, at, 0);
-          }
+        String text = text(segment);
+        for (int at = text.indexOf("publisher 2");
+            at >= 0;
+            at = text.indexOf("publisher 2", at + 1)) {
+          victim.disk().flipBit(segment, at, 0);
         }
+      }
+    }
+
+    /** Overwrites the realm in the batch that follows a payload. */
+    void damageBatchAfter(String payload) throws IOException {
+      for (String segment : Damage.segments(victim.disk())) {
+        String text = text(segment);
+        if (text.contains(payload)) {
+          victim.disk().flipBit(segment, text.indexOf("realm", text.indexOf(payload)), 0);
+        }
+      }
+    }
+
+    private String text(String segment) throws IOException {
+      try (DiskFile file = victim.disk().open(segment)) {
+        ByteBuffer bytes = ByteBuffer.allocate((int) file.size());
+        file.read(0, bytes);
+        return new String(bytes.array(), ISO_8859_1);
       }
     }
 
@@ -179,6 +194,45 @@ final class JournalDamageTest {
 
     assertThat(backlog.read(backlog.victim)).hasSize(MESSAGES - 11);
     assertThat(backlog.cluster.losses()).isEqualTo(Map.of(Loss.DAMAGED, 11L));
+  }
+
+  @Test
+  void contentThatIsDamagedAtStartIsCountedOnce() throws IOException {
+    Backlog backlog = new Backlog(1, 1, "t/#");
+    backlog.damageContents();
+
+    backlog.restart();
+
+    assertThat(backlog.read(backlog.victim)).hasSize(MESSAGES - 11);
+    assertThat(backlog.cluster.losses()).isEqualTo(Map.of(Loss.DAMAGED, 11L));
+  }
+
+  @Test
+  void damageToDeliveredContentIsNoLoss() throws IOException {
+    Backlog backlog = new Backlog(1, 1, "t/#");
+    assertThat(backlog.read(backlog.victim)).hasSize(MESSAGES);
+    backlog.damageContents();
+
+    backlog.restart();
+    backlog.cluster.run(2000);
+
+    assertThat(backlog.cluster.losses()).isEmpty();
+  }
+
+  @Test
+  void damagedBatchCountsAllItsMessages() throws IOException {
+    Backlog backlog = new Backlog(1, 1, "t/#");
+    for (int i = 0; i < MESSAGES; i++) {
+      IntStream.range(0, i == 0 ? 4 : 1).forEach(_ -> backlog.publisher.publish(1));
+      backlog.cluster.run(500);
+    }
+    backlog.damageBatchAfter("publisher 44");
+
+    backlog.restart();
+
+    long lost = backlog.publisher.acknowledged().size() - backlog.read(backlog.victim).size();
+    assertThat(lost).isGreaterThan(1);
+    assertThat(backlog.cluster.losses()).isEqualTo(Map.of(Loss.DAMAGED, lost));
   }
 
   @ParameterizedTest

@@ -96,7 +96,7 @@ final class Repair {
     if (isRestored) {
       LOG.atInfo().log("the damaged MQTT sessions are restored from other nodes");
     } else {
-      listener.unrecoverable(null, open.entries());
+      listener.unrecoverable(null, open.messages());
       table.apply(new Batch(List.of(), VersionVector.EMPTY, open.salvaged()));
     }
     log.checkpointSoon();

@@ -30,15 +30,16 @@ final class Replay {
   /**
    * Changes that are missing from the table because the journal is damaged.
    *
-   * @param entries the number of unreadable entries, as far as it is known
+   * @param messages an estimate of the messages in unreadable batches. A damaged content of a
+   *     readable batch is not included: it is counted under its realm if it is still needed.
    * @param salvaged the position of the readable changes after the damage
    */
-  record Gap(long entries, VersionVector salvaged) {}
+  record Gap(long messages, VersionVector salvaged) {}
 
   private final Journal journal;
   private final SessionTable table;
 
-  /** The number of entries in each unreadable range, by its first entry. */
+  /** The estimate of lost messages in each damaged range, by its first entry. */
   private final Map<Long, Long> damage = new HashMap<>();
 
   private VersionVector salvaged = VersionVector.EMPTY;
@@ -104,28 +105,54 @@ final class Replay {
 
   private void replay(long first, long last, EntryKind kind) throws IOException {
     try (JournalReader entries = journal.read(first)) {
+      long run = entries.number(); // The first entry after the last readable batch or marker.
       while (entries.number() <= last) {
         long number = entries.number();
         JournalEntry entry = nextOrNull(entries);
         if (entry == null) {
-          damage.put(number, skipDamage(entries));
-        } else if (kind.isKindOf(entry) && entry.bytes()[0] == CUT) {
-          damage.put(number, ByteBuffer.wrap(entry.bytes()).getLong(1));
-        } else if (kind.isKindOf(entry) && damage.isEmpty()) {
-          table.apply(decode(entry, number));
-        } else if (kind.isKindOf(entry)) {
-          salvaged = salvaged.max(table.salvage(decode(entry, number)));
+          skipDamage(entries);
+          damage.put(run, messagesIn(entries.number() - run));
+        } else if (!EntryKind.CONTENT.isKindOf(entry)) {
+          if (damage.containsKey(run)) {
+            damage.put(run, messagesIn(number - run - contentsOf(entry, number)));
+          }
+          if (kind.isKindOf(entry)) {
+            apply(entry, number);
+          }
+          run = number + 1;
         }
       }
     }
   }
 
-  private static long skipDamage(JournalReader entries) throws IOException {
-    long skipped = entries.skip();
-    if (skipped == 0) {
+  private void apply(JournalEntry entry, long number) throws IOException {
+    if (entry.bytes()[0] == CUT) {
+      damage.put(number, ByteBuffer.wrap(entry.bytes()).getLong(1));
+    } else if (damage.isEmpty()) {
+      table.apply(decode(entry, number));
+    } else {
+      salvaged = salvaged.max(table.salvage(decode(entry, number)));
+    }
+  }
+
+  /** Returns how many of the entries just before an entry are its contents. */
+  private static int contentsOf(JournalEntry entry, long number) throws IOException {
+    boolean isMarker = EntryKind.CHECKPOINT.isKindOf(entry) || entry.bytes()[0] == CUT;
+    return isMarker ? 0 : decode(entry, number).messages().size();
+  }
+
+  /**
+   * Estimates the messages in entries that no readable batch describes. The last entry is a batch.
+   * Alone, it counts as one, because it may have held a session or a subscription.
+   */
+  private static long messagesIn(long entries) {
+    return entries > 1 ? entries - 1 : entries;
+  }
+
+  private static void skipDamage(JournalReader entries) throws IOException {
+    if (entries.skip() == 0) {
       throw new IOException("entry " + entries.number() + " of the session journal is missing");
     }
-    return skipped;
   }
 
   private static @Nullable JournalEntry nextOrNull(JournalReader entries) throws IOException {
