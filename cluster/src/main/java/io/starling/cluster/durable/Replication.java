@@ -275,7 +275,9 @@ final class Replication implements Plane<DurableMessage> {
       case Noticed(Octets content) -> replica.noticed(content.bytes());
       case Seen(Clock clock) -> {
         boolean isFirst = partner.clock == null;
-        partner.clock = isFirst ? clock : Objects.requireNonNull(partner.clock).join(clock);
+        Clock theirs = isFirst ? clock : Objects.requireNonNull(partner.clock).join(clock);
+        Clock kept = replica.kept();
+        partner.clock = theirs.equals(kept) ? kept : theirs; // Equal clocks share their memory.
         if (isFirst) {
           partner.first = clock;
           partner.due = clock;

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.Iterator;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.SortedSet;
@@ -75,26 +76,27 @@ public final class MemberTable {
     }
     TreeMap<UUID, Member> merged = new TreeMap<>(members);
     TreeSet<UUID> allGone = new TreeSet<>(forgotten);
-    allGone.addAll(gone);
+    boolean hasChanged = allGone.addAll(gone);
     for (Member other : others) {
-      merged.merge(other.id(), other, (a, b) -> b.isLaterThan(a) ? b : a);
+      Member known = merged.get(other.id());
+      if (known == null ? !allGone.contains(other.id()) : other.isLaterThan(known)) {
+        merged.put(other.id(), other);
+        hasChanged = true;
+      }
     }
-    merged.keySet().removeAll(allGone);
-    return allGone.equals(forgotten) && merged.equals(members)
-        ? this
-        : new MemberTable(merged, allGone);
+    gone.forEach(merged::remove);
+    return hasChanged ? new MemberTable(merged, allGone) : this;
   }
 
   /** Returns what this table knows and the other one does not. */
   public MemberTable newerThan(MemberTable other) {
-    TreeMap<UUID, Member> newer = new TreeMap<>(members);
-    newer
-        .values()
-        .removeIf(
-            own -> {
-              Member theirs = other.members.get(own.id());
-              return other.isForgotten(own.id()) || (theirs != null && !own.isLaterThan(theirs));
-            });
+    TreeMap<UUID, Member> newer = new TreeMap<>();
+    for (Member own : members.values()) {
+      Member theirs = other.members.get(own.id());
+      if (theirs == null ? !other.isForgotten(own.id()) : own.isLaterThan(theirs)) {
+        newer.put(own.id(), own);
+      }
+    }
     TreeSet<UUID> gone = new TreeSet<>(forgotten);
     gone.removeAll(other.forgotten);
     return new MemberTable(newer, gone);
@@ -150,24 +152,44 @@ public final class MemberTable {
     SortedSet<UUID> reached = new TreeSet<>();
     Deque<Member> next = new ArrayDeque<>();
     List<Member> unreached = new ArrayList<>();
-    members.values().forEach(member -> (member.id().equals(node) ? next : unreached).add(member));
+    for (Member member : members.values()) {
+      (member.id().equals(node) ? next : unreached).add(member);
+    }
     while (!next.isEmpty()) {
       Member from = next.remove();
       reached.add(from.id());
-      unreached.removeIf(to -> isLinked(from, to) && next.add(to));
+      unreached = moveLinked(from, unreached, next);
     }
     return reached;
+  }
+
+  /**
+   * Moves the candidates that a member is linked to into a queue, and returns the rest. After a
+   * large failure, every member misses hundreds of candidates. Both are sorted by id, so one pass
+   * compares them.
+   */
+  private static List<Member> moveLinked(Member from, List<Member> candidates, Deque<Member> to) {
+    List<Member> rest = new ArrayList<>(candidates.size());
+    Iterator<UUID> missing = from.missing().iterator();
+    UUID missed = null;
+    for (Member candidate : candidates) {
+      UUID id = candidate.id();
+      while (missing.hasNext() && (missed == null || missed.compareTo(id) < 0)) {
+        missed = missing.next();
+      }
+      (id.equals(missed) || candidate.missing().contains(from.id()) ? rest : to).add(candidate);
+    }
+    return rest;
   }
 
   /** Returns whether neither of two members says that the link between them is missing. */
   boolean isLinked(UUID one, UUID other) {
     Member from = members.get(one);
     Member to = members.get(other);
-    return from != null && to != null && isLinked(from, to);
-  }
-
-  private static boolean isLinked(Member one, Member other) {
-    return !one.missing().contains(other.id()) && !other.missing().contains(one.id());
+    return from != null
+        && to != null
+        && !from.missing().contains(other)
+        && !to.missing().contains(one);
   }
 
   private static long mix(long hash, UUID id) {

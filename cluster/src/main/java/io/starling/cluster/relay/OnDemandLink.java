@@ -72,6 +72,9 @@ public final class OnDemandLink<M> {
   private int ticksInState;
   private int idleTicks;
 
+  /** Whether the relay ticks this link. */
+  private boolean isActive;
+
   OnDemandLink(Relay<M> relay, Id id, Liveness liveness, Transport<M> transport) {
     this.relay = relay;
     this.id = id;
@@ -241,8 +244,21 @@ public final class OnDemandLink<M> {
     }
   }
 
-  /** Does what is due, and returns whether the link needs further ticks. */
-  boolean tick(boolean isNeighbour) {
+  /** Marks the link as needing ticks, and returns false if it was marked already. */
+  boolean activate() {
+    boolean wasActive = isActive;
+    isActive = true;
+    return !wasActive;
+  }
+
+  /** Removes the mark if the link needs no further ticks, and returns whether it did. */
+  boolean deactivateIfIdle() {
+    isActive = state != State.ENDED && (state != State.CLOSED || !window.isEmpty());
+    return !isActive;
+  }
+
+  /** Does what is due. */
+  void tick(boolean isNeighbour) {
     ticksInState++;
     if (isNeighbour) {
       use();
@@ -260,7 +276,6 @@ public final class OnDemandLink<M> {
         checkDeadline("its connections did not reopen in time");
       }
     }
-    return state != State.ENDED && (state != State.CLOSED || !window.isEmpty());
   }
 
   private void countIdleTime(boolean isNeeded) {

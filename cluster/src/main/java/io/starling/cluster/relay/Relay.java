@@ -7,10 +7,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
 import java.util.function.ToIntFunction;
 
@@ -61,7 +59,7 @@ public final class Relay<M> {
   private final Map<OnDemandLink<M>, List<Parcel<M>>> queues = new LinkedHashMap<>();
 
   /** The links that need ticks. A closed link with nothing in flight costs no time. */
-  private final Set<OnDemandLink<M>> active = new LinkedHashSet<>();
+  private final List<OnDemandLink<M>> active = new ArrayList<>();
 
   private boolean isFlushRequested;
 
@@ -82,23 +80,21 @@ public final class Relay<M> {
   public OnDemandLink<M> add(OnDemandLink.Id id, Liveness liveness, Transport<M> transport) {
     OnDemandLink<M> link = new OnDemandLink<>(this, id, liveness, transport);
     links.put(id.peer(), link);
-    active.add(link);
+    activate(link);
     return link;
   }
 
   void remove(OnDemandLink<M> link) {
     links.remove(link.id().peer(), link);
     queues.remove(link);
-    active.remove(link);
   }
 
   /** Opens, closes and repeats what is due. Call it after each {@link RingMonitor#tick}. */
   public void tick() {
     for (OnDemandLink<M> link : List.copyOf(active)) {
-      if (!link.tick(monitor.isNeighbour(link.id().peer()))) {
-        active.remove(link);
-      }
+      link.tick(monitor.isNeighbour(link.id().peer()));
     }
+    active.removeIf(OnDemandLink::deactivateIfIdle);
     if (active.size() < links.size()) {
       openNeighbours();
     }
@@ -171,11 +167,13 @@ public final class Relay<M> {
   }
 
   void activate(OnDemandLink<M> link) {
-    active.add(link);
+    if (link.activate()) {
+      active.add(link);
+    }
   }
 
   void stateChanged(OnDemandLink<M> link) {
-    active.add(link);
+    activate(link);
     monitor.watch(link.id().peer());
   }
 

@@ -163,7 +163,8 @@ final class LinkEnd extends Pipe implements RingMonitor.Link, Transport<LinkEnd.
   @Override
   public void writeParcels(List<Parcel<Sent>> parcels) {
     List<Parcel<Sent>> batch = List.copyOf(parcels);
-    network().traffic().add(Traffic.sizeOf(batch));
+    Traffic traffic = network().traffic();
+    traffic.add(traffic.sizeOf(batch));
     LinkEnd to = across();
     transmit(() -> to.input(() -> to.readParcels(batch)));
   }

@@ -8,9 +8,10 @@ import io.starling.cluster.wire.ControlMessage;
 import io.starling.cluster.wire.ControlMessage.Forwarded;
 import io.starling.cluster.wire.Octets;
 import java.util.Collections;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 
@@ -27,6 +28,10 @@ public final class Traffic {
   private static final int ENVELOPE = envelope();
   private static final int EMPTY_BATCH = sizeOf(new Forwarded(List.of()));
 
+  /** The last batch that named each node. A set per batch would slow large simulations. */
+  private final Map<UUID, long[]> lastBatches = new HashMap<>();
+
+  private long batches;
   private long reopened;
   private long messages;
   private long bytes;
@@ -39,15 +44,17 @@ public final class Traffic {
   }
 
   /** Returns the size of a batch of parcels, in which each content and node id appears once. */
-  static int sizeOf(List<Parcel<LinkEnd.Sent>> parcels) {
-    Set<Object> contents = Collections.newSetFromMap(new IdentityHashMap<>(4));
-    Set<UUID> nodes = new HashSet<>();
+  int sizeOf(List<Parcel<LinkEnd.Sent>> parcels) {
+    Set<Object> contents = Collections.newSetFromMap(new IdentityHashMap<>(parcels.size()));
+    long batch = ++batches;
     int size = EMPTY_BATCH;
     for (Parcel<LinkEnd.Sent> parcel : parcels) {
       LinkEnd.Sent content = parcel.content();
       size += ENVELOPE + NODE_REFERENCE * parcel.path().size();
       for (UUID node : parcel.path()) {
-        size += nodes.add(node) ? NODE_ID : 0;
+        long[] last = lastBatches.computeIfAbsent(node, _ -> new long[1]);
+        size += last[0] == batch ? 0 : NODE_ID;
+        last[0] = batch;
       }
       if (content != null && contents.add(content.message())) {
         size += Math.max(0, content.size() - OVERHEAD);
