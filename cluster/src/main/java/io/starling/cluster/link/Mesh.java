@@ -365,7 +365,7 @@ public final class Mesh implements AutoCloseable {
     if (now - lastHousekeeping > HOUSEKEEPING) {
       lastHousekeeping = now;
       neighbours.expire();
-      Thread.startVirtualThread(sockets.tls()::reloadIfChanged);
+      Thread.startVirtualThread(this::reloadCertificates);
     }
     show();
   }
@@ -383,6 +383,11 @@ public final class Mesh implements AutoCloseable {
 
   private void trackWorkers() {
     workers.update(members.members(), links.all());
+  }
+
+  /** Reads the certificate files if they have changed. Blocks. */
+  void reloadCertificates() {
+    sockets.tls().reloadIfChanged();
   }
 
   /** Returns the certificate that other nodes are shown; null when this one made it itself. */

@@ -12,7 +12,6 @@ import io.starling.router.port.NodeMessage.Offered;
 import io.starling.router.port.NodeMessage.Published;
 import io.starling.router.port.RemoteNode;
 import io.starling.router.port.Told;
-import io.starling.transport.tls.SelfSigned;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.Receivers;
 import io.starling.wamp.uri.Uri;
@@ -23,10 +22,8 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -345,8 +342,8 @@ class MeshTest {
 
   @Test
   void withCertificatesOfOneAuthorityNoSecretIsNeeded(@TempDir Path directory) throws Exception {
-    ClusterSettings.Tls ours = certificate(directory, "ours");
-    ClusterSettings.Tls others = certificate(directory, "others");
+    ClusterSettings.Tls ours = Certificates.create(directory, "ours");
+    ClusterSettings.Tls others = Certificates.create(directory, "others");
     TestNode a = start(TestNode.named("a").secrets().tls(ours));
     TestNode b = start(TestNode.named("b").secrets().tls(ours).join(a));
     b.awaitLinks("a");
@@ -357,22 +354,6 @@ class MeshTest {
 
     assertThat(stranger.mesh.nodes()).isEmpty();
     assertThat(stranger.mesh.counters().get(ClusterCounter.REFUSED_TLS)).isPositive();
-  }
-
-  /** A certificate that is its own authority, so that all who have it trust each other. */
-  private static ClusterSettings.Tls certificate(Path directory, String name)
-      throws IOException, GeneralSecurityException {
-    SelfSigned made = SelfSigned.make("CN=" + name, Duration.ofDays(1), List.of());
-    Path certificate = directory.resolve(name + ".crt");
-    Path key = directory.resolve(name + ".key");
-    Files.writeString(certificate, pem("CERTIFICATE", made.certificate().getEncoded()));
-    Files.writeString(key, pem("PRIVATE KEY", made.key().getEncoded()));
-    return new ClusterSettings.Tls(certificate, key, certificate);
-  }
-
-  private static String pem(String type, byte[] der) {
-    return "-----BEGIN %s-----\n%s\n-----END %s-----\n"
-        .formatted(type, Base64.getMimeEncoder().encodeToString(der), type);
   }
 
   // Calls and events.

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.starling.cluster.port.ClusterSettings.Limits;
+import io.starling.cluster.port.ClusterSettings.Tls;
 import io.starling.router.port.NodeMessage.Published;
 import io.starling.router.port.RemoteNode;
 import io.starling.router.port.Route;
@@ -13,15 +14,18 @@ import io.starling.wamp.message.Receivers;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Real links of four nodes on the ring a, b, c, d. The links a-c and b-d close when idle. */
 class OnDemandTest {
@@ -38,11 +42,11 @@ class OnDemandTest {
   private TestNode a;
   private TestNode c;
 
-  @BeforeEach
-  void start() throws IOException {
+  private void start(UnaryOperator<TestNode.Plan> settings) throws IOException {
     for (String name : List.of("a", "b", "c", "d")) {
       TestNode.Plan plan =
-          TestNode.named(name).id(new UUID(1, nodes.size())).loops(LOOPS).limits(RING);
+          settings.apply(
+              TestNode.named(name).id(new UUID(1, nodes.size())).loops(LOOPS).limits(RING));
       nodes.add((nodes.isEmpty() ? plan : plan.join(nodes.getFirst())).start());
     }
     a = nodes.get(0);
@@ -67,7 +71,8 @@ class OnDemandTest {
   }
 
   @Test
-  void eitherEndReopensTheLinkAndNoEventIsLostOrReordered() {
+  void eitherEndReopensTheLinkAndNoEventIsLostOrReordered() throws IOException {
+    start(UnaryOperator.identity());
     List<RemoteNode> before = List.of(a.node("c"), c.node("a"));
 
     publish(a, "c", 0);
@@ -82,6 +87,23 @@ class OnDemandTest {
     awaitEvents(a, 2 * BURST);
     awaitEvents(c, 2 * BURST);
     assertThat(before).allMatch(RemoteNode::isReachable);
+  }
+
+  /** The nodes also have a secret, so the dialer checks whose certificate it is. */
+  @Test
+  void aClosedLinkReopensAfterTheCertificatesWereRenewed(@TempDir Path directory) throws Exception {
+    Tls files = Certificates.create(directory, "cluster");
+    start(plan -> plan.tls(files));
+    RemoteNode before = a.node("c");
+    X509Certificate first = c.mesh.certificate();
+
+    Certificates.renew(files, "cluster");
+    nodes.forEach(node -> node.mesh.reloadCertificates());
+    publish(a, "c", 0);
+
+    awaitEvents(c, BURST);
+    assertThat(c.mesh.certificate()).isNotEqualTo(first);
+    assertThat(before.isReachable()).isTrue();
   }
 
   private static void publish(TestNode from, String to, long first) {
@@ -110,7 +132,8 @@ class OnDemandTest {
   }
 
   @Test
-  void routesAndAGracefulStopReachANodeWithoutConnections() {
+  void routesAndAGracefulStopReachANodeWithoutConnections() throws IOException {
+    start(UnaryOperator.identity());
     Route route = new Route.Interest(MatchPolicy.EXACT, Uri.of("topic"), 1);
     CompletableFuture<List<Route>> installed = new CompletableFuture<>();
 
