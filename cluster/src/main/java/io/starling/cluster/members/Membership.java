@@ -51,6 +51,9 @@ public final class Membership implements Plane<MemberMessage> {
   /** How many nodes relay a record: so many of those linked to its origin, and of the rest. */
   private static final int RELAYS = 3;
 
+  /** The records of a node that is opening more links than this are not relayed. */
+  private static final int FEW_LINKS = 8;
+
   /** The pause between rounds, for each pair of members: 10 ms with 10, and 160 ms with 40. */
   private static final long PAUSE_PER_PAIR = Duration.ofMillis(1).toNanos() / 10;
 
@@ -59,7 +62,7 @@ public final class Membership implements Plane<MemberMessage> {
   private final UUID self;
   private final UUID process;
   private final RandomGenerator random;
-  private final SortedSet<UUID> linked = new TreeSet<>();
+  private final Set<UUID> linked = new TreeSet<>();
 
   /** When a member without a link counts as missing. */
   private final Map<UUID, Long> patience = new HashMap<>();
@@ -257,15 +260,18 @@ public final class Membership implements Plane<MemberMessage> {
       }
     }
     tellOwn(out);
-    relay(news, out);
+    relay(news, before, out);
     long members = table.members().size();
     nextRound = now + Math.min(members * members * PAUSE_PER_PAIR, PAUSE_MAX);
     isRoundWanted = false;
   }
 
   /** Sends records to the nodes that their origins cannot reach, and removals to all nodes. */
-  private void relay(MemberTable news, Effects<MemberMessage> out) {
-    List<Member> relayed = news.members().stream().filter(this::isRelayOf).toList();
+  private void relay(MemberTable news, MemberTable before, Effects<MemberMessage> out) {
+    List<Member> relayed =
+        news.members().stream()
+            .filter(it -> isRelayOf(it) && !isOpeningManyLinks(it, before.get(it.id())))
+            .toList();
     if (relayed.isEmpty() && news.forgotten().isEmpty()) {
       return;
     }
@@ -275,6 +281,18 @@ public final class Membership implements Plane<MemberMessage> {
         out.send(to, new Told(MemberTable.of(unheard, news.forgotten()), false));
       }
     }
+  }
+
+  /**
+   * Returns whether a node is starting or rejoining. Its record then changes in every round, and
+   * the nodes that it misses will soon get the record directly.
+   */
+  private boolean isOpeningManyLinks(Member record, @Nullable Member last) {
+    boolean isGaining =
+        last == null
+            || !last.life().equals(record.life())
+            || last.missing().size() > record.missing().size();
+    return isGaining && record.missing().stream().filter(linked::contains).count() > FEW_LINKS;
   }
 
   /** Returns whether this node is among the first after a record's origin, in the order of ids. */

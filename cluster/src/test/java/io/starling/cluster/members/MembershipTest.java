@@ -1,0 +1,82 @@
+package io.starling.cluster.members;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.starling.cluster.members.Member.Life;
+import io.starling.cluster.members.MemberMessage.Told;
+import io.starling.cluster.plane.Effects;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Node 1 of 40 relays the records of node 0 to the nodes that node 0 has no link to. */
+class MembershipTest implements Effects<MemberMessage> {
+
+  private static final int NODES = 40;
+  private static final UUID ORIGIN = id(0);
+
+  private final Membership relay =
+      new Membership(record(1, 1, 1, 0), MemberTable.EMPTY, new SplittableRandom(1));
+  private final List<UUID> informed = new ArrayList<>();
+  private long now;
+
+  @BeforeEach
+  void linkAll() {
+    for (int node = 0; node < NODES; node++) {
+      if (node != 1) {
+        relay.linked(id(node), now, this);
+        receive(record(node, 1, 1, 0));
+      }
+    }
+  }
+
+  @Test
+  void lostLinksAreRelayedHoweverManyTheyAre() {
+    assertThat(receive(record(0, 1, 2, 30))).containsExactlyElementsOf(last(30));
+  }
+
+  @Test
+  void aStartingNodeIsRelayedOnlyWhenFewOfItsLinksAreMissing() {
+    assertThat(receive(record(0, 2, 1, 30))).isEmpty();
+    assertThat(receive(record(0, 2, 2, 15))).isEmpty();
+    assertThat(receive(record(0, 2, 3, 5))).containsExactlyElementsOf(last(5));
+  }
+
+  /** Returns the nodes that the record is relayed to. */
+  private List<UUID> receive(Member record) {
+    informed.clear();
+    now += Duration.ofSeconds(1).toNanos();
+    relay.received(
+        record.id(), new Told(MemberTable.of(List.of(record), List.of()), false), now, this);
+    return informed;
+  }
+
+  @Override
+  public void send(UUID node, MemberMessage message) {
+    if (message instanceof Told(MemberTable table, _) && table.get(ORIGIN) != null) {
+      informed.add(node);
+    }
+  }
+
+  @Override
+  public void wake(long at) {}
+
+  private static Member record(int node, long life, long revision, int missing) {
+    return new Member(
+        id(node), new Life(life, id(node), 0), revision, "n", "", new TreeSet<>(last(missing)));
+  }
+
+  private static List<UUID> last(int count) {
+    return IntStream.range(NODES - count, NODES).mapToObj(MembershipTest::id).toList();
+  }
+
+  private static UUID id(int node) {
+    return new UUID(0, node);
+  }
+}
