@@ -25,11 +25,15 @@ final class Announcements {
   /** Longer than a restart. Announcements from every node open all links of a large cluster. */
   private static final long SHORT_OUTAGE_MILLIS = 60_000;
 
+  /** A check opens the link to a replica. Frequent ones would keep a large cluster connected. */
+  private static final int REPLICA_CHECK_MINUTES = 10;
+
   /** The nodes that have not been told, starting with the one that has waited longest. */
   private final Set<Holder> untold = new LinkedHashSet<>();
 
   private long announcedOldest = 1;
   private long announcedLatest;
+  private long minutes;
 
   /** Returns whether a member has been missing long enough to announce the latest number. */
   static boolean areDue(Collection<Holder> all, long outageMillis) {
@@ -44,12 +48,19 @@ final class Announcements {
     }
   }
 
-  /** Queues an announcement for all nodes if events have expired, or if that is cheap. */
-  void addPeriodic(Collection<Holder> all, long oldest) {
-    if (oldest != announcedOldest || all.size() <= SMALL_CLUSTER_MAX) {
+  /**
+   * Queues an announcement for all nodes if events have expired, or if that is cheap. Call it once
+   * a minute.
+   *
+   * @return whether the replicas must be asked now
+   */
+  boolean addPeriodic(Collection<Holder> all, long oldest) {
+    boolean isNews = oldest != announcedOldest || all.size() <= SMALL_CLUSTER_MAX;
+    if (isNews) {
       announcedOldest = oldest;
       untold.addAll(all);
     }
+    return ++minutes % REPLICA_CHECK_MINUTES == 0 || isNews;
   }
 
   boolean isEmpty() {

@@ -200,13 +200,13 @@ final class Copying {
     proceed();
   }
 
-  /** Asks the replicas and the nodes that have refused, and announces which events have expired. */
+  /** Asks the nodes that have refused, and those that {@link Announcements} chooses. */
   void refresh() {
     synchronized (this) {
-      holders.forEach(holder -> holder.isToBeAsked |= holder.last != 0);
-      if (current != null) {
-        announcements.addPeriodic(holders, current.oldest());
-      }
+      boolean asksReplicas =
+          current == null || announcements.addPeriodic(holders, current.oldest());
+      holders.forEach(
+          holder -> holder.isToBeAsked |= asksReplicas ? holder.last != 0 : holder.last < 0);
     }
     announceNext();
   }

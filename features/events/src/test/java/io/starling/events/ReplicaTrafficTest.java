@@ -96,6 +96,10 @@ class ReplicaTrafficTest {
       return List.copyOf(asked);
     }
 
+    List<RemoteNode> askedInMinutes(int minutes) {
+      return askedBy(() -> IntStream.range(0, minutes).forEach(_ -> copying.refresh()));
+    }
+
     @Override
     public List<RemoteNode> reachable() {
       return peers;
@@ -137,10 +141,11 @@ class ReplicaTrafficTest {
 
   @ParameterizedTest
   @ValueSource(ints = {20, 200})
-  void idleHistoryAsksOnlyItsReplica(int nodes) throws IOException {
+  void idleHistoryAsksOnlyItsReplicaOnceInTenMinutes(int nodes) throws IOException {
     Replicated history = new Replicated(nodes);
 
-    assertThat(history.askedBy(history.copying::refresh)).containsExactly(history.replica());
+    assertThat(history.askedInMinutes(30))
+        .containsExactly(history.replica(), history.replica(), history.replica());
   }
 
   @Test
@@ -158,8 +163,15 @@ class ReplicaTrafficTest {
     history.refusing.add(other);
     history.copying.ask();
 
-    assertThat(history.askedBy(history.copying::refresh))
-        .containsExactlyInAnyOrder(history.replica(), other);
+    assertThat(history.askedInMinutes(1)).containsExactly(other);
+  }
+
+  @Test
+  void replicaLearnsOfExpiryWithinAMinute() throws IOException {
+    Replicated history = new Replicated(200);
+    history.log.forget(EVENTS + 1);
+
+    assertThat(history.askedInMinutes(1)).contains(history.replica());
   }
 
   @ParameterizedTest
@@ -176,7 +188,7 @@ class ReplicaTrafficTest {
     }
 
     assertThat(told).hasSameElementsAs(history.peers);
-    assertThat(history.askedBy(history.copying::refresh)).containsExactly(history.replica());
+    assertThat(history.askedInMinutes(10)).containsExactly(history.replica());
   }
 
   @ParameterizedTest
