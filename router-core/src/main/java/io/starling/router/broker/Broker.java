@@ -85,7 +85,7 @@ public final class Broker implements MetaEvents {
         new Publications(loop, rules, topics, retained, histories, named, this.outlet, deliveries);
     this.subscriptions = new Subscriptions(loop, rules, topics, retained, members, publications);
     this.tails = new HistoryTails(loop, histories);
-    this.follows = new Follows(loop, rules, subscriptions, histories, tails);
+    this.follows = new Follows(loop, rules, subscriptions, tails);
     this.missed = new MissedEvents(loop, rules.settings().uri(), members);
   }
 

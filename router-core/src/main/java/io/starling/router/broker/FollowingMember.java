@@ -35,6 +35,9 @@ final class FollowingMember extends Follower {
   private Gap gap;
   private boolean isAllowed;
 
+  /** Whether the position is from a history that has ended, and its gap is not known yet. */
+  private boolean isHandedOver;
+
   FollowingMember(
       HistoryTails tails,
       HistoryTail tail,
@@ -55,13 +58,36 @@ final class FollowingMember extends Follower {
 
   @Override
   protected void proceed() {
-    if (hasRoom()) {
+    if (isHandedOver) {
+      tails.resume(tail, place(), this::resume, _ -> retryLater());
+    } else if (hasRoom()) {
       delay = DELAY_NANOS_MIN;
       tail.read(this);
     } else {
+      retryLater();
+    }
+  }
+
+  private void resume(Place position, Gap unread) {
+    if (isCurrent()) {
+      membership.follow(successor(tail, position, gap.plus(unread)));
+    }
+  }
+
+  private void retryLater() {
+    if (isCurrent()) {
       loop.timers().schedule(this, loop.now() + delay);
       delay = Math.min(2 * delay, DELAY_NANOS_MAX);
     }
+  }
+
+  /** Returns false once the subscription has ended, or has moved to another history. */
+  private boolean isCurrent() {
+    return equals(membership.follower());
+  }
+
+  private FollowingMember successor(HistoryTail next, Place position, Gap before) {
+    return new FollowingMember(tails, next, membership, position, before, rules, subscriptions);
   }
 
   private boolean hasRoom() {
@@ -89,8 +115,9 @@ final class FollowingMember extends Follower {
   }
 
   /**
-   * Continues in another history that covers the subscription. Without one, the subscription ends:
-   * live events have no position, and the client would lose them unnoticed at its next reconnect.
+   * Continues in another history that covers the subscription, like a client that resumes. Without
+   * one, the subscription ends: live events have no position, and the client would lose them
+   * unnoticed at its next reconnect.
    */
   @Override
   protected void ended() {
@@ -103,8 +130,9 @@ final class FollowingMember extends Follower {
       subscriptions.end(
           membership, WampUris.NO_SUCH_HISTORY, "the durable history of " + uri + " was removed");
     } else {
-      membership.follow(
-          new FollowingMember(tails, next, membership, place(), gap, rules, subscriptions));
+      FollowingMember successor = successor(next, place(), gap);
+      successor.isHandedOver = true;
+      membership.follow(successor);
     }
   }
 }

@@ -3,14 +3,12 @@ package io.starling.router.broker;
 import io.starling.router.broker.Members.Membership;
 import io.starling.router.history.Follower;
 import io.starling.router.history.Gap;
-import io.starling.router.history.Histories;
 import io.starling.router.history.HistoryPages;
 import io.starling.router.history.HistoryTail;
 import io.starling.router.history.HistoryTails;
 import io.starling.router.history.HistoryView;
 import io.starling.router.history.InsideFollower;
 import io.starling.router.history.ReadMemory;
-import io.starling.router.history.Resumption;
 import io.starling.router.history.api.EventReader;
 import io.starling.router.history.api.Place;
 import io.starling.router.history.api.Start;
@@ -50,16 +48,9 @@ final class Follows {
   private final Loop loop;
   private final Rules rules;
   private final Subscriptions subscriptions;
-  private final Histories histories;
   private final HistoryTails tails;
 
-  Follows(
-      Loop loop,
-      Rules rules,
-      Subscriptions subscriptions,
-      Histories histories,
-      HistoryTails tails) {
-    this.histories = histories;
+  Follows(Loop loop, Rules rules, Subscriptions subscriptions, HistoryTails tails) {
     this.loop = loop;
     this.rules = rules;
     this.subscriptions = subscriptions;
@@ -101,31 +92,12 @@ final class Follows {
         start,
         HistoryView.of(0, match, topic, peer)::shows,
         (tail, position) ->
-            resume(
-                Resumption.of(histories, tail.pages(), position),
+            tails.resume(
+                tail,
+                position,
                 (place, gap) -> admit(subscriber, request, tail, place, gap),
                 otherwise),
         otherwise);
-  }
-
-  private static void resume(
-      Resumption resumption, BiConsumer<Place, Gap> then, Consumer<Refusal> otherwise) {
-    if (!resumption.readsPage()) {
-      resumption.resolve(then, otherwise);
-      return;
-    }
-    resumption
-        .pages()
-        .memory()
-        .forPage(
-            memory ->
-                resumption.resolve(
-                    (place, gap) -> {
-                      memory.close();
-                      then.accept(place, gap);
-                    },
-                    ReadMemory.closing(memory, otherwise)),
-            otherwise);
   }
 
   private void admit(

@@ -139,6 +139,11 @@ final class Members {
       replay = next;
     }
 
+    /** Returns how the member reads from a history; null when it gets live events. */
+    @Nullable Follower follower() {
+      return follower;
+    }
+
     /** Has the member read from a history from now on, or with null get live events. */
     void follow(@Nullable Follower next) {
       Follower before = follower;

@@ -3,6 +3,7 @@ package io.starling.router.history;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.stream.LongStream;
 
 /**
  * The events before the next one that a client can no longer read.
@@ -21,6 +22,13 @@ public record Gap(long missed, OptionalLong deleted) {
   /** Adds events that the history has evicted. */
   public Gap plus(long evicted) {
     return evicted == 0 ? this : new Gap(missed + evicted, deleted);
+  }
+
+  /** Adds a later gap that no event separates from this one. */
+  public Gap plus(Gap later) {
+    return new Gap(
+        missed + later.missed,
+        LongStream.concat(deleted.stream(), later.deleted.stream()).reduce(Long::sum));
   }
 
   boolean isNone() {

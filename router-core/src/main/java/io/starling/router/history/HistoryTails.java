@@ -97,6 +97,25 @@ public final class HistoryTails {
     new HistoryChoice(this, histories, match, uri, then, otherwise).choose(start);
   }
 
+  /** Continues a client's position in a history; see {@link Resumption#resolve}. */
+  public void resume(
+      HistoryTail tail, Place position, BiConsumer<Place, Gap> then, Consumer<Refusal> otherwise) {
+    Resumption resumption = Resumption.of(histories, tail.pages(), position);
+    if (!resumption.readsPage()) {
+      resumption.resolve(then, otherwise);
+      return;
+    }
+    memory.forPage(
+        reserved ->
+            resumption.resolve(
+                (place, gap) -> {
+                  reserved.close();
+                  then.accept(place, gap);
+                },
+                ReadMemory.closing(reserved, otherwise)),
+        otherwise);
+  }
+
   /** Ends those that the settings do not name any more. */
   public void settingsChanged() {
     for (History history : List.copyOf(tails.keySet())) {

@@ -14,16 +14,15 @@ import java.util.function.Consumer;
  *
  * @param pages the history in which the client continues
  */
-public record Resumption(
-    Histories histories, HistoryPages pages, Place position, DeletedEvents deleted) {
+record Resumption(Histories histories, HistoryPages pages, Place position, DeletedEvents deleted) {
 
-  public static Resumption of(Histories histories, HistoryPages pages, Place position) {
+  static Resumption of(Histories histories, HistoryPages pages, Place position) {
     return new Resumption(
         histories, pages, position, histories.storage().deletedSince(histories.realm(), position));
   }
 
   /** Returns whether {@link #resolve} may read a page, for which the caller must reserve memory. */
-  public boolean readsPage() {
+  boolean readsPage() {
     return isHistoryGone()
         || (!deleted.wereIn(pages.history()) && deleted.countAfter(position) > 0);
   }
@@ -42,7 +41,7 @@ public record Resumption(
    * Finds the position to read from, and the gap before it. Positions that follow from that one do
    * not report the gap again.
    */
-  public void resolve(BiConsumer<Place, Gap> then, Consumer<Refusal> otherwise) {
+  void resolve(BiConsumer<Place, Gap> then, Consumer<Refusal> otherwise) {
     if (isHistoryGone()) {
       pages.findRemovedEnd(histories, position, end -> resolve(end, then, otherwise), otherwise);
       return;

@@ -31,21 +31,17 @@ class FollowScenarioTest extends ScenarioTest {
   private static final Uri TOPIC = Uri.of("com.log");
 
   /** A realm whose topics that begin with {@code com.} are durable. */
-  static final RealmSettings DURABLE =
-      RealmSettings.strict(REALM)
-          .withHistories(
-              List.of(
-                  new HistorySettings(
-                      MatchPolicy.PREFIX,
-                      Uri.of("com."),
-                      0,
-                      0,
-                      Duration.ZERO,
-                      true,
-                      1,
-                      MissingCopies.ACCEPT)));
+  static final RealmSettings DURABLE = durable(MatchPolicy.PREFIX, Uri.of("com."));
 
   private List<TestHistories> histories;
+
+  private static RealmSettings durable(MatchPolicy match, Uri uri) {
+    return RealmSettings.strict(REALM)
+        .withHistories(
+            List.of(
+                new HistorySettings(
+                    match, uri, 0, 0, Duration.ZERO, true, 1, MissingCopies.ACCEPT)));
+  }
 
   @BeforeEach
   void begin() {
@@ -431,6 +427,36 @@ class FollowScenarioTest extends ScenarioTest {
         after 200 ms
         A <- [36, $log, $P1, {...}, [1]]
         A <- [36, $log, $P2, {...}, [2]]
+        """);
+  }
+
+  /** These histories have no files in which to count the events, so the gap's size is unknown. */
+  @Test
+  void aLaggingSubscriberLearnsOfTheGapWhenItsHistoryIsReplaced() {
+    publish("P", 1, 1);
+    play(
+        """
+        A connects
+        A -> [1, 'durable', {'x_resumable': true, 'roles': {'subscriber': {}}}]
+        A <- [2, $A, {'x_resume_token': $token, ...}]
+        A -> [32, 1, {'x_after': 'earliest'}, 'com.log']
+        A <- [33, 1, $log]
+        A <- [36, $log, $P1, {...}, [1]]
+        A is lost
+        """);
+    publish("P", 2, 3);
+    scenario().put(durable(MatchPolicy.EXACT, TOPIC));
+    scenario().cluster().forEachRouter(router -> router.settingsChanged(REALM));
+    play("after 10 ms");
+    publish("P", 4, 5);
+    play(
+        """
+        A returns
+        A -> [1, 'durable', {'x_resume_token': '$token', 'x_resume_received': 2, 'roles': {'subscriber': {}}}]
+        A <- [2, $A, {'x_resumed': true, ...}]
+        after 200 ms
+        A <- [36, $log, $P4, {'x_deleted': 0, 'x_place': *}, [4]]
+        A <- [36, $log, $P5, {'x_place': *}, [5]]
         """);
   }
 
