@@ -4,7 +4,6 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -40,6 +39,15 @@ public record Schema<T extends Record>(
         }
       };
 
+  /** The JVM builds new component objects for each request, which takes microseconds per key. */
+  private static final ClassValue<List<RecordComponent>> COMPONENTS =
+      new ClassValue<>() {
+        @Override
+        protected List<RecordComponent> computeValue(Class<?> type) {
+          return List.of(type.getRecordComponents());
+        }
+      };
+
   /** The keys of {@code type}. */
   @SuppressWarnings("unchecked") // Of this type.
   public static <T extends Record> Schema<T> of(Class<T> type) {
@@ -53,8 +61,7 @@ public record Schema<T extends Record>(
 
   private static <T extends Record> Schema<T> read(Class<T> type) {
     boolean bondy = type.isAnnotationPresent(BondyDocument.class);
-    List<KeySpec> keys =
-        Arrays.stream(type.getRecordComponents()).map(part -> keySpec(part, bondy)).toList();
+    List<KeySpec> keys = COMPONENTS.get(type).stream().map(part -> keySpec(part, bondy)).toList();
     List<String> names =
         keys.stream().flatMap(spec -> spec.written().stream()).map(KeySpec::name).toList();
     return new Schema<>(type, keys, names, bondy);
@@ -103,9 +110,7 @@ public record Schema<T extends Record>(
    */
   public T newInstance(@Nullable Object... values) {
     Class<?>[] types =
-        Arrays.stream(type.getRecordComponents())
-            .map(RecordComponent::getType)
-            .toArray(Class<?>[]::new);
+        COMPONENTS.get(type).stream().map(RecordComponent::getType).toArray(Class<?>[]::new);
     try {
       Constructor<T> constructor = type.getDeclaredConstructor(types);
       T made = constructor.newInstance(values);
@@ -148,7 +153,7 @@ public record Schema<T extends Record>(
    * Returns the value of the key at {@code index} of {@code section}; null when it was left out.
    */
   public static @Nullable Object read(Record section, int index) {
-    RecordComponent component = section.getClass().getRecordComponents()[index];
+    RecordComponent component = COMPONENTS.get(section.getClass()).get(index);
     try {
       return component.getAccessor().invoke(section);
     } catch (ReflectiveOperationException e) {
