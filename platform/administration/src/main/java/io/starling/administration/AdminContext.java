@@ -70,13 +70,8 @@ public record AdminContext(
    * applications like to have it, does not make administrators.
    */
   boolean isAdministrator(Realm realm, Principal caller, Uri procedure) {
-    Policy.Subject subject = Subjects.of(realm, policyByName(realm), caller.rights());
+    Policy.Subject subject = Subjects.of(realm, ByName.of(realm), caller.rights());
     return subject != null && subject.allows(Permission.CALL, procedure, MatchPolicy.EXACT);
-  }
-
-  /** Returns who may administer a realm. */
-  static Policy policyByName(Realm realm) {
-    return ByName.of(Subjects.policy(realm));
   }
 
   /**
@@ -104,7 +99,7 @@ public record AdminContext(
   boolean mayForOthers(ServiceCall call) {
     Realm own = directory.realm(call.realm());
     Policy.Subject caller =
-        own == null ? null : Subjects.of(own, policyByName(own), call.principal().rights());
+        own == null ? null : Subjects.of(own, ByName.of(own), call.principal().rights());
     return caller != null && ByName.allows(caller, UPDATE_USERS);
   }
 

@@ -149,7 +149,7 @@ final class RightsProcedures {
       return ByName.exactly(realm, question.uri());
     }
     return question.permission().equals(Permission.CALL) && isForAdministrators.test(question.uri())
-        ? AdminContext.policyByName(realm)
+        ? ByName.of(realm)
         : Subjects.policy(realm);
   }
 

@@ -1,7 +1,10 @@
 package io.starling.security.authorization;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import io.starling.router.port.Principal.Rights;
 import io.starling.security.directory.Realm;
+import io.starling.security.directory.Rules;
 import io.starling.security.model.Permission;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
@@ -21,10 +24,20 @@ public final class ByName {
   private static final List<String> ALL =
       Stream.concat(ADMINISTRATION.stream(), Stream.of("wamp")).toList();
 
+  /** Weak keys are compared by identity, and every change of groups or grants makes a new key. */
+  private static final Cache<Rules, Policy> POLICIES =
+      Caffeine.newBuilder().weakKeys().executor(Runnable::run).build();
+
   private ByName() {}
 
+  /** Returns {@link #of(Policy)} for a realm's policy. It is compiled once per change. */
+  public static Policy of(Realm realm) {
+    return POLICIES.get(
+        realm.effectiveRules(), rules -> of(new Policy(rules.groups().values(), rules.grants())));
+  }
+
   /** Returns the grants of a policy that name what they are about, and all denials. */
-  public static Policy of(Policy policy) {
+  static Policy of(Policy policy) {
     return policy.byName(ALL);
   }
 

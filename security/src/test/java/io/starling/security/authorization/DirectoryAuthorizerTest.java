@@ -69,6 +69,18 @@ class DirectoryAuthorizerTest {
   }
 
   @Test
+  void policyOfAdministratorsIsCompiledAgainOnlyAfterGroupsOrGrantsChange() {
+    defineRealm();
+    Policy before = ByName.of(directory.realm(REALM));
+
+    directory.putUser(REALM, bobIn("staff"));
+    assertThat(ByName.of(directory.realm(REALM))).isSameAs(before);
+
+    directory.addGrants(REALM, List.of(allowPeople()));
+    assertThat(ByName.of(directory.realm(REALM)).grants()).containsExactly(allowPeople());
+  }
+
+  @Test
   void grantCountsFromTheMomentItIsMade() {
     defineRealm();
     assertThat(may(BOB)).isFalse();
