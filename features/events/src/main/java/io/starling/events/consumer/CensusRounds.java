@@ -6,7 +6,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -17,7 +19,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Takes a {@link Census} of each consumer that this node owns, one after the other. It pauses
- * between rounds, so that counting takes at most a fifth of one thread.
+ * between rounds, so that counting takes at most a fifth of one thread. A consumer with nothing to
+ * count leaves the rounds until it changes.
  *
  * <p>Threads: has its own thread, and reads and updates consumers on theirs.
  */
@@ -37,6 +40,7 @@ final class CensusRounds implements AutoCloseable {
 
   private record Counter(Census census, CensusRest rest) {}
 
+  private final Set<DurableConsumer> candidates = ConcurrentHashMap.newKeySet();
   private Map<DurableConsumer, Counter> counters = Map.of();
 
   CensusRounds(Consumers consumers, Executor consumerThread) {
@@ -46,6 +50,11 @@ final class CensusRounds implements AutoCloseable {
 
   void start() {
     scheduleAfter(PAUSE_MIN.toNanos());
+  }
+
+  /** Includes a consumer in the next round. Call it after each change, from any thread. */
+  void consider(DurableConsumer consumer) {
+    candidates.add(consumer);
   }
 
   private void scheduleAfter(long nanos) {
@@ -58,15 +67,18 @@ final class CensusRounds implements AutoCloseable {
     long start = System.nanoTime();
     try {
       Map<DurableConsumer, Counter> next = new HashMap<>();
-      for (DurableConsumer consumer : consumers.owned().toList()) {
+      for (DurableConsumer consumer : List.copyOf(candidates)) {
+        candidates.remove(consumer); // Before the check, so that a concurrent change adds it again.
+        if (thread.isShutdown() || !consumer.local().isOwned() || !needsCount(consumer)) {
+          continue;
+        }
+        candidates.add(consumer);
         Counter counter = counters.get(consumer);
         if (counter == null) {
           counter = new Counter(new Census(consumers.source()), new CensusRest());
         }
         next.put(consumer, counter);
-        if (needsCount(consumer) && !thread.isShutdown()) {
-          take(consumer, counter);
-        }
+        take(consumer, counter);
       }
       counters = next;
     } catch (RuntimeException failure) {
@@ -78,7 +90,6 @@ final class CensusRounds implements AutoCloseable {
     scheduleAfter(Math.clamp(pause, PAUSE_MIN.toNanos(), PAUSE_MAX.toNanos()));
   }
 
-  /** Most consumers are idle, and this spares them the trip to their thread. */
   private static boolean needsCount(DurableConsumer consumer) {
     Dispatch dispatch = consumer.local().dispatch();
     Report saved = consumer.latest();

@@ -196,6 +196,7 @@ final class Scheduler implements AutoCloseable {
     synchronized (owners) {
       consumer.local().setLease(owners.lease(consumer.id()));
     }
+    census.consider(consumer);
     Definition said = consumer.definition();
     Definition ours = said == null || said.isPaused() || !consumer.local().isOwned() ? null : said;
     Dispatch present = consumer.local().dispatch();
@@ -284,6 +285,7 @@ final class Scheduler implements AutoCloseable {
     List<Update> updates = new ArrayList<>();
     for (DurableConsumer consumer : List.copyOf(changed)) {
       changed.remove(consumer);
+      census.consider(consumer);
       boolean drives = consumer.local().dispatch() != null || consumer.local().isOwned();
       Report report = consumer.local().report();
       FullName id = consumer.id();
