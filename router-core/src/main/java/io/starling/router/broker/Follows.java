@@ -186,29 +186,29 @@ final class Follows {
       EventReader reader,
       BiConsumer<String, Start> otherwise) {
     Subscribe request = new Subscribe(1, SubscribeOptions.DEFAULT.withMatch(match), topic);
+    Consumer<Place> ended =
+        end -> {
+          subscriptions.leave(subscriber);
+          otherwise.accept("the history is gone", new Start.After(end));
+        };
     begin(
         match,
         topic,
         start,
         _ -> true,
-        (tail, place) ->
-            join(
-                subscriber,
-                request,
-                _ -> {
-                  reader.begins(place);
-                  return new InsideFollower(
-                      tail,
-                      match,
-                      topic,
-                      place,
-                      loop,
-                      reader,
-                      end -> {
-                        subscriptions.leave(subscriber);
-                        otherwise.accept("the history is gone", new Start.After(end));
-                      });
-                }),
+        (tail, place) -> {
+          if (!reader.wantsEvents()) {
+            reader.begins(place);
+            return;
+          }
+          join(
+              subscriber,
+              request,
+              _ -> {
+                reader.begins(place);
+                return new InsideFollower(tail, match, topic, place, loop, reader, ended);
+              });
+        },
         refusal -> otherwise.accept(refusal.text(), start));
   }
 }

@@ -72,6 +72,12 @@ class FollowScenarioTest extends ScenarioTest {
     private long missed;
     private int told;
     private Place passed = Place.START;
+    private boolean wantsEvents = true;
+
+    @Override
+    public boolean wantsEvents() {
+      return wantsEvents;
+    }
 
     @Override
     public void passed(Place place) {
@@ -130,6 +136,23 @@ class FollowScenarioTest extends ScenarioTest {
     following.close();
     publish("P", 7, 7);
     assertThat(reader.events).hasSize(6);
+  }
+
+  @Test
+  void aReaderThatWantsNoEventsGetsOnlyItsPosition() {
+    publish("P", 1, 1);
+    Reader lookup = new Reader();
+    lookup.wantsEvents = false;
+
+    Following finished = follow(new Start.Now(), lookup);
+    publish("P", 2, 2);
+    Reader later = new Reader();
+    Following following = follow(new Start.After(lookup.begun.getFirst()), later);
+
+    assertThat(lookup.events).isEmpty();
+    assertThat(later.events).isEqualTo(ids("P2"));
+    finished.close();
+    following.close();
   }
 
   @Test

@@ -47,6 +47,11 @@ final class StartLookup implements EventReader {
   }
 
   @Override
+  public boolean wantsEvents() {
+    return false;
+  }
+
+  @Override
   public void begins(Place place) {
     found.complete(place);
   }
