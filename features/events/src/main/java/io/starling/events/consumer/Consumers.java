@@ -102,9 +102,11 @@ final class Consumers implements Surroundings {
   void define(FullName name, @Nullable Definition said) {
     definitions.put(name, said);
     know(name, consumer -> consumer.define(said));
-    scheduler.assign(said == null ? owned -> owned.remove(name) : owned -> owned.add(name));
     if (said == null) {
+      scheduler.assign(owned -> owned.remove(name));
       losses.forget(new Subject(name.realm(), Definition.KIND, name.name()));
+    } else {
+      scheduler.add(name);
     }
   }
 
@@ -223,7 +225,7 @@ final class Consumers implements Surroundings {
 
   /** Takes up what was written of a consumer. */
   private void know(FullName name, Consumer<DurableConsumer> news) {
-    scheduler.update(
+    scheduler.storeChanged(
         Objects.requireNonNull(
             all.compute(
                 name,

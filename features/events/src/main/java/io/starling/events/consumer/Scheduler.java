@@ -43,6 +43,9 @@ final class Scheduler implements AutoCloseable {
   /** The interval at which progress is saved. */
   private static final long WRITE_MILLIS = 1_000;
 
+  /** New consumers start in batches, because each start wakes several threads. */
+  private static final long START_INTERVAL_NANOS = Duration.ofMillis(50).toNanos();
+
   /** How long the last calls may take when the node ends. */
   private static final Duration PARTING = Duration.ofSeconds(2);
 
@@ -54,6 +57,9 @@ final class Scheduler implements AutoCloseable {
 
   /** Guarded by itself. A report is a claim; its checkpoint is unused, because all are merged. */
   private final Assignments<FullName, Report> owners;
+
+  /** When the latest batch of new consumers starts, or has started. Guarded by {@link #owners}. */
+  private long startNanos = System.nanoTime() - START_INTERVAL_NANOS;
 
   /** The consumers with unsaved progress. */
   private final Set<DurableConsumer> changed = ConcurrentHashMap.newKeySet();
@@ -144,10 +150,36 @@ final class Scheduler implements AutoCloseable {
 
   // ---------------------------------------------------------------------------- running
 
-  /** Starts, stops or restarts a consumer after a change in the store. */
-  void update(DurableConsumer consumer) {
+  /**
+   * Starts, stops or restarts a consumer after a change in the store. Without a lease, there is
+   * nothing to do: {@link #reconcile} adjusts a consumer whenever its lease changes.
+   */
+  void storeChanged(DurableConsumer consumer) {
+    boolean hasLease;
+    synchronized (owners) {
+      hasLease = owners.lease(consumer.id()) != null;
+    }
+    if (hasLease || consumer.definition() == null) {
+      update(consumer);
+    }
+  }
+
+  private void update(DurableConsumer consumer) {
     if (!worker.isShutdown()) {
       worker.execute(guarded(() -> adjust(consumer)));
+    }
+  }
+
+  /** Gives a consumer an owner, unless it has one. */
+  void add(FullName id) {
+    synchronized (owners) {
+      owners.add(id);
+      long now = System.nanoTime();
+      if (startNanos - now <= 0) {
+        long delay = Math.max(0, startNanos + START_INTERVAL_NANOS - now);
+        startNanos = now + delay;
+        later(this::reconcile, delay);
+      }
     }
   }
 
