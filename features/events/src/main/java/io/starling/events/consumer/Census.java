@@ -115,6 +115,11 @@ final class Census {
     lastUnread = isComplete ? unread : Math.max(lastUnread, unread);
   }
 
+  /** Makes the next {@link #countLetters} search for new dead letters. */
+  void scanLettersNext() {
+    stepsToLetterScan = 0;
+  }
+
   /** Returns null if the consumer has no dead-letter topic, or nothing can have changed. */
   @Nullable LetterCount countLetters(Input input) {
     Letters letters = input.letters;

@@ -31,6 +31,7 @@ final class CensusRounds implements AutoCloseable {
   private static final Duration PAUSE_MIN = Duration.ofSeconds(1);
   private static final Duration PAUSE_MAX = Duration.ofMinutes(1);
   private static final int PAUSE_PER_WORK = 4;
+  private static final Duration LETTER_SEARCH_INTERVAL = Duration.ofMinutes(1);
 
   private final Consumers consumers;
   private final Executor consumerThread;
@@ -38,10 +39,17 @@ final class CensusRounds implements AutoCloseable {
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().daemon().name("consumers-census").factory());
 
-  private record Counter(Census census, CensusRest rest) {}
+  private final class Counter {
+    private final Census census = new Census(consumers.source());
+    private final CensusRest rest = new CensusRest();
+
+    /** The revision of the dead-letter history at the last search for late dead letters. */
+    private OptionalLong lettersRevision = OptionalLong.empty();
+  }
 
   private final Set<DurableConsumer> candidates = ConcurrentHashMap.newKeySet();
-  private Map<DurableConsumer, Counter> counters = Map.of();
+  private final Map<DurableConsumer, Counter> counters = new HashMap<>();
+  private long letterSearchNanos = System.nanoTime();
 
   CensusRounds(Consumers consumers, Executor consumerThread) {
     this.consumers = consumers;
@@ -66,21 +74,11 @@ final class CensusRounds implements AutoCloseable {
   private void round() {
     long start = System.nanoTime();
     try {
-      Map<DurableConsumer, Counter> next = new HashMap<>();
-      for (DurableConsumer consumer : List.copyOf(candidates)) {
-        candidates.remove(consumer); // Before the check, so that a concurrent change adds it again.
-        if (thread.isShutdown() || !consumer.local().isOwned() || !needsCount(consumer)) {
-          continue;
-        }
-        candidates.add(consumer);
-        Counter counter = counters.get(consumer);
-        if (counter == null) {
-          counter = new Counter(new Census(consumers.source()), new CensusRest());
-        }
-        next.put(consumer, counter);
-        take(consumer, counter);
+      if (start - letterSearchNanos >= LETTER_SEARCH_INTERVAL.toNanos()) {
+        letterSearchNanos = start;
+        considerLateLetters();
       }
-      counters = next;
+      List.copyOf(candidates).forEach(this::visit);
     } catch (RuntimeException failure) {
       if (!thread.isShutdown()) {
         LOG.atError().setCause(failure).log("counting the backlog of durable consumers failed");
@@ -88,6 +86,47 @@ final class CensusRounds implements AutoCloseable {
     }
     long pause = PAUSE_PER_WORK * (System.nanoTime() - start);
     scheduleAfter(Math.clamp(pause, PAUSE_MIN.toNanos(), PAUSE_MAX.toNanos()));
+  }
+
+  private void visit(DurableConsumer consumer) {
+    candidates.remove(consumer); // Before the checks, so that a concurrent change adds it again.
+    if (thread.isShutdown() || !consumer.local().isOwned() || !needsCount(consumer)) {
+      counters.remove(consumer);
+      return;
+    }
+    boolean isSettled = false;
+    try {
+      isSettled = take(consumer, counters.computeIfAbsent(consumer, _ -> new Counter()));
+    } finally {
+      if (!isSettled) {
+        candidates.add(consumer);
+      }
+    }
+  }
+
+  /**
+   * Dead letters from a node that was unreachable arrive without a change of their consumer. So a
+   * consumer that has left the rounds searches again if its dead-letter history has changed.
+   */
+  private void considerLateLetters() {
+    Map<Scan.Target, OptionalLong> revisions = new HashMap<>();
+    counters.forEach(
+        (consumer, counter) -> {
+          Definition definition = consumer.definition();
+          if (definition == null
+              || definition.document().deadLetter() == null
+              || candidates.contains(consumer)) {
+            return;
+          }
+          OptionalLong revision =
+              revisions.computeIfAbsent(
+                  Scan.Target.deadLettersOf(definition, consumers.source()), this::revision);
+          if (revision.isEmpty() || !revision.equals(counter.lettersRevision)) {
+            counter.lettersRevision = revision;
+            counter.census.scanLettersNext();
+            candidates.add(consumer);
+          }
+        });
   }
 
   private static boolean needsCount(DurableConsumer consumer) {
@@ -101,11 +140,12 @@ final class CensusRounds implements AutoCloseable {
         || !saved.backlog().equals(Backlog.NONE);
   }
 
-  private void take(DurableConsumer consumer, Counter counter) {
+  /** Returns whether the consumer has no waiting events and no dead letters, which could expire. */
+  private boolean take(DurableConsumer consumer, Counter counter) {
     LocalConsumer local = consumer.local();
     Census.Input input = CompletableFuture.supplyAsync(local::censusInput, consumerThread).join();
     if (input == null || !isDue(input, counter.rest)) {
-      return;
+      return false;
     }
     Census.Count count = counter.census.count(input);
     Census.LetterCount letters = counter.census.countLetters(input);
@@ -126,6 +166,8 @@ final class CensusRounds implements AutoCloseable {
           }
         };
     CompletableFuture.runAsync(apply, consumerThread).join();
+    boolean hasLetters = letters != null && !letters.letters().dead().open().isEmpty();
+    return isComplete && input.reader().isFinished() && !hasLetters;
   }
 
   private boolean isDue(Census.Input input, CensusRest rest) {
