@@ -17,13 +17,13 @@ import statistics
 import sys
 import tempfile
 import time
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from typing import Any
 
 sys.path += [str(pathlib.Path(__file__).resolve().parents[1] / folder) for folder in ('e2e/wire', 'e2e/cluster')]
 
 import durable_nats
-from durable_load import IN_FLIGHT, PAYLOAD_BYTES, Cost, measure, pump
+from durable_load import IN_FLIGHT, PAYLOAD_BYTES, Cost, cpu_seconds, measure, pump
 
 from load.cluster import MASTER_REALM, Host, expect
 from wire import EVENT, MSGPACK, PUBLISH, PUBLISHED, RESULT, SUBSCRIBE, SUBSCRIBED, RawSocket, Session
@@ -35,6 +35,7 @@ CLUSTER = {'cluster__name': 'bench', 'cluster__secret': 'of-the-nodes-of-this-be
 READ_BACK_MAX = 500_000
 TOPIC_READS = 200
 CONSUMERS_PER_LIST = 1_000
+CONSUMER_START_SECONDS = 3
 DEADLINE = 120
 
 
@@ -133,30 +134,31 @@ def topic_index(options: argparse.Namespace) -> None:
 
 
 def consumers(options: argparse.Namespace) -> None:
-    """Creates consumers on a fresh node with one call each, and on another fresh node with lists. Each call waits for the previous one."""
-    def cost(title: str, per_call: int) -> None:
-        names = (f'consumer{number}' for number in itertools.count())
-        half = options.consumers // 2
+    """Creates consumers in three ways, each on a fresh node. Each call waits for the previous one."""
+    def cost(title: str, per_call: int, procedure: str, arguments: Callable[[list[dict[str, str]]], list[Any]]) -> None:
+        names = (f'consumer{number}' for number in range(options.consumers))
 
-        def create() -> int:
-            for done in range(0, half, per_call):
-                documents = [
-                    {'name': name, 'topic': DEVICES + name, 'procedure': 'com.example.' + name} for name in itertools.islice(names, min(per_call, half - done))]
-                if per_call == 1:
-                    root.call('starling.consumer.create', [REALM, documents[0]])
-                else:
-                    root.call('starling.consumer.load', [REALM, documents])
+        def create(count: int) -> int:
+            for done in range(0, count, per_call):
+                batch = itertools.islice(names, min(per_call, count - done))
+                root.call(procedure, arguments([{'name': name, 'topic': DEVICES + name, 'procedure': 'com.example.' + name} for name in batch]))
                 expect(root, RESULT)
-            return int(half)
+            return count
 
+        size = max(per_call, options.consumers // 10)
+        counts = [min(size, options.consumers - done) for done in range(0, options.consumers, size)]
         with cluster(1) as hosts, hosts[0].join('starling.master', 'root') as root:
             root.connection.socket.settimeout(DEADLINE)
-            first, second = (measure(f'create consumers {title}, {which} half', pids(hosts), create, 1, 0) for which in ('first', 'second'))
-        seconds = half / first.rate + half / second.rate
-        print(f'=> {options.consumers:,} consumers {title}: {seconds:.1f} s; the second half takes {second.cpu / first.cpu:.2f} times the CPU of the first')
+            used, seconds = cpu_seconds(pids(hosts)), 0.0
+            for number, count in enumerate(counts, 1):
+                seconds += count / measure(f'create consumers {title}, part {number}', pids(hosts), functools.partial(create, count), 1, 0).rate
+            time.sleep(CONSUMER_START_SECONDS)
+            cpu = (cpu_seconds(pids(hosts)) - used) / options.consumers
+        print(f'=> {options.consumers:,} consumers {title}: {seconds:.1f} s, and {cpu * 1e3:.2f} ms of CPU each until they run')
 
-    cost(f'in lists of {CONSUMERS_PER_LIST:,}', CONSUMERS_PER_LIST)
-    cost('one by one', 1)
+    cost('in one apply', options.consumers, 'starling.realm.apply', lambda documents: [{'uri': REALM, 'consumers': documents}])
+    cost(f'in lists of {CONSUMERS_PER_LIST:,}', CONSUMERS_PER_LIST, 'starling.consumer.load', lambda documents: [REALM, documents])
+    cost('one by one', 1, 'starling.consumer.create', lambda documents: [REALM, *documents])
 
 
 def histories(options: argparse.Namespace) -> None:
