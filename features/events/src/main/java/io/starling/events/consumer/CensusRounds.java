@@ -155,7 +155,7 @@ final class CensusRounds implements AutoCloseable {
         () -> {
           Definition definition = input.definition();
           long lost = local.counted(input, count.backlog(), count.lost());
-          consumers.lost(definition.subject(), Missed.EXPIRED, lost);
+          consumers.lostAhead(definition.subject(), lost, count.lost() - lost);
           Letters current = letters == null ? null : consumer.letters(definition);
           if (letters != null && current != null) {
             local.foundLetters(letters.letters());

@@ -344,9 +344,23 @@ final class Consumers implements Surroundings {
 
   @Override
   public void lost(Subject consumer, LossCause cause, long events) {
+    countLoss(consumer, cause, events, 0);
+  }
+
+  /**
+   * Counts expired events that a census has found ahead of a consumer.
+   *
+   * @param earlier how many it had found before; that number may not be saved yet
+   */
+  void lostAhead(Subject consumer, long events, long earlier) {
+    countLoss(consumer, Missed.EXPIRED, events, earlier);
+  }
+
+  private void countLoss(Subject consumer, LossCause cause, long events, long countedAhead) {
     if (events > 0) {
-      LossCause actual =
-          cause.equals(Missed.EXPIRED) && hasUncountedClearing(consumer) ? Clearings.CAUSE : cause;
+      boolean isCleared =
+          cause.equals(Missed.EXPIRED) && hasUncountedClearing(consumer, countedAhead);
+      LossCause actual = isCleared ? Clearings.CAUSE : cause;
       losses.count(consumer, actual, events);
       trafficIn(consumer.realm()).missed(actual.label(), events);
     }
@@ -365,7 +379,7 @@ final class Consumers implements Surroundings {
   }
 
   /** A loss is counted before the position after it is saved, so the saved one precedes the gap. */
-  private boolean hasUncountedClearing(Subject subject) {
+  private boolean hasUncountedClearing(Subject subject, long countedAhead) {
     DurableConsumer consumer = find(subject.realm(), subject.name());
     Definition said = consumer == null ? null : consumer.definition();
     if (consumer == null || said == null) {
@@ -374,7 +388,7 @@ final class Consumers implements Surroundings {
     Acknowledged saved =
         Optional.ofNullable(consumer.reported(said)).orElse(said.initialProgress());
     Report latest = consumer.latest();
-    long counted = latest == null ? 0 : latest.backlog().countedAhead();
+    long counted = Math.max(countedAhead, latest == null ? 0 : latest.backlog().countedAhead());
     return saved != null && clearings.eventsAfter(subject.realm(), saved.place()) > counted;
   }
 
