@@ -86,15 +86,13 @@ final class BlockWriter {
   void facts(long hlc, Clock clock, Map<String, Integer> incarnations) {
     items++;
     number(hlc);
-    number(clock.heads().size());
-    clock
-        .heads()
-        .forEach(
-            (actor, head) -> {
-              actor(actor);
-              number(head);
-              number(0);
-            });
+    number(clock.size());
+    clock.forEach(
+        (actor, head) -> {
+          actor(actor);
+          number(head);
+          number(0);
+        });
     number(incarnations.size());
     incarnations.forEach(
         (realm, incarnation) -> {

@@ -1,10 +1,13 @@
 package io.starling.store;
 
 import java.nio.charset.StandardCharsets;
-import java.util.Iterator;
+import java.util.Arrays;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.LongBinaryOperator;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,13 +17,23 @@ import org.jspecify.annotations.Nullable;
 public final class Clock {
 
   /** Of a node that has seen nothing. */
-  public static final Clock EMPTY = new Clock(Map.of());
+  public static final Clock EMPTY = new Clock(new Actor[0], new long[0]);
 
-  /** Sorted; none is 0. */
-  private final Map<Actor, Long> heads;
+  /** Sorted, so that two clocks are compared and combined in one pass. */
+  private final Actor[] actors;
 
-  private Clock(Map<Actor, Long> heads) {
+  /** The head of each actor; none is 0. */
+  private final long[] heads;
+
+  private Clock(Actor[] actors, long[] heads) {
+    this.actors = actors;
     this.heads = heads;
+  }
+
+  private static Clock of(NavigableMap<Actor, Long> heads) {
+    return new Clock(
+        heads.keySet().toArray(Actor[]::new),
+        heads.values().stream().mapToLong(Long::longValue).toArray());
   }
 
   /** Returns whether a write was seen. */
@@ -30,21 +43,22 @@ public final class Clock {
 
   /** Returns up to which counter the writes of an actor were seen; 0 for none. */
   public long head(Actor actor) {
-    return heads.getOrDefault(actor, 0L);
+    int index = Arrays.binarySearch(actors, actor);
+    return index < 0 ? 0 : heads[index];
   }
 
   /** Returns whether all that another clock has was seen. */
   public boolean covers(Clock other) {
-    Iterator<Map.Entry<Actor, Long>> ours = heads.entrySet().iterator();
-    for (Map.Entry<Actor, Long> theirs : other.heads.entrySet()) {
+    if (other.actors.length > actors.length) {
+      return false;
+    }
+    int ours = 0;
+    for (int theirs = 0; theirs < other.actors.length; theirs++) {
       int order = -1;
-      long head = 0;
-      while (order < 0 && ours.hasNext()) { // Both are sorted.
-        Map.Entry<Actor, Long> own = ours.next();
-        order = own.getKey().compareTo(theirs.getKey());
-        head = own.getValue();
+      while (order < 0 && ours < actors.length) {
+        order = actors[ours++].compareTo(other.actors[theirs]);
       }
-      if (order != 0 || head < theirs.getValue()) {
+      if (order != 0 || heads[ours - 1] < other.heads[theirs]) {
         return false;
       }
     }
@@ -54,91 +68,122 @@ public final class Clock {
   /** Returns how many writes another clock has that this one has not. */
   public long lacking(Clock other) {
     long lacking = 0;
-    for (Map.Entry<Actor, Long> theirs : other.heads.entrySet()) {
-      lacking += Math.max(0, theirs.getValue() - head(theirs.getKey()));
+    for (int i = 0; i < other.actors.length; i++) {
+      lacking += Math.max(0, other.heads[i] - head(other.actors[i]));
     }
     return lacking;
   }
 
   /** Returns what was seen by both. */
   public Clock meet(Clock other) {
-    TreeMap<Actor, Long> both = new TreeMap<>();
-    heads.forEach(
-        (actor, head) -> {
-          long least = Math.min(head, other.head(actor));
-          if (least > 0) {
-            both.put(actor, least);
-          }
-        });
-    return new Clock(both);
+    return combine(other, Math::min);
   }
 
   /** Returns what was seen by either. */
   public Clock join(Clock other) {
-    Builder joined = new Builder(this);
-    joined.add(other);
-    return joined.build();
+    return combine(other, Math::max);
   }
 
   /** Returns the part of this clock that another has not, with the heads as they are here. */
   public Clock beyond(Clock other) {
-    TreeMap<Actor, Long> beyond = new TreeMap<>(heads);
-    beyond.entrySet().removeIf(ours -> ours.getValue() <= other.head(ours.getKey()));
-    return new Clock(beyond);
+    return combine(other, (ours, theirs) -> ours > theirs ? ours : 0);
+  }
+
+  /** Applies a rule to both heads of each actor. A missing head is 0. */
+  private Clock combine(Clock other, LongBinaryOperator rule) {
+    Actor[] newActors = new Actor[actors.length + other.actors.length];
+    long[] newHeads = new long[newActors.length];
+    int size = 0;
+    int ours = 0;
+    int theirs = 0;
+    while (ours < actors.length || theirs < other.actors.length) {
+      int order;
+      if (ours == actors.length) {
+        order = 1;
+      } else if (theirs == other.actors.length) {
+        order = -1;
+      } else {
+        order = actors[ours].compareTo(other.actors[theirs]);
+      }
+      Actor actor = order <= 0 ? actors[ours] : other.actors[theirs];
+      long own = order <= 0 ? heads[ours++] : 0;
+      long head = rule.applyAsLong(own, order >= 0 ? other.heads[theirs++] : 0);
+      if (head > 0) {
+        newActors[size] = actor;
+        newHeads[size++] = head;
+      }
+    }
+    return new Clock(Arrays.copyOf(newActors, size), Arrays.copyOf(newHeads, size));
   }
 
   /** Returns the part that nodes share, where each realm counts how often it was dropped. */
   Clock shared(Map<String, Integer> incarnations) {
-    TreeMap<Actor, Long> shared = new TreeMap<>(heads);
+    NavigableMap<Actor, Long> shared = heads();
     shared.keySet().removeIf(actor -> actor.generation() == Authors.UNSHARED);
     incarnations.forEach(
         (realm, incarnation) -> {
           UUID name = UUID.nameUUIDFromBytes(realm.getBytes(StandardCharsets.UTF_8));
           shared.merge(new Actor(name, 1), (long) incarnation, Math::max);
         });
-    return new Clock(shared);
+    return of(shared);
   }
 
   /** Returns a number that is the same for equal clocks, in all processes. */
   public long hash() {
     long hash = 0;
-    for (Map.Entry<Actor, Long> head : heads.entrySet()) {
-      hash =
-          Fingerprint.mix(
-              hash + 0x9E3779B97F4A7C15L ^ head.getKey().node().getMostSignificantBits());
-      hash = Fingerprint.mix(hash ^ head.getKey().node().getLeastSignificantBits());
-      hash = Fingerprint.mix(hash ^ head.getKey().generation());
-      hash = Fingerprint.mix(hash ^ head.getValue());
+    for (int i = 0; i < actors.length; i++) {
+      UUID node = actors[i].node();
+      hash = Fingerprint.mix(hash + 0x9E3779B97F4A7C15L ^ node.getMostSignificantBits());
+      hash = Fingerprint.mix(hash ^ node.getLeastSignificantBits());
+      hash = Fingerprint.mix(hash ^ actors[i].generation());
+      hash = Fingerprint.mix(hash ^ heads[i]);
     }
     return hash;
   }
 
-  Map<Actor, Long> heads() {
-    return heads;
+  /** Returns a copy of the heads. */
+  NavigableMap<Actor, Long> heads() {
+    NavigableMap<Actor, Long> copy = new TreeMap<>();
+    forEach(copy::put);
+    return copy;
+  }
+
+  int size() {
+    return actors.length;
+  }
+
+  /** Passes each actor with its head, in the order of the actors. */
+  void forEach(ObjLongConsumer<Actor> action) {
+    for (int i = 0; i < actors.length; i++) {
+      action.accept(actors[i], heads[i]);
+    }
   }
 
   @Override
   public boolean equals(@Nullable Object other) {
-    return other instanceof Clock clock && clock.heads.equals(heads);
+    return other instanceof Clock clock
+        && Arrays.equals(clock.heads, heads)
+        && Arrays.equals(clock.actors, actors);
   }
 
   @Override
   public int hashCode() {
-    return heads.hashCode();
+    return 31 * Arrays.hashCode(actors) + Arrays.hashCode(heads);
   }
 
   @Override
   public String toString() {
-    return heads.toString();
+    return heads().toString();
   }
 
   /** Collects dots for a new clock. */
   static final class Builder {
 
-    private final TreeMap<Actor, Long> heads;
+    private final NavigableMap<Actor, Long> added = new TreeMap<>();
+    private Clock base;
 
     Builder(Clock from) {
-      heads = new TreeMap<>(from.heads);
+      base = from;
     }
 
     boolean has(Dot dot) {
@@ -146,21 +191,21 @@ public final class Clock {
     }
 
     long head(Actor actor) {
-      return heads.getOrDefault(actor, 0L);
+      return Math.max(base.head(actor), added.getOrDefault(actor, 0L));
     }
 
     void head(Actor actor, long head) {
       if (head > 0) {
-        heads.merge(actor, head, Math::max);
+        added.merge(actor, head, Math::max);
       }
     }
 
     void add(Clock other) {
-      other.heads.forEach(this::head);
+      base = base.join(other);
     }
 
     Clock build() {
-      return new Clock(new TreeMap<>(heads));
+      return base.join(of(added));
     }
   }
 }

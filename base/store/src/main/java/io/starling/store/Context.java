@@ -24,7 +24,7 @@ public record Context(List<Dot> dots) {
   /** Returns the context of a write whose author has seen a clock. */
   static Context of(Clock clock) {
     List<Dot> dots = new ArrayList<>();
-    clock.heads().forEach((actor, head) -> dots.add(new Dot(actor, head)));
+    clock.forEach((actor, head) -> dots.add(new Dot(actor, head)));
     return dots.isEmpty() ? EMPTY : new Context(dots);
   }
 
