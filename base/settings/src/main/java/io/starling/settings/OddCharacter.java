@@ -21,6 +21,7 @@ public final class OddCharacter {
           0x2060, "a word joiner",
           0xFEFF, "a byte-order mark");
 
+  private static final int LAST_ASCII = 0x7F;
   private static final String OUTER_SPACE = "begins or ends with a space";
 
   private OddCharacter() {}
@@ -28,6 +29,7 @@ public final class OddCharacter {
   /** Tells of the first one in a text, {@code has U+201C, a curly quote}, and of nothing else. */
   public static Optional<String> in(String text) {
     return text.codePoints()
+        .filter(character -> character > LAST_ASCII)
         .mapToObj(OddCharacter::noun)
         .flatMap(Optional::stream)
         .findFirst()
@@ -42,7 +44,7 @@ public final class OddCharacter {
       noun =
           switch (Character.getType(character)) {
             case Character.FORMAT -> "an invisible character";
-            case Character.SPACE_SEPARATOR -> character == ' ' ? null : "an unusual space";
+            case Character.SPACE_SEPARATOR -> "an unusual space";
             case Character.INITIAL_QUOTE_PUNCTUATION, Character.FINAL_QUOTE_PUNCTUATION ->
                 "a curly quote";
             default -> character == 0x201A || character == 0x201E ? "a curly quote" : null;

@@ -156,7 +156,13 @@ public final class TextFile {
     }
 
     private static int lines(CharBuffer out) {
-      return (int) out.duplicate().flip().chars().filter(letter -> letter == '\n').count();
+      int lines = 0;
+      for (int i = 0; i < out.position(); i++) {
+        if (out.get(i) == '\n') {
+          lines++;
+        }
+      }
+      return lines;
     }
 
     @Override
