@@ -3,6 +3,7 @@ package io.starling.security.model;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import io.starling.wamp.uri.UriEscapes;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +24,9 @@ public record Placeholders(@Nullable String authid, @Nullable String clientId) {
   /** No values, so that no grant with a placeholder applies. */
   public static final Placeholders NONE = new Placeholders(null, null);
 
+  private static final Pattern MISSPELLED =
+      Pattern.compile("(?i)\\$?\\{(auth_?id|client[_-]?id|user(name)?)}");
+
   /** Returns whether a grant's URI has a placeholder. */
   public static boolean areIn(Grant grant) {
     return areIn(grant.resource().uri().text());
@@ -38,8 +42,7 @@ public record Placeholders(@Nullable String authid, @Nullable String clientId) {
       if (areIn(component) && !isPlaceholder(component)) {
         return "'" + uri + "': a placeholder must be a whole component, as in devices." + AUTHID;
       }
-      if (!isPlaceholder(component)
-          && component.matches("(?i)\\$?\\{(auth_?id|client[_-]?id|user(name)?)}")) {
+      if (!isPlaceholder(component) && MISSPELLED.matcher(component).matches()) {
         return "'" + component + "' is not a placeholder; write " + AUTHID + " or " + CLIENT_ID;
       }
     }
