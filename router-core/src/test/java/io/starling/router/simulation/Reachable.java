@@ -1,18 +1,20 @@
 package io.starling.router.simulation;
 
-import java.lang.reflect.Array;
+import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What can be reached from an object through fields of our own classes, arrays and collections: a
@@ -49,38 +51,51 @@ final class Reachable {
     }
   }
 
+  /** The reference fields of each product class, with inherited ones; null for other classes. */
+  private static final ClassValue<Field @Nullable []> FIELDS =
+      new ClassValue<>() {
+        @Override
+        protected Field @Nullable [] computeValue(Class<?> type) {
+          return isOurs(type) && !isOfTest(type) ? referenceFields(type) : null;
+        }
+      };
+
   private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
   private final Deque<Object> todo = new ArrayDeque<>();
-  private final Map<String, Integer> counts = new HashMap<>();
+  private final Map<Class<?>, Integer> counts = new HashMap<>();
 
   private Reachable() {}
 
-  /** Returns the classes of all objects that are reached from one, in alphabetical order. */
-  static List<Type> from(Object root) {
+  /** Walks all objects that are reached from one. */
+  static Reachable from(Object root) {
     Reachable walk = new Reachable();
     walk.meet(root);
     while (!walk.todo.isEmpty()) {
       walk.visit(walk.todo.remove());
     }
-    return new TreeSet<>(walk.counts.keySet())
-        .stream().map(name -> new Type(name, walk.counts.get(name))).toList();
+    return walk;
   }
 
-  /** Returns the objects of a class that are reached from another object. */
-  static <T> List<T> all(Object root, Class<T> type) {
-    Reachable walk = new Reachable();
-    walk.meet(root);
-    while (!walk.todo.isEmpty()) {
-      walk.visit(walk.todo.remove());
-    }
-    return walk.seen.stream().filter(type::isInstance).map(type::cast).toList();
+  /** Returns the product classes of the objects, in alphabetical order. */
+  List<Type> types() {
+    return counts.entrySet().stream()
+        .map(count -> new Type(count.getKey().getSimpleName(), count.getValue()))
+        .sorted(Comparator.comparing(Type::name))
+        .toList();
+  }
+
+  /** Returns the objects of a class. */
+  <T> List<T> all(Class<T> type) {
+    return seen.stream().filter(type::isInstance).map(type::cast).toList();
   }
 
   /** Returns the value of a field of the first object of a class that is reached from another. */
   static Object field(Object root, String simpleName, String field) {
     Object object = find(root, simpleName);
     try {
-      return value(object, object.getClass().getDeclaredField(field));
+      Field declared = object.getClass().getDeclaredField(field);
+      declared.setAccessible(true);
+      return value(object, declared);
     } catch (NoSuchFieldException e) {
       throw new AssertionError(e);
     }
@@ -107,8 +122,10 @@ final class Reachable {
 
   private void visit(Object object) {
     Class<?> type = object.getClass();
-    if (type.isArray()) {
-      visitArray(object, type);
+    if (object instanceof Object[] array) {
+      for (Object element : array) {
+        meet(element);
+      }
     } else if (object instanceof Collection<?> collection) {
       collection.forEach(this::meet);
     } else if (object instanceof Map<?, ?> map) {
@@ -117,10 +134,10 @@ final class Reachable {
             meet(key);
             meet(value);
           });
-    } else if (isOurs(type) && !isOfTest(type)) {
-      counts.merge(type.getSimpleName(), 1, Integer::sum);
-      for (Class<?> of = type; isOurs(of); of = of.getSuperclass()) {
-        visitFields(object, of);
+    } else if (FIELDS.get(type) instanceof Field[] fields) {
+      counts.merge(type, 1, Integer::sum);
+      for (Field field : fields) {
+        meet(value(object, field));
       }
     }
   }
@@ -134,25 +151,19 @@ final class Reachable {
         || type.getName().startsWith("io.starling.router.scenario.");
   }
 
-  private void visitArray(Object array, Class<?> type) {
-    if (!type.getComponentType().isPrimitive()) {
-      for (int i = 0; i < Array.getLength(array); i++) {
-        meet(Array.get(array, i));
-      }
-    }
-  }
-
-  private void visitFields(Object object, Class<?> type) {
-    for (Field field : type.getDeclaredFields()) {
-      if (!Modifier.isStatic(field.getModifiers()) && !field.getType().isPrimitive()) {
-        meet(value(object, field));
-      }
-    }
+  private static Field[] referenceFields(Class<?> type) {
+    Field[] fields =
+        Stream.<Class<?>>iterate(type, Reachable::isOurs, Class::getSuperclass)
+            .flatMap(declaring -> Stream.of(declaring.getDeclaredFields()))
+            .filter(field -> !Modifier.isStatic(field.getModifiers()))
+            .filter(field -> !field.getType().isPrimitive())
+            .toArray(Field[]::new);
+    AccessibleObject.setAccessible(fields, true);
+    return fields;
   }
 
   private static Object value(Object object, Field field) {
     try {
-      field.setAccessible(true);
       return field.get(object);
     } catch (ReflectiveOperationException e) {
       throw new AssertionError(e);

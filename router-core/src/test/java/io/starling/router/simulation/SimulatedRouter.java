@@ -309,14 +309,16 @@ public final class SimulatedRouter implements AutoCloseable {
           SimulatedCluster.expect(left, "registrations of " + realm, 0, tables.registrations());
           SimulatedCluster.expect(left, "subscriptions of " + realm, 0, tables.subscriptions());
         });
-    Reachable.from(router)
+    Reachable reachable = Reachable.from(router);
+    reachable
+        .types()
         .forEach(
             type -> {
               if (type.isOfSession()) {
                 left.add("the router still refers to " + type);
               }
             });
-    Reachable.all(router, SimulatedLink.class).stream()
+    reachable.all(SimulatedLink.class).stream()
         .filter(link -> !link.isReachable())
         .forEach(link -> left.add("the router still refers to " + link + ", which has ended"));
   }
