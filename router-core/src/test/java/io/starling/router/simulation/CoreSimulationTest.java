@@ -4,8 +4,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Runs the simulation with many seeds, on one node and on several: 200, or {@code -Dseeds=10000},
- * beginning at a place that changes from run to run; {@code -Dseed=} replays one.
+ * Runs the simulation with many seeds, on one node and on several: 200, or {@code -Dseeds=10000}
+ * from a random first seed; {@code -Dseed=} replays one.
  */
 class CoreSimulationTest {
 
@@ -19,7 +19,7 @@ class CoreSimulationTest {
       CoreSimulation.run(seed, clustered);
       return;
     }
-    long first = System.nanoTime() & 0xFFFF_FFFFL;
+    long first = Integer.getInteger("seeds") == null ? 1 : System.nanoTime() & 0xFFFF_FFFFL;
     for (int i = 0; i < Integer.getInteger("seeds", SEEDS); i++) {
       CoreSimulation.run(first + i, clustered);
     }

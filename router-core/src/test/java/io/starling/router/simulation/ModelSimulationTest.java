@@ -5,7 +5,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Runs a node and a cluster beside their reference model with many seeds: 100, or {@code
- * -Dseeds=10000}, beginning at a place that changes from run to run; {@code -Dseed=} replays one.
+ * -Dseeds=10000} from a random first seed; {@code -Dseed=} replays one.
  */
 class ModelSimulationTest {
 
@@ -19,7 +19,7 @@ class ModelSimulationTest {
       ModelSimulation.run(seed, clustered);
       return;
     }
-    long first = System.nanoTime() & 0xFFFF_FFFFL;
+    long first = Integer.getInteger("seeds") == null ? 1 : System.nanoTime() & 0xFFFF_FFFFL;
     for (int i = 0; i < Integer.getInteger("seeds", SEEDS); i++) {
       ModelSimulation.run(first + i, clustered);
     }

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 
 /**
- * Runs the simulation with many seeds: 100, or {@code -Dseeds=10000}, beginning at a place that
- * changes from run to run; {@code -Dseed=} replays one.
+ * Runs the simulation with many seeds: 100, or {@code -Dseeds=10000} from a random first seed;
+ * {@code -Dseed=} replays one.
  */
 class ResumptionSimulationTest {
 
@@ -19,7 +19,7 @@ class ResumptionSimulationTest {
       ResumptionSimulation.run(seed);
       return;
     }
-    long first = System.nanoTime() & 0xFFFF_FFFFL;
+    long first = Integer.getInteger("seeds") == null ? 1 : System.nanoTime() & 0xFFFF_FFFFL;
     long resumed = 0;
     for (int i = 0; i < Integer.getInteger("seeds", SEEDS); i++) {
       resumed += ResumptionSimulation.run(first + i);

@@ -3,8 +3,8 @@ package io.starling.router.simulation;
 import org.junit.jupiter.api.Test;
 
 /**
- * Runs the simulation with many seeds: 100, or {@code -Dseeds=10000}, beginning at a place that
- * changes from run to run; {@code -Dseed=} replays one.
+ * Runs the simulation with many seeds: 100, or {@code -Dseeds=10000} from a random first seed;
+ * {@code -Dseed=} replays one.
  */
 class RightsSimulationTest {
 
@@ -17,7 +17,7 @@ class RightsSimulationTest {
       RightsSimulation.run(seed);
       return;
     }
-    long first = System.nanoTime() & 0xFFFF_FFFFL;
+    long first = Integer.getInteger("seeds") == null ? 1 : System.nanoTime() & 0xFFFF_FFFFL;
     for (int i = 0; i < Integer.getInteger("seeds", SEEDS); i++) {
       RightsSimulation.run(first + i);
     }

@@ -25,6 +25,7 @@ class PolicyPropertyTest {
 
   private static final int CASES = 100_000;
   private static final int QUESTIONS_PER_REALM = 100;
+  private static final String QUESTION = "-Dseed=%d: %s %s %s under %s and %s";
   private static final List<String> PERMISSIONS =
       List.of("wamp.call", "wamp.register", "wamp.publish", "wamp.subscribe");
   private static final List<String> GROUPS = List.of("g1", "g2", "g3", "g4");
@@ -43,7 +44,7 @@ class PolicyPropertyTest {
       return;
     }
     int realms = Integer.getInteger("cases", CASES) / QUESTIONS_PER_REALM;
-    long first = System.nanoTime() & 0xFFFF_FFFFL;
+    long first = Integer.getInteger("cases") == null ? 1 : System.nanoTime() & 0xFFFF_FFFFL;
     for (int i = 0; i < realms; i++) {
       check(first + i);
     }
@@ -63,14 +64,13 @@ class PolicyPropertyTest {
       Resource request = universe.draw(random);
       boolean expected = reference.allows(roles, permission, request);
       Policy.Subject subject = policy.of(roles);
-      String question =
-          roles + " " + permission + " " + request + " under " + groups + " and " + grants;
+      Object[] question = {seed, roles, permission, request, groups, grants};
       assertThat(subject.allows(permission, request.uri(), request.match()))
-          .as("-Dseed=%d: %s", seed, question)
+          .as(QUESTION, question)
           .isEqualTo(expected);
       Explanation explanation = subject.explain(permission, request.uri(), request.match());
       assertThat(explanation.isAllowed())
-          .as("explanation, -Dseed=%d: %s", seed, question)
+          .as("explanation, " + QUESTION, question)
           .isEqualTo(expected);
       assertThat(explanation.rule().isPresent())
           .isEqualTo(explanation.outcome() != Explanation.Outcome.NOT_GRANTED);
