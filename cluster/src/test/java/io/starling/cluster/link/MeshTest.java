@@ -17,7 +17,6 @@ import io.starling.wamp.message.Receivers;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -64,20 +63,6 @@ class MeshTest {
     nodes.forEach(node -> assertThat(node.core.mistakes).isEmpty());
   }
 
-  /** Ports that nobody listens on yet. */
-  private static int[] freePorts(int count) throws IOException {
-    ServerSocket[] sockets = new ServerSocket[count];
-    int[] ports = new int[count];
-    for (int i = 0; i < count; i++) {
-      sockets[i] = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-      ports[i] = sockets[i].getLocalPort();
-    }
-    for (ServerSocket socket : sockets) {
-      socket.close();
-    }
-    return ports;
-  }
-
   private static Published event(long id, Object payload) {
     return new Published(REALM, id, TOPIC, Receivers.ALL, Told.NOTHING, Payload.of(payload));
   }
@@ -105,7 +90,7 @@ class MeshTest {
 
   @Test
   void theSameListOnAllNodesDoesInAnyOrderOfStarting() throws Exception {
-    int[] ports = freePorts(3);
+    int[] ports = FreePorts.next(3);
     TestNode c = start(TestNode.named("c").port(ports[2]).join(ports));
     TestNode a = start(TestNode.named("a").port(ports[0]).join(ports));
     TestNode b = start(TestNode.named("b").port(ports[1]).join(ports));
@@ -121,7 +106,7 @@ class MeshTest {
 
   @Test
   void aNodeWithoutOthersInItsListIsReadyAtOnce() throws Exception {
-    int port = freePorts(1)[0];
+    int port = FreePorts.next();
 
     assertThat(start(TestNode.named("a").port(port).join(port)).mesh.awaitMembers(news -> {}))
         .isTrue();
@@ -130,7 +115,7 @@ class MeshTest {
 
   @Test
   void aNodeThatFindsNobodyGoesOnAloneAfterATime() throws Exception {
-    int port = freePorts(1)[0];
+    int port = FreePorts.next();
     TestNode a = start(TestNode.named("a").join(port).waiting(Duration.ofMillis(500)));
 
     assertThat(a.mesh.awaitMembers(news -> {})).isFalse();
@@ -144,7 +129,7 @@ class MeshTest {
 
   @Test
   void aNodeThatComesBackIsInAgainByItself() throws Exception {
-    int port = freePorts(1)[0];
+    int port = FreePorts.next();
     UUID id = UUID.randomUUID();
     TestNode a = start(TestNode.named("a").id(id).port(port));
     TestNode b = start(TestNode.named("b").join(a));
@@ -241,7 +226,7 @@ class MeshTest {
   void theSecretCanBeChangedNodeByNode() throws Exception {
     String before = "the secret as it was before";
     String after = "the secret that comes after";
-    int[] ports = freePorts(2);
+    int[] ports = FreePorts.next(2);
     TestNode.Plan first = TestNode.named("a").port(ports[0]).join(ports);
     TestNode.Plan second = TestNode.named("b").port(ports[1]).join(ports);
     TestNode a = start(first.secrets(before));
@@ -598,7 +583,7 @@ class MeshTest {
             64,
             16,
             Duration.ofSeconds(30));
-    int[] ports = freePorts(2);
+    int[] ports = FreePorts.next(2);
     TestNode a = start(TestNode.named("a").port(ports[0]).join(ports).limits(impatient));
     TestNode b = start(TestNode.named("b").port(ports[1]).join(ports).limits(impatient));
     a.awaitLinks("b");

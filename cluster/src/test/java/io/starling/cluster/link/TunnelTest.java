@@ -13,8 +13,6 @@ import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.Receivers;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,14 +46,8 @@ class TunnelTest {
     nodes.forEach(node -> assertThat(node.core.mistakes).isEmpty());
   }
 
-  private static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
-    }
-  }
-
   private TestNode unreachable(String name) throws IOException {
-    return start(TestNode.named(name).advertise(freePort()));
+    return start(TestNode.named(name).advertise(FreePorts.next()));
   }
 
   @Test
@@ -88,7 +80,7 @@ class TunnelTest {
 
   @Test
   void aCarriedLinkGoesStraightWhenItCanAndLosesNothing() throws Exception {
-    int[] ports = {freePort(), freePort()};
+    int[] ports = FreePorts.next(2);
     TestNode a = start(TestNode.named("a").advertise(ports[0]));
     TestNode b = start(TestNode.named("b").advertise(ports[1]));
     TestNode c = start(TestNode.named("c").join(a, b));
@@ -113,7 +105,7 @@ class TunnelTest {
 
   @Test
   void aLinkThatHasGoneStraightInPartEndsWhenItsCarrierHangs() throws Exception {
-    int[] ports = {freePort(), freePort()};
+    int[] ports = FreePorts.next(2);
     TestNode a = start(TestNode.named("a").advertise(ports[0]));
     TestNode b = start(TestNode.named("b").advertise(ports[1]));
     TestNode c = start(TestNode.named("c").join(a, b));
@@ -141,7 +133,7 @@ class TunnelTest {
     c.mesh.leave();
     a.awaitState("c", State.LEAVING);
 
-    TestNode b = start(TestNode.named("b").advertise(freePort()).join(c));
+    TestNode b = start(TestNode.named("b").advertise(FreePorts.next()).join(c));
     b.awaitState("c", State.LEAVING);
     TestNode d = start(TestNode.named("d").id(new UUID(0, 2)).join(a, b));
 
