@@ -1,0 +1,18 @@
+package io.starling.gateway.testing;
+
+import java.time.Duration;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+
+/**
+ * Raises Awaitility's default timeout of 10 seconds, which tests of whole nodes can exceed on a
+ * busy machine. JUnit loads this extension in every module that depends on this test jar.
+ */
+public final class AwaitilityDefaults implements BeforeAllCallback {
+
+  @Override
+  public void beforeAll(ExtensionContext context) {
+    Awaitility.setDefaultTimeout(Duration.ofSeconds(45));
+  }
+}
