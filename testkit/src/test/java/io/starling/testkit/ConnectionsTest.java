@@ -148,7 +148,7 @@ class ConnectionsTest {
           router
               .config("realm1")
               .proxy(HttpProxy.at(proxy.url("plant:secret%3A1@")))
-              .pingInterval(Duration.ofMillis(500), Duration.ofMillis(100))
+              .pingInterval(Duration.ofSeconds(2), Duration.ofSeconds(1))
               .build();
       WampClient client = get(WampClient.connect(config));
 

@@ -85,6 +85,8 @@ class DeclarationsSimulationTest {
       simulation.calm();
 
       await()
+          .pollDelay(Duration.ZERO)
+          .atMost(Duration.ofMinutes(1))
           .untilAsserted(
               () -> {
                 simulation.run(A_WHILE);

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 class HistoryLifecycleTest {
 
   private static final String TOPIC = "com.shop.sold";
+  private static final String NO_WAIT = "cluster.wait=1ms";
   private static final String REALMS =
       """
       realms:
@@ -146,11 +147,11 @@ class HistoryLifecycleTest {
       }
       root(one).call("starling.history.delete", "shop", TOPIC).join();
     }
-    try (TestNode alone = TestNode.start(second, REALMS, TestNode.clustered("b"))) {
+    try (TestNode alone = TestNode.start(second, REALMS, TestNode.clustered("b", NO_WAIT))) {
       publish(alone, "after");
     }
 
-    try (TestNode one = TestNode.start(first, REALMS, TestNode.clustered("a"));
+    try (TestNode one = TestNode.start(first, REALMS, TestNode.clustered("a", NO_WAIT));
         TestNode other = TestNode.start(second, REALMS, TestNode.joining("b", one))) {
       WampClient root = root(other);
       await()

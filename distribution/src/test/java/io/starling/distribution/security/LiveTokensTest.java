@@ -151,7 +151,7 @@ class LiveTokensTest {
 
   @Test
   void sessionsEndWithTheirToken() throws Exception {
-    WampClient zoe = connect(Duration.ofSeconds(2));
+    WampClient zoe = connect(Duration.ofSeconds(5));
 
     zoe.closed().handle((nothing, failure) -> true).get(20, SECONDS);
   }

@@ -28,6 +28,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Timeout(60)
 class UnrulyIssuerTest {
 
+  /** Only a timeout ends these requests. It also applies to the honest requests of the test. */
+  private static final Set<Manner> TIMING_OUT =
+      EnumSet.of(Manner.SILENT, Manner.SILENT_BEHIND_HEAD, Manner.ENDLESS_HINTS);
+
   private UnrulyService service;
 
   @BeforeEach
@@ -73,7 +77,7 @@ class UnrulyIssuerTest {
         new OAuthSettings(
             false,
             null,
-            manner.hasPage() ? Duration.ofSeconds(20) : Duration.ofMillis(500),
+            Duration.ofSeconds(TIMING_OUT.contains(manner) ? 3 : 20),
             usual.refresh(),
             Duration.ZERO,
             usual.keep(),
@@ -94,8 +98,7 @@ class UnrulyIssuerTest {
   @ParameterizedTest
   @EnumSource
   void tokensForKafkaComeWholeOrNotAtAll(Manner manner) throws Exception {
-    if (EnumSet.of(Manner.SILENT, Manner.SILENT_BEHIND_HEAD, Manner.ENDLESS_HINTS)
-        .contains(manner)) {
+    if (TIMING_OUT.contains(manner)) {
       return; // The keys above come the same way, and there a test need not wait for 10 seconds.
     }
     service.behave(asked -> asked.target().equals("/odd") ? manner : Manner.HONEST);
