@@ -45,6 +45,16 @@ public final class TestBroker implements AutoCloseable {
   private static final Path CLASS_PATH = Path.of("../kafka-bridge/target/broker.classpath");
   private static final Duration START_MAX = Duration.ofMinutes(2);
 
+  /** A broker spends most of its CPU time on starting, so these options shorten the start. */
+  private static final List<String> JVM_OPTIONS =
+      List.of(
+          "-Xmx512m",
+          "-XX:+UseSerialGC",
+          "-XX:MetaspaceSize=128m",
+          "-XX:TieredStopAtLevel=1",
+          "-XX:+UnlockDiagnosticVMOptions",
+          "-XX:-BytecodeVerificationRemote");
+
   /** What logs clients in with a name and a password. */
   static final String SCRAM_LOGIN = "org.apache.kafka.common.security.scram.ScramLoginModule";
 
@@ -164,6 +174,7 @@ public final class TestBroker implements AutoCloseable {
         group.initial.rebalance.delay.ms=0
         broker.session.timeout.ms=4000
         broker.heartbeat.interval.ms=500
+        log.cleaner.dedupe.buffer.size=2097152
         %6$s
         """
             .formatted(
@@ -195,7 +206,8 @@ public final class TestBroker implements AutoCloseable {
   public TestBroker start() {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(List.of("-Xmx512m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-cp"));
+    command.addAll(JVM_OPTIONS);
+    command.add("-cp");
     try {
       command.add(Files.readString(CLASS_PATH).strip());
       command.addAll(List.of("kafka.Kafka", directory.resolve("server.properties").toString()));
