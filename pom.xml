@@ -101,7 +101,11 @@
     <starling.leak-detection>simple</starling.leak-detection>
     <!-- Most tests end before the optimizing JIT pays off. Long runs set it to 4. -->
     <starling.jit-level>1</starling.jit-level>
-    <starling.test.jvm-flags>--enable-native-access=ALL-UNNAMED -XX:TieredStopAtLevel=${starling.jit-level} -Dio.netty.leakDetection.level=${starling.leak-detection} -Dio.netty.leakDetection.targetRecords=0</starling.test.jvm-flags>
+    <!-- The serial collector needs the least CPU time. The sizes spare it full collections while the JVM grows. -->
+    <starling.test.memory-flags>-XX:+UseSerialGC -Xms1g -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m</starling.test.memory-flags>
+    <!-- As in bin/starling: keystores exist only in memory, so their passwords need not be slow. -->
+    <starling.test.tls-flags>-Dkeystore.pkcs12.keyPbeIterationCount=1</starling.test.tls-flags>
+    <starling.test.jvm-flags>--enable-native-access=ALL-UNNAMED ${starling.test.memory-flags} ${starling.test.tls-flags} -XX:TieredStopAtLevel=${starling.jit-level} -Dio.netty.leakDetection.level=${starling.leak-detection} -Dio.netty.leakDetection.targetRecords=0</starling.test.jvm-flags>
     <argLine>${starling.test.jvm-flags}</argLine>
   </properties>
 

@@ -15,8 +15,6 @@
 
   <properties>
     <starling.leak-detection>paranoid</starling.leak-detection>
-    <!-- The simulations run long enough for the optimizing JIT. -->
-    <starling.jit-level>4</starling.jit-level>
   </properties>
 
   <dependencies>
