@@ -27,8 +27,9 @@ WORKERS = {
 class Workers:
     """One worker with each library; knows which events were done when."""
 
-    def __init__(self, nodes):
+    def __init__(self, nodes, seed):
         self.nodes = nodes
+        self._choices = random.Random(seed)
         self.done = []  # (time, number) as the workers tell them, whose clock is the same
         self.by = collections.Counter()
         self.troubles = []  # when a worker or a node was killed
@@ -37,7 +38,7 @@ class Workers:
             self.start(library)
 
     def start(self, library):
-        url = f"ws://{random.choice(self.nodes).ready['listeners']['http']}/ws"
+        url = f"ws://{self._choices.choice(self.nodes).ready['listeners']['http']}/ws"
         process = subprocess.Popen([*map(str, WORKERS[library]), url, REALM, PROCEDURE], stdout=subprocess.PIPE, text=True)
         self._processes[library] = process
         threading.Thread(target=self._read, args=(library, process), daemon=True).start()
@@ -50,7 +51,7 @@ class Workers:
 
     def restart(self):
         """Kills one of them, whatever it does just now."""
-        library = random.choice(list(WORKERS))
+        library = self._choices.choice(list(WORKERS))
         self.trouble(self._processes[library].kill)
         self._processes[library].wait()
         self.start(library)

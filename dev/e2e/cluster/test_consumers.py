@@ -9,6 +9,7 @@ from nodes import Home, Node, cluster_port
 from wire import PUBLISH, PUBLISHED, RawSocket, Session
 
 EVENTS = 10_000
+SEED = 1
 
 
 def publish(node, numbers):
@@ -33,7 +34,7 @@ def test_each_event_is_done_whoever_is_killed():
         assert created.returncode == 0, created.stderr
         driver = next(node for node in nodes if node.name == json.loads(created.stdout)['node'])
         others = [node for node in nodes if node is not driver]
-        workers = Workers(others)
+        workers = Workers(others, seed=SEED)
         early = 0
         while len(workers.by) < len(WORKERS):  # until each has started
             early += 1

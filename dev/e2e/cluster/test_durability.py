@@ -18,7 +18,8 @@ def test_acknowledged_events_outlive_power_cuts_kills_and_damage():
         pytest.skip('no disks can be made here')
     if reason := unavailable():
         pytest.skip(reason)
-    with subprocess.Popen([SCRIPT, str(len(FAULTS)), '--faults', *FAULTS], stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True) as trial:
+    command = [SCRIPT, str(len(FAULTS)), '--seed', '1', '--faults', *FAULTS]
+    with subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True) as trial:
         try:
             told = trial.communicate()[0]
         finally:

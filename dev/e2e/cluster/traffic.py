@@ -22,12 +22,13 @@ class Regular(threading.Thread):
         super().__init__(name=home.name, daemon=True)
         self.home, self.servers = home, servers
         self.connections = 0
+        self.choices = random.Random(random.random())  # Threads would draw from a shared generator in any order.
         self.ends = threading.Event()
 
     def run(self):
         while not self.ends.is_set():
             self._visit(self.home, float('inf'))
-            self._visit(random.choice([server for server in self.servers if server is not self.home]), time.monotonic() + VISIT)
+            self._visit(self.choices.choice([server for server in self.servers if server is not self.home]), time.monotonic() + VISIT)
             self.ends.wait(0.05)
 
     def _visit(self, server, until):
@@ -54,7 +55,7 @@ class Publisher(Regular):
     def work(self, client, server, stays):
         while stays():
             if not self._open:
-                self._open = [f'{self.name}-{self._sent + number}' for number in range(random.randint(1, OPEN))]
+                self._open = [f'{self.name}-{self._sent + number}' for number in range(self.choices.randint(1, OPEN))]
                 self._sent += len(self._open)
             pause = len(self._open) / self._rate
             for name in self._open:

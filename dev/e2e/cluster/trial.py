@@ -32,6 +32,7 @@ def arguments():
     parser.add_argument('--faults', nargs='+', choices=faults.ALL, default=faults.USUAL, help='their kinds, which take turns')
     parser.add_argument('--rate', type=int, default=150, help='publications a second; more come just before a fault')
     parser.add_argument('--bad-disks', type=int, choices=(1, 2, 3), default=1, help='how many of the servers get damaged files')
+    parser.add_argument('--seed', type=int, default=int(time.time()), help='fixes the faults and their victims, but not their timing')
     parser.add_argument('--logs', type=pathlib.Path, help='a folder for the logs of the servers')
     options = parser.parse_args()
     if 'wipe' in options.faults and options.system != 'starling':
@@ -145,21 +146,24 @@ def three(system, logs):
         yield servers
 
 
-def in_turns(kinds):
+def in_turns(kinds, schedule):
     while True:
-        yield from (faults.ALL[kind] for kind in random.sample(kinds, len(kinds)))
+        yield from (faults.ALL[kind] for kind in schedule.sample(kinds, len(kinds)))
 
 
 def main(options):
     begin = time.monotonic()
+    print(f'seed {options.seed}', flush=True)
+    random.seed(options.seed)
+    schedule = random.Random(options.seed)  # Separate, because file sizes change how many numbers a fault draws.
     with three(SYSTEMS[options.system], options.logs) as servers, Trial(servers, options.rate) as trial:
         trial.settle()
-        for number, fault in zip(range(1, options.times + 1), in_turns(options.faults)):
-            what = trial.strike(fault, random.choice(servers[:options.bad_disks] if fault in faults.OF_BAD_DISKS else servers))
+        for number, fault in zip(range(1, options.times + 1), in_turns(options.faults, schedule)):
+            what = trial.strike(fault, schedule.choice(servers[:options.bad_disks] if fault in faults.OF_BAD_DISKS else servers))
             print(f'{number} ({time.monotonic() - begin:.0f} s): {what}', end='', flush=True)
             trial.settle()
             if number % AUDIT == 0 and number < options.times:
-                trial.audit(random.choice(servers))
+                trial.audit(schedule.choice(servers))
                 print(', and all was read again', end='')
             print(f': {trial.verdict()}', flush=True)
         for server in servers:

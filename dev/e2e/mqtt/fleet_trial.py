@@ -65,8 +65,9 @@ class Client(paho.Client):  # type: ignore[misc]
 class Device(threading.Thread):
     """Publishes on `data/NAME`, and its status with the number of its connection on `status/NAME`."""
 
-    def __init__(self, name: str, topic_filter: str, brokers: Sequence[Broker]) -> None:
+    def __init__(self, name: str, topic_filter: str, brokers: Sequence[Broker], seed: int) -> None:
         super().__init__(name=name, daemon=True)
+        self.choices = random.Random(f'{seed} {name}')
         self.brokers, self.topic_filter = brokers, topic_filter
         self.is_accepted = self.is_subscribed = self.is_busy = self.is_stopped = False
         self.connections = self.sessions_lost = self.count = 0
@@ -94,20 +95,20 @@ class Device(threading.Thread):
             self.connections += 1
             self.is_accepted = False
             self.client.will_set(f'status/{self.name}', f'offline {self.name} {self.connections}', qos=1)
-            broker = random.choice(self.brokers)
+            broker = self.choices.choice(self.brokers)
             with contextlib.suppress(OSError):
                 broker.switch.within(broker.name, lambda: self.client.connect('127.0.0.1', MQTT_PORT, keepalive=30))
-                self._work(time.monotonic() + random.uniform(0.5, 5))
+                self._work(time.monotonic() + self.choices.uniform(0.5, 5))
                 if self.client.socket():
                     self.client.socket().shutdown(2)
-            time.sleep(random.choice([0.05, 0.05, 1]))
+            time.sleep(self.choices.choice([0.05, 0.05, 1]))
 
     def _work(self, end: float) -> None:
         published = 0.0
         while not self.is_stopped and (not self.is_busy or time.monotonic() < end) and self.client.loop(0.05) == paho.MQTT_ERR_SUCCESS:
             if self.is_busy and self.is_accepted and len(self.unacknowledged) < 10 and time.monotonic() > published + 0.05:
                 self.count += 1
-                qos = random.choice([1, 2])
+                qos = self.choices.choice([1, 2])
                 payload = f'q{qos} {self.name} {self.count}'
                 self.unacknowledged[self.client.publish(f'data/{self.name}', payload, qos).mid] = payload
                 published = time.monotonic()
@@ -140,7 +141,7 @@ def cluster() -> Iterator[list[Broker]]:
         yield brokers
 
 
-def inflict(fault: str, victim: Broker, brokers: Sequence[Broker]) -> None:
+def inflict(fault: str, victim: Broker, brokers: Sequence[Broker], seconds: float) -> None:
     if fault == 'freeze':
         victim.send_signal(signal.SIGSTOP)
     elif fault == 'partition':
@@ -148,7 +149,7 @@ def inflict(fault: str, victim: Broker, brokers: Sequence[Broker]) -> None:
     else:
         for broker in brokers if fault == 'kill-all' else [victim]:
             broker.kill()
-    time.sleep(random.uniform(1, LONGEST_FAULT_SECONDS))
+    time.sleep(seconds)
     if fault == 'freeze':
         victim.send_signal(signal.SIGCONT)
     elif fault == 'partition':
@@ -179,10 +180,13 @@ def late_wills(received: Sequence[str]) -> list[str]:
     return late
 
 
-def run(faults: Sequence[str]) -> None:
+def run(faults: Sequence[str], seed: int) -> None:
+    """The seed fixes the victims, the faults' durations and the devices' choices, but not their timing."""
+    print(f'seed {seed}', flush=True)
+    choices = random.Random(seed)
     with cluster() as brokers, contextlib.ExitStack() as stack:
-        readers = [Device(f'reader{number}', '#', brokers) for number in range(3)]
-        members = [Device(f'member{number}', '$share/workers/data/#', brokers) for number in range(2)]
+        readers = [Device(f'reader{number}', '#', brokers, seed) for number in range(3)]
+        members = [Device(f'member{number}', '$share/workers/data/#', brokers, seed) for number in range(2)]
         devices = readers + members
         for device in devices:
             device.start()
@@ -193,8 +197,8 @@ def run(faults: Sequence[str]) -> None:
             for device in devices:
                 device.is_busy = True
             await_that(lambda: any(device.unacknowledged for device in devices), 'messages flow')
-            victim = random.choice(brokers)
-            inflict(fault, victim, brokers)
+            victim = choices.choice(brokers)
+            inflict(fault, victim, brokers, choices.uniform(1, LONGEST_FAULT_SECONDS))
             for device in devices:
                 device.is_busy = False
             await_that(lambda: not any(device.unacknowledged for device in devices), 'all messages are acknowledged')
@@ -215,6 +219,7 @@ if __name__ == '__main__':
     parser = argparse.ArgumentParser(prog='dev/run mqtt-fleet', description=__doc__)
     parser.add_argument('times', nargs='?', type=int, default=20, help='the number of faults')
     parser.add_argument('--faults', nargs='+', choices=FAULTS, default=FAULTS, help='the kinds of faults, which take turns')
+    parser.add_argument('--seed', type=int, default=int(time.time()), help='repeats the choices of an earlier run')
     options = parser.parse_args()
     signal.signal(signal.SIGTERM, signal.default_int_handler)
-    run([options.faults[number % len(options.faults)] for number in range(options.times)])
+    run([options.faults[number % len(options.faults)] for number in range(options.times)], options.seed)

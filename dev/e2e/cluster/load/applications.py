@@ -1,7 +1,6 @@
 """Client programs, each on a thread. They reconnect to a random node whenever their session fails."""
 
 import contextlib
-import random
 import socket
 import threading
 from typing import Any
@@ -21,6 +20,7 @@ POISON_ONE_IN = 97
 class Application:
     def __init__(self, cluster: Cluster) -> None:
         self._cluster = cluster
+        self._choices = cluster.fork_choices()
         self._stopped = threading.Event()
         self._thread: threading.Thread | None = None
         self._session: Any = None
@@ -45,7 +45,7 @@ class Application:
     def _run(self) -> None:
         while not self._stopped.wait(RETRY_SECONDS):
             # `wire` reports a timeout and a refused upgrade as an AssertionError.
-            with contextlib.suppress(OSError, Closed, RefusedError, AssertionError), random.choice(self._cluster.hosts).join(REALM, USER) as session:
+            with contextlib.suppress(OSError, Closed, RefusedError, AssertionError), self._choices.choice(self._cluster.hosts).join(REALM, USER) as session:
                 self._session = session
                 self.work(session)
 

@@ -124,6 +124,10 @@ class Cluster:
         with concurrent.futures.ThreadPoolExecutor() as pool:
             list(pool.map(Host.start, others))
 
+    def fork_choices(self) -> random.Random:
+        """Returns a seeded generator for another thread, whose timing then cannot change this cluster's choices."""
+        return random.Random(self._choices.random())
+
     def any_host(self) -> Host:
         return self._choices.choice(self.hosts)
 
