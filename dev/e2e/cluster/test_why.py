@@ -8,6 +8,7 @@ import urllib.request
 
 import pytest
 
+from node import await_converged
 from operated import PASSWORD, ask, cluster, comes_true, until
 from wire import CALL, ERROR, INVOCATION, MSGPACK, PUBLISH, REGISTER, RESULT, SUBSCRIBE, YIELD, Closed
 
@@ -49,7 +50,9 @@ def three():
         with nodes['a'].join(MASTER, 'bootstrap', token) as first:
             ask(first, 'starling.user.add', {'username': 'olga', 'password': PASSWORD, 'groups': ['observers']})
             ask(first, 'starling.user.add', {'username': 'root', 'password': PASSWORD, 'groups': ['administrators']})
-        until(lambda: nodes['c'].run('olga', MASTER, 'why', 'dropped').returncode == 0)
+        with nodes['a'].join(MASTER, 'root') as root:
+            await_converged(lambda: ask(root, 'starling.cluster.status'), nodes)
+        nodes['c'].run('olga', MASTER, 'why', 'dropped').check_returncode()
         with nodes['c'].join(MASTER, 'olga') as olga:
             until(lambda: not ask(olga, 'starling.top')['unreachable'])
         yield nodes

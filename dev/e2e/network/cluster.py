@@ -6,6 +6,7 @@ import contextlib
 from work import LOST, Work, administration, answer, joined  # before anything else of Autobahn: it chooses the framework
 from autobahn.wamp.types import SubscribeOptions
 from hosts import REALM
+from node import await_converged
 
 AGREEMENT_DEADLINE = 180
 
@@ -22,6 +23,15 @@ async def eventually(missing, what):
         await asyncio.wait_for(holds(), AGREEMENT_DEADLINE)
     except asyncio.TimeoutError:
         raise AssertionError(f'not within {AGREEMENT_DEADLINE} s: {what}; {last}') from None
+
+
+async def converged(source, hosts):
+    """Waits until the hosts have all administrative changes of the source."""
+    loop = asyncio.get_running_loop()
+    async with administration(source) as administrator:
+        def status():
+            return asyncio.run_coroutine_threadsafe(answer(administrator, 'starling.cluster.status'), loop).result().results[0]
+        await asyncio.to_thread(await_converged, status, [host.name for host in hosts], AGREEMENT_DEADLINE)
 
 
 class Cluster:

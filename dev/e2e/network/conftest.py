@@ -12,7 +12,7 @@ _suites = pathlib.Path(__file__).resolve().parents[1]
 sys.path += [str(_suites / folder) for folder in ('wire', 'python', 'restart')]
 
 from asyncio_session import run  # noqa: E402 (its place is known now; and before anything else of Autobahn: it chooses the framework)
-from cluster import Cluster  # noqa: E402
+from cluster import Cluster, converged  # noqa: E402
 from hosts import CLUSTER_PORT, Host, Network  # noqa: E402
 from work import make_operator  # noqa: E402
 
@@ -54,4 +54,5 @@ def hosts(network):
 @pytest.fixture(scope='session')
 def cluster(hosts, network):
     run(make_operator(hosts[0]))
+    run(converged(hosts[0], hosts))
     return Cluster(hosts, network)

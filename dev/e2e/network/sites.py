@@ -9,7 +9,7 @@ import time
 
 from work import LOST, administration, answer, make_operator  # before anything else of Autobahn: it chooses the framework
 from asyncio_session import run
-from cluster import AGREEMENT_DEADLINE
+from cluster import AGREEMENT_DEADLINE, converged
 from hosts import CLUSTER_PORT, REALM, Host, Network, command
 from toolchain import jdk
 
@@ -122,5 +122,6 @@ def sites(**sizes):
             list(pool.map(Host.start, hosts))
         for site in made:
             run(make_operator(site.hosts[0]))
+            run(converged(site.hosts[0], site.hosts))
             until(site.is_whole, f'links between the nodes of {site.name}')
         yield network, *made

@@ -3,7 +3,7 @@
 import itertools
 
 from work import PASSWORD, administration, answer, joined  # before anything else of Autobahn: it chooses the framework
-from cluster import eventually
+from cluster import converged
 
 REALM = 'com.example.team'
 # Each part of a split cluster adds its own of these. They have the same alias, and a group that the other part deletes.
@@ -27,12 +27,8 @@ class Team:
             await answer(administrator, 'starling.realm.create', {
                 'uri': REALM, 'authmethods': ['ticket'], 'groups': [{'name': 'crew'}, {'name': 'twins'}],
                 'sources': [{'usernames': 'all', 'authmethod': 'ticket'}]})
-        await eventually(self._unfounded, 'all nodes know the realm')
+        await converged(self._hosts[0], self._hosts)
         await self.change(self._hosts)
-
-    async def _unfounded(self):
-        """Returns the nodes that do not know the realm yet."""
-        return [host.name for host in self._hosts if not await _is_known(host)]
 
     async def change(self, hosts):
         """Adds somebody on each of the nodes, and removes somebody on the first one."""
@@ -61,11 +57,6 @@ class Team:
     async def misjudged(self, host):
         """Who should be able to log in on a node and is not, or the other way round."""
         return [name for name in sorted(self._there | self._gone) if await _enters(host, name) != (name in self._there)]
-
-
-async def _is_known(host):
-    async with administration(host) as administrator:
-        return REALM in str((await answer(administrator, 'starling.realm.list')).results)
 
 
 async def _enters(host, name):

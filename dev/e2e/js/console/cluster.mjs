@@ -57,6 +57,14 @@ export async function until(what, condition) {
   throw new Error(`not within a minute: ${what}`, { cause: last });
 }
 
+/** Waits until all nodes have the administrative changes of node a, like `await_converged` in wire/node.py. */
+function awaitConverged() {
+  return until('all nodes have all changes', async () => {
+    const { nodes } = await administer('cluster.status');
+    return nodes.filter(({ self, behind }) => self || behind === 0).length === cluster.nodes.length;
+  });
+}
+
 const connections = [];
 
 /** Joins the shop; `closed` has why the connection ended. */
@@ -115,9 +123,6 @@ export async function found() {
       grant('otto', 'starling.session.list', 'wamp.call'),
     ],
   }]);
-  const shop = async (node) => JSON.stringify(await administer('realm.export', [REALM], node));
-  for (const node of [b, c]) {
-    await until('all nodes have the realm', async () => (await shop(node)) === (await shop(a)));
-  }
   await administer('user.add', [MASTER, user('nina', 'observers')]);
+  await awaitConverged();
 }
