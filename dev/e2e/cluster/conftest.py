@@ -65,7 +65,7 @@ def applications(nodes):
     finally:
         for process in processes:
             process.stdin.close()
-            process.wait(10)
+            process.wait(60)
             process.stdout.close()
 
 

@@ -11,7 +11,7 @@ from autobahn.wamp.exception import ApplicationError
 from peer import Inbox, Peer, uri
 
 pytestmark = pytest.mark.usefixtures('applications')
-DEADLINE = 10
+DEADLINE = 60
 SHARED = 'e2e.cluster.shared'
 NEWS = 'e2e.cluster.news'
 

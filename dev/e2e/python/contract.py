@@ -596,7 +596,7 @@ async def ten_thousand_events_in_order(context):
             await publisher.publish(topic, index)
         else:
             publisher.publish_unacknowledged(topic, index)
-    await inbox.take(VOLUME, 50)
+    await inbox.take(VOLUME)
     assert inbox.items == list(range(VOLUME))
 
 

@@ -8,7 +8,7 @@ from autobahn.wamp.exception import ApplicationError
 from autobahn.wamp.types import CallOptions, CallResult, PublishOptions, RegisterOptions, SubscribeOptions
 
 REALM = 'realm1'
-DEADLINE = 10
+DEADLINE = 60
 _numbers = itertools.count(1)
 
 

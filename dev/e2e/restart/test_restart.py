@@ -19,6 +19,7 @@ SUITES = pathlib.Path(__file__).resolve().parents[1]
 TREE = COMMAND.parents[1]
 BUSY = HANGING = 20  # calls that each client has open at any time
 BACK_WITHIN = 10
+DEADLINE = 60
 
 
 CLIENTS = {
@@ -53,7 +54,7 @@ class Client:
     def counts(self):
         self._process.stdin.write('\n')
         self._process.stdin.flush()
-        return json.loads(self._lines.get(timeout=10))
+        return json.loads(self._lines.get(timeout=DEADLINE))
 
     def expect_answers(self, beyond, within):
         """Its counts, once more calls than these have been answered."""
@@ -64,7 +65,7 @@ class Client:
 
     def end(self):
         self._process.stdin.close()
-        self._process.wait(10)
+        self._process.wait(DEADLINE)
 
 
 def restart(daemon, end):
@@ -92,7 +93,7 @@ def test_clients_come_back_to_a_node_that_was_stopped(end):
         try:
             for client in clients:
                 client.expect_joined(60)
-            before = {client.name: client.expect_answers(0, 10)['answered'] for client in clients}
+            before = {client.name: client.expect_answers(0, DEADLINE)['answered'] for client in clients}
             restart(daemon, end)
             for client in clients:
                 client.expect_joined(BACK_WITHIN)

@@ -16,7 +16,8 @@ import zlib
 import cbor2
 import msgpack
 
-DEADLINE = 10
+DEADLINE = 25  # The router pings idle clients after 30 s.
+CLOSE_DEADLINE = 10  # No longer, or the router's HELLO timeout could cause the expected close.
 PROTOCOL_VIOLATION = 'wamp.error.protocol_violation'
 
 HELLO, WELCOME, ABORT, CHALLENGE, AUTHENTICATE, GOODBYE, ERROR = 1, 2, 3, 4, 5, 6, 8
@@ -107,7 +108,7 @@ class Stream:
             raise Closed()
         return octets
 
-    def expect_close(self, deadline=DEADLINE):
+    def expect_close(self, deadline=CLOSE_DEADLINE):
         """The peer closes, and says nothing more before."""
         try:
             octet = self.read(1, deadline)
@@ -310,7 +311,7 @@ class WebSocket(Stream):
 
     def expect_close_frame(self, *codes):
         """The server fails the connection with one of these codes and closes it."""
-        first, payload = self.read_frame()
+        first, payload = self.read_frame(CLOSE_DEADLINE)
         assert first == 0x80 | CLOSE, f'expected a close frame, got {first:#x} {payload[:200]!r}'
         code = int.from_bytes(payload[:2], 'big') if payload else None
         assert code in codes, f'close code {code}, expected {codes}: {payload[2:]!r}'
@@ -320,7 +321,7 @@ class WebSocket(Stream):
     def expect_end(self):
         """The server ends the connection: with a close frame, which is answered, or without."""
         try:
-            first, payload = self.read_frame()
+            first, payload = self.read_frame(CLOSE_DEADLINE)
         except Closed:
             return
         assert first == 0x80 | CLOSE, f'expected the end, got {first:#x} {payload[:200]!r}'

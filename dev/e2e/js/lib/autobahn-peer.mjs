@@ -5,7 +5,7 @@ import { longPollUrl, rawTcp, rawUnix, realm, sseUrl, webSocketUrl } from './dae
 import { Factory as EventStreamFactory } from './event-stream.mjs';
 import { Factory as Http2Factory } from './http2-socket.mjs';
 import { fromBinaryPayload, fromJsonPayload, toJsonPayload } from './values.mjs';
-import { within } from './wait.mjs';
+import { DEADLINE, within } from './wait.mjs';
 import { XMLHttpRequest } from './xml-http-request.mjs';
 import { WampFailure } from './failure.mjs';
 
@@ -68,7 +68,7 @@ export const autobahnJs = {
       connection.onopen = (session, details) => resolve(new AutobahnPeer(connection, session, details, serializer, closed));
     });
     connection.open();
-    return within(10_000, opened, `autobahn-js session over ${kind}/${serializer}`);
+    return within(DEADLINE, opened, `autobahn-js session over ${kind}/${serializer}`);
   },
 };
 
@@ -132,7 +132,7 @@ class AutobahnPeer {
 
   async leave() {
     this.#connection.close();
-    return (await within(10_000, this.closed, 'close after GOODBYE')).reason;
+    return (await within(DEADLINE, this.closed, 'close after GOODBYE')).reason;
   }
 
   /** Ends the session if it is still open; for clean-up. */

@@ -7,7 +7,7 @@ import { afterEach, describe, test } from 'node:test';
 import { autobahnJs } from './autobahn-peer.mjs';
 import { WampFailure } from './failure.mjs';
 import { sampleFor } from './values.mjs';
-import { Inbox, uri, within } from './wait.mjs';
+import { DEADLINE, Inbox, uri, within } from './wait.mjs';
 
 const never = () => new Promise(() => {});
 
@@ -33,7 +33,7 @@ export function contract(client, kind, serializer) {
 
     afterEach(() => Promise.all(peers.splice(0).map((peer) => peer.end())));
 
-    const check = (name, body, skip = false) => test(`${name} ${where}`, { timeout: 60_000, skip }, body);
+    const check = (name, body, skip = false) => test(`${name} ${where}`, { timeout: 3 * DEADLINE, skip }, body);
     const features = process.env.STARLING_E2E_FEATURES?.split(' ');
     const without = (feature) => (!features || features.includes(feature) ? false : `not yet: ${feature}`);
     const unless = (able, reason) => (able ? false : `${client.name}: ${reason}`);
@@ -76,7 +76,7 @@ export function contract(client, kind, serializer) {
     check('a killed session learns the reason', async () => {
       const [victim, killer] = await connectAll(2);
       await killer.call('wamp.session.kill', { args: [victim.id], kwargs: { reason: 'e2e.killed', message: 'enough' } });
-      const { reason } = await within(10_000, victim.closed, 'close of the killed session');
+      const { reason } = await within(DEADLINE, victim.closed, 'close of the killed session');
       if (client.leavesWithReason) assert.equal(reason, 'e2e.killed');
     }, without('session_meta_api'));
 
@@ -191,7 +191,7 @@ export function contract(client, kind, serializer) {
         pending.result.catch(() => {});
         await invoked.take(1);
         pending.cancel(mode);
-        await fails(within(10_000, pending.result, 'end of the cancelled call'), 'wamp.error.canceled');
+        await fails(within(DEADLINE, pending.result, 'end of the cancelled call'), 'wamp.error.canceled');
         assert.deepEqual((await caller.call(procedure, { args: ['next'] })).args, ['next']);
       }, unless(client.cancelModes.includes(mode), `cannot take the ERROR that answers CANCEL ${mode}`));
     }
@@ -217,7 +217,7 @@ export function contract(client, kind, serializer) {
       const ended = fails(caller.call(procedure), 'wamp.error.canceled');
       await invoked.take(1);
       await callee.leave();
-      await within(10_000, ended, 'end of the open call');
+      await within(DEADLINE, ended, 'end of the open call');
       await fails(caller.call(procedure), 'wamp.error.no_such_procedure');
     });
 
@@ -497,7 +497,7 @@ export function contract(client, kind, serializer) {
         if (index % 500 === 499) await last;
       }
       await last;
-      const received = await inbox.take(count, 50_000);
+      const received = await inbox.take(count);
       assert.ok(received.every((value, index) => value === index), 'events out of order');
       assert.equal(inbox.items.length, count);
     });

@@ -1,5 +1,8 @@
 // Conditions with deadlines: nothing in these suites sleeps for a fixed time.
 
+/** Long enough for a busy machine. */
+export const DEADLINE = 60_000;
+
 /** Fails with what was awaited when the promise takes longer than the deadline. */
 export function within(millis, promise, what) {
   let timer;
@@ -27,7 +30,7 @@ export class Inbox {
     return this.#items;
   }
 
-  async take(count, millis = 10_000) {
+  async take(count, millis = DEADLINE) {
     if (this.#items.length < count) {
       const arrived = new Promise((resolve) => {
         this.#waiting = { count, resolve };

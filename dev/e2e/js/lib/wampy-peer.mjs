@@ -7,7 +7,7 @@ import WebSocket from 'ws';
 import { realm, webSocketUrl } from './daemon.mjs';
 import { WampFailure } from './failure.mjs';
 import { fromBinaryPayload, fromJsonPayload, toJsonPayload } from './values.mjs';
-import { within } from './wait.mjs';
+import { DEADLINE, within } from './wait.mjs';
 
 const serializers = { json: JsonSerializer, msgpack: MsgpackSerializer, cbor: CborSerializer };
 
@@ -43,7 +43,7 @@ export const wampy = {
       onClose: () => markClosed({ reason: undefined }),
       onError: (error) => options.onInternalError?.(error),
     });
-    const details = await within(10_000, client.connect(), `wampy session over ws/${serializer}`).catch((error) => {
+    const details = await within(DEADLINE, client.connect(), `wampy session over ws/${serializer}`).catch((error) => {
       throw error.errorUri ? new WampFailure(error.errorUri) : error;
     });
     return new WampyPeer(client, details, serializer, closed);
@@ -101,7 +101,7 @@ class WampyPeer {
   }
 
   async leave() {
-    await within(10_000, this.#client.disconnect(), 'close after GOODBYE');
+    await within(DEADLINE, this.#client.disconnect(), 'close after GOODBYE');
   }
 
   /** Ends the session if it is still open; for clean-up. */

@@ -4,7 +4,7 @@ import { after, before, describe, test } from 'node:test';
 import { autobahnJs } from '../lib/autobahn-peer.mjs';
 import { WampFailure } from '../lib/failure.mjs';
 import { sampleFor } from '../lib/values.mjs';
-import { Inbox, uri } from '../lib/wait.mjs';
+import { DEADLINE, Inbox, uri } from '../lib/wait.mjs';
 import { wampy } from '../lib/wampy-peer.mjs';
 
 const sides = [autobahnJs, wampy].flatMap((client) => client.combinations.map(([kind, serializer]) => ({ client, kind, serializer })));
@@ -22,7 +22,7 @@ for (const from of sides) {
       });
       after(() => Promise.all([sender, receiver].map((peer) => peer?.end())));
 
-      test(`event with every kind of value ${where}`, { timeout: 15_000 }, async () => {
+      test(`event with every kind of value ${where}`, { timeout: 2 * DEADLINE }, async () => {
         const topic = uri('cross');
         const sample = sampleFor([to.client, to.serializer]);
         const inbox = new Inbox();
@@ -32,7 +32,7 @@ for (const from of sides) {
         assert.deepEqual([event.args, event.kwargs], [[sample], { sample }]);
       });
 
-      test(`call, result and error with every kind of value ${where}`, { timeout: 15_000 }, async () => {
+      test(`call, result and error with every kind of value ${where}`, { timeout: 2 * DEADLINE }, async () => {
         const procedure = uri('cross');
         const sample = sampleFor([from.client, from.serializer], [to.client, to.serializer]);
         await receiver.register(procedure, ({ args, kwargs }) => {

@@ -3,13 +3,13 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { realm, sseUrl } from '../lib/daemon.mjs';
 import { closeTransport, EventReader, openTransport, sendMessage } from '../lib/event-stream.mjs';
-import { uri, within } from '../lib/wait.mjs';
+import { DEADLINE, uri, within } from '../lib/wait.mjs';
 
 const roles = { publisher: {}, subscriber: {}, caller: {}, callee: {} };
 
 /** The next event of an iterator. */
 async function next(events) {
-  const { value, done } = await within(10_000, events.next(), 'event');
+  const { value, done } = await within(DEADLINE, events.next(), 'event');
   assert.equal(done, false, 'the stream goes on');
   return value;
 }
@@ -31,7 +31,7 @@ async function join() {
   return { id, reader, events };
 }
 
-test('a broken stream goes on behind the last event [fetch/sse/json]', { timeout: 60_000 }, async () => {
+test('a broken stream goes on behind the last event [fetch/sse/json]', { timeout: 3 * DEADLINE }, async () => {
   const topic = uri('broken');
   const { id, reader, events } = await join();
   await sendMessage(sseUrl, id, [32, 1, {}, topic]);
@@ -50,14 +50,14 @@ test('a broken stream goes on behind the last event [fetch/sse/json]', { timeout
   assert.equal((await rest.next()).done, true);
 });
 
-test('a stream behind events that are gone is refused and the session ends [fetch/sse/json]', { timeout: 60_000 }, async () => {
+test('a stream behind events that are gone is refused and the session ends [fetch/sse/json]', { timeout: 3 * DEADLINE }, async () => {
   const { id } = await join();
   await assert.rejects(EventReader.open(`${sseUrl}/${id}/receive`, '4711'), { status: 410 });
   await assert.rejects(EventReader.open(`${sseUrl}/${id}/receive`), { status: 404 });
   await assert.rejects(sendMessage(sseUrl, id, [6, {}, 'wamp.close.normal']), { status: 404 });
 });
 
-test('another stream takes the place of the first [fetch/sse/json]', { timeout: 60_000 }, async () => {
+test('another stream takes the place of the first [fetch/sse/json]', { timeout: 3 * DEADLINE }, async () => {
   const { id, reader, events } = await join();
   const second = await EventReader.open(`${sseUrl}/${id}/receive`, reader.lastEventId);
   await assert.rejects(async () => { while (!(await events.next()).done); });

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { after, before, test } from 'node:test';
 import { realm, webSocketUrl } from '../lib/daemon.mjs';
 import { connect, extendedConnect, openSocket } from '../lib/http2-socket.mjs';
-import { uri, within } from '../lib/wait.mjs';
+import { DEADLINE, uri, within } from '../lib/wait.mjs';
 
 const url = new URL(webSocketUrl.replace('ws:', 'http:'));
 const roles = { publisher: {}, subscriber: {}, caller: {}, callee: {} };
@@ -20,7 +20,7 @@ async function join(on = session) {
   let wake = () => {};
   socket.on('message', (data) => { messages.push(JSON.parse(data)); wake(); });
   const receive = async () => {
-    while (!messages.length) await within(10_000, new Promise((resolve) => { wake = resolve; }), 'message');
+    while (!messages.length) await within(DEADLINE, new Promise((resolve) => { wake = resolve; }), 'message');
     return messages.shift();
   };
   const send = (message) => socket.send(JSON.stringify(message));
@@ -43,7 +43,7 @@ test(`extended CONNECT is offered, streams are limited ${where}`, () => {
   assert.equal(session.settings.maxConcurrentStreams, 100);
 });
 
-test(`sessions share a connection ${where}`, { timeout: 60_000 }, async () => {
+test(`sessions share a connection ${where}`, { timeout: 3 * DEADLINE }, async () => {
   const topic = uri('shared');
   const subscribers = await Promise.all(Array.from({ length: 50 }, () => join()));
   for (const { send, receive } of subscribers) {
@@ -59,7 +59,7 @@ test(`sessions share a connection ${where}`, { timeout: 60_000 }, async () => {
   }));
 });
 
-test(`a stream that is not read does not stop the others ${where}`, { timeout: 60_000 }, async () => {
+test(`a stream that is not read does not stop the others ${where}`, { timeout: 3 * DEADLINE }, async () => {
   const [slow, fast] = [await join(), await join()];
   const topic = uri('slow');
   for (const { send, receive } of [slow, fast]) {
@@ -78,7 +78,7 @@ test(`a stream that is not read does not stop the others ${where}`, { timeout: 6
   for (const { socket } of [slow, fast, publisher]) socket.terminate();
 });
 
-test(`a stream that is reset ends its session alone ${where}`, { timeout: 60_000 }, async () => {
+test(`a stream that is reset ends its session alone ${where}`, { timeout: 3 * DEADLINE }, async () => {
   const [callee, caller] = [await join(), await join()];
   const procedure = uri('reset');
   callee.send([64, 1, {}, procedure]);
@@ -91,7 +91,7 @@ test(`a stream that is reset ends its session alone ${where}`, { timeout: 60_000
   caller.socket.terminate();
 });
 
-test(`what cannot be a WebSocket is refused ${where}`, { timeout: 60_000 }, async () => {
+test(`what cannot be a WebSocket is refused ${where}`, { timeout: 3 * DEADLINE }, async () => {
   const good = { 'sec-websocket-protocol': 'wamp.2.json' };
   const refused = async (path, headers) => (await extendedConnect(session, path, headers)).answer[':status'];
   assert.equal(await refused('/other', good), 404);
@@ -103,7 +103,7 @@ test(`what cannot be a WebSocket is refused ${where}`, { timeout: 60_000 }, asyn
   socket.terminate();
 });
 
-test(`requests are served as over HTTP/1.1 ${where}`, { timeout: 60_000 }, async () => {
+test(`requests are served as over HTTP/1.1 ${where}`, { timeout: 3 * DEADLINE }, async () => {
   assert.equal((await exchange({ ':path': '/nothing' })).status, 404);
   const base = '/wamp/longpoll';
   const opened = await exchange({ ':method': 'POST', ':path': `${base}/open` }, '{"protocols":["wamp.2.json"]}');
@@ -114,7 +114,7 @@ test(`requests are served as over HTTP/1.1 ${where}`, { timeout: 60_000 }, async
   assert.equal((await post('close')).status, 204);
 });
 
-test(`server-sent events come on a stream ${where}`, { timeout: 60_000 }, async () => {
+test(`server-sent events come on a stream ${where}`, { timeout: 3 * DEADLINE }, async () => {
   const base = '/wamp/sse';
   const { transport } = JSON.parse((await exchange({ ':method': 'POST', ':path': `${base}/open` }, '{"protocols":["wamp.2.json.sse"]}')).text);
   const stream = session.request({ ':path': `${base}/${transport}/receive` });

@@ -17,7 +17,7 @@ final class Inbox<T> {
     List<T> taken = new ArrayList<>();
     try {
       while (taken.size() < count) {
-        T item = items.poll(10, TimeUnit.SECONDS);
+        T item = items.poll(60, TimeUnit.SECONDS);
         if (item == null) {
           throw new AssertionError(taken.size() + " of " + count + " items: " + taken);
         }

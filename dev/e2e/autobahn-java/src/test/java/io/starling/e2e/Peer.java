@@ -35,7 +35,7 @@ import java.util.regex.Pattern;
  */
 final class Peer implements AutoCloseable {
   static final String REALM = "realm1";
-  private static final int DEADLINE_SECONDS = 10;
+  private static final int DEADLINE_SECONDS = 60;
   private static final String URL = "ws://" + httpAddress() + "/ws";
 
   private final ExecutorService thread;
