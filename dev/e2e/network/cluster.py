@@ -37,9 +37,30 @@ async def converged(source, hosts):
 class Cluster:
     """The nodes with their clients, for one test."""
 
-    def __init__(self, hosts, network):
+    def __init__(self, hosts, network, pause=0):
         self.hosts, self.network = hosts, network
         self.works = [Work(host, [each.name for each in hosts]) for host in hosts]
+        self._pause = pause
+        self._pace(pause)
+
+    def _pace(self, pause):
+        for work in self.works:
+            work.pause = pause
+
+    @contextlib.contextmanager
+    def at_full_speed(self):
+        """Clients make no pauses, so that what happens in this block meets calls and changes in flight."""
+        self._pace(0)
+        try:
+            yield
+        finally:
+            self._pace(self._pause)
+
+    async def kill(self, host):
+        """Kills a node while its clients work at full speed."""
+        with self.at_full_speed():
+            await self.progress()
+            await asyncio.to_thread(host.kill)
 
     @contextlib.asynccontextmanager
     async def working(self):

@@ -19,6 +19,7 @@ from work import make_operator  # noqa: E402
 # Told to stop (dev/e2e/run.sh does so after a while), the daemons and namespaces that the tests made are removed as well.
 signal.signal(signal.SIGTERM, signal.default_int_handler)
 NAMES = ['a', 'b', 'c']
+CLIENT_PAUSE = 0 if 'STARLING_TROUBLE_SECONDS' in os.environ else 0.05  # Without it, clients use all CPU while a test waits.
 
 
 @pytest.fixture(scope='session')
@@ -55,4 +56,4 @@ def hosts(network):
 def cluster(hosts, network):
     run(make_operator(hosts[0]))
     run(converged(hosts[0], hosts))
-    return Cluster(hosts, network)
+    return Cluster(hosts, network, CLIENT_PAUSE)

@@ -111,11 +111,11 @@ def test_a_node_comes_back_with_an_old_disk(cluster, tmp_path):
     old = cluster.hosts[0]
 
     async def trouble():
-        await asyncio.to_thread(old.kill)
+        await cluster.kill(old)
         shutil.copytree(old.data, tmp_path / 'data')
         await asyncio.to_thread(old.start)
         await cluster.progress()
-        await asyncio.to_thread(old.kill)
+        await cluster.kill(old)
         cluster.works[0].lost_its_disk()
         shutil.rmtree(old.data)
         shutil.copytree(tmp_path / 'data', old.data)
@@ -127,7 +127,7 @@ def test_a_node_comes_back_with_an_empty_disk(cluster):
     empty = cluster.hosts[1]
 
     async def trouble():
-        await asyncio.to_thread(empty.kill)
+        await cluster.kill(empty)
         cluster.works[1].lost_its_disk()
         shutil.rmtree(empty.data)
         async with administration(cluster.hosts[0]) as administrator:

@@ -47,10 +47,11 @@ def test_a_third_node_carries_the_link(cluster):
             await cluster.progress()  # Who has met the break has got over it.
             before = lost(cluster), await events_lost(cluster.hosts)
             await cluster.progress()
-            cluster.network.repair()
-            for host in (a, b):
-                await says(host)
-            await cluster.progress()
+            with cluster.at_full_speed():
+                cluster.network.repair()
+                for host in (a, b):
+                    await says(host)
+                await cluster.progress()
             assert (lost(cluster), await events_lost(cluster.hosts)) == before
     run(case())
 

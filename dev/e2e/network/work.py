@@ -105,6 +105,7 @@ class Work:
 
     def __init__(self, host, names):
         self.host, self.names = host, names
+        self.pause = 0  # seconds between two calls, and between two changes
         self.there, self.removed, self.unsure = set(), set(), set()
         self.local = set()  # of those there and removed, what no other node had when it was answered
         self.changes = self.calls = self.events = 0
@@ -153,6 +154,7 @@ class Work:
                     name = min(self.there)
                     self.there.discard(name)
                     await self._change(session, self.removed, name, 'starling.user.delete', name)
+                await asyncio.sleep(self.pause)
 
     async def _change(self, session, done, name, procedure, argument):
         self.unsure.add(name)
@@ -191,6 +193,7 @@ class Work:
                     self.calls += 1
                     if name == ANYBODY:
                         self.waits.append(time.monotonic() - begun)
+                    await asyncio.sleep(self.pause)
                 except ApplicationError as failure:
                     assert failure.error in AWAY, failure
                     self.failures[name, failure.error] += 1

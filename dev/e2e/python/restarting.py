@@ -10,6 +10,7 @@ import sys
 from autobahn.asyncio.component import Component
 
 BUSY = HANGING = 20
+ECHO_SECONDS = 0.1  # The delay keeps calls open without using all CPU.
 
 
 class Work:
@@ -48,8 +49,8 @@ async def main(url):
     component = Component(transports=url, realm='realm1')
 
     @component.register('e2e.restart.autobahn-python.echo')
-    def echo(text):
-        return text
+    async def echo(text):
+        return await asyncio.sleep(ECHO_SECONDS, text)
 
     @component.register('e2e.restart.autobahn-python.hang')
     async def hang(_text):

@@ -10,6 +10,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
@@ -22,6 +24,10 @@ final class Restarting implements SessionListener {
 
   private static final int BUSY = 20;
   private static final int HANGING = 20;
+
+  /** The delay keeps calls open without using all CPU. */
+  private static final Executor LATER =
+      CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS);
 
   private final CountDownLatch registered = new CountDownLatch(1);
   private final LongAdder begun = new LongAdder();
@@ -90,7 +96,11 @@ final class Restarting implements SessionListener {
                     .build())
             .join();
     work.client = client;
-    client.register("e2e.restart.starling.echo", invocation -> invocation.args()).join();
+    client
+        .register(
+            "e2e.restart.starling.echo",
+            invocation -> CompletableFuture.supplyAsync(invocation::args, LATER))
+        .join();
     client.register("e2e.restart.starling.hang", _ -> new CompletableFuture<>()).join();
     work.registered.countDown();
     BufferedReader lines =

@@ -1,6 +1,9 @@
 // What each client does here: it calls procedures of its own without pause, some of which never answer, and counts the calls.
+import { setTimeout } from 'node:timers/promises';
+
 const BUSY = 20;
 const HANGING = 20;
+const ECHO_MILLIS = 100;
 
 export class Work {
   #begun = 0;
@@ -38,5 +41,8 @@ export class Work {
     process.stdin.on('end', () => process.exit());
   }
 }
+
+/** The delay keeps calls open without using all CPU. */
+export const echo = (result) => setTimeout(ECHO_MILLIS, result);
 
 export const never = () => new Promise(() => {});
