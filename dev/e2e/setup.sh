@@ -10,6 +10,7 @@ debian_packages=(
   binutils
   buildah
   chromium
+  chromium-headless-shell
   curl
   e2fsprogs
   gcc

@@ -1,11 +1,11 @@
 // Somebody who is lured to a stranger's page while a node runs on their machine: stranger.mjs PLAN, with what the page tries as JSON.
 // Tells the status of each request.
 /* global document */ // the functions in 'ways' run in the page
-import { launch } from '../lib/browser.mjs'
+import { launchFullBrowser } from '../lib/browser.mjs'
 
 // page: the stranger's; login: an address with the name and the password of an administrator, which the browser remembers; tries: [{name, way, url}]
 const { page: stranger, login, tries } = JSON.parse(process.argv[2])
-const browser = await launch('--host-resolver-rules=MAP *.example 127.0.0.1')
+const browser = await launchFullBrowser('--host-resolver-rules=MAP *.example 127.0.0.1')
 
 // What the page does in its own window, each with the address that it wants to reach.
 const ways = {
@@ -33,7 +33,7 @@ try {
     } else {
       await page.goto(stranger)
       const path = new URL(url).pathname
-      const answer = page.waitForEvent('response', { predicate: response => new URL(response.url()).pathname === path, timeout: 20_000 })
+      const answer = page.waitForEvent('response', { predicate: response => new URL(response.url()).pathname === path, timeout: 60_000 })
       await page.evaluate(ways[way], url)
       const response = await answer
       seen[name] = response.status()

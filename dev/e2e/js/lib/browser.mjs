@@ -1,11 +1,22 @@
 // Chromium that connects to nobody but the hosts of a test.
-import { execFileSync } from 'node:child_process'
+import { spawnSync } from 'node:child_process'
 import { chromium } from 'playwright-core'
 
+const which = program => spawnSync('which', [program], { encoding: 'utf8' }).stdout.trim()
+
+/** Prefers the headless shell, which has the same engine and needs less CPU time. */
 export function launch(...args) {
-  const executablePath = process.env.CHROMIUM ?? execFileSync('which', ['chromium'], { encoding: 'utf8' }).trim()
+  return start(which('chromium-headless-shell') || which('chromium'), args)
+}
+
+/** For tests of what the browser itself does, such as remembering a login. */
+export function launchFullBrowser(...args) {
+  return start(which('chromium'), args)
+}
+
+function start(program, args) {
   return chromium.launch({
-    executablePath,
+    executablePath: process.env.CHROMIUM ?? program,
     args: [
       '--no-proxy-server',
       '--disable-quic',

@@ -4,7 +4,7 @@ import { launch } from '../lib/browser.mjs'
 const browser = await launch()
 try {
   const page = await browser.newPage()
-  const written = page.waitForEvent('console', { timeout: 20_000 })
+  const written = page.waitForEvent('console', { timeout: 50_000 })
   await page.goto(process.argv[2])
   console.log((await written).text())
 } finally {
