@@ -10,7 +10,7 @@ import threading
 import time
 
 from daemon import COMMAND
-from toolchain import jdk
+from toolchain import java
 
 SUITES = pathlib.Path(__file__).resolve().parents[1]
 REALM, TOPIC, PROCEDURE = 'orders', 'com.example.orders', 'com.example.on_order'
@@ -20,7 +20,7 @@ WORKERS = {
     'autobahn-js': ['node', '--no-deprecation', SUITES / 'js/consumers/autobahn.mjs'],
     'wampy': ['node', SUITES / 'js/consumers/wampy.mjs'],
     'autobahn-python': [sys.executable, SUITES / 'cluster/worker.py'],
-    'java': [jdk(), '-cp', COMMAND.parents[1] / 'lib/*', SUITES / 'java-worker/Worker.java'],
+    'java': java('-cp', COMMAND.parents[1] / 'lib/*', SUITES / 'java-worker/Worker.java'),
 }
 
 

@@ -25,13 +25,14 @@ sys.path += [str(SUITES / 'wire')]
 
 from nodes import Home, Node, cluster_port  # noqa: E402 (its place is known now)
 from toolchain import jdk  # noqa: E402
-from wire import PUBLISH, PUBLISHED, RawSocket, Session  # noqa: E402
+from wire import PUBLISH, PUBLISHED, RawSocket, Session, http_get  # noqa: E402
 
 REALM, ORDERS, FAILED, REMINDERS = 'shop', 'com.shop.orders', 'com.shop.failed', 'com.shop.reminders'
 HISTORIES = ', '.join(f'{{uri: {topic}, durable: true, events: 5000000}}' for topic in (ORDERS, FAILED, REMINDERS))
 REALMS = f'[{{uri: {REALM}, security_enabled: false, event_history: [{HISTORIES}]}}]'
 WORKERS = (['node', '--no-deprecation', SUITES / 'js/consumers/billing.mjs'], [sys.executable, SUITES / 'cluster/billing_worker.py'])
 FAULTS = ['reject'] * 10 + ['retry'] * 10 + ['crash']
+ALARM = 'consumer_dead_letters'
 BATCH = 1000
 PATIENCE = 300  # seconds
 HEAP_BYTES_PER_EVENT_MAX = 8
@@ -76,9 +77,14 @@ class Shop:
         self.asked = next(name for name in self.nodes if name != owner)
         return self.nodes[owner]
 
-    def has_alarm(self) -> bool:
-        """Returns whether any node reports dead letters."""
-        return 'consumer_dead_letters' in self.home.run('alarm', 'list', '--node', self.asked, '--json').stdout
+    def await_alarm(self, is_raised: bool) -> None:
+        """Waits until the command reports dead letters, or no longer does. Polls the metrics first, which needs far less CPU."""
+        def metrics() -> bytes:
+            return b''.join(http_get(node.address('admin-http'), '/metrics')[2] for node in self.nodes.values() if node.is_running())
+
+        what = 'the alarm' if is_raised else 'the alarm to clear'
+        wait_for(f'{what} in the metrics', lambda: (f'name="{ALARM}"'.encode() in metrics()) == is_raised)
+        wait_for(what, lambda: (ALARM in self.home.run('alarm', 'list', '--node', self.asked, '--json').stdout) == is_raised)
 
     def publish(self, topic: str, events: Iterable[tuple[int, dict[str, object]]]) -> None:
         """Returns when all events are on disk."""
@@ -140,7 +146,7 @@ def repair_failed_orders(shop: Shop, orders: int) -> None:
         shop.publish(ORDERS, ((order, {'customer': order % 100, 'fault': faults.get(order)}) for order in range(orders)))
         wait_for('the orders', lambda: all(counts['billed', order] for order in range(orders) if order not in faults))
         wait_for('the consumers', lambda: all(each['pending'] == 0 and each['in_flight'] == 0 for each in map(shop.consumer, ('billing', 'audit'))))
-        wait_for('the alarm', shop.has_alarm)
+        shop.await_alarm(is_raised=True)
         letters = shop.run('consumer', 'dead-letters', 'list', REALM, 'billing')
         assert sorted(letter['args'][0] for letter in letters) == sorted(faults), letters
         assert shop.consumer('billing')['dead_letters'] == len(faults)
@@ -153,7 +159,7 @@ def repair_failed_orders(shop: Shop, orders: int) -> None:
         owner.kill()
         replayed_at_kill = (counts - before).total()
         wait_for('the replay', lambda: all(counts['billed', order] for order in faults) and shop.consumer('billing')['pending'] == 0)
-        wait_for('the alarm to clear', lambda: not shop.has_alarm())
+        shop.await_alarm(is_raised=False)
         since = counts - before
     assert set(since) == {('billed', order) for order in faults}, since
     assert max(since.values()) <= 2, since

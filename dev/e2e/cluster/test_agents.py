@@ -7,7 +7,7 @@ import subprocess
 import asyncio_session as autobahn  # before anything else of Autobahn: it chooses the framework
 import pytest
 from test_cluster import answer, joined
-from toolchain import jdk
+from toolchain import java
 
 pytestmark = pytest.mark.usefixtures('applications')
 SUITES = pathlib.Path(__file__).resolve().parents[1]
@@ -42,7 +42,7 @@ def test_typescript_lists_and_calls_tools_of_another_node(url, version):
 
 def test_java_lists_and_calls_tools_of_another_node(url):
     jars = SUITES / 'target/java-agent'
-    lines = output(jdk(), '-cp', jars / '*', SUITES / 'java-agent/Agent.java', url, TOOL, 'hello').splitlines()
+    lines = output(*java('-cp', jars / '*', SUITES / 'java-agent/Agent.java', url, TOOL, 'hello')).splitlines()
     assert lines.count(TOOL) == 2
     assert lines.count('{said=HELLO}') == 2
 

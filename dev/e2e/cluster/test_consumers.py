@@ -39,6 +39,7 @@ def test_each_event_is_done_whoever_is_killed():
         while len(workers.by) < len(WORKERS):  # until each has started
             early += 1
             publish(others[0], [early])
+            time.sleep(0.05)
         numbers = list(range(early + 1, early + EVENTS + 1))
         for begin in range(0, EVENTS, EVENTS // 10):
             publish(others[0], numbers[begin:begin + EVENTS // 10])

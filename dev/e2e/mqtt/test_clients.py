@@ -14,7 +14,7 @@ import wire
 from node import run_command
 from snippets import find
 from terminal import READY, Terminal, free_ports
-from toolchain import jdk
+from toolchain import java
 
 HERE = pathlib.Path(__file__).resolve().parent
 DEADLINE = 60
@@ -137,7 +137,7 @@ def test_sparkplug_client(node):
 def test_hivemq_client(node, stack):
     mosquitto('pub', node, '-q', 2, '-r', '-t', 'hive/greeting', '-m', 'hello').check_returncode()
     callee = wamp(stack, node, [64, 1, {}, 'hive.shout'])
-    command = [jdk(), '-XX:TieredStopAtLevel=1', '-cp', HERE.parent / 'target/mqtt/*', HERE / 'HiveClient.java', *map(str, node.address('mqtt'))]
+    command = java('-cp', HERE.parent / 'target/mqtt/*', HERE / 'HiveClient.java', *map(str, node.address('mqtt')))
     client = stack.enter_context(subprocess.Popen(command, stdout=subprocess.PIPE, text=True))
     stack.callback(client.kill)
 

@@ -62,8 +62,9 @@ class Terminal:
         self._running = []
 
     def _open(self, line, **streams):
+        node_options = {'STARLING_JAVA_OPTS': os.environ.get('STARLING_E2E_NODE_OPTS', '')} if 'starling start' in line else {}
         return subprocess.Popen(
-            ['bash', '-c', line], cwd=self.home, env=self.environment, stdin=subprocess.DEVNULL, text=True, start_new_session=True, **streams)
+            ['bash', '-c', line], cwd=self.home, env=node_options | self.environment, stdin=subprocess.DEVNULL, text=True, start_new_session=True, **streams)
 
     def run(self, line):
         """Runs a line to its end, which has to be a good one; returns what it prints."""

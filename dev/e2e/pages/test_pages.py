@@ -56,6 +56,7 @@ def test_quick_start(terminal):
     build, first = find('README.md', 'sh', './mvnw -B package').text.strip().split(' && ')
     assert build == './mvnw -B package -DskipTests'
     assert find('README.md', 'sh', './mvnw -B verify').text == './mvnw -B verify\n', 'the rest is what .ci/run runs'
+    terminal.environment['STARLING_JAVA_OPTS'] = ''  # This node runs with the JVM options that users get.
     start(terminal, starling(first))
     register, call = [starling(each.text).strip() for each in all_snippets() if each.page == 'README.md' and each.text.startswith('distribution/')]
     terminal.start(register, until='{"registered"')
@@ -221,7 +222,7 @@ def start_broker(terminal):
     (terminal.home / 'broker/meta.properties').write_text('version=1\ncluster.id=c3RhcmxpbmctcGFnZXMtMQ\nnode.id=1\n', encoding='utf-8')
     (terminal.home / 'server.properties').write_text(BROKER.format(port=port, controller=controller), encoding='utf-8')
     classes = (ROOT / 'kafka-bridge/target/broker.classpath').read_text(encoding='utf-8').strip()
-    terminal.start(f'java -Xmx512m -XX:TieredStopAtLevel=1 -cp {classes} kafka.Kafka server.properties')
+    terminal.start(f'java -Xmx512m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp {classes} kafka.Kafka server.properties')
     terminal.run(f'until kcat -L -b localhost:{port}; do sleep 0.2; done')
     return port
 

@@ -88,7 +88,7 @@ def stored_invoices(daemon):
 
 
 def test_each_recipe_continues_after_a_reconnect():
-    with Daemon(realms=SHOP) as daemon, contextlib.ExitStack() as running:
+    with Daemon(realms=SHOP, security__pbkdf_iterations=5000) as daemon, contextlib.ExitStack() as running:
         publish(daemon, 1)
         clients = []
         for name in CLIENTS:

@@ -12,7 +12,7 @@ import time
 import pytest
 
 from daemon import COMMAND, Daemon
-from toolchain import jdk
+from toolchain import java
 from wire import INVOCATION, YIELD, Closed, RawSocket, Session
 
 SUITES = pathlib.Path(__file__).resolve().parents[1]
@@ -26,7 +26,7 @@ CLIENTS = {
     'autobahn-js': ['node', '--no-deprecation', SUITES / 'js/restart/autobahn.mjs'],
     'wampy': ['node', '--no-deprecation', SUITES / 'js/restart/wampy.mjs'],
     'autobahn-python': [sys.executable, SUITES / 'python/restarting.py'],
-    'starling-client': [jdk(), '--enable-native-access=ALL-UNNAMED', '-cp', TREE / 'lib/*', SUITES / 'restart/Restarting.java'],
+    'starling-client': java('--enable-native-access=ALL-UNNAMED', '-cp', TREE / 'lib/*', SUITES / 'restart/Restarting.java'),
 }
 
 # Whom a service lets in, which is a client itself.

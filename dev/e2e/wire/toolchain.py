@@ -3,6 +3,8 @@
 import os
 import pathlib
 
+SHORT_LIVED = ['-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC']  # The optimizing JIT would use most of a short run's CPU time.
+
 
 def jdk():
     """The java command of a JDK 25, found where bin/starling looks."""
@@ -11,3 +13,8 @@ def jdk():
         if (home / 'bin/javac').exists() and release.exists() and 'JAVA_VERSION="25' in release.read_text():
             return home / 'bin/java'
     raise AssertionError('no JDK 25 in JAVA_HOME or /usr/lib/jvm')
+
+
+def java(*arguments):
+    """Returns the command line of a short-lived Java program."""
+    return [jdk(), *SHORT_LIVED, *arguments]
