@@ -23,30 +23,31 @@ results=$here/target/results
 python=/usr/bin/python3 # the one that sees Debian's packages
 [[ -x $python ]] || python=python3
 
-# The suites mostly wait, so three lanes run at once. Where possible, suites run in a network namespace of their own,
-# in which no other process can take the port of a node that restarts.
-clients=(js python wire network restart mqtt)
-nodes=(pages cluster gateway graphql rabbitmq)
+# The suites mostly wait, so three lanes run at once, and each takes the next suite that no lane has claimed. Where possible, a lane
+# has its own network namespace, in which no other process can take the port of a node that restarts.
+isolated=(cluster pages python js network wire mqtt restart gateway rabbitmq graphql) # the short ones last, so that the lanes end together
 on_host=(java agents containers pressure packages) # these download libraries or start containers
 engines=(docker kubernetes)
-lane=${STARLING_E2E_LANE:-}
+claims=${STARLING_E2E_CLAIMS:-} # in a lane, the folder with an entry for each claimed suite
 
 suites=("$@")
 if ((${#suites[@]} == 0)); then
   if [[ $(id -u) == 0 ]] && unshare --net ip link set lo up 2>/dev/null; then
-    rm -rf "$results"
-    mkdir -p "$results"
-    export STARLING_E2E_LANE=1
-    isolated=(unshare --net sh -c 'ip link set lo up && exec "$@"' sh "$here/run.sh")
-    "${isolated[@]}" "${clients[@]}" &
-    lanes=($!)
-    "$here/run.sh" "${on_host[@]}" &
-    lanes+=($!)
+    export STARLING_E2E_CLAIMS=$here/target/claims
+    rm -rf "$results" "$STARLING_E2E_CLAIMS"
+    mkdir -p "$results" "$STARLING_E2E_CLAIMS"
+    lane=(unshare --net sh -c 'ip link set lo up && exec "$@"' sh "$here/run.sh" "${isolated[@]}")
+    lanes=()
+    for _ in 1 2; do
+      "${lane[@]}" &
+      lanes+=($!)
+    done
     trap 'kill "${lanes[@]}" 2>/dev/null' EXIT
     trap 'exit 130' INT
     trap 'exit 143' TERM
     failed=0
-    "${isolated[@]}" "${nodes[@]}" || failed=1
+    "$here/run.sh" "${on_host[@]}" || failed=1
+    "${lane[@]}" || failed=1
     for other in "${lanes[@]}"; do
       wait "$other" || failed=1
     done
@@ -54,11 +55,11 @@ if ((${#suites[@]} == 0)); then
     "$here/report.py" --table "$results" || failed=1
     exit "$failed"
   fi
-  suites=("${clients[@]}" "${nodes[@]}" "${on_host[@]}")
+  suites=("${isolated[@]}" "${on_host[@]}")
 fi
 for suite in "${suites[@]}"; do
-  if [[ " ${clients[*]} ${nodes[*]} ${on_host[*]} ${engines[*]} " != *" $suite "* ]]; then
-    echo "unknown suite: $suite (there are ${clients[*]} ${nodes[*]} ${on_host[*]} ${engines[*]})" >&2
+  if [[ " ${isolated[*]} ${on_host[*]} ${engines[*]} " != *" $suite "* ]]; then
+    echo "unknown suite: $suite (there are ${isolated[*]} ${on_host[*]} ${engines[*]})" >&2
     exit 2
   fi
 done
@@ -67,7 +68,7 @@ if [[ ! -x $STARLING_HOME/bin/starling ]]; then
   exit 2
 fi
 
-if [[ -z $lane ]]; then
+if [[ -z $claims ]]; then
   rm -rf "$results"
   mkdir -p "$results"
 fi
@@ -106,6 +107,7 @@ start_daemon() {
     --set listeners.raw-tcp.bind=127.0.0.1:0 \
     --set "listeners.raw-unix.bind=$directory/raw.sock" \
     --set security.autobahn-scram=true \
+    --set security.pbkdf-iterations=5000 \
     --set "realms=$(tr '\n' ' ' <"$here/realms.json")" \
     </dev/null >"$directory/log.txt" 2>&1 &
   daemon=$!
@@ -314,6 +316,7 @@ run_packages() {
 
 failed=0
 for suite in "${suites[@]}"; do
+  [[ -z $claims ]] || mkdir "$claims/$suite" 2>/dev/null || continue
   started=$SECONDS
   times >"$work/cpu"
   if [[ $suite =~ ^(restart|cluster)$ ]]; then
@@ -349,7 +352,7 @@ for suite in "${suites[@]}"; do
   ((status)) && failed=1
 done
 
-if [[ -z $lane ]]; then
+if [[ -z $claims ]]; then
   echo
   "$here/report.py" --table "$results" || failed=1
 fi
