@@ -27,6 +27,14 @@ def promtool(*arguments):
     assert done.returncode == 0, done.stdout + done.stderr
 
 
+def wait_for(condition, what):
+    """On a busy machine a scrape can time out, and its series are missing until the next one."""
+    deadline = time.monotonic() + DEADLINE
+    while not condition():
+        assert time.monotonic() < deadline, what
+        time.sleep(0.2)
+
+
 def test_the_configuration_and_the_rules_are_sound():
     promtool('check', 'config', 'prometheus.yml')
     promtool('check', 'rules', 'rules/starling.yml')
@@ -83,22 +91,19 @@ def test_each_query_of_a_dashboard_has_an_answer(prometheus, name):
     for panel in dashboard['panels']:
         for target in panel['targets']:
             expression = target['expr'].replace('$__rate_interval', '10s').replace('$instance', '.*').removesuffix(' > 0')
-            assert prometheus(expression), f"{panel['title']}: {expression}"
+            wait_for(lambda: prometheus(expression), f"{panel['title']}: {expression}")
 
 
 def test_each_metric_of_the_rules_exists(prometheus):
     used = set(re.findall(r'\b(?:starling|jvm|process)_[a-z_]+', re.sub(r'summary: .*', '', RULES.read_text())))
     for metric in used - {'starling_alarm'}:  # It is there only while something is wrong; AlarmsPageTest has its names.
-        assert prometheus(metric), metric
+        wait_for(lambda: prometheus(metric), metric)
 
 
 def test_a_node_that_dies_is_found_whatever_its_job_is_called(prometheus):
     rules = {rule['alert']: rule['expr'] for rule in yaml.safe_load(RULES.read_text())['groups'][0]['rules']}
-    assert prometheus(rules['StarlingDown']) == [] and prometheus(rules['StarlingAllDown']) == []
+    wait_for(lambda: prometheus(rules['StarlingDown']) == prometheus(rules['StarlingAllDown']) == [], 'no alert')
 
     prometheus.node.kill()  # The last test: there is no other node.
 
-    deadline = time.monotonic() + DEADLINE
-    while not (prometheus(rules['StarlingDown']) and prometheus(rules['StarlingAllDown'])):
-        assert time.monotonic() < deadline
-        time.sleep(0.2)
+    wait_for(lambda: prometheus(rules['StarlingDown']) and prometheus(rules['StarlingAllDown']), 'both alerts')
