@@ -34,6 +34,7 @@ import io.starling.wamp.text.FailureText;
 import java.net.InetSocketAddress;
 import java.security.cert.Certificate;
 import java.util.List;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -257,7 +258,11 @@ final class NodeLink implements FrameChannel.Owner, Admission.Present {
   }
 
   private void sendPartingFromLoop() {
-    home.eventLoop().execute(() -> send(new Parting()));
+    try {
+      home.eventLoop().execute(() -> send(new Parting()));
+    } catch (RejectedExecutionException _) {
+      // The link has ended in the meantime, and the node has closed its cluster thread.
+    }
   }
 
   /** Ends the link once the other node has this node's last events and the answers to its calls. */
