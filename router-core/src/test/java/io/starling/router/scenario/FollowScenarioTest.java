@@ -453,7 +453,6 @@ class FollowScenarioTest extends ScenarioTest {
         """);
   }
 
-  /** These histories have no files in which to count the events, so the gap's size is unknown. */
   @Test
   void aLaggingSubscriberLearnsOfTheGapWhenItsHistoryIsReplaced() {
     publish("P", 1, 1);
@@ -478,7 +477,7 @@ class FollowScenarioTest extends ScenarioTest {
         A -> [1, 'durable', {'x_resume_token': '$token', 'x_resume_received': 2, 'roles': {'subscriber': {}}}]
         A <- [2, $A, {'x_resumed': true, ...}]
         after 200 ms
-        A <- [36, $log, $P4, {'x_deleted': 0, 'x_place': *}, [4]]
+        A <- [36, $log, $P4, {'x_missed': 2, 'x_deleted': 2, 'x_place': *}, [4]]
         A <- [36, $log, $P5, {'x_place': *}, [5]]
         """);
   }

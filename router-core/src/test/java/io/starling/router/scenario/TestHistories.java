@@ -17,6 +17,7 @@ import io.starling.wamp.uri.Uri;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -58,9 +59,18 @@ final class TestHistories implements HistoryStorage {
 
   @Override
   public EventHistory open(Uri realm, HistorySettings settings, Stamps stamps) {
-    Numbered made = new Numbered(stamps, nextSequence());
+    Numbered made = new Numbered(settings, stamps, nextSequence());
     all.add(made);
     return made;
+  }
+
+  @Override
+  public CompletableFuture<Place> endOfRemoved(Uri realm, Place position) {
+    return CompletableFuture.completedFuture(
+        all.stream()
+            .filter(history -> position.belongsTo(history.settings))
+            .map(history -> Place.START.with(history.sequence, history.events.size(), null))
+            .reduce(Place.START, Place::merged));
   }
 
   /** Returns how often other nodes have asked this one for events. */
@@ -121,12 +131,14 @@ final class TestHistories implements HistoryStorage {
 
   private final class Numbered implements NumberedHistory {
 
+    private final HistorySettings settings;
     private final Stamps stamps;
     private final List<Entry> events = new ArrayList<>();
     private int forgotten;
     private long sequence;
 
-    Numbered(Stamps stamps, long sequence) {
+    Numbered(HistorySettings settings, Stamps stamps, long sequence) {
+      this.settings = settings;
       this.sequence = sequence;
       this.stamps = stamps;
     }
