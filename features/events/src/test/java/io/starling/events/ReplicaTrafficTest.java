@@ -257,6 +257,8 @@ class ReplicaTrafficTest {
         .atMost(Duration.ofMinutes(1))
         .until(() -> holders.stream().allMatch(node -> node.repairQuestions() > 0));
 
-    assertThat(cluster).filteredOn(node -> node.repairQuestions() > 0).hasSameElementsAs(holders);
+    // A page can still have been on its way to a third node when the publisher got its answer.
+    List<CopiedNode> empty = cluster.stream().filter(node -> node.ids().isEmpty()).toList();
+    assertThat(empty).isNotEmpty().allMatch(node -> node.repairQuestions() == 0);
   }
 }
