@@ -82,7 +82,7 @@
     <micrometer.version>1.18.0</micrometer.version>
     <msgpack.version>0.9.12</msgpack.version>
     <nimbus-jose-jwt.version>10.10</nimbus-jose-jwt.version>
-    <netty.version>4.2.21.Final</netty.version>
+    <netty.version>4.2.22.Final</netty.version>
     <opentelemetry.version>1.68.0</opentelemetry.version>
     <opentelemetry-proto.version>1.10.0-alpha</opentelemetry-proto.version>
     <picocli.version>4.7.7</picocli.version>

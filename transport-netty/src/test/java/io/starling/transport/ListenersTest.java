@@ -728,6 +728,14 @@ class ListenersTest {
     }
   }
 
+  /** With Netty 4.2.21, a few of these stops corrupted the native heap and aborted the JVM. */
+  @Test
+  void ioUringCanBeStoppedRepeatedly(@TempDir Path directory) throws IOException {
+    for (int i = 0; i < 50; i++) {
+      everyBackendServes(IoBackend.IO_URING, directory);
+    }
+  }
+
   // Unix sockets.
 
   @Test
