@@ -1,7 +1,7 @@
 // wampy as it reconnects by default: node wampy.mjs URL
 import { Wampy } from 'wampy';
 import WebSocket from 'ws';
-import { Work, echo, never } from './work.mjs';
+import { Work, never } from './work.mjs';
 
 // wampy calls `new ws(url, protocols, null, headers, options)`; the class `ws` takes its options third.
 class BareWebSocket extends WebSocket {
@@ -20,6 +20,7 @@ const client = new Wampy(process.argv[2], {
 });
 work.tell();
 await client.connect();
-await client.register('e2e.restart.wampy.echo', ({ argsList }) => echo({ argsList }));
+// No delay here: wampy would send a late result on its next connection.
+await client.register('e2e.restart.wampy.echo', ({ argsList }) => ({ argsList }));
 await client.register('e2e.restart.wampy.hang', never);
 work.begin(call);
