@@ -93,14 +93,14 @@ def test_clients_come_back_to_a_node_that_was_stopped(end):
         try:
             for client in clients:
                 client.expect_joined(60)
-            before = {client.name: client.expect_answers(0, DEADLINE)['answered'] for client in clients}
+                client.expect_answers(0, DEADLINE)
             stopped = time.monotonic()
             restart(daemon, end)
             outage = time.monotonic() - stopped
             for client in clients:
                 client.expect_joined(BACK_WITHIN + outage)  # With exponential backoff, a pause can be as long as the outage.
             for client in clients:
-                counts = client.expect_answers(before[client.name], BACK_WITHIN)
+                counts = client.expect_answers(client.counts()['answered'], BACK_WITHIN)
                 if end is Daemon.terminate:  # whom nobody could answer, some libraries leave waiting
                     assert counts['open'] <= BUSY + HANGING, f'{client.name}: calls of the first session stayed open: {counts}'
         finally:

@@ -12,11 +12,18 @@ class BareWebSocket extends WebSocket {
 
 const work = new Work();
 const call = (name) => client.call(`e2e.restart.wampy.${name}`, ['text']);
+
+/** wampy registers its procedures again only after it has reported the reconnect. One call outlasts that. */
+async function beginAgain() {
+  await call('echo');
+  work.begin(call);
+}
+
 const client = new Wampy(process.argv[2], {
   realm: 'realm1',
   ws: BareWebSocket,
   uriValidation: 'loose',
-  onReconnectSuccess: () => work.begin(call), // it has registered its procedures again
+  onReconnectSuccess: () => void setImmediate(beginAgain),
 });
 work.tell();
 await client.connect();
