@@ -198,6 +198,9 @@ final class RetainedOnDisk implements RetainedStorage, AutoCloseable {
   }
 
   private void await(Runnable task) {
+    if (thread.isShutdown()) {
+      return; // The executor would discard the task, and its future would never complete.
+    }
     try {
       thread.submit(task).get(CLOSE_SECONDS, TimeUnit.SECONDS);
     } catch (InterruptedException interrupted) {
