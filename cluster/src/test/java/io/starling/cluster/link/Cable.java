@@ -28,7 +28,7 @@ final class Cable implements AutoCloseable {
   private final AtomicInteger room;
 
   Cable(int target) throws IOException {
-    this(0, target);
+    this(FreePorts.next(), target);
   }
 
   /** Leads from a port that is free. */
@@ -59,6 +59,8 @@ final class Cable implements AutoCloseable {
         sockets.add(near);
         Socket far = new Socket(InetAddress.getLoopbackAddress(), target);
         sockets.add(far);
+        near.setTcpNoDelay(true);
+        far.setTcpNoDelay(true);
         Thread.startVirtualThread(() -> carry(near, far));
         Thread.startVirtualThread(() -> carry(far, near));
       } catch (IOException gone) {

@@ -4,20 +4,23 @@ import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.util.concurrent.ThreadLocalRandom;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Loopback ports for tests that need an address before anything listens on it.
+ * Loopback ports that no other test uses, even after they are released.
  *
- * <p>The ports are below the ephemeral range. The system would otherwise give a released port to
- * the next socket of any process.
+ * <p>Nodes keep dialling a stopped member, and would join the cluster of another test that got its
+ * port. The ports are therefore below the ephemeral range, and each process takes them from a block
+ * of its own. A process reserves a block by listening on the block's first port until it exits.
  */
 final class FreePorts {
-  private static final int FIRST = 12_000;
-  private static final int COUNT = 8_000;
 
-  /** Starts at random, so that concurrent builds use different ports. */
-  private static int offset = ThreadLocalRandom.current().nextInt(COUNT);
+  private static final int FIRST = 12_000;
+  private static final int END = 18_000;
+  private static final int BLOCK_SIZE = 1_000;
+
+  private static @Nullable ServerSocket reservation;
+  private static int offset;
 
   private FreePorts() {}
 
@@ -30,14 +33,32 @@ final class FreePorts {
   }
 
   static synchronized int next() throws IOException {
-    for (int attempt = 0; attempt < COUNT; attempt++) {
-      int port = FIRST + offset++ % COUNT;
-      try (ServerSocket _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-        return port;
+    if (reservation == null) {
+      reservation = reserveBlock();
+    }
+    int first = reservation.getLocalPort() + 1;
+    for (int attempt = 1; attempt < BLOCK_SIZE; attempt++) {
+      try (ServerSocket probe = listen(first + offset++ % (BLOCK_SIZE - 1))) {
+        return probe.getLocalPort();
       } catch (BindException _) {
         // Try the next port.
       }
     }
-    throw new BindException("no free port from " + FIRST + " to " + (FIRST + COUNT - 1));
+    throw new BindException("no free port in the block at " + (first - 1));
+  }
+
+  private static ServerSocket reserveBlock() throws IOException {
+    for (int port = FIRST; port < END; port += BLOCK_SIZE) {
+      try {
+        return listen(port);
+      } catch (BindException _) {
+        // Another process has this block.
+      }
+    }
+    throw new BindException("no free block of ports from " + FIRST + " to " + (END - 1));
+  }
+
+  private static ServerSocket listen(int port) throws IOException {
+    return new ServerSocket(port, 1, InetAddress.getLoopbackAddress());
   }
 }

@@ -211,6 +211,7 @@ final class TestNode implements AutoCloseable {
             2,
             plan.limits);
     try {
+      int port = plan.port == 0 ? FreePorts.next() : plan.port;
       mesh =
           Mesh.open(
               settings,
@@ -218,7 +219,7 @@ final class TestNode implements AutoCloseable {
               new Mesh.Place(
                   core,
                   transport.loops(),
-                  List.of(new InetSocketAddress("127.0.0.1", plan.port)),
+                  List.of(new InetSocketAddress("127.0.0.1", port)),
                   transport.io(),
                   () -> sessions.getAsLong(),
                   ids,
