@@ -1,6 +1,7 @@
 package io.starling.events;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertTimeout;
 
 import io.starling.router.loop.Stamps;
 import io.starling.router.memory.KeptEvent;
@@ -80,6 +81,13 @@ class RetainedOnDiskTest {
   private void restart() {
     stop();
     start();
+  }
+
+  @Test
+  void aSecondCloseDoesNotWaitForTheStoppedThread() {
+    storage.close();
+
+    assertTimeout(Duration.ofSeconds(15), storage::close);
   }
 
   private static KeptEvent event(long id, String topic, Receivers receivers, Payload payload) {
