@@ -52,14 +52,19 @@ class ListenerLimitsTest extends ListenerFixture {
   @Test
   void connectionsThatComeTooFastWait() throws IOException {
     restart(
-        Limits.DEFAULT,
-        TransportSettings.DEFAULT.with(ConnectionLimits.DEFAULT.withAcceptRate(20)));
+        Limits.DEFAULT, TransportSettings.DEFAULT.with(ConnectionLimits.DEFAULT.withAcceptRate(5)));
     SocketAddress raw = node.open(Listener.rawTcp("raw", ANY));
-    for (int i = 0; i < 30; i++) {
+
+    // A busy machine needs more connections to exceed the rate. The later ones have to wait.
+    int opened = 0;
+    while (node.count(TransportCounter.ACCEPTS_PAUSED) < 3 && opened < 300) {
       TestClient.raw(raw, SerializerFormat.JSON).close();
+      opened++;
     }
-    assertThat(node.count(TransportCounter.ACCEPTS_PAUSED)).isPositive();
-    await().until(() -> node.count(TransportCounter.CONNECTIONS_CLOSED) == 30);
+
+    long all = opened;
+    assertThat(node.count(TransportCounter.ACCEPTS_PAUSED)).isGreaterThanOrEqualTo(3);
+    await().until(() -> node.count(TransportCounter.CONNECTIONS_CLOSED) == all);
   }
 
   @Test
