@@ -28,6 +28,7 @@ import org.bouncycastle.openssl.jcajce.JceOpenSSLPKCS8EncryptorBuilder;
 import org.bouncycastle.openssl.jcajce.JcePEMEncryptorBuilder;
 import org.bouncycastle.util.io.pem.PemObjectGenerator;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,11 +36,20 @@ import org.junit.jupiter.api.io.TempDir;
 /** Files with certificates and keys as people have them. */
 class CredentialsTest {
 
+  private static KeyPair rsa;
+
   @TempDir private Path directory;
   private SelfSigned own;
   private SelfSigned issuer;
   private Path certificate;
   private Path key;
+
+  @BeforeAll
+  static void generateRsaKey() throws Exception {
+    KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
+    generator.initialize(2048);
+    rsa = generator.generateKeyPair();
+  }
 
   @BeforeEach
   void make() throws Exception {
@@ -96,9 +106,11 @@ class CredentialsTest {
   void keysOfAllKindsAreRead() throws Exception {
     for (String kind : List.of("RSA", "Ed25519", "EC")) {
       PrivateKey made =
-          kind.equals("EC")
-              ? opensslKey()
-              : KeyPairGenerator.getInstance(kind).generateKeyPair().getPrivate();
+          switch (kind) {
+            case "RSA" -> rsa.getPrivate();
+            case "EC" -> opensslKey();
+            default -> KeyPairGenerator.getInstance(kind).generateKeyPair().getPrivate();
+          };
 
       assertThat(PemFile.read(file("any.key", pem(pkcs8(made)))).key(null))
           .satisfies(read -> assertThat(isSame(read, made)).isTrue());
@@ -127,7 +139,6 @@ class CredentialsTest {
                         .setProvider(new BouncyCastleProvider())
                         .setPassword("open sesame".toCharArray())
                         .build())));
-    KeyPair rsa = KeyPairGenerator.getInstance("RSA").generateKeyPair();
     Path old =
         file(
             "old.key",
