@@ -27,6 +27,12 @@ class LinearPatternTest {
     return Checks.effort(64 << 20, () -> {}).run(() -> LinearPattern.of(pattern).isIn(text));
   }
 
+  /** Returns the {@link #TEXTS} that contain a pattern. */
+  private static List<String> textsWith(String pattern) {
+    return Checks.effort(64 << 20, () -> {})
+        .run(() -> TEXTS.stream().filter(LinearPattern.of(pattern)::isIn).toList());
+  }
+
   private String one(String... of) {
     return of[random.nextInt(of.length)];
   }
@@ -54,12 +60,9 @@ class LinearPatternTest {
   void itIsFoundWhereJavaFindsIt() {
     for (int number = 0; number < EXPRESSIONS; number++) {
       String pattern = expression(2);
-      Pattern known = Pattern.compile(pattern);
-      for (String text : TEXTS) {
-        assertThat(isIn(pattern, text))
-            .as("%s in '%s'", pattern, text)
-            .isEqualTo(known.matcher(text).find());
-      }
+      assertThat(textsWith(pattern))
+          .as("texts with %s", pattern)
+          .isEqualTo(TEXTS.stream().filter(Pattern.compile(pattern).asPredicate()).toList());
     }
   }
 
@@ -69,14 +72,12 @@ class LinearPatternTest {
     for (int number = 0; number < EXPRESSIONS; number++) {
       String group = "(" + expression(1) + ")";
       String end = expression(0);
-      for (String text : TEXTS) {
-        assertThat(isIn(group + "{2,3}" + end, text))
-            .as("%s and %s in '%s'", group, end, text)
-            .isEqualTo(isIn(group + group + group + "?" + end, text));
-        assertThat(isIn(group + "{2,}" + end, text))
-            .as("%s and %s in '%s'", group, end, text)
-            .isEqualTo(isIn(group + group + group + "*" + end, text));
-      }
+      assertThat(textsWith(group + "{2,3}" + end))
+          .as("texts with %s{2,3}%s", group, end)
+          .isEqualTo(textsWith(group + group + group + "?" + end));
+      assertThat(textsWith(group + "{2,}" + end))
+          .as("texts with %s{2,}%s", group, end)
+          .isEqualTo(textsWith(group + group + group + "*" + end));
     }
   }
 
