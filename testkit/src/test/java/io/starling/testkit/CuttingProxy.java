@@ -46,6 +46,8 @@ final class CuttingProxy implements AutoCloseable {
       while (true) {
         Socket client = server.accept();
         Socket router = new Socket(target.getAddress(), target.getPort());
+        client.setTcpNoDelay(true);
+        router.setTcpNoDelay(true);
         sockets.add(client);
         sockets.add(router);
         AtomicLong budget = new AtomicLong(1 + random.nextLong(bytesMax));
