@@ -19,6 +19,7 @@ import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
@@ -57,6 +58,13 @@ public final class TestBroker implements AutoCloseable {
 
   /** What logs clients in with a name and a password. */
   static final String SCRAM_LOGIN = "org.apache.kafka.common.security.scram.ScramLoginModule";
+
+  private static final int FIRST_PORT = 20_000;
+  private static final int PORT_COUNT = 12_000;
+
+  /** Counts up, so that concurrent tests never get the same port. */
+  private static final AtomicInteger PORT_OFFSET =
+      new AtomicInteger(ThreadLocalRandom.current().nextInt(PORT_COUNT));
 
   private static @Nullable TestBroker shared;
 
@@ -101,7 +109,7 @@ public final class TestBroker implements AutoCloseable {
    */
   static ServerSocket onFreePort() throws IOException {
     while (true) {
-      int port = ThreadLocalRandom.current().nextInt(20_000, 32_000);
+      int port = FIRST_PORT + PORT_OFFSET.getAndIncrement() % PORT_COUNT;
       try {
         return new ServerSocket(port, 1, InetAddress.getLoopbackAddress());
       } catch (BindException taken) {
@@ -172,6 +180,8 @@ public final class TestBroker implements AutoCloseable {
         transaction.state.log.min.isr=1
         transaction.state.log.num.partitions=1
         group.initial.rebalance.delay.ms=0
+        group.consumer.heartbeat.interval.ms=500
+        group.consumer.min.heartbeat.interval.ms=500
         broker.session.timeout.ms=4000
         broker.heartbeat.interval.ms=500
         log.cleaner.dedupe.buffer.size=2097152
