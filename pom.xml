@@ -105,7 +105,10 @@
     <starling.test.memory-flags>-XX:+UseSerialGC -Xms1g -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m</starling.test.memory-flags>
     <!-- As in bin/starling: keystores exist only in memory, so their passwords need not be slow. -->
     <starling.test.tls-flags>-Dkeystore.pkcs12.keyPbeIterationCount=1</starling.test.tls-flags>
-    <starling.test.jvm-flags>--enable-native-access=ALL-UNNAMED ${starling.test.memory-flags} ${starling.test.tls-flags} -XX:TieredStopAtLevel=${starling.jit-level} -Dio.netty.leakDetection.level=${starling.leak-detection} -Dio.netty.leakDetection.targetRecords=0</starling.test.jvm-flags>
+    <!-- Modules set it to run the methods of a class that have @Execution(CONCURRENT) at once. Such tests mostly wait for timers. -->
+    <starling.concurrent-tests>false</starling.concurrent-tests>
+    <starling.test.junit-flags>-Djunit.jupiter.execution.parallel.enabled=${starling.concurrent-tests} -Djunit.jupiter.execution.parallel.config.executor-service=worker_thread_pool -Djunit.jupiter.execution.parallel.config.strategy=fixed -Djunit.jupiter.execution.parallel.config.fixed.parallelism=5</starling.test.junit-flags>
+    <starling.test.jvm-flags>--enable-native-access=ALL-UNNAMED ${starling.test.memory-flags} ${starling.test.tls-flags} ${starling.test.junit-flags} -XX:TieredStopAtLevel=${starling.jit-level} -Dio.netty.leakDetection.level=${starling.leak-detection} -Dio.netty.leakDetection.targetRecords=0</starling.test.jvm-flags>
     <argLine>${starling.test.jvm-flags}</argLine>
   </properties>
 

@@ -15,6 +15,7 @@
 
   <properties>
     <starling.leak-detection>paranoid</starling.leak-detection>
+    <starling.concurrent-tests>true</starling.concurrent-tests>
   </properties>
 
   <dependencies>

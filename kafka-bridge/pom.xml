@@ -13,6 +13,10 @@
   <name>Starling :: kafka-bridge</name>
   <description>Topics of Kafka for realms, both ways</description>
 
+  <properties>
+    <starling.concurrent-tests>true</starling.concurrent-tests>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.starling</groupId>

@@ -14,6 +14,10 @@
   <name>Starling :: events</name>
   <description>Events on disk: histories that outlive the node</description>
 
+  <properties>
+    <starling.concurrent-tests>true</starling.concurrent-tests>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.starling</groupId>

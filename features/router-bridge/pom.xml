@@ -17,6 +17,7 @@
   <properties>
     <!-- The kit requires it on the module path. -->
     <starling.indirect-dependency>io.starling:starling-store</starling.indirect-dependency>
+    <starling.concurrent-tests>true</starling.concurrent-tests>
   </properties>
 
   <dependencies>

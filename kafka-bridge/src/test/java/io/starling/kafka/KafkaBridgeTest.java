@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import io.starling.client.PublishRequest;
 import io.starling.kafka.BridgedRouter.Heard;
@@ -35,6 +36,7 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
 
 /** The bridge between a router and a real broker. */
 class KafkaBridgeTest {
@@ -96,6 +98,7 @@ class KafkaBridgeTest {
   }
 
   @Test
+  @Execution(CONCURRENT)
   void aPartitionThatIsNotThereHoldsUpNoOthers() {
     router.load(
         """
@@ -140,6 +143,7 @@ class KafkaBridgeTest {
   }
 
   @Test
+  @Execution(CONCURRENT)
   void recordsBecomeEventsInTheOrderOfTheirKeys() {
     router.load(
         """
@@ -165,6 +169,7 @@ class KafkaBridgeTest {
   }
 
   @Test
+  @Execution(CONCURRENT)
   void recordsOfAbortedTransactionsMakeNoEvents() {
     kafka.writeInTransaction(new ProducerRecord<>("ledger", 0, null, json(1)), false);
     kafka.writeInTransaction(new ProducerRecord<>("ledger", 0, null, json(2)), true);
@@ -228,6 +233,7 @@ class KafkaBridgeTest {
   }
 
   @Test
+  @Execution(CONCURRENT)
   void aPausedDocumentReadsNothingAndGoesOnWhereItWas() throws Exception {
     router.load(
         """
@@ -284,6 +290,7 @@ class KafkaBridgeTest {
 
   /** New groups would begin at the end here, and this one has begun. */
   @Test
+  @Execution(CONCURRENT)
   void whatKafkaHasDeletedIsSkippedAndNothingElse() throws Exception {
     kafka.write(new ProducerRecord<>("short", 0, null, json(0)));
     router.load(
@@ -338,6 +345,7 @@ class KafkaBridgeTest {
 
   /** Another group would begin at its end as well. */
   @Test
+  @Execution(CONCURRENT)
   void aPartitionThatWasAddedLaterIsReadFromItsFirstRecord() throws Exception {
     kafka.write(new ProducerRecord<>("grows", 0, null, json(0)));
     router.load(
@@ -360,6 +368,7 @@ class KafkaBridgeTest {
 
   /** The records take more than the queue of a session and the buffers of a connection. */
   @Test
+  @Execution(CONCURRENT)
   void aSubscriberWhoReadsSlowlyGetsAllRecordsInOrder() {
     router.load(
         """
@@ -430,6 +439,7 @@ class KafkaBridgeTest {
   }
 
   @Test
+  @Execution(CONCURRENT)
   void aDeadLetterThatKafkaDoesNotTakeHoldsUpItsPartitionAlone() throws Exception {
     try (Admin admin = Admin.create(Map.of("bootstrap.servers", broker.address()))) {
       Map<String, String> refusesAll = Map.of("max.message.bytes", "1");

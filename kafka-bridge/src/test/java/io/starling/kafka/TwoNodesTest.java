@@ -2,6 +2,7 @@ package io.starling.kafka;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import io.starling.kafka.feature.BrokerBridge;
 import io.starling.kafka.feature.SpoolSettings;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -36,6 +38,7 @@ class TwoNodesTest {
   /** Nothing has come to most partitions by then, so nothing of them was committed. */
   @ParameterizedTest
   @ValueSource(strings = {"classic", "consumer"})
+  @Execution(CONCURRENT)
   void theyShareThePartitionsAndOneTakesOverFromTheOther(String protocol) {
     MemorySecrets stored = new MemorySecrets(new SecurityDirectory());
     String shared = "shared-" + protocol;

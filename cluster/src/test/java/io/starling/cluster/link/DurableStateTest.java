@@ -3,6 +3,7 @@ package io.starling.cluster.link;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import io.starling.store.Key;
 import io.starling.store.Store;
@@ -21,6 +22,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
 
 /**
  * The stores of nodes with real links. {@code -Dentries=1000000} tells how long an empty node takes
@@ -154,6 +156,7 @@ class DurableStateTest {
   }
 
   @Test
+  @Execution(CONCURRENT)
   void anotherNodeIsAskedWhenOneHangs() throws Exception {
     TestNode hung = start(TestNode.named("hung").id(new UUID(0, 1)).replicating(Hampered::mute));
     TestNode good = start(TestNode.named("good").id(new UUID(0, 2)).join(hung));
@@ -168,6 +171,7 @@ class DurableStateTest {
   }
 
   @Test
+  @Execution(CONCURRENT)
   void aNodeGivesUpWhenAllHangAndIsReadyWhenTheyAreGone() throws Exception {
     TestNode hung = start(TestNode.named("hung").replicating(Hampered::mute));
     put(hung, ADA, "lovelace");

@@ -2,6 +2,7 @@ package io.starling.cluster.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import io.starling.cluster.link.TestNode.SavedMembers;
 import io.starling.cluster.port.ClusterMember;
@@ -12,6 +13,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
 
 class MemberLinksTest {
 
@@ -65,6 +67,7 @@ class MemberLinksTest {
   }
 
   @Test
+  @Execution(CONCURRENT)
   void oneOfTheOthersTellsThatANodeIsBack() throws Exception {
     UUID lowest = new UUID(0, 1);
     try (TestNode b = TestNode.named("b").start();

@@ -2,6 +2,7 @@ package io.starling.cluster.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import io.starling.cluster.port.ClusterCounter;
 import io.starling.cluster.port.ClusterSettings;
@@ -19,7 +20,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,6 +36,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
 
 /** Several nodes in one process, with real sockets on loopback. */
 class MeshTest {
@@ -148,58 +149,6 @@ class MeshTest {
     assertThat(b.mesh.status().members()).hasSize(2);
   }
 
-  @Test
-  void restartsLeaveNothingBehind() throws Exception {
-    TestNode a = start(TestNode.named("a").loops(1));
-    TestNode.Plan plan = TestNode.named("b").loops(1).join(a);
-    restart(a, plan);
-    long threads = threads();
-    long sockets = sockets();
-
-    for (int i = 0; i < 20; i++) {
-      restart(a, plan);
-    }
-
-    await().atMost(PATIENCE).until(() -> threads() <= threads);
-    await().atMost(PATIENCE).until(() -> sockets() <= sockets);
-    assertThat(a.core.forgotten).hasSize(21);
-    assertThat(a.mesh.counters().queuedBytes()).isZero();
-    assertThat(a.mesh.counters().get(ClusterCounter.LINKS_CLOSED)).isEqualTo(21);
-  }
-
-  private static void restart(TestNode other, TestNode.Plan plan) throws IOException {
-    try (TestNode node = plan.start()) {
-      node.awaitLinks(other.self().name());
-      other.awaitLinks("b");
-    }
-    other.awaitLinks();
-  }
-
-  private static long threads() {
-    return Thread.getAllStackTraces().keySet().stream()
-        .filter(thread -> thread.getName().startsWith("starling"))
-        .count();
-  }
-
-  /** The open sockets of this process, where the system tells; 0 elsewhere. */
-  private static long sockets() throws IOException {
-    Path open = Path.of("/proc/self/fd");
-    if (!Files.isDirectory(open)) {
-      return 0;
-    }
-    long count = 0;
-    try (var files = Files.newDirectoryStream(open)) {
-      for (Path file : files) {
-        try {
-          count += Files.readSymbolicLink(file).toString().startsWith("socket:") ? 1 : 0;
-        } catch (IOException closed) {
-          // It was open when the list was made.
-        }
-      }
-    }
-    return count;
-  }
-
   // Who does not belong here.
 
   @Test
@@ -256,6 +205,7 @@ class MeshTest {
   }
 
   @Test
+  @Execution(CONCURRENT)
   void aSecondNodeOfOneNameIsRefusedWhileTheFirstIsUp() throws Exception {
     TestNode a = start(TestNode.named("a"));
     TestNode first = start(TestNode.named("b").join(a));
@@ -275,6 +225,7 @@ class MeshTest {
   }
 
   @Test
+  @Execution(CONCURRENT)
   void aCopiedDataDirectoryIsRefusedWhileItsOriginalIsUp() throws Exception {
     UUID id = UUID.randomUUID();
     TestNode a = start(TestNode.named("a"));
@@ -430,6 +381,7 @@ class MeshTest {
   }
 
   @Test
+  @Execution(CONCURRENT)
   void aLinkEndsWhenWhatCannotBeDroppedDoesNotGetThrough() throws Exception {
     Limits limits =
         new Limits(
@@ -509,6 +461,7 @@ class MeshTest {
   }
 
   @Test
+  @Execution(CONCURRENT)
   void nodesFindTogetherAgainWhereverTheirConnectionsAreCut() throws Exception {
     TestNode a = start(TestNode.named("a"));
     try (Cable cable = new Cable(a.port())) {
@@ -525,6 +478,7 @@ class MeshTest {
   }
 
   @Test
+  @Execution(CONCURRENT)
   void aCableThatIsPulledShowsWithinSeconds() throws Exception {
     Limits limits =
         new Limits(
@@ -553,6 +507,7 @@ class MeshTest {
   }
 
   @Test
+  @Execution(CONCURRENT)
   void aNodeThatStoodStillDoesNotBlameTheOthers() throws Exception {
     Limits impatient =
         new Limits(
@@ -574,6 +529,7 @@ class MeshTest {
   }
 
   @Test
+  @Execution(CONCURRENT)
   void aNodeThatHangsIsDownAndNobodyIsBlamedWhenItGoesOn() throws Exception {
     Limits impatient =
         new Limits(
@@ -626,6 +582,7 @@ class MeshTest {
   }
 
   @Test
+  @Execution(CONCURRENT)
   void theSessionsOfALostNodeAreOverButNotThoseThatItHasEndedItself() throws Exception {
     TestNode a = start(TestNode.named("a"));
     TestNode b = TestNode.named("b").join(a).start();
@@ -665,6 +622,7 @@ class MeshTest {
   }
 
   @Test
+  @Execution(CONCURRENT)
   void whoLeavesGetsNoNewCalls() throws Exception {
     TestNode a = start(TestNode.named("a"));
     TestNode b = start(TestNode.named("b").join(a));

@@ -2,6 +2,7 @@ package io.starling.cluster.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import io.starling.cluster.port.ClusterSettings.Limits;
 import io.starling.cluster.port.ClusterSettings.Tls;
@@ -26,6 +27,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
 
 /** Real links of four nodes on the ring a, b, c, d. The links a-c and b-d close when idle. */
 class OnDemandTest {
@@ -71,6 +73,7 @@ class OnDemandTest {
   }
 
   @Test
+  @Execution(CONCURRENT)
   void eitherEndReopensTheLinkAndNoEventIsLostOrReordered() throws IOException {
     start(UnaryOperator.identity());
     List<RemoteNode> before = List.of(a.node("c"), c.node("a"));
@@ -91,6 +94,7 @@ class OnDemandTest {
 
   /** The nodes also have a secret, so the dialer checks whose certificate it is. */
   @Test
+  @Execution(CONCURRENT)
   void aClosedLinkReopensAfterTheCertificatesWereRenewed(@TempDir Path directory) throws Exception {
     Tls files = Certificates.create(directory, "cluster");
     start(plan -> plan.tls(files));
@@ -132,6 +136,7 @@ class OnDemandTest {
   }
 
   @Test
+  @Execution(CONCURRENT)
   void routesAndAGracefulStopReachANodeWithoutConnections() throws IOException {
     start(UnaryOperator.identity());
     Route route = new Route.Interest(MatchPolicy.EXACT, Uri.of("topic"), 1);

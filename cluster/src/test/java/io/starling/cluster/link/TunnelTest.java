@@ -2,6 +2,7 @@ package io.starling.cluster.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import io.starling.cluster.port.ClusterCounter;
 import io.starling.cluster.port.ClusterSettings.Limits;
@@ -21,6 +22,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
 
 /**
  * Two nodes that find nobody where the other one should be, and a third one that has connected to
@@ -51,6 +53,7 @@ class TunnelTest {
   }
 
   @Test
+  @Execution(CONCURRENT)
   void aThirdNodeCarriesTheLinkOfTwoThatCannotReachEachOther() throws Exception {
     TestNode a = unreachable("a");
     TestNode b = unreachable("b");
@@ -79,6 +82,7 @@ class TunnelTest {
   }
 
   @Test
+  @Execution(CONCURRENT)
   void aCarriedLinkGoesStraightWhenItCanAndLosesNothing() throws Exception {
     int[] ports = FreePorts.next(2);
     TestNode a = start(TestNode.named("a").advertise(ports[0]));
@@ -104,6 +108,7 @@ class TunnelTest {
   }
 
   @Test
+  @Execution(CONCURRENT)
   void aLinkThatHasGoneStraightInPartEndsWhenItsCarrierHangs() throws Exception {
     int[] ports = FreePorts.next(2);
     TestNode a = start(TestNode.named("a").advertise(ports[0]));
@@ -126,6 +131,7 @@ class TunnelTest {
   }
 
   @Test
+  @Execution(CONCURRENT)
   void aNodeThatIsStoppingIsNotAskedToCarryALink() throws Exception {
     TestNode a = unreachable("a");
     TestNode c = start(TestNode.named("c").id(new UUID(0, 1)).join(a));
@@ -209,6 +215,7 @@ class TunnelTest {
   }
 
   @Test
+  @Execution(CONCURRENT)
   void aNodeCarriesNoMoreLinksThanItMay() throws Exception {
     TestNode a = unreachable("a");
     TestNode b = unreachable("b");

@@ -3,6 +3,7 @@ package io.starling.events;
 import static io.starling.events.CopiedNode.copy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import io.starling.router.history.api.EventPage;
 import io.starling.router.history.api.NumberedHistory;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
 
 /** Histories whose events other nodes have as well. */
 class CopyingTest {
@@ -73,6 +75,7 @@ class CopyingTest {
   }
 
   @Test
+  @Execution(CONCURRENT)
   void aNodeThatWasAwayGetsWhatItHasMissed() {
     publisher.publish(1, 10);
     assertThat(publisher.published()).isEmpty();
@@ -92,6 +95,7 @@ class CopyingTest {
   }
 
   @Test
+  @Execution(CONCURRENT)
   void aNodeThatIsNewGetsWhatNoOtherHas() {
     other.leave();
     publisher.publish(1, 5_000);
@@ -118,6 +122,7 @@ class CopyingTest {
   }
 
   @Test
+  @Execution(CONCURRENT)
   void publicationsAreRefusedWhileTooFewNodesCanHaveThem() {
     other.leave();
     publisher.leave();
@@ -129,6 +134,7 @@ class CopyingTest {
   }
 
   @Test
+  @Execution(CONCURRENT)
   void whoseNodeWasJustLostIsToldThatItsCopyComesLater() {
     other.leave();
     publisher.leave();
@@ -185,6 +191,7 @@ class CopyingTest {
   }
 
   @Test
+  @Execution(CONCURRENT)
   void aCopyBeginsAnewWhenWhatItLacksIsForgotten() {
     publisher.publish(1, 10);
     assertThat(publisher.published()).isEmpty();
@@ -234,6 +241,7 @@ class CopyingTest {
   }
 
   @Test
+  @Execution(CONCURRENT)
   void whatADiskHasLostDoesNotPassForACopyOfWhatCameSince() {
     setTheDiskBackFrom20To10(other::leave);
     publisher.publish(21, 35);
@@ -263,6 +271,7 @@ class CopyingTest {
   }
 
   @Test
+  @Execution(CONCURRENT)
   void whoNamesAnEventOfASplitGetsWhatTheOtherSidePublishedLongBefore() {
     other.leave();
     publisher.restart(); // It has not seen the other one since.

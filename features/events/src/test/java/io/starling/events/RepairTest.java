@@ -2,6 +2,7 @@ package io.starling.events;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import io.starling.router.port.HistorySettings;
 import io.starling.router.port.HistorySettings.MissingCopies;
@@ -17,6 +18,7 @@ import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
 
 /** Copies that were lost with a disk or a node are made again. */
 class RepairTest {
@@ -66,6 +68,7 @@ class RepairTest {
   }
 
   @Test
+  @Execution(CONCURRENT)
   void twoDisksCanBeLostOneAfterTheOther() {
     CopiedNode publisher = node(2);
     CopiedNode other = node(2);
@@ -84,6 +87,7 @@ class RepairTest {
   }
 
   @Test
+  @Execution(CONCURRENT)
   void allMachinesCanBeReplacedOneByOne() {
     List<CopiedNode> old = List.of(node(2), node(2), node(2));
     for (int i = 0; i < old.size(); i++) {
@@ -102,6 +106,7 @@ class RepairTest {
   }
 
   @Test
+  @Execution(CONCURRENT)
   void whatSeveralNodesHaveInPartsIsRepairedInParts() {
     CopiedNode publisher = node(2);
     CopiedNode one = node(2);
@@ -121,6 +126,7 @@ class RepairTest {
   }
 
   @Test
+  @Execution(CONCURRENT)
   void threeCopiesAreThreeAgainThoughTheyFillManyMessages() {
     CopiedNode publisher = node(3);
     node(3);
@@ -135,6 +141,7 @@ class RepairTest {
   }
 
   @Test
+  @Execution(CONCURRENT)
   void nothingIsCopiedThatEnoughNodesHave() {
     CopiedNode publisher = node(2);
     CopiedNode holder = node(2);
@@ -151,6 +158,7 @@ class RepairTest {
   }
 
   @Test
+  @Execution(CONCURRENT)
   void aFullNodeDoesNotBlockTheRepairOfAnEmptyOne() {
     CopiedNode publisher = node(2);
     CopiedNode emptied = node(2);
@@ -164,6 +172,7 @@ class RepairTest {
   }
 
   @Test
+  @Execution(CONCURRENT)
   void healthyNodesAreRepairedWhileAFullOneLeavesTooFewReplicas() {
     CopiedNode publisher = node(3);
     CopiedNode emptied = node(3);
@@ -178,6 +187,7 @@ class RepairTest {
   }
 
   @Test
+  @Execution(CONCURRENT)
   void whatIsClearedGoesFromRepairedCopiesAsWell() {
     CopiedNode publisher = node(2);
     CopiedNode other = node(2);

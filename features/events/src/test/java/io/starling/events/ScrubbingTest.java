@@ -2,6 +2,7 @@ package io.starling.events;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import io.starling.router.port.HistorySettings;
 import io.starling.router.port.HistorySettings.MissingCopies;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
 
 /** Single damaged events are found and replaced from other nodes. */
 class ScrubbingTest {
@@ -101,6 +103,7 @@ class ScrubbingTest {
   }
 
   @Test
+  @Execution(CONCURRENT)
   void ownerAndHolderReplaceEachOthersDamagedEvents() throws IOException {
     flipBit(owner, 10_000);
     flipBit(holder, 20_000);
@@ -114,6 +117,7 @@ class ScrubbingTest {
   }
 
   @Test
+  @Execution(CONCURRENT)
   void aSegmentThatWasCutOffIsReplaced() throws IOException {
     Files.write(oldestSegment(holder), new byte[100]);
 
@@ -121,6 +125,7 @@ class ScrubbingTest {
   }
 
   @Test
+  @Execution(CONCURRENT)
   void damageThatNoClientReadsRaisesAnAlarmUntilItIsReplaced() throws IOException {
     holder.leave();
     flipBit(owner, 10_000);
@@ -133,6 +138,7 @@ class ScrubbingTest {
   }
 
   @Test
+  @Execution(CONCURRENT)
   void aReplicaOfADamagedLogGetsTheReplacementToo() throws IOException {
     flipBit(owner, 10_000);
     awaitAllEvents(owner);

@@ -4,6 +4,7 @@ import static io.starling.bridge.TwoSites.OPEN;
 import static io.starling.bridge.TwoSites.join;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import io.starling.client.Event;
 import io.starling.client.PublishRequest;
@@ -17,6 +18,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Execution;
 
 /** A retained event that ends at its source also ends where a bridge has copied it. */
 @Timeout(120)
@@ -54,6 +56,7 @@ class RetainedMirrorTest {
   }
 
   @Test
+  @Execution(CONCURRENT)
   void clearingCrossesEvenAfterAnOutageAndSparesOtherEvents() throws Exception {
     try (TwoSites sites = new TwoSites(OPEN, CENTRE);
         Line line = new Line(sites.centre.listeners().get("http").getFirst())) {
@@ -78,6 +81,7 @@ class RetainedMirrorTest {
 
   /** A crash can leave a bridge with as little state as a deletion does. */
   @Test
+  @Execution(CONCURRENT)
   void aBridgeWithoutSavedStateWithdrawsOnlyWhatItsEntryHasMirrored() {
     try (TwoSites sites = new TwoSites(OPEN, CENTRE)) {
       WampClient plant = join(sites.plant);
@@ -100,6 +104,7 @@ class RetainedMirrorTest {
   }
 
   @Test
+  @Execution(CONCURRENT)
   void clearingAtTheRemoteSideCrossesToo() {
     try (TwoSites sites = new TwoSites(OPEN, OPEN)) {
       WampClient plant = join(sites.plant);
@@ -115,6 +120,7 @@ class RetainedMirrorTest {
   }
 
   @Test
+  @Execution(CONCURRENT)
   void theTimeToLiveCrossesWithTheEvent() {
     try (TwoSites sites = new TwoSites(OPEN, CENTRE)) {
       WampClient centre = join(sites.centre);
