@@ -101,14 +101,18 @@
     <starling.leak-detection>simple</starling.leak-detection>
     <!-- Most tests end before the optimizing JIT pays off. Long runs set it to 4. -->
     <starling.jit-level>1</starling.jit-level>
+    <!-- Modules that others wait for raise it, because a module starts only when the tests of its dependencies are over. -->
+    <starling.test.forks>1</starling.test.forks>
+    <!-- Huge pages save about 8% of the CPU time. Only Linux knows the option, and warns if they are turned off. -->
+    <starling.huge-pages>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</starling.huge-pages>
     <!-- The serial collector needs the least CPU time. The sizes spare it full collections while the JVM grows. -->
-    <starling.test.memory-flags>-XX:+UseSerialGC -Xms1g -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m</starling.test.memory-flags>
-    <!-- As in bin/starling: keystores exist only in memory, so their passwords need not be slow. -->
-    <starling.test.tls-flags>-Dkeystore.pkcs12.keyPbeIterationCount=1</starling.test.tls-flags>
+    <starling.test.memory-flags>-XX:+UseSerialGC -Xms1g -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m ${starling.huge-pages}</starling.test.memory-flags>
+    <!-- As in bin/starling, which explains them. -->
+    <starling.test.node-flags>--enable-native-access=ALL-UNNAMED -XX:+UseCompactObjectHeaders -Dkeystore.pkcs12.keyPbeIterationCount=1</starling.test.node-flags>
     <!-- Modules set it to run the methods of a class that have @Execution(CONCURRENT) at once. Such tests mostly wait for timers. -->
     <starling.concurrent-tests>false</starling.concurrent-tests>
     <starling.test.junit-flags>-Djunit.jupiter.execution.parallel.enabled=${starling.concurrent-tests} -Djunit.jupiter.execution.parallel.config.executor-service=worker_thread_pool -Djunit.jupiter.execution.parallel.config.strategy=fixed -Djunit.jupiter.execution.parallel.config.fixed.parallelism=5</starling.test.junit-flags>
-    <starling.test.jvm-flags>--enable-native-access=ALL-UNNAMED ${starling.test.memory-flags} ${starling.test.tls-flags} ${starling.test.junit-flags} -XX:TieredStopAtLevel=${starling.jit-level} -Dio.netty.leakDetection.level=${starling.leak-detection} -Dio.netty.leakDetection.targetRecords=0</starling.test.jvm-flags>
+    <starling.test.jvm-flags>${starling.test.node-flags} ${starling.test.memory-flags} ${starling.test.junit-flags} -XX:TieredStopAtLevel=${starling.jit-level} -Dio.netty.leakDetection.level=${starling.leak-detection} -Dio.netty.leakDetection.targetRecords=0</starling.test.jvm-flags>
     <argLine>${starling.test.jvm-flags}</argLine>
   </properties>
 
@@ -569,6 +573,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
+            <forkCount>${starling.test.forks}</forkCount>
             <!-- The product runs from the class path of its own runtime, and so do the tests. -->
             <useModulePath>false</useModulePath>
           </configuration>
@@ -578,6 +583,7 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
+            <forkCount>${starling.test.forks}</forkCount>
             <!-- By itself it knows skipITs only. -->
             <skipTests>${skipTests}</skipTests>
             <useModulePath>false</useModulePath>

@@ -16,6 +16,8 @@
   <properties>
     <!-- The simulation of whole nodes schedules virtual threads itself, and abandons those of killed nodes. -->
     <argLine>${starling.test.jvm-flags} --add-opens=java.base/java.lang=ALL-UNNAMED -Djdk.trackAllThreads=false</argLine>
+    <!-- These tests run last, when no other module is left, and they often wait for their nodes. -->
+    <starling.test.forks>3</starling.test.forks>
     <starling.tree>${project.build.directory}/starling</starling.tree>
     <!--
       java.naming, java.xml: logback. jdk.net: socket options of NIO channels. jdk.unsupported: Unsafe in Netty.
@@ -431,14 +433,6 @@
         </executions>
       </plugin>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <!-- These tests run last, when no other module is left, and they often wait for their nodes. -->
-          <forkCount>3</forkCount>
-        </configuration>
-      </plugin>
-      <plugin>
         <!-- After package, because they run the tree that package assembles. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
@@ -453,6 +447,7 @@
               <classesDirectory>${project.build.outputDirectory}</classesDirectory>
               <systemPropertyVariables>
                 <starling.tree>${starling.tree}</starling.tree>
+                <starling.fork>$${surefire.forkNumber}</starling.fork>
               </systemPropertyVariables>
             </configuration>
           </execution>

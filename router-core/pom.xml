@@ -17,6 +17,7 @@
     <starling.leak-detection>paranoid</starling.leak-detection>
     <!-- The compiler needs it for the supertypes of buffers. -->
     <starling.indirect-dependency>io.netty:netty-common</starling.indirect-dependency>
+    <starling.test.forks>2</starling.test.forks>
   </properties>
 
   <dependencies>

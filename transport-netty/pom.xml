@@ -16,6 +16,7 @@
 
   <properties>
     <starling.leak-detection>paranoid</starling.leak-detection>
+    <starling.test.forks>2</starling.test.forks>
   </properties>
 
   <dependencies>

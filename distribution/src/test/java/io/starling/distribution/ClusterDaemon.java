@@ -27,10 +27,14 @@ import java.util.stream.Collectors;
 final class ClusterDaemon implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofMinutes(10);
 
-  /** Below those that the system gives to connections, or one might take that of a dead node. */
-  private static final int PORTS_FROM = 20_000;
+  private static final int PORTS_PER_FORK = 1000;
 
-  private static final int PORTS_TO = 32_000;
+  /**
+   * Nothing else may take the ports of a node while it is offline. So they are below those that the
+   * system gives to connections, and each JVM that runs tests in parallel has its own range.
+   */
+  private static final int FIRST_PORT =
+      20_000 + Integer.getInteger("starling.fork", 0) % 12 * PORTS_PER_FORK;
 
   private final Path directory;
   private final String name;
@@ -75,9 +79,9 @@ final class ClusterDaemon implements AutoCloseable {
   private static List<Ports> freePorts(int count) throws IOException {
     List<ServerSocket> taken = new ArrayList<>();
     try {
-      int port = PORTS_FROM + (int) (ProcessHandle.current().pid() % (PORTS_TO - PORTS_FROM));
-      while (taken.size() < 3 * count) {
-        port = port < PORTS_TO ? port + 1 : PORTS_FROM;
+      // The process id keeps the builds of several checkouts apart.
+      for (long next = ProcessHandle.current().pid(); taken.size() < 3 * count; next++) {
+        int port = FIRST_PORT + (int) (next % PORTS_PER_FORK);
         ServerSocket socket = new ServerSocket();
         taken.add(socket);
         try {
