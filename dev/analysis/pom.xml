@@ -96,7 +96,7 @@
                 <configuration>
                   <executable>${starling.java}</executable>
                   <arguments>
-                    <argument>@${project.basedir}/jvm.options</argument>
+                    <argument>@${starling.root}/dev/build-tools/javac-tools.options</argument>
                     <argument>-cp</argument>
                     <classpath/>
                     <argument>${project.basedir}/AnalyzeSources.java</argument>

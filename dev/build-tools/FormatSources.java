@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.spi.ToolProvider;
+import java.util.stream.Stream;
 
 /**
  * Checks or applies google-java-format over every Java file of the repository. The pom here starts
@@ -17,6 +18,10 @@ import java.util.spi.ToolProvider;
  */
 final class FormatSources {
   private static final Set<String> SKIPPED = Set.of("target", "node_modules");
+  private static final ToolProvider FORMATTER =
+      ToolProvider.findFirst("google-java-format").orElseThrow();
+  private static final PrintWriter OUT = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
+  private static final PrintWriter ERR = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
 
   private FormatSources() {}
 
@@ -27,18 +32,25 @@ final class FormatSources {
           case "check" -> false;
           default -> throw new IllegalArgumentException("check or apply, not " + args[0]);
         };
-    List<String> arguments = new ArrayList<>();
-    arguments.addAll(apply ? List.of("--replace") : List.of("--dry-run", "--set-exit-if-changed"));
-    arguments.addAll(sources(Path.of(args[1])));
+    List<String> options =
+        apply ? List.of("--replace") : List.of("--dry-run", "--set-exit-if-changed");
 
-    ToolProvider formatter = ToolProvider.findFirst("google-java-format").orElseThrow();
-    PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
-    PrintWriter err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
-    int status = formatter.run(out, err, arguments.toArray(String[]::new));
+    // Given all files at once, the formatter starts 20 threads, which starve the rest of the build.
+    int status =
+        sources(Path.of(args[1])).parallelStream()
+            .mapToInt(source -> format(options, source))
+            .max()
+            .orElse(0);
     if (status != 0 && !apply) {
-      err.println("Format the files above with: ./mvnw -pl dev/build-tools verify -Dformat=apply");
+      ERR.println("Format the files above with: ./mvnw -pl dev/build-tools verify -Dformat=apply");
     }
     System.exit(status);
+  }
+
+  /** Runs the formatter on one file, and returns its exit status. */
+  private static int format(List<String> options, String source) {
+    String[] arguments = Stream.concat(options.stream(), Stream.of(source)).toArray(String[]::new);
+    return FORMATTER.run(OUT, ERR, arguments);
   }
 
   private static List<String> sources(Path root) throws IOException {

@@ -73,13 +73,7 @@
                 <configuration>
                   <executable>${starling.java}</executable>
                   <arguments>
-                    <argument>-XX:TieredStopAtLevel=1</argument>
-                    <argument>--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</argument>
-                    <argument>--add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</argument>
-                    <argument>--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</argument>
-                    <argument>--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</argument>
-                    <argument>--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</argument>
-                    <argument>--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</argument>
+                    <argument>@${project.basedir}/javac-tools.options</argument>
                     <argument>-cp</argument>
                     <argument>${project.build.directory}/tools/google-java-format-${google-java-format.version}.jar</argument>
                     <argument>${project.basedir}/FormatSources.java</argument>
