@@ -30,6 +30,9 @@ final class TestIssuer implements Fetcher {
 
   private static final String KEYS = "/keys";
 
+  /** RSA keys are slow to generate, so all tests share them by id. */
+  private static final Map<String, RSAKey> GENERATED = new ConcurrentHashMap<>();
+
   private final Map<String, String> pages = new ConcurrentHashMap<>();
   private final AtomicInteger requests = new AtomicInteger();
   private volatile CountDownLatch gate = new CountDownLatch(0);
@@ -62,9 +65,13 @@ final class TestIssuer implements Fetcher {
 
   /** Signs with a new key of an id from now on, and publishes it beside the others. */
   void rotate(String id) {
+    keys.add(GENERATED.computeIfAbsent(id, TestIssuer::generate));
+    publish(new JWKSet(new ArrayList<>(keys)).toString());
+  }
+
+  private static RSAKey generate(String id) {
     try {
-      keys.add(new RSAKeyGenerator(2048).keyID(id).generate());
-      publish(new JWKSet(new ArrayList<>(keys)).toString());
+      return new RSAKeyGenerator(2048).keyID(id).generate();
     } catch (JOSEException e) {
       throw new AssertionError(e);
     }
