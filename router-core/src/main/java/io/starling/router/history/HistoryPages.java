@@ -117,7 +117,12 @@ public final class HistoryPages {
 
   /** Delivers a page after the loop's current task. */
   void later(EventPage page, Consumer<EventPage> then, Consumer<Refusal> otherwise) {
-    loop.post(loop, new Outcome<>(page, null, then, otherwise), 0);
+    later(loop, page, then, otherwise);
+  }
+
+  /** Delivers a result after the loop's current task. An exception is reported as a refusal. */
+  static <T> void later(Loop loop, T result, Consumer<T> then, Consumer<Refusal> otherwise) {
+    loop.post(loop, new Outcome<>(result, null, then, otherwise), 0);
   }
 
   /** Finds out whether any log of this history has one of a position's sequences. */

@@ -28,6 +28,7 @@ public final class HistoryTails {
   private final Map<History, HistoryTail> tails = new HashMap<>();
   private final ReadMemory memory;
   private final WatchRequests watches;
+  private final RemovedEndLookups removedEnds;
   private @Nullable MetaProcedures procedures;
   private boolean isClosed;
 
@@ -36,6 +37,7 @@ public final class HistoryTails {
     this.histories = histories;
     this.memory = new ReadMemory(loop, histories.realm());
     this.watches = new WatchRequests(loop, histories);
+    this.removedEnds = new RemovedEndLookups(loop, this::procedures, histories, memory);
   }
 
   /** Adds what other nodes ask for, and has them asked. */
@@ -44,6 +46,10 @@ public final class HistoryTails {
     HistoryPages.addTo(all, histories);
     RemovedEnd.addTo(all, histories);
     watches.addTo(all);
+  }
+
+  private MetaProcedures procedures() {
+    return Objects.requireNonNull(procedures);
   }
 
   /** Returns whether the realm was deleted. */
@@ -66,9 +72,7 @@ public final class HistoryTails {
         history,
         _ ->
             new HistoryTail(
-                loop,
-                new HistoryPages(
-                    loop, Objects.requireNonNull(procedures), history, memory, this::ownerOf)));
+                loop, new HistoryPages(loop, procedures(), history, memory, this::ownerOf)));
   }
 
   private @Nullable HistoryPages ownerOf(Place place) {
@@ -101,13 +105,31 @@ public final class HistoryTails {
   public void resume(
       HistoryTail tail, Place position, BiConsumer<Place, Gap> then, Consumer<Refusal> otherwise) {
     Resumption resumption = Resumption.of(histories, tail.pages(), position);
-    if (!resumption.readsPage()) {
+    if (resumption.isHistoryGone()) {
+      removedEnds.find(
+          position,
+          end ->
+              withPageMemory(
+                  (found, failed) -> resumption.resolve(end, found, failed), then, otherwise),
+          otherwise);
+    } else if (resumption.readsPage()) {
+      withPageMemory(resumption::resolve, then, otherwise);
+    } else {
       resumption.resolve(then, otherwise);
-      return;
     }
+  }
+
+  /** A step of a {@link Resumption} that may read a page. */
+  @FunctionalInterface
+  private interface Resolver {
+    void resolve(BiConsumer<Place, Gap> then, Consumer<Refusal> otherwise);
+  }
+
+  private void withPageMemory(
+      Resolver resolver, BiConsumer<Place, Gap> then, Consumer<Refusal> otherwise) {
     memory.forPage(
         reserved ->
-            resumption.resolve(
+            resolver.resolve(
                 (place, gap) -> {
                   reserved.close();
                   then.accept(place, gap);
@@ -118,6 +140,7 @@ public final class HistoryTails {
 
   /** Ends those that the settings do not name any more. */
   public void settingsChanged() {
+    removedEnds.settingsChanged();
     for (History history : List.copyOf(tails.keySet())) {
       if (!history.equals(histories.get(history.id()))) {
         end(history);

@@ -31,7 +31,8 @@ record Resumption(Histories histories, HistoryPages pages, Place position, Delet
     return position.hasHistory() && !position.belongsTo(pages.history());
   }
 
-  private boolean isHistoryGone() {
+  /** Returns whether the gap depends on a {@link RemovedEnd}. */
+  boolean isHistoryGone() {
     return isHandedOver()
         && !position.numbers().isEmpty()
         && histories.numbered().stream().noneMatch(position::belongsTo);
@@ -60,8 +61,8 @@ record Resumption(Histories histories, HistoryPages pages, Place position, Delet
     }
   }
 
-  /** A gap of unknown size is reported with 0 events. */
-  private void resolve(RemovedEnd end, BiConsumer<Place, Gap> then, Consumer<Refusal> otherwise) {
+  /** Resolves a position in a removed history. A gap of unknown size is reported with 0 events. */
+  void resolve(RemovedEnd end, BiConsumer<Place, Gap> then, Consumer<Refusal> otherwise) {
     long unread = deleted.plus(end.position()).countAfter(position);
     boolean hasFiles = position.numbers().keySet().stream().anyMatch(end.position()::has);
     boolean isKnown = hasFiles ? end.isComplete() : !deleted.isNone();

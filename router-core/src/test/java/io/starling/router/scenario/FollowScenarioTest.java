@@ -35,7 +35,7 @@ class FollowScenarioTest extends ScenarioTest {
 
   private List<TestHistories> histories;
 
-  private static RealmSettings durable(MatchPolicy match, Uri uri) {
+  static RealmSettings durable(MatchPolicy match, Uri uri) {
     return RealmSettings.strict(REALM)
         .withHistories(
             List.of(

@@ -34,6 +34,7 @@ final class TestHistories implements HistoryStorage {
   private long clockAhead;
   private int parts;
   private int eventsRead;
+  private int endLookups;
 
   /**
    * Makes the histories of a node.
@@ -66,6 +67,7 @@ final class TestHistories implements HistoryStorage {
 
   @Override
   public CompletableFuture<Place> endOfRemoved(Uri realm, Place position) {
+    endLookups++;
     return CompletableFuture.completedFuture(
         all.stream()
             .filter(history -> position.belongsTo(history.settings))
@@ -80,6 +82,11 @@ final class TestHistories implements HistoryStorage {
 
   int eventsRead() {
     return eventsRead;
+  }
+
+  /** Returns how often this node has looked up the end of a removed history. */
+  int endLookups() {
+    return endLookups;
   }
 
   boolean isEmpty() {
