@@ -25,19 +25,20 @@ final class Announcements {
   /** Longer than a restart. Announcements from every node open all links of a large cluster. */
   private static final long SHORT_OUTAGE_MILLIS = 60_000;
 
-  /** A check opens the link to a replica. Frequent ones would keep a large cluster connected. */
-  private static final int REPLICA_CHECK_MINUTES = 10;
-
   /** The nodes that have not been told, starting with the one that has waited longest. */
   private final Set<Holder> untold = new LinkedHashSet<>();
 
   private long announcedOldest = 1;
   private long announcedLatest;
-  private long minutes;
+
+  /** Returns whether there are so few other nodes that contacting all of them is cheap. */
+  static boolean isSmallCluster(Collection<Holder> all) {
+    return all.size() <= SMALL_CLUSTER_MAX;
+  }
 
   /** Returns whether a member has been missing long enough to announce the latest number. */
   static boolean areDue(Collection<Holder> all, long outageMillis) {
-    return all.size() <= SMALL_CLUSTER_MAX || outageMillis >= SHORT_OUTAGE_MILLIS;
+    return isSmallCluster(all) || outageMillis >= SHORT_OUTAGE_MILLIS;
   }
 
   /** Queues an announcement for all nodes if there are new events. */
@@ -51,16 +52,12 @@ final class Announcements {
   /**
    * Queues an announcement for all nodes if events have expired, or if that is cheap. Call it once
    * a minute.
-   *
-   * @return whether the replicas must be asked now
    */
-  boolean addPeriodic(Collection<Holder> all, long oldest) {
-    boolean isNews = oldest != announcedOldest || all.size() <= SMALL_CLUSTER_MAX;
-    if (isNews) {
+  void addPeriodic(Collection<Holder> all, long oldest) {
+    if (oldest != announcedOldest || isSmallCluster(all)) {
       announcedOldest = oldest;
       untold.addAll(all);
     }
-    return ++minutes % REPLICA_CHECK_MINUTES == 0 || isNews;
   }
 
   boolean isEmpty() {
@@ -70,7 +67,7 @@ final class Announcements {
   /** Removes the next nodes from the queue, and returns them. */
   List<Holder> takeTurn(Collection<Holder> all) {
     untold.retainAll(all);
-    int limit = all.size() <= SMALL_CLUSTER_MAX ? SMALL_CLUSTER_MAX : NODES_PER_TURN;
+    int limit = isSmallCluster(all) ? SMALL_CLUSTER_MAX : NODES_PER_TURN;
     List<Holder> turn = untold.stream().limit(limit).toList();
     turn.forEach(untold::remove);
     return turn;

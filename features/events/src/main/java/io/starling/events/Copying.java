@@ -103,6 +103,7 @@ final class Copying {
   private final Deque<Batch> waiting = new ArrayDeque<>();
   private final List<Holder> holders = new ArrayList<>();
   private final Announcements announcements = new Announcements();
+  private final ReplicaCheckSchedule checks = new ReplicaCheckSchedule();
 
   private final RecentBatches recent = new RecentBatches();
 
@@ -200,11 +201,13 @@ final class Copying {
     proceed();
   }
 
-  /** Asks the nodes that have refused, and those that {@link Announcements} chooses. */
+  /** Asks the nodes that have refused, and those that are due for a check or an announcement. */
   void refresh() {
     synchronized (this) {
-      boolean asksReplicas =
-          current == null || announcements.addPeriodic(holders, current.oldest());
+      if (current != null) {
+        announcements.addPeriodic(holders, current.oldest());
+      }
+      boolean asksReplicas = current == null || checks.advance(holders, current.oldest());
       holders.forEach(
           holder -> holder.isToBeAsked |= asksReplicas ? holder.last != 0 : holder.last < 0);
     }
