@@ -5,6 +5,7 @@ import io.starling.router.history.api.EventHistory;
 import io.starling.router.history.api.EventReader;
 import io.starling.router.history.api.Following;
 import io.starling.router.history.api.HistoryStorage;
+import io.starling.router.history.api.Place;
 import io.starling.router.history.api.Start;
 import io.starling.router.loop.Observers;
 import io.starling.router.loop.RoutingMemory;
@@ -47,6 +48,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -504,6 +506,15 @@ public final class Router {
   public Following follow(
       Uri realm, MatchPolicy match, Uri topic, Start start, EventReader reader) {
     return readerOf(topic).postFollowing(realm, match, topic, start, reader);
+  }
+
+  /**
+   * Finds the position at which {@link #follow} would begin now, without subscribing. The future
+   * completes on a loop; if it fails, the exception's message is the reason. From any thread.
+   */
+  public CompletableFuture<Place> findPosition(
+      Uri realm, MatchPolicy match, Uri topic, Start start) {
+    return readerOf(topic).postPositionLookup(realm, match, topic, start);
   }
 
   /**

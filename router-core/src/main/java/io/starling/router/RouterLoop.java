@@ -3,11 +3,13 @@ package io.starling.router;
 import io.starling.router.broker.IngressBatch;
 import io.starling.router.history.api.EventReader;
 import io.starling.router.history.api.Following;
+import io.starling.router.history.api.Place;
 import io.starling.router.history.api.Start;
 import io.starling.router.loop.Loop;
 import io.starling.router.loop.Mail;
 import io.starling.router.loop.RoutingShare;
 import io.starling.router.loop.TimerWheel;
+import io.starling.router.meta.Refusal;
 import io.starling.router.node.NodeInbox;
 import io.starling.router.port.CallOutcome;
 import io.starling.router.port.CallRequest;
@@ -41,6 +43,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -556,6 +559,25 @@ public final class RouterLoop {
     TopicReading reading = new TopicReading(loop, this::realm, realm, match, topic, start, reader);
     Loop.postFromOutside(loop, reading::begin, 0);
     return reading;
+  }
+
+  /** See {@link Router#findPosition}; from any thread. */
+  CompletableFuture<Place> postPositionLookup(
+      Uri realm, MatchPolicy match, Uri topic, Start start) {
+    CompletableFuture<Place> found = new CompletableFuture<>();
+    Loop.postFromOutside(
+        loop,
+        () -> {
+          LocalRealm local = realm(realm);
+          if (local == null) {
+            found.completeExceptionally(
+                new Refusal(WampUris.NO_SUCH_REALM, "there is no realm " + realm));
+          } else {
+            local.broker().findPosition(match, topic, start, found);
+          }
+        },
+        0);
+    return found;
   }
 
   /** See {@link Router#historyRevision}; from any thread. */

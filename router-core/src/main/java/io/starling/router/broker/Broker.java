@@ -7,6 +7,7 @@ import io.starling.router.history.HistoryTail;
 import io.starling.router.history.HistoryTails;
 import io.starling.router.history.HistoryUpkeep;
 import io.starling.router.history.api.EventReader;
+import io.starling.router.history.api.Place;
 import io.starling.router.history.api.Start;
 import io.starling.router.loop.LongMap;
 import io.starling.router.loop.Loop;
@@ -31,6 +32,7 @@ import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -141,6 +143,12 @@ public final class Broker implements MetaEvents {
       EventReader reader,
       BiConsumer<String, Start> otherwise) {
     follows.follow(subscriber, match, topic, start, reader, otherwise);
+  }
+
+  /** Completes a future with the position that a start means now, or with a refusal. */
+  public void findPosition(
+      MatchPolicy match, Uri topic, Start start, CompletableFuture<Place> found) {
+    follows.findPosition(match, topic, start, found);
   }
 
   /** See {@link HistoryTail#revision}; empty if no durable history covers the topic. */

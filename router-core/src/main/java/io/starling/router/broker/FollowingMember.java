@@ -31,25 +31,40 @@ final class FollowingMember extends Follower {
   private final Subscriptions subscriptions;
   private final Peer peer;
   private final Loop loop;
+  private final boolean isHandedOver;
   private long delay = DELAY_NANOS_MIN;
   private Gap gap;
   private boolean isAllowed;
 
-  /** Whether the position is from a history that has ended, and its gap is not known yet. */
-  private boolean isHandedOver;
+  /**
+   * Where a subscriber begins to read.
+   *
+   * @param gap the events that it is known to have missed
+   * @param isHandedOver whether the position is from a history that has ended, whose unread events
+   *     must still be added to the gap
+   */
+  record Beginning(HistoryTail tail, Place position, Gap gap, boolean isHandedOver) {
+
+    static Beginning resolved(HistoryTail tail, Place position, Gap gap) {
+      return new Beginning(tail, position, gap, false);
+    }
+
+    static Beginning handedOver(HistoryTail tail, Place position, Gap gap) {
+      return new Beginning(tail, position, gap, true);
+    }
+  }
 
   FollowingMember(
       HistoryTails tails,
-      HistoryTail tail,
       Membership membership,
-      Place place,
-      Gap gap,
+      Beginning beginning,
       Rules rules,
       Subscriptions subscriptions) {
-    super(tail, membership.members.match, membership.members.uri, place);
+    super(beginning.tail, membership.members.match, membership.members.uri, beginning.position);
     this.membership = membership;
     this.tails = tails;
-    this.gap = gap;
+    this.gap = beginning.gap;
+    this.isHandedOver = beginning.isHandedOver;
     this.rules = rules;
     this.subscriptions = subscriptions;
     this.peer = membership.subscriber.peer;
@@ -70,7 +85,7 @@ final class FollowingMember extends Follower {
 
   private void resume(Place position, Gap unread) {
     if (isCurrent()) {
-      membership.follow(successor(tail, position, gap.plus(unread)));
+      continueAt(Beginning.resolved(tail, position, gap.plus(unread)));
     }
   }
 
@@ -86,8 +101,8 @@ final class FollowingMember extends Follower {
     return equals(membership.follower());
   }
 
-  private FollowingMember successor(HistoryTail next, Place position, Gap before) {
-    return new FollowingMember(tails, next, membership, position, before, rules, subscriptions);
+  private void continueAt(Beginning next) {
+    membership.follow(new FollowingMember(tails, membership, next, rules, subscriptions));
   }
 
   private boolean hasRoom() {
@@ -130,9 +145,7 @@ final class FollowingMember extends Follower {
       subscriptions.end(
           membership, WampUris.NO_SUCH_HISTORY, "the durable history of " + uri + " was removed");
     } else {
-      FollowingMember successor = successor(next, place(), gap);
-      successor.isHandedOver = true;
-      membership.follow(successor);
+      continueAt(Beginning.handedOver(next, place(), gap));
     }
   }
 }

@@ -1,8 +1,8 @@
 package io.starling.router.broker;
 
+import io.starling.router.broker.FollowingMember.Beginning;
 import io.starling.router.broker.Members.Membership;
 import io.starling.router.history.Follower;
-import io.starling.router.history.Gap;
 import io.starling.router.history.HistoryPages;
 import io.starling.router.history.HistoryTail;
 import io.starling.router.history.HistoryTails;
@@ -26,6 +26,7 @@ import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -95,13 +96,12 @@ final class Follows {
             tails.resume(
                 tail,
                 position,
-                (place, gap) -> admit(subscriber, request, tail, place, gap),
+                (place, gap) -> admit(subscriber, request, Beginning.resolved(tail, place, gap)),
                 otherwise),
         otherwise);
   }
 
-  private void admit(
-      Subscriber subscriber, Subscribe request, HistoryTail tail, Place place, Gap gap) {
+  private void admit(Subscriber subscriber, Subscribe request, Beginning beginning) {
     Peer peer = subscriber.peer;
     peer.resumeReading();
     if (rules.forbids(peer, Action.SUBSCRIBE, request.topic(), request.options().match())) {
@@ -110,8 +110,7 @@ final class Follows {
       join(
           subscriber,
           request,
-          membership ->
-              new FollowingMember(tails, tail, membership, place, gap, rules, subscriptions));
+          membership -> new FollowingMember(tails, membership, beginning, rules, subscriptions));
     }
   }
 
@@ -196,19 +195,25 @@ final class Follows {
         topic,
         start,
         _ -> true,
-        (tail, place) -> {
-          if (!reader.wantsEvents()) {
-            reader.begins(place);
-            return;
-          }
-          join(
-              subscriber,
-              request,
-              _ -> {
-                reader.begins(place);
-                return new InsideFollower(tail, match, topic, place, loop, reader, ended);
-              });
-        },
+        (tail, place) ->
+            join(
+                subscriber,
+                request,
+                _ -> {
+                  reader.begins(place);
+                  return new InsideFollower(tail, match, topic, place, loop, reader, ended);
+                }),
         refusal -> otherwise.accept(refusal.text(), start));
+  }
+
+  /** Finds the position at which {@link #follow} would begin, without subscribing. */
+  void findPosition(MatchPolicy match, Uri topic, Start start, CompletableFuture<Place> found) {
+    begin(
+        match,
+        topic,
+        start,
+        _ -> true,
+        (_, place) -> found.complete(place),
+        found::completeExceptionally);
   }
 }

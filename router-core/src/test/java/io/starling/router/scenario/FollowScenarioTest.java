@@ -20,6 +20,7 @@ import io.starling.wamp.uri.Uri;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -72,12 +73,6 @@ class FollowScenarioTest extends ScenarioTest {
     private long missed;
     private int told;
     private Place passed = Place.START;
-    private boolean wantsEvents = true;
-
-    @Override
-    public boolean wantsEvents() {
-      return wantsEvents;
-    }
 
     @Override
     public void passed(Place place) {
@@ -138,21 +133,27 @@ class FollowScenarioTest extends ScenarioTest {
     assertThat(reader.events).hasSize(6);
   }
 
-  @Test
-  void aReaderThatWantsNoEventsGetsOnlyItsPosition() {
-    publish("P", 1, 1);
-    Reader lookup = new Reader();
-    lookup.wantsEvents = false;
+  private CompletableFuture<Place> findNow(Uri realm, Uri topic) {
+    CompletableFuture<Place> found =
+        scenario().router().router().findPosition(realm, MatchPolicy.EXACT, topic, new Start.Now());
+    scenario().cluster().run();
+    return found;
+  }
 
-    Following finished = follow(new Start.Now(), lookup);
+  @Test
+  void aReaderContinuesFromAPositionThatWasLookedUp() {
+    publish("P", 1, 1);
+
+    Place position = findNow(REALM, TOPIC).resultNow();
     publish("P", 2, 2);
     Reader later = new Reader();
-    Following following = follow(new Start.After(lookup.begun.getFirst()), later);
+    follow(new Start.After(position), later).close();
 
-    assertThat(lookup.events).isEmpty();
     assertThat(later.events).isEqualTo(ids("P2"));
-    finished.close();
-    following.close();
+    assertThat(findNow(Uri.of("later"), TOPIC).exceptionNow())
+        .hasMessage("there is no realm later");
+    assertThat(findNow(REALM, Uri.of("org.log")).exceptionNow())
+        .hasMessage("org.log has no durable history");
   }
 
   @Test

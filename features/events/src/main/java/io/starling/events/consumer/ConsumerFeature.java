@@ -85,7 +85,7 @@ public final class ConsumerFeature implements Feature {
 
   @Override
   public void start(Router router) {
-    start(router, router::follow);
+    start(router, new RouterSource(router));
   }
 
   void start(Router router, Surroundings.Source events) {

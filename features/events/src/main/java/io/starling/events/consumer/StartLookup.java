@@ -1,14 +1,11 @@
 package io.starling.events.consumer;
 
 import io.starling.administration.AdminException;
-import io.starling.router.history.api.EventReader;
-import io.starling.router.history.api.Following;
 import io.starling.router.history.api.Place;
-import io.starling.router.history.api.PlacedEvent;
 import io.starling.router.history.api.Start;
 import io.starling.wamp.uri.Uri;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -16,16 +13,26 @@ import org.jspecify.annotations.Nullable;
  * Finds the position that a {@code start} such as {@code now} means at this moment. The consumer
  * itself may begin to read much later, for example when it is resumed.
  */
-final class StartLookup implements EventReader {
+final class StartLookup {
 
   private static final long TIMEOUT_SECONDS = 20;
 
+  /** An attempt never blocks, so it can run on the timer's thread. */
+  private static final Executor AFTER_PAUSE =
+      CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, Runnable::run);
+
+  private final Surroundings.Source source;
+  private final Uri realm;
+  private final ConsumerDocument document;
   private final Start start;
   private final CompletableFuture<@Nullable Place> found = new CompletableFuture<>();
   private volatile String obstacle = "the history does not answer";
 
-  private StartLookup(Start start) {
-    this.start = start;
+  private StartLookup(Surroundings.Source source, Uri realm, ConsumerDocument document) {
+    this.source = source;
+    this.realm = realm;
+    this.document = document;
+    this.start = document.firstEvent();
   }
 
   /**
@@ -34,44 +41,36 @@ final class StartLookup implements EventReader {
    * @throws AdminException if the history does not have it, or cannot be read
    */
   static Place resolve(Surroundings.Source source, Uri realm, ConsumerDocument document) {
-    StartLookup lookup = new StartLookup(document.firstEvent());
-    try (Following _ =
-        source.follow(realm, document.match(), document.topic(), lookup.start, lookup)) {
-      Place place = lookup.found.completeOnTimeout(null, TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
-      if (place == null) {
-        throw AdminException.invalid(
-            "start: cannot start at " + document.start() + ": " + lookup.obstacle);
-      }
-      return place;
+    StartLookup lookup = new StartLookup(source, realm, document);
+    lookup.attempt();
+    Place place = lookup.found.completeOnTimeout(null, TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
+    if (place == null) {
+      throw AdminException.invalid(
+          "start: cannot start at " + document.start() + ": " + lookup.obstacle);
     }
+    return place;
   }
 
-  @Override
-  public boolean wantsEvents() {
-    return false;
-  }
-
-  @Override
-  public void begins(Place place) {
-    found.complete(place);
+  private void attempt() {
+    if (!found.isDone()) {
+      CompletableFuture<?> _ =
+          source
+              .findPosition(realm, document.match(), document.topic(), start)
+              .whenComplete(this::answered);
+    }
   }
 
   /** A history that was just created is there soon, but an unknown publication never is. */
-  @Override
-  public void waits(String reason) {
-    obstacle = reason;
+  private void answered(@Nullable Place place, @Nullable Throwable failure) {
+    if (failure == null) {
+      found.complete(place);
+      return;
+    }
+    obstacle = String.valueOf(failure.getMessage());
     if (start instanceof Start.AfterPublication) {
       found.complete(null);
+    } else {
+      AFTER_PAUSE.execute(this::attempt);
     }
-  }
-
-  @Override
-  public void take(List<PlacedEvent> events, Runnable proceed) {
-    // Only the position is wanted.
-  }
-
-  @Override
-  public void missed(long events) {
-    // The consumer counts them when it reads.
   }
 }

@@ -5,11 +5,13 @@ import io.starling.kit.report.Subject;
 import io.starling.router.Router;
 import io.starling.router.history.api.EventReader;
 import io.starling.router.history.api.Following;
+import io.starling.router.history.api.Place;
 import io.starling.router.history.api.Start;
 import io.starling.router.port.MemoryAccount;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * What consumers work with.
@@ -19,11 +21,13 @@ import java.nio.file.Path;
 interface Surroundings {
 
   /** Where events come from. */
-  @FunctionalInterface
   interface Source {
 
     /** Reads the events of a topic until what it returns is closed. */
     Following follow(Uri realm, MatchPolicy match, Uri topic, Start start, EventReader reader);
+
+    /** See {@link Router#findPosition}. */
+    CompletableFuture<Place> findPosition(Uri realm, MatchPolicy match, Uri topic, Start start);
   }
 
   Router router();

@@ -55,6 +55,15 @@ class ConsumerEditsTest {
   }
 
   @Test
+  void aFailedLookupOfTheStartIsRetried() {
+    shop.history.failingLookups = 1;
+
+    call(shop.root(), "load", List.of(ConsumerNode.billing("name", "a")));
+
+    assertThat(shop.history.lookups).hasValue(2);
+  }
+
+  @Test
   void aSeekIsResolvedWhenItIsRequested() {
     shop.create();
     call(shop.root(), "pause", "billing");

@@ -13,6 +13,7 @@ import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -32,6 +33,9 @@ final class FakeHistory implements Surroundings.Source, AutoCloseable {
 
   /** How often a start was resolved. */
   final AtomicInteger lookups = new AtomicInteger();
+
+  /** How many of the first lookups fail. */
+  volatile int failingLookups;
 
   void publish(Object argument, Map<String, ?> keywords) {
     publish(Payload.of(List.of(argument), keywords));
@@ -87,11 +91,29 @@ final class FakeHistory implements Surroundings.Source, AutoCloseable {
   @Override
   public Following follow(
       Uri realm, MatchPolicy match, Uri topic, Start start, EventReader reader) {
-    lookups.addAndGet(reader instanceof StartLookup ? 1 : 0);
     Reading reading = new Reading(reader);
     readings.add(reading);
     loop.execute(() -> reading.begin(topic, start));
     return () -> readings.remove(reading);
+  }
+
+  @Override
+  public CompletableFuture<Place> findPosition(
+      Uri realm, MatchPolicy match, Uri topic, Start start) {
+    if (lookups.incrementAndGet() <= failingLookups) {
+      return CompletableFuture.failedFuture(new IllegalStateException("not ready"));
+    }
+    return CompletableFuture.supplyAsync(
+        () -> topic.equals(TOPIC) ? Place.START.with(SEQUENCE, numberOf(start)) : Place.START,
+        loop);
+  }
+
+  private int numberOf(Start start) {
+    return switch (start) {
+      case Start.Now _ -> events.size();
+      case Start.After(Place place) -> (int) place.of(SEQUENCE);
+      default -> 0;
+    };
   }
 
   @Override
@@ -110,12 +132,7 @@ final class FakeHistory implements Surroundings.Source, AutoCloseable {
     }
 
     void begin(Uri topic, Start start) {
-      next =
-          switch (start) {
-            case Start.Now _ -> events.size();
-            case Start.After(Place place) -> (int) place.of(SEQUENCE);
-            default -> 0;
-          };
+      next = numberOf(start);
       if (!topic.equals(TOPIC)) {
         reader.begins(Place.START);
         reader.caughtUp();

@@ -14,14 +14,6 @@ public interface EventReader {
   void begins(Place place);
 
   /**
-   * Returns false if the reader needs only {@link #begins}. The router then creates no
-   * subscription, which other nodes would have to learn, and reads no events.
-   */
-  default boolean wantsEvents() {
-    return true;
-  }
-
-  /**
    * Takes the next events: those of one node in their order.
    *
    * @param proceed has the next ones come; may be called later, from any thread
