@@ -20,11 +20,9 @@ import io.starling.router.port.Passage.Party;
 import io.starling.router.port.Principal;
 import io.starling.router.port.Resource;
 import io.starling.router.port.SendResult;
-import io.starling.router.realm.Errors;
 import io.starling.wamp.message.BadRequest;
 import io.starling.wamp.message.Call;
 import io.starling.wamp.message.Cancel;
-import io.starling.wamp.message.CancelMode;
 import io.starling.wamp.message.Error;
 import io.starling.wamp.message.ErrorDetails;
 import io.starling.wamp.message.Event;
@@ -284,12 +282,7 @@ public final class Session extends Peer {
     if (error.requestType() != MessageType.INVOCATION) {
       violate("ERROR.Type: expected 68 (INVOCATION), found " + error.requestType().code());
     } else if (hasRole(Role.CALLEE)) {
-      LimitExceeded limitExceeded = allowance.tooLarge(InputSize.of(error));
-      realm
-          .dealer()
-          .error(
-              participant,
-              limitExceeded == null ? error : invocationError(error.request(), limitExceeded));
+      realm.dealer().error(participant, RequestRefusals.withinSizeLimit(allowance, error));
     }
   }
 
@@ -298,7 +291,7 @@ public final class Session extends Peer {
   /** Refuses a message that cannot be read to its end. */
   void unreadable(BadRequest request, String text) {
     if (allowance.isNoFlood() && (hasNoIdOfItsOwn(request) || isNext(request.request()))) {
-      refuse(request, text);
+      RequestRefusals.malformed(this, request, text);
     }
   }
 
@@ -309,38 +302,6 @@ public final class Session extends Peer {
     };
   }
 
-  /** Answers a message that breaks the protocol; the session goes on. */
-  private void refuse(BadRequest request, String text) {
-    loop().count(Counter.MESSAGES_MALFORMED);
-    long id = request.request();
-    switch (request.type()) {
-      case CANCEL -> realm.dealer().cancel(participant, new Cancel(id, CancelMode.KILLNOWAIT));
-      case YIELD, ERROR ->
-          realm
-              .dealer()
-              .error(
-                  participant,
-                  Errors.of(
-                      MessageType.INVOCATION,
-                      id,
-                      WampUris.RUNTIME_ERROR,
-                      "the callee's answer is malformed: " + text));
-      default -> {
-        if (request.type() == MessageType.CALL && participant.isCalling(id)) {
-          realm.dealer().refuseChunk(participant, id, WampUris.INVALID_ARGUMENT, Payload.of(text));
-          return;
-        }
-        Error refusal = Errors.of(request.type(), id, WampUris.INVALID_ARGUMENT, text);
-        loop().lost(new Passage(realm.settings().uri(), null, refusal, Party.ROUTER, party()));
-        if (request.isAnswered()) {
-          send(refusal);
-        } else {
-          loop().count(Counter.PUBLICATIONS_REFUSED);
-        }
-      }
-    }
-  }
-
   @Override
   public void violate(Message message, String text) {
     BadRequest request = realm.settings().strictMessages() ? null : BadRequest.of(message);
@@ -348,7 +309,7 @@ public final class Session extends Peer {
       violate(text);
     } else {
       connection.tell(new ProtocolViolation(text));
-      refuse(request, text);
+      RequestRefusals.malformed(this, request, text);
     }
   }
 
@@ -394,41 +355,11 @@ public final class Session extends Peer {
    * Returns whether a request may be handled, and is within all rates; if not, it has been refused.
    */
   private boolean maySend(Message message, long request) {
-    if (ending && refusesToBegin(message, request)) {
+    if (ending && RequestRefusals.refusesWhileStopping(this, message, request)) {
+      refused = true;
       return false;
     }
-    if (allowance.isFree()) {
-      return true;
-    }
-    long payload = InputSize.of(message);
-    LimitExceeded limitExceeded = allowance.take(payload);
-    if (limitExceeded != null && !allowance.endsForFlood(limitExceeded, payload)) {
-      refuse(message, request, limitExceeded);
-    }
-    return limitExceeded == null;
-  }
-
-  private void refuse(Message message, long request, LimitExceeded limitExceeded) {
-    if (message instanceof Call && participant.isCalling(request)) {
-      realm
-          .dealer()
-          .refuseChunk(
-              participant, request, Errors.uri(limitExceeded), Errors.payload(limitExceeded));
-    } else if (message instanceof Call call) {
-      refuse(call, limitExceeded);
-    } else {
-      refuse(realm.settings().uri(), message, Errors.of(message.type(), request, limitExceeded));
-    }
-  }
-
-  /** Later chunks of a call that has ended are ignored, with or without a limit. */
-  private void refuse(Call call, LimitExceeded limitExceeded) {
-    if (!participant.hasEndedProgressive(call.request())) {
-      participant.ended(call.request(), call.options());
-      callFailed();
-      refuse(
-          realm.settings().uri(), call, Errors.of(MessageType.CALL, call.request(), limitExceeded));
-    }
+    return allowance.isFree() || RequestRefusals.admits(this, allowance, message, request);
   }
 
   /** Refuses a publication that would overtake a refused one of its chain. */
@@ -440,25 +371,8 @@ public final class Session extends Peer {
     return false;
   }
 
-  /**
-   * A result is the answer to a call and has no rate, but for progressive ones. One that is refused
-   * ends its invocation as an error of the callee's would.
-   */
   private boolean maySend(Yield yield) {
-    if (allowance.isFree()) {
-      return true;
-    }
-    long payload = InputSize.of(yield);
-    LimitExceeded limitExceeded =
-        yield.options().progress() ? allowance.take(payload) : allowance.tooLarge(payload);
-    if (limitExceeded != null && !allowance.endsForFlood(limitExceeded, payload)) {
-      realm.dealer().error(participant, invocationError(yield.request(), limitExceeded));
-    }
-    return limitExceeded == null;
-  }
-
-  private static Error invocationError(long invocation, LimitExceeded limitExceeded) {
-    return Errors.of(MessageType.INVOCATION, invocation, limitExceeded);
+    return allowance.isFree() || RequestRefusals.admits(this, allowance, yield);
   }
 
   private boolean accepts(long request, Role role) {
@@ -514,27 +428,6 @@ public final class Session extends Peer {
   /** Returns whether its client has been told to go elsewhere. */
   boolean hasRefused() {
     return refused;
-  }
-
-  private boolean refusesToBegin(Message message, long request) {
-    boolean begins =
-        switch (message) {
-          case Call _ ->
-              !participant.isCalling(request) && !participant.hasEndedProgressive(request);
-          case Register _ -> true;
-          default -> false;
-        };
-    Error refusal = begins ? Errors.stopping(message) : null;
-    if (refusal == null) {
-      return false;
-    }
-    refused = true;
-    if (message instanceof Call call) {
-      participant.ended(request, call.options());
-      callFailed();
-    }
-    refuse(realm.settings().uri(), message, refusal);
-    return true;
   }
 
   /** Returns whether it has a call in flight, as a caller or as a callee. */

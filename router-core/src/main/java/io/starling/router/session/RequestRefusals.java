@@ -1,0 +1,152 @@
+package io.starling.router.session;
+
+import io.starling.router.dealer.Participant;
+import io.starling.router.port.Counter;
+import io.starling.router.port.LimitExceeded;
+import io.starling.router.port.Passage;
+import io.starling.router.port.Passage.Party;
+import io.starling.router.realm.Errors;
+import io.starling.wamp.message.BadRequest;
+import io.starling.wamp.message.Call;
+import io.starling.wamp.message.Cancel;
+import io.starling.wamp.message.CancelMode;
+import io.starling.wamp.message.Error;
+import io.starling.wamp.message.Message;
+import io.starling.wamp.message.MessageType;
+import io.starling.wamp.message.Payload;
+import io.starling.wamp.message.Register;
+import io.starling.wamp.message.WampUris;
+import io.starling.wamp.message.Yield;
+import io.starling.wamp.uri.Uri;
+
+/**
+ * Refuses a session's messages that are malformed, exceed a limit, or arrive while the router
+ * stops. A refusal also ends the call that the message belongs to.
+ *
+ * <p>The methods are static, so that neither a session nor a message pays for another object.
+ *
+ * <p>Threads: called on the session's home loop.
+ */
+final class RequestRefusals {
+
+  private RequestRefusals() {}
+
+  /** Refuses a message that breaks the protocol. The session stays open. */
+  static void malformed(Session session, BadRequest request, String text) {
+    session.loop().count(Counter.MESSAGES_MALFORMED);
+    long id = request.request();
+    switch (request.type()) {
+      case CANCEL ->
+          session
+              .realm()
+              .dealer()
+              .cancel(session.participant(), new Cancel(id, CancelMode.KILLNOWAIT));
+      case YIELD, ERROR ->
+          failInvocation(
+              session,
+              Errors.of(
+                  MessageType.INVOCATION,
+                  id,
+                  WampUris.RUNTIME_ERROR,
+                  "the callee's answer is malformed: " + text));
+      default -> malformedRequest(session, request, text);
+    }
+  }
+
+  private static void malformedRequest(Session session, BadRequest request, String text) {
+    long id = request.request();
+    if (request.type() == MessageType.CALL && session.isCalling(id)) {
+      refuseChunk(session, id, WampUris.INVALID_ARGUMENT, Payload.of(text));
+      return;
+    }
+    Error refusal = Errors.of(request.type(), id, WampUris.INVALID_ARGUMENT, text);
+    session
+        .loop()
+        .lost(new Passage(realmOf(session), null, refusal, Party.ROUTER, session.party()));
+    if (request.isAnswered()) {
+      session.send(refusal);
+    } else {
+      session.loop().count(Counter.PUBLICATIONS_REFUSED);
+    }
+  }
+
+  /** Charges a request to the allowance. Returns false if it exceeds a limit and was refused. */
+  static boolean admits(Session session, Allowance allowance, Message message, long request) {
+    long payload = InputSize.of(message);
+    LimitExceeded limitExceeded = allowance.take(payload);
+    if (limitExceeded != null && !allowance.endsForFlood(limitExceeded, payload)) {
+      overLimit(session, message, request, limitExceeded);
+    }
+    return limitExceeded == null;
+  }
+
+  /**
+   * Returns false if a result exceeds a limit, which fails its invocation. Rate limits apply only
+   * to progressive results.
+   */
+  static boolean admits(Session session, Allowance allowance, Yield yield) {
+    long payload = InputSize.of(yield);
+    LimitExceeded limitExceeded =
+        yield.options().progress() ? allowance.take(payload) : allowance.tooLarge(payload);
+    if (limitExceeded != null && !allowance.endsForFlood(limitExceeded, payload)) {
+      failInvocation(session, Errors.of(MessageType.INVOCATION, yield.request(), limitExceeded));
+    }
+    return limitExceeded == null;
+  }
+
+  /** Returns a callee's error, or the error that replaces it if it is too large. */
+  static Error withinSizeLimit(Allowance allowance, Error error) {
+    LimitExceeded limitExceeded = allowance.tooLarge(InputSize.of(error));
+    return limitExceeded == null
+        ? error
+        : Errors.of(MessageType.INVOCATION, error.request(), limitExceeded);
+  }
+
+  /** Later chunks of a call that has ended are ignored, with or without a limit. */
+  private static void overLimit(
+      Session session, Message message, long request, LimitExceeded limitExceeded) {
+    if (message instanceof Call && session.isCalling(request)) {
+      refuseChunk(session, request, Errors.uri(limitExceeded), Errors.payload(limitExceeded));
+    } else if (!(message instanceof Call && session.participant().hasEndedProgressive(request))) {
+      refuse(session, message, Errors.of(message.type(), request, limitExceeded));
+    }
+  }
+
+  /** Refuses a new call or registration. Returns false for other messages, which are served. */
+  static boolean refusesWhileStopping(Session session, Message message, long request) {
+    Participant participant = session.participant();
+    boolean begins =
+        switch (message) {
+          case Call _ ->
+              !participant.isCalling(request) && !participant.hasEndedProgressive(request);
+          case Register _ -> true;
+          default -> false;
+        };
+    Error refusal = begins ? Errors.stopping(message) : null;
+    if (refusal == null) {
+      return false;
+    }
+    refuse(session, message, refusal);
+    return true;
+  }
+
+  private static void refuse(Session session, Message request, Error refusal) {
+    if (request instanceof Call call) {
+      session.participant().ended(call.request(), call.options());
+      session.callFailed();
+    }
+    session.refuse(realmOf(session), request, refusal);
+  }
+
+  private static void refuseChunk(Session session, long call, Uri error, Payload payload) {
+    session.realm().dealer().refuseChunk(session.participant(), call, error, payload);
+  }
+
+  private static void failInvocation(Session session, Error error) {
+    session.realm().dealer().error(session.participant(), error);
+  }
+
+  private static Uri realmOf(Session session) {
+    return session.realm().settings().uri();
+  }
+}
