@@ -1,0 +1,132 @@
+package io.starling.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.starling.wamp.message.Call;
+import io.starling.wamp.message.Goodbye;
+import io.starling.wamp.message.Message;
+import io.starling.wamp.message.MessageType;
+import io.starling.wamp.message.WampUris;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** How a client closes, and what happens to its open requests. */
+class ClientCoreCloseTest extends ClientCoreFixture {
+
+  @Test
+  void closingSendsWhatWasAskedForBefore() {
+    ClientCore core = joined();
+    core.verbs().publish(PublishRequest.to("com.t"));
+    CompletableFuture<@Nullable Void> closed = core.close("wamp.close.close_realm");
+    loop.run();
+
+    assertThat(connector.last().takeSent())
+        .extracting(Message::type)
+        .containsExactly(MessageType.PUBLISH, MessageType.GOODBYE);
+    connector.last().receive(new Goodbye(Map.of(), WampUris.GOODBYE_AND_OUT));
+    assertThat(closed).isCompleted();
+    assertThat(connector.last().closing).isTrue();
+    assertThat(news).containsExactly("closed the client left the realm");
+  }
+
+  @Test
+  void aRouterThatDoesNotAnswerGoodbyeIsLeftAnyway() {
+    reconnecting();
+    ClientCore core = joined();
+    CompletableFuture<@Nullable Void> closed = core.close("wamp.close.close_realm");
+    loop.run();
+
+    loop.advance(Duration.ofSeconds(5));
+
+    assertThat(closed).isCompleted();
+    loop.advance(Duration.ofMinutes(1));
+    assertThat(connector.connections).hasSize(1);
+  }
+
+  @Test
+  void aRouterThatReadsNothingIsLeftAnyway() {
+    reconnecting();
+    ClientCore core = joined();
+    connector.last().writable = false;
+    CompletableFuture<CallResult> call = core.verbs().call(CallRequest.to("com.p")).result();
+    CompletableFuture<@Nullable Void> closed = core.close("wamp.close.close_realm");
+
+    loop.advance(Duration.ofSeconds(5));
+
+    assertThat(closed).isCompleted();
+    assertThat(call).isCompletedExceptionally();
+    assertThat(connector.connections).hasSize(1);
+  }
+
+  @Test
+  void closingWhileWaitingForTheNextAttemptMakesNone() {
+    reconnecting();
+    ClientCore core = joined();
+    connector.last().lose();
+
+    CompletableFuture<@Nullable Void> closed = core.close("wamp.close.close_realm");
+    loop.advance(Duration.ofMinutes(1));
+
+    assertThat(closed).isCompleted();
+    assertThat(connector.connections).hasSize(1);
+  }
+
+  @Test
+  void closingWhileJoiningEndsTheAttempt() {
+    ClientCore core = core();
+    CompletableFuture<@Nullable Void> joining = core.start();
+    loop.run();
+    CompletableFuture<@Nullable Void> closed = core.close("wamp.close.close_realm");
+    loop.run();
+
+    assertThat(closed).isCompleted();
+    assertThat(joining).isCompletedExceptionally();
+    connector.last().listener.opened(connector.last());
+    assertThat(connector.last().closing).isTrue();
+  }
+
+  @Test
+  void afterTheEndNothingWaitsForEver() {
+    ClientCore core = joined();
+    Subscription subscription = subscribe(core, "com.t", 5, event -> {});
+    Registration registration = register(core, 8, invocation -> null);
+    connector.last().lose();
+    loop.ended = true;
+
+    assertThat(core.verbs().call(CallRequest.to("com.p")).result()).isCompletedExceptionally();
+    assertThat(core.verbs().publish(PublishRequest.to("com.t"))).isCompletedExceptionally();
+    assertThat(subscription.unsubscribe()).isCompleted();
+    assertThat(registration.unregister()).isCompleted();
+    assertThat(core.close("wamp.close.close_realm")).isCompleted();
+  }
+
+  @Test
+  void loopsEndedEarlyFailTheRequests() {
+    ClientCore core = joined();
+    loop.ended = true;
+
+    CompletableFuture<CallResult> call = core.verbs().call(CallRequest.to("com.p")).result();
+
+    assertThat(call).isCompletedExceptionally();
+    assertThat(core.close("wamp.close.close_realm")).isCompleted();
+  }
+
+  @Test
+  void aCallThatIsLostBeforeItWasSentIsNotSentInTheNextSession() {
+    reconnecting();
+    ClientCore core = joined();
+    connector.last().writable = false;
+    CompletableFuture<CallResult> call = core.verbs().call(CallRequest.to("com.p")).result();
+    loop.run();
+    connector.last().lose();
+    loop.advance(SECOND);
+    connector.last().join();
+    loop.run();
+
+    assertThat(call).isCompletedExceptionally();
+    assertThat(connector.last().takeSent()).noneMatch(Call.class::isInstance);
+  }
+}
