@@ -4,6 +4,7 @@ import hashlib
 import json
 import os
 import pathlib
+import shlex
 import subprocess
 import tarfile
 import tempfile
@@ -17,6 +18,12 @@ CONFIGURATION = '/etc/starling/starling.yaml'
 OPEN_REALM = f'sed -i "s/^realms: .*/realms: [{{uri: com.example, security_enabled: false}}]/" {CONFIGURATION}'
 # The files of this machine are too many to be copied to /run and /tmp, as podman would.
 SYSTEMD = ('--systemd=always', *(f'--mount=type=tmpfs,destination={folder},notmpcopyup' for folder in ('/run', '/tmp')))
+# The package has no AOT cache. With the tree's, and without the optimizing JIT, a node starts with a third of the CPU time.
+# The JVM accepts a cache only if the jars have their original modification times.
+QUICK_START = '''[Service]
+ExecStartPre=+sh -c 'cp --attributes-only --preserve=timestamps /built/*.jar /usr/lib/starling/lib'
+Environment="STARLING_JAVA_OPTS=-XX:TieredStopAtLevel=1 -XX:AOTCache=/built/node.aot"
+'''
 
 
 @pytest.fixture(scope='module')
@@ -31,15 +38,25 @@ def packages(tmp_path_factory):
 def machine(packages):
     """Runs a script on a machine that Debian's systemd has started, with no more than it needs itself."""
     name = f'starling-e2e-{uuid.uuid4().hex[:8]}'
-    podman('run', '--detach', '--name', name, f'--volume={packages}:/packages:ro', '--env=DEBIAN_FRONTEND=noninteractive',
-           *SYSTEMD, '--rootfs', '/:O', '/lib/systemd/systemd', '--unit=sysinit.target', '--show-status=false')
+    podman('run', '--detach', '--name', name, f'--volume={packages}:/packages:ro', f'--volume={TREE}/lib:/built:ro',
+           '--env=DEBIAN_FRONTEND=noninteractive', *SYSTEMD, '--rootfs', '/:O', '/lib/systemd/systemd', '--unit=sysinit.target', '--show-status=false')
 
     def run(script, check=True):
         return podman('exec', name, 'sh', '-c', script, check=check)
 
     run('until systemctl is-active sysinit.target; do sleep 0.1; done; rm -f /usr/sbin/policy-rc.d')
+    run('rm -f /var/lib/man-db/auto-update')  # Otherwise each run of dpkg indexes all manual pages of this machine.
     yield run
     podman('rm', '--force', '--time=0', name, check=False)
+
+
+@pytest.fixture
+def quick_start(machine):
+    """For tests that start many nodes. The test of the package's whole life cycle runs the unit as it is shipped."""
+    drop_in = '/run/systemd/system/starling.service.d/quick-start.conf'
+    machine(f'mkdir -p $(dirname {drop_in}); printf %s {shlex.quote(QUICK_START)} >{drop_in}')
+    yield
+    machine(f'rm {drop_in}')
 
 
 def test_the_build_keeps_other_files_in_its_directory(packages):
@@ -108,6 +125,7 @@ def purge(machine):
     machine('dpkg --purge starling; rm -r /etc/systemd/system/starling.service.d /etc/default/starling')
 
 
+@pytest.mark.usefixtures('quick_start')
 def test_a_reload_knows_what_the_node_knows_and_changes_nothing_when_it_fails(machine):
     install_with_a_secret(machine)
 
@@ -122,6 +140,7 @@ def test_a_reload_knows_what_the_node_knows_and_changes_nothing_when_it_fails(ma
     purge(machine)
 
 
+@pytest.mark.usefixtures('quick_start')
 def test_an_upgrade_stops_no_node_that_could_not_start_again(machine):
     install_with_a_secret(machine)
     process = 'systemctl show --property=MainPID --value starling'
@@ -170,6 +189,7 @@ def test_an_upgrade_reads_the_configuration_as_the_node_does(code, more, mistake
         assert 'JAVA' not in seen.read_text()
 
 
+@pytest.mark.usefixtures('quick_start')
 def test_a_reload_reaches_a_node_that_was_started_by_another_command(machine):
     command = '/usr/bin/starling start --config /etc/starling/starling.yaml --data-dir /var/lib/starling'
     machine('dpkg --install /packages/*.deb; mkdir -p /etc/systemd/system/starling.service.d')
@@ -180,6 +200,7 @@ def test_a_reload_reaches_a_node_that_was_started_by_another_command(machine):
     machine('dpkg --purge starling; rm -r /etc/systemd/system/starling.service.d')
 
 
+@pytest.mark.usefixtures('quick_start')
 def test_an_upgrade_starts_no_node_that_was_stopped(machine):
     state = 'systemctl is-active starling; systemctl is-enabled starling; true'
     machine('dpkg --install /packages/*.deb; systemctl stop starling')
