@@ -3,8 +3,10 @@
 import asyncio
 import collections
 import itertools
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 from typing import Any
+
+from polling import until
 
 DURABLE_TOPIC = 'com.example.orders'
 TOPIC = 'com.example.numbers'
@@ -14,14 +16,6 @@ DEADLINE_SECONDS = 120
 POLL_SECONDS = 0.05
 
 _orders = itertools.count()
-
-
-async def until(condition: Callable[[], bool], describe: Callable[[], str]) -> None:
-    """Polls in another thread, so that the condition can block."""
-    end = asyncio.get_running_loop().time() + DEADLINE_SECONDS
-    while not await asyncio.to_thread(condition):
-        assert asyncio.get_running_loop().time() < end, describe()
-        await asyncio.sleep(POLL_SECONDS)
 
 
 class AllPairs:
@@ -68,7 +62,7 @@ class AllPairs:
         def describe() -> str:
             return f'each node published {self.rounds} events, and these arrived: {numbers()}'
 
-        await until(lambda: all(len(each) >= self.rounds for each in numbers().values()), describe)
+        await asyncio.to_thread(until, lambda: all(len(each) >= self.rounds for each in numbers().values()), describe, DEADLINE_SECONDS)
         assert all(each == list(range(self.rounds)) for each in numbers().values()), describe()
 
     async def check_history(self) -> None:

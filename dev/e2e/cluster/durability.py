@@ -7,6 +7,7 @@ import re
 
 from daemon import Daemon
 from hosts import CLUSTER_PORT
+from toolchain import SMALL_NODE
 from traffic import ATTEMPT
 from wire import AUTHENTICATE, CHALLENGE, ERROR, EVENT, HELLO, PUBLISH, PUBLISHED, RESULT, ROLES, WELCOME, RawSocket, Session, http_get
 
@@ -16,7 +17,6 @@ REALMS = f"""[{{uri: {REALM}, authmethods: [ticket], event_history: [{{uri: {TOP
     users: [{{username: {USER}, password: {PASSWORD}}}], sources: [{{usernames: all, authmethod: ticket}}],
     grants: [{{permissions: [wamp.publish, wamp.subscribe, wamp.call], roles: all, uri: "", match: prefix}}]}}]"""
 PAGE = 1_000
-SHORT_LIVED = '-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx256m'  # most of the processor's time would go into compiling
 
 
 class Server(Daemon):
@@ -24,11 +24,11 @@ class Server(Daemon):
 
     def __init__(self, machine, machines):
         super().__init__(
-            data=machine.disk.path / 'data', realms=REALMS, node__name=machine.name, security__pbkdf_iterations=5_000,
+            data=machine.disk.path / 'data', realms=REALMS, node__name=machine.name, security__pbkdf_iterations=5_000, security__argon_memory='1MiB',
             cluster__name='trial', cluster__secret='for-the-machines-of-this-trial', cluster__join=f"[{', '.join(one.address for one in machines)}]",
             listeners__cluster__bind=f'{machine.address}:{CLUSTER_PORT}', cluster__link__silence='1s')
         self.name, self.machine, self.log_file, self._members = machine.name, machine, machine.log_file, len(machines)
-        self.environment = {'STARLING_JAVA_OPTS': SHORT_LIVED, **os.environ}
+        self.environment = {'STARLING_JAVA_OPTS': SMALL_NODE, **os.environ}
 
     def arguments(self):
         return self.machine.command(*super().arguments())

@@ -21,6 +21,7 @@ import paho.mqtt.client as paho
 from hosts import CLUSTER_PORT
 from machines import Switch
 from node import Node
+from toolchain import SMALL_NODE
 from wire import http_get
 
 FAULTS = ['kill', 'freeze', 'partition', 'wipe', 'kill-all']
@@ -28,7 +29,6 @@ NAMES = ['a', 'b', 'c']
 MQTT_PORT, ADMIN_PORT = 1883, 18081
 DEADLINE_SECONDS = 180
 LONGEST_FAULT_SECONDS = 5
-SHORT_LIVED = '-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx256m'
 
 
 class Broker(Node):
@@ -42,7 +42,7 @@ class Broker(Node):
             listeners__mqtt__bind=f'127.0.0.1:{MQTT_PORT}', listeners__mqtt__realm='realm1',
             listeners__admin_http__bind=f'127.0.0.1:{ADMIN_PORT}')
         self.switch, self.name = switch, name
-        self.environment = {'STARLING_JAVA_OPTS': SHORT_LIVED, **os.environ}
+        self.environment = {'STARLING_JAVA_OPTS': SMALL_NODE, **os.environ}
 
     def arguments(self) -> list[str]:
         return [*self.switch.on(self.name), *super().arguments()]

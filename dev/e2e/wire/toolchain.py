@@ -4,6 +4,7 @@ import os
 import pathlib
 
 SHORT_LIVED = ['-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC']  # The optimizing JIT would use most of a short run's CPU time.
+SMALL_NODE = ' '.join([*SHORT_LIVED, '-Xmx256m'])  # STARLING_JAVA_OPTS for trials that kill their nodes often
 
 
 def jdk():
