@@ -1,13 +1,13 @@
 #!/usr/bin/env bash
 # Runs the end-to-end suites against the packaged daemon.
 #
-#   dev/e2e/run.sh [js] [python] [java] [wire] [pages] [restart] [cluster] [network] [agents] [gateway] [graphql] [rabbitmq] [mqtt] [containers] [pressure] [packages]        all without arguments
+#   dev/e2e/run.sh [js] [python] [java] [wire] [pages] [restart] [cluster] [network] [agents] [gateway] [graphql] [rabbitmq] [mqtt] [containers] [packages]        all without arguments
 #   dev/e2e/run.sh [docker] [kubernetes]        by name only, after changes of the compose file and the Helm chart; dev/e2e/setup.sh engines brings what they need
 #
 # STARLING_HOME   the packaged tree (default: distribution/target/starling)
 # CI=true         a missing tool is a failure instead of a skipped suite
 #
-# Each suite gets a daemon of its own on ports that the daemon chooses, but for pages, restart, cluster, network, agents, gateway, graphql, rabbitmq, mqtt, containers, pressure, packages, docker and kubernetes, which start their own. Reports (JUnit XML) are left in dev/e2e/target/results.
+# Each suite gets a daemon of its own on ports that the daemon chooses, but for pages, restart, cluster, network, agents, gateway, graphql, rabbitmq, mqtt, containers, packages, docker and kubernetes, which start their own. Reports (JUnit XML) are left in dev/e2e/target/results.
 # shellcheck disable=SC2317 # functions are called by traps and by name
 set -uo pipefail
 here=$(cd "$(dirname "$0")" && pwd)
@@ -26,7 +26,7 @@ python=/usr/bin/python3 # the one that sees Debian's packages
 # The suites mostly wait, so three lanes run at once, and each takes the next suite that no lane has claimed. Where possible, a lane
 # has its own network namespace, in which no other process can take the port of a node that restarts.
 isolated=(cluster pages python js network wire mqtt restart gateway rabbitmq graphql) # the short ones last, so that the lanes end together
-on_host=(java agents containers pressure packages) # these download libraries or start containers
+on_host=(java agents containers packages) # these download libraries or start containers
 engines=(docker kubernetes)
 claims=${STARLING_E2E_CLAIMS:-} # in a lane, the folder with an entry for each claimed suite
 
@@ -264,10 +264,11 @@ run_containers() {
   [[ $(id -u) == 0 ]] || { missing containers "not root"; return; }
   command -v podman >/dev/null || { missing containers "no podman"; return; }
   command -v runc >/dev/null || { missing containers "no runc"; return; }
-  "$python" -c 'import autobahn, pytest' 2>/dev/null || { missing containers "no Autobahn for $python"; return; }
+  command -v cc >/dev/null || { missing containers "no C compiler"; return; }
+  "$python" -c 'import autobahn, cbor2, msgpack, pytest' 2>/dev/null || { missing containers "no Autobahn for $python"; return; }
   [[ -d $here/js/node_modules/autobahn ]] || { missing containers "no npm packages"; return; }
   [[ -d $here/target/testcontainers ]] || { missing containers "no Testcontainers"; return; }
-  run_pytest containers containers test_containers.py test_compose.py test_testcontainers.py
+  run_pytest containers containers test_containers.py test_compose.py test_testcontainers.py test_pressure.py
 }
 
 lacking() { # FILE...: what is not here of what an engine needs
@@ -295,15 +296,6 @@ run_kubernetes() {
   run_pytest containers kubernetes test_kubernetes.py
 }
 
-run_pressure() {
-  [[ $(id -u) == 0 ]] || { missing pressure "not root"; return; }
-  command -v podman >/dev/null || { missing pressure "no podman"; return; }
-  command -v runc >/dev/null || { missing pressure "no runc"; return; }
-  command -v cc >/dev/null || { missing pressure "no C compiler"; return; }
-  "$python" -c 'import cbor2, msgpack, pytest' 2>/dev/null || { missing pressure "no pytest, msgpack or cbor2 for $python"; return; }
-  run_pytest containers pressure test_pressure.py
-}
-
 run_packages() {
   local tool
   for tool in podman runc lintian promtool prometheus; do
@@ -322,7 +314,7 @@ for suite in "${suites[@]}"; do
   if [[ $suite =~ ^(restart|cluster)$ ]]; then
     run_several "$suite"
     status=$?
-  elif [[ $suite =~ ^(pages|network|agents|gateway|graphql|rabbitmq|mqtt|containers|pressure|packages|docker|kubernetes)$ ]]; then
+  elif [[ $suite =~ ^(pages|network|agents|gateway|graphql|rabbitmq|mqtt|containers|packages|docker|kubernetes)$ ]]; then
     "run_$suite"
     status=$?
   elif start_daemon "$suite"; then

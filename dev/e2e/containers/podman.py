@@ -3,21 +3,27 @@
 import os
 import pathlib
 import subprocess
-import time
 import uuid
+
+from polling import until
 
 HERE = pathlib.Path(__file__).resolve().parent
 ROOT = HERE.parents[2]
 TREE = pathlib.Path(os.environ.get('STARLING_HOME', ROOT / 'distribution/target/starling')).resolve()
 IMAGE = 'localhost/starling-e2e'
 DEADLINE = 120
+CACHE_VOLUME = 'starling-e2e-aot-cache'
+# The image has no AOT cache. With one, and without the optimizing JIT, a node starts with a third of the CPU time.
+QUICK_START = (
+    f'--volume={CACHE_VOLUME}:/cache:ro',
+    '--env=JDK_JAVA_OPTIONS=-XX:TieredStopAtLevel=1 -XX:AOTCache=/cache/node.aot -Xlog:aot*=off -Xlog:cds=off')
 
 
-def podman(*arguments, check=True):
+def podman(*arguments, check=True, deadline=DEADLINE):
     """Runs podman, and returns what it has printed."""
     ended = subprocess.run(
         ['podman', *map(str, arguments)], env={**os.environ, 'CONTAINERS_CONF': str(HERE / 'containers.conf')},
-        stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=DEADLINE, check=False)
+        stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=deadline, check=False)
     if check and ended.returncode:
         raise AssertionError(f'podman {" ".join(map(str, arguments))}: {ended.returncode}\n{ended.stdout}{ended.stderr}')
     return ended.stdout if check else ended
@@ -28,6 +34,17 @@ def build_image():
     subprocess.run(
         [ROOT / 'docker/build', IMAGE], check=True, timeout=DEADLINE, stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL,
         env={**os.environ, 'CONTAINERS_CONF': str(HERE / 'containers.conf'), 'BUILDER': 'podman'})
+
+
+def train_cache():
+    """Starts and stops a node of the image, whose JVM then writes the AOT cache for `QUICK_START`."""
+    options = '-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-AOTRecordTraining -XX:AOTCacheOutput=/cache/node.aot'
+    with Container(f'--volume={CACHE_VOLUME}:/cache:U', f'--env=JAVA_TOOL_OPTIONS={options}',
+                   '--env=STARLING__CLUSTER__NAME=training', '--env=STARLING__CLUSTER__SECRET=of-a-cluster-with-one-node') as node:
+        node.await_ready()
+        podman('kill', '--signal=TERM', node.name)
+        podman('wait', node.name, deadline=4 * DEADLINE)
+        assert 'AOTCache creation is complete' in node.logs(), node.logs()
 
 
 class Container:
@@ -53,12 +70,16 @@ class Container:
 
     def await_ready(self):
         """Waits for what the node prints last; after a restart, for it once more."""
-        deadline = time.monotonic() + DEADLINE
         self._starts += 1
-        while self.logs().count('Ready. Stop with Ctrl-C.') < self._starts:
-            time.sleep(0.2)
-            state = podman('inspect', '--format={{.State.Status}}', self.name).strip()
-            assert state == 'running' and time.monotonic() < deadline, f'{state}, not ready\n{self.logs()}'
+        pid, log = podman('inspect', '--format={{.State.Pid}} {{.HostConfig.LogConfig.Path}}', self.name).split()
+
+        def is_ready():
+            """Reads the log file, because each podman command costs 0.1 s of CPU time. A record is: time, stream, tag, text."""
+            assert pathlib.Path('/proc', pid).exists(), f'the node has exited\n{self.logs()}'
+            records = pathlib.Path(log).read_text(encoding='utf-8', errors='replace').splitlines()
+            return ''.join(record.split(' ', 3)[-1] for record in records).count('Ready. Stop with Ctrl-C.') >= self._starts
+
+        until(is_ready, lambda: f'a ready node\n{self.logs()}', DEADLINE)
 
     def logs(self):
         ended = podman('logs', self.name, check=False)

@@ -16,7 +16,8 @@ sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / 'python'))
 
 import asyncio_session as autobahn  # noqa: E402 (before anything else of Autobahn: it chooses the framework)
 from peer import Peer, uri  # noqa: E402
-from podman import DEADLINE, ROOT, Container, podman  # noqa: E402
+from podman import DEADLINE, QUICK_START, ROOT, Container, podman  # noqa: E402
+from polling import until  # noqa: E402
 
 pytestmark = pytest.mark.usefixtures('image')
 SECRET = 'STARLING__CLUSTER__SECRET=for-the-network-of-this-test'
@@ -28,12 +29,15 @@ class Node(Container):
     def __init__(self, network):
         super().__init__(
             f'--network={network}', '--network-alias=node', f'--volume={ROOT}/docker/compose-node.yaml:/etc/starling/starling.yaml:ro',
-            f'--env={SECRET}', '--publish=127.0.0.1::18080')
+            f'--env={SECRET}', '--publish=127.0.0.1::18080', *QUICK_START)
 
     def members(self):
         """The states of all nodes, as this one sees them."""
         status = self.starling('cluster', 'status', '--json', check=False)
         return sorted(node['state'] for node in json.loads(status.stdout)['nodes']) if status.returncode == 0 else []
+
+    def await_members(self, *states):
+        until(lambda: self.members() == list(states), f'nodes that are {states}', DEADLINE, pause=2)
 
     # --- what Peer wants to know
 
@@ -53,7 +57,7 @@ def network():
 
 
 @pytest.fixture(scope='module')
-def nodes(network):
+def nodes(network, aot_cache):
     with contextlib.ExitStack() as opened:
         started = [opened.enter_context(Node(network)) for _ in range(3)]
         for node in started:
@@ -61,25 +65,18 @@ def nodes(network):
         yield started
 
 
-def within_deadline(condition):
-    async def holds():
-        while not await asyncio.to_thread(condition):
-            pass
-    autobahn.run(asyncio.wait_for(holds(), DEADLINE))
-
-
 def test_the_nodes_find_each_other_by_the_name_of_the_service(nodes):
     for node in nodes:
-        within_deadline(lambda node=node: node.members() == ['up'] * 3)
+        node.await_members('up', 'up', 'up')
 
 
 def test_a_split_heals(nodes, network):
     podman('network', 'disconnect', network, nodes[2].name)
-    within_deadline(lambda: nodes[0].members() == ['down', 'up', 'up'])
+    nodes[0].await_members('down', 'up', 'up')
 
     podman('network', 'connect', '--alias=node', network, nodes[2].name)
 
-    within_deadline(lambda: nodes[0].members() == ['up'] * 3)
+    nodes[0].await_members('up', 'up', 'up')
 
 
 def test_a_rolling_restart_fails_no_call_of_clients_on_other_nodes(nodes):

@@ -5,7 +5,7 @@ import re
 import time
 
 import pytest
-from podman import IMAGE, Container, podman
+from podman import IMAGE, QUICK_START, Container, podman
 
 pytestmark = pytest.mark.usefixtures('image')
 
@@ -49,11 +49,12 @@ def test_without_any_configuration_one_user_gets_in_and_nobody_else():
         assert podman('inspect', '--format={{.State.ExitCode}}', node.name).strip() == '0'
 
 
+@pytest.mark.usefixtures('aot_cache')
 def test_all_can_be_said_by_the_environment_and_a_mounted_file(tmp_path):
     own = tmp_path / 'starling.yaml'
     own.write_text('realms: [{uri: com.example, security_enabled: false}]\n')
     own.chmod(0o644)
-    with Container(f'--volume={own}:/etc/starling/starling.yaml:ro', '--env=STARLING__NODE__NAME=inside',
+    with Container(*QUICK_START, f'--volume={own}:/etc/starling/starling.yaml:ro', '--env=STARLING__NODE__NAME=inside',
                    '--env=STARLING__LISTENERS__ADMIN_HTTP__BIND=127.0.0.1:9000') as node:
         node.await_ready()
 
@@ -64,7 +65,7 @@ def test_all_can_be_said_by_the_environment_and_a_mounted_file(tmp_path):
 
 @pytest.mark.parametrize('variable', ['JDK_JAVA_OPTIONS', 'JAVA_TOOL_OPTIONS'])
 def test_options_for_the_node_do_not_break_its_commands(variable):
-    with Container(f'--env={variable}=-XX:+UseZGC -Xmx256m') as node:
+    with Container(f'--env={variable}=-XX:+UseZGC -Xmx256m -XX:TieredStopAtLevel=1') as node:
         node.await_ready()
 
         assert podman('healthcheck', 'run', node.name, check=False).returncode == 0

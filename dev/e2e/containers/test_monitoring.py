@@ -1,22 +1,18 @@
 """The rules and the dashboard of docker/monitoring, with Debian's Prometheus and a node."""
 
 import json
-import pathlib
 import re
 import socket
 import subprocess
-import sys
 import time
 import urllib.parse
 import urllib.request
 
 import pytest
 import yaml
-
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / 'wire'))
-
-from daemon import Daemon  # noqa: E402 (its place is known now)
-from podman import DEADLINE, ROOT  # noqa: E402
+from daemon import Daemon
+from podman import DEADLINE, ROOT
+from polling import until
 
 MONITORING = ROOT / 'docker/monitoring'
 RULES = MONITORING / 'rules/starling.yml'
@@ -27,14 +23,6 @@ def promtool(*arguments):
     assert done.returncode == 0, done.stdout + done.stderr
 
 
-def wait_for(condition, what):
-    """On a busy machine a scrape can time out, and its series are missing until the next one."""
-    deadline = time.monotonic() + DEADLINE
-    while not condition():
-        assert time.monotonic() < deadline, what
-        time.sleep(0.2)
-
-
 def test_the_configuration_and_the_rules_are_sound():
     promtool('check', 'config', 'prometheus.yml')
     promtool('check', 'rules', 'rules/starling.yml')
@@ -43,7 +31,10 @@ def test_the_configuration_and_the_rules_are_sound():
 
 @pytest.fixture(scope='module')
 def prometheus(tmp_path_factory):
-    """Asks a Prometheus that watches a node for the value of an expression."""
+    """Asks a Prometheus that watches a node for the value of an expression.
+
+    On a busy machine a scrape can time out, and its series are missing until the next one, so the tests poll.
+    """
     folder = tmp_path_factory.mktemp('prometheus')
     with socket.create_server(('127.0.0.1', 0)) as free:
         port = free.getsockname()[1]
@@ -91,19 +82,19 @@ def test_each_query_of_a_dashboard_has_an_answer(prometheus, name):
     for panel in dashboard['panels']:
         for target in panel['targets']:
             expression = target['expr'].replace('$__rate_interval', '10s').replace('$instance', '.*').removesuffix(' > 0')
-            wait_for(lambda: prometheus(expression), f"{panel['title']}: {expression}")
+            until(lambda: prometheus(expression), f"{panel['title']}: {expression}")
 
 
 def test_each_metric_of_the_rules_exists(prometheus):
     used = set(re.findall(r'\b(?:starling|jvm|process)_[a-z_]+', re.sub(r'summary: .*', '', RULES.read_text())))
     for metric in used - {'starling_alarm'}:  # It is there only while something is wrong; AlarmsPageTest has its names.
-        wait_for(lambda: prometheus(metric), metric)
+        until(lambda: prometheus(metric), metric)
 
 
 def test_a_node_that_dies_is_found_whatever_its_job_is_called(prometheus):
     rules = {rule['alert']: rule['expr'] for rule in yaml.safe_load(RULES.read_text())['groups'][0]['rules']}
-    wait_for(lambda: prometheus(rules['StarlingDown']) == prometheus(rules['StarlingAllDown']) == [], 'no alert')
+    until(lambda: prometheus(rules['StarlingDown']) == prometheus(rules['StarlingAllDown']) == [], 'no alert')
 
     prometheus.node.kill()  # The last test: there is no other node.
 
-    wait_for(lambda: prometheus(rules['StarlingDown']) and prometheus(rules['StarlingAllDown']), 'both alerts')
+    until(lambda: prometheus(rules['StarlingDown']) and prometheus(rules['StarlingAllDown']), 'both alerts')

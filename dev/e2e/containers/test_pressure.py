@@ -5,16 +5,13 @@ import pathlib
 import re
 import socket
 import subprocess
-import sys
 import time
 import urllib.request
 
 import pytest
-
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / 'wire'))
-
-from podman import DEADLINE, Container, podman  # noqa: E402 (its place is known now)
-from wire import ABORT, HELLO, ROLES, SUBSCRIBE, SUBSCRIBED, WELCOME, Closed, RawSocket, Session  # noqa: E402
+from podman import DEADLINE, QUICK_START, Container, podman
+from polling import until
+from wire import ABORT, HELLO, ROLES, SUBSCRIBE, SUBSCRIBED, WELCOME, Closed, RawSocket, Session
 
 pytestmark = pytest.mark.usefixtures('image')
 LOGIN = ('--realm', 'realm1', '--authid', 'app', '--secret-file', '/data/first-password')
@@ -23,13 +20,6 @@ LOGIN = ('--realm', 'realm1', '--authid', 'app', '--secret-file', '/data/first-p
 def published(node, port):
     host, port = podman('port', node.name, port).strip().split(':')
     return host, int(port)
-
-
-def wait_for(condition):
-    deadline = time.monotonic() + DEADLINE
-    while not condition():
-        assert time.monotonic() < deadline
-        time.sleep(0.1)
 
 
 def metric(node, name, label=''):
@@ -57,8 +47,9 @@ def fill(disk):
     return filler
 
 
+@pytest.mark.usefixtures('aot_cache')
 def test_a_full_disk_refuses_administration_and_nothing_else(small_disk):
-    with Container(f'--volume={small_disk}:/data', '--publish=127.0.0.1::18081') as node:
+    with Container(*QUICK_START, f'--volume={small_disk}:/data', '--publish=127.0.0.1::18081') as node:
         node.await_ready()
         (small_disk / 'secret').write_text('open sesame')
         node.starling('user', 'add', 'starling.master', 'ann', '--password-file', '/data/secret', '--group', 'administrators')
@@ -80,8 +71,9 @@ def test_a_full_disk_refuses_administration_and_nothing_else(small_disk):
         assert 'com.example.after' in next((small_disk / 'audit').iterdir()).read_text()
 
 
+@pytest.mark.usefixtures('aot_cache')
 def test_a_node_starts_on_a_full_disk_and_is_administered_when_there_is_room(small_disk):
-    with Container(f'--volume={small_disk}:/data') as node:
+    with Container(*QUICK_START, f'--volume={small_disk}:/data') as node:
         node.await_ready()
         podman('stop', '--time=10', node.name)
         filler = fill(small_disk)
@@ -91,8 +83,8 @@ def test_a_node_starts_on_a_full_disk_and_is_administered_when_there_is_room(sma
         node.starling('publish', '--acknowledge', *LOGIN, 'com.example.topic', '1')
         filler.unlink()
 
-        wait_for(lambda: podman('healthcheck', 'run', node.name, check=False).returncode == 0)
-        wait_for(lambda: node.starling('realm', 'create', 'com.example.after', '--data-dir=/data', check=False).returncode == 0)
+        until(lambda: podman('healthcheck', 'run', node.name, check=False).returncode == 0, 'a healthy node', pause=1)
+        until(lambda: node.starling('realm', 'create', 'com.example.after', '--data-dir=/data', check=False).returncode == 0, 'a new realm', pause=1)
 
 
 def test_without_file_descriptors_new_connections_are_refused_and_old_ones_served():
@@ -117,17 +109,19 @@ def test_without_file_descriptors_new_connections_are_refused_and_old_ones_serve
 OPEN = '--env=STARLING__REALMS=[{uri: com.example, security_enabled: false}]'
 
 
+@pytest.mark.usefixtures('aot_cache')
 def test_a_clock_that_is_set_is_followed_and_sessions_go_on(tmp_path):
     subprocess.run(['cc', '-shared', '-fPIC', '-o', tmp_path / 'clock.so', pathlib.Path(__file__).with_name('clock.c')], check=True)
     tmp_path.chmod(0o755)
-    with Container(OPEN, f'--volume={tmp_path}:/clock:ro', '--env=LD_PRELOAD=/clock/clock.so', '--publish=127.0.0.1::18081', '--publish=127.0.0.1::18082') as node:
+    with Container(*QUICK_START, OPEN, f'--volume={tmp_path}:/clock:ro', '--env=LD_PRELOAD=/clock/clock.so',
+                   '--publish=127.0.0.1::18081', '--publish=127.0.0.1::18082') as node:
         node.await_ready()
         session = Session(RawSocket(published(node, 18082)), 'com.example')
         assert metric(node, 'starling_clock_jumps_total') == 0
 
         (tmp_path / 'tomorrow').touch()
 
-        wait_for(lambda: metric(node, 'starling_clock_jumps_total') == 1)
+        until(lambda: metric(node, 'starling_clock_jumps_total') == 1, 'a clock jump', pause=0.5)
         session.alive()
         assert 'the system clock was changed' in node.logs()
 
@@ -177,5 +171,5 @@ def test_short_memory_refuses_sessions_then_slows_publishers_then_closes_the_hea
 
         assert take_until(lambda: False)[::2] == [ABORT, 'starling.error.limit_exceeded']
         assert reliefs('closed_session') == 1
-        wait_for(lambda: not is_refused())
+        until(lambda: not is_refused(), 'a new session', pause=0.5)
         light.alive()

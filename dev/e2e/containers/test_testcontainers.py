@@ -8,10 +8,10 @@ import time
 import pytest
 from podman import DEADLINE, HERE, IMAGE, ROOT, TREE
 
-sys.path += [str(ROOT / 'dev/e2e/pages'), str(ROOT / 'dev/e2e/wire')]
+sys.path.append(str(ROOT / 'dev/e2e/pages'))
 
 from snippets import find  # noqa: E402 (its place is known now)
-from toolchain import jdk  # noqa: E402
+from toolchain import SHORT_LIVED, java, jdk  # noqa: E402
 
 LIBRARIES = f'{TREE}/lib/*:{ROOT}/dev/e2e/target/testcontainers/*'
 CONTAINER = ROOT / 'testkit/src/main/java/io/starling/testkit/StarlingContainer.java'
@@ -41,8 +41,9 @@ def test_tests_of_users_start_the_image(engine, tmp_path):
     for test in (example, configured):
         test.write_text(test.read_text(encoding='utf-8').replace('"starling"', f'"{IMAGE}"'), encoding='utf-8')
     classes = tmp_path / 'classes'
-    subprocess.run([jdk().with_name('javac'), '-cp', LIBRARIES, '-d', classes, CONTAINER, example, configured], check=True, timeout=DEADLINE)
+    javac = [jdk().with_name('javac'), *(f'-J{option}' for option in SHORT_LIVED)]
+    subprocess.run([*javac, '-cp', LIBRARIES, '-d', classes, CONTAINER, example, configured], check=True, timeout=DEADLINE)
     ended = subprocess.run(
-        [jdk(), '-cp', f'{classes}:{LIBRARIES}', 'org.junit.platform.console.ConsoleLauncher', 'execute', '--disable-banner', f'--scan-class-path={classes}'],
+        java('-cp', f'{classes}:{LIBRARIES}', 'org.junit.platform.console.ConsoleLauncher', 'execute', '--disable-banner', f'--scan-class-path={classes}'),
         env=engine, capture_output=True, text=True, timeout=4 * DEADLINE, check=False)
     assert ended.returncode == 0 and '3 tests successful' in ended.stdout, ended.stdout + ended.stderr
