@@ -1,6 +1,7 @@
 """Whoever copies what the pages say gets what they promise. Only the place of the command and names of files and hosts are replaced."""
 
 import collections
+import contextlib
 import json
 import os
 import re
@@ -10,7 +11,7 @@ import urllib.request
 import pytest
 
 from snippets import ROOT, all_snippets, find
-from terminal import READY, free_ports, is_free
+from terminal import READY, Terminal, free_ports, is_free
 
 PACKAGES = f'env NODE_PATH={ROOT}/dev/e2e/js/node_modules'
 OLDER_NODE = os.environ.get('STARLING_E2E_OLDER_NODE', 'node')
@@ -273,19 +274,25 @@ RABBITMQ_RULE = find('docs/rabbitmq.md', 'yaml', 'name: orders')  # not a config
 CONFIGURATIONS = [each for each in all_snippets() if each.language == 'yaml' and each != RABBITMQ_RULE]
 
 
-@pytest.mark.parametrize('snippet', CONFIGURATIONS, ids=str)
-def test_configuration(snippet, terminal):
-    """With the files that it names."""
-    certificate = find('docs/tls.md', 'sh', 'openssl').text
-    terminal.run(certificate)
-    conf = terminal.home / 'conf'
-    conf.mkdir()
-    (conf / 'security_config.json').write_text('[{"uri": "com.example"}]', encoding='utf-8')
-    terminal.run('cp certificate.pem conf/node.crt && cp key.pem conf/node.key && cp certificate.pem conf/clients-ca.pem')
-    terminal.run(find('docs/store.md', 'sh').text.replace('/etc/starling', str(conf)))
-    terminal.run('(umask 077 && openssl rand -base64 32 > conf/cluster-secret)')
-    (terminal.home / 'starling.yaml').write_text(configuration(snippet).replace('/etc/starling', str(conf)), encoding='utf-8')
-    terminal.run('starling config check starling.yaml')
+@pytest.fixture(scope='module')
+def checked():
+    """The output of `starling config check` for all configurations, with the files that they name. The first invalid one ends it."""
+    with contextlib.closing(Terminal()) as terminal:
+        terminal.run(find('docs/tls.md', 'sh', 'openssl').text)
+        conf = terminal.home / 'conf'
+        conf.mkdir()
+        (conf / 'security_config.json').write_text('[{"uri": "com.example"}]', encoding='utf-8')
+        terminal.run('cp certificate.pem conf/node.crt && cp key.pem conf/node.key && cp certificate.pem conf/clients-ca.pem')
+        terminal.run(find('docs/store.md', 'sh').text.replace('/etc/starling', str(conf)))
+        terminal.run('(umask 077 && openssl rand -base64 32 > conf/cluster-secret)')
+        for number, snippet in enumerate(CONFIGURATIONS):
+            (terminal.home / f'{number}.yaml').write_text(configuration(snippet).replace('/etc/starling', str(conf)), encoding='utf-8')
+        return terminal.run("printf 'config check %s\\n' *.yaml | starling - 2>&1 || true")
+
+
+@pytest.mark.parametrize('number', range(len(CONFIGURATIONS)), ids=map(str, CONFIGURATIONS))
+def test_configuration(number, checked):
+    assert f'{number}.yaml: ok' in checked.splitlines(), checked
 
 
 # --- docs/durable-events.md
