@@ -59,7 +59,8 @@ async def open_websocket(peer, address, serializer, realm):
 
 
 async def wait(future):
-    return await asyncio.wait_for(future, 30)
+    async with asyncio.timeout(30):
+        return await future
 
 
 def defer(result):

@@ -67,7 +67,8 @@ async def open(peer, transport, serializer, realm):
 
 
 async def wait(deferred):
-    return await asyncio.wait_for(deferred.asFuture(_loop), 30)
+    async with asyncio.timeout(30):
+        return await deferred.asFuture(_loop)
 
 
 def defer(result):
