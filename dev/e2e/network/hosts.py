@@ -115,6 +115,7 @@ class Host(Daemon):
             'cluster.secret': 'for-the-hosts-of-this-test',
             'cluster.join': f"[{', '.join(others)}]",
             'security.pbkdf-iterations': '5000',
+            'security.argon-memory': '1MiB',
             'listeners.cluster.bind': f'{network.address(name)}:{CLUSTER_PORT}',
             'listeners.http.bind': '127.0.0.1:0',
             'listeners.admin-http.bind': '127.0.0.1:0',

@@ -40,7 +40,8 @@ def test_packets_are_lost(cluster, share, seconds):
     async def trouble():
         for host in cluster.hosts:
             cluster.network.loses(host.name, cluster.network.everybody, share)
-        await asyncio.sleep(seconds)
+        with cluster.at_full_speed():
+            await asyncio.sleep(seconds)
     during(cluster, trouble)
 
 

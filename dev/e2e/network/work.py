@@ -105,7 +105,7 @@ class Work:
 
     def __init__(self, host, names):
         self.host, self.names = host, names
-        self.pause = 0  # seconds between two calls, and between two changes
+        self.pause = 0  # seconds between two calls, two changes or two events
         self.there, self.removed, self.unsure = set(), set(), set()
         self.local = set()  # of those there and removed, what no other node had when it was answered
         self.changes = self.calls = self.events = 0
@@ -214,7 +214,7 @@ class Work:
                     self.published = number
                 elif session.gone.done():
                     return
-                await asyncio.sleep(0.01)
+                await asyncio.sleep(max(self.pause, 0.01))
 
     def _received(self, name, number, details=None):
         if number <= self._latest.get(name, 0):
