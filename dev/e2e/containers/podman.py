@@ -32,7 +32,7 @@ def podman(*arguments, check=True, deadline=DEADLINE):
 def build_image():
     """The image as users get it, without a network: the tree is built."""
     subprocess.run(
-        [ROOT / 'docker/build', IMAGE], check=True, timeout=DEADLINE, stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL,
+        [ROOT / 'docker/build', IMAGE], check=True, timeout=4 * DEADLINE, stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL,
         env={**os.environ, 'CONTAINERS_CONF': str(HERE / 'containers.conf'), 'BUILDER': 'podman'})
 
 
