@@ -40,7 +40,9 @@ class Host:
 
     def __init__(self, name: str, **settings: str) -> None:
         self.name = name
-        self.node = Node(config=None, data=None, node__name=name, realms=json.dumps([MASTER_REALM]), **settings)
+        self.node = Node(
+            config=None, data=None, node__name=name, realms=json.dumps([MASTER_REALM]),
+            security__pbkdf_iterations=5_000, security__argon_memory='1MiB', **settings)
         self._snapshot = self.node.directory / 'snapshot'
 
     def is_up(self) -> bool:
