@@ -43,9 +43,7 @@ class BridgeEditsTest {
   @BeforeEach
   void start(@TempDir Path directory) throws IOException {
     node = TestNode.start(directory, REALMS);
-    root =
-        node.join(
-            "starling.master", Authentication.wampCra("bootstrap", node.node().bootstrapToken()));
+    root = node.administrator();
   }
 
   @AfterEach

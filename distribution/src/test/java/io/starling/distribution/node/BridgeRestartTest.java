@@ -44,14 +44,9 @@ class BridgeRestartTest {
           topics: [{uri: com., match: prefix, retain: true}]
       """;
 
-  private static WampClient root(TestNode node) {
-    String token = node.node().bootstrapToken();
-    return node.join("starling.master", Authentication.wampCra("bootstrap", token));
-  }
-
   private static void openBridge(TestNode node) {
     String address = node.node().listeners().get("http").getFirst();
-    root(node).call("starling.bridge.load", BRIDGE.formatted(address)).join();
+    node.administrator().call("starling.bridge.load", BRIDGE.formatted(address)).join();
   }
 
   private static void awaitRetainedAtCentre(TestNode node, String... topics) {
@@ -76,7 +71,7 @@ class BridgeRestartTest {
       }
       openBridge(node);
       awaitRetainedAtCentre(node, "com.cleared", "com.kept");
-      root(node).call("starling.bridge.pause", "centre").join();
+      node.administrator().call("starling.bridge.pause", "centre").join();
       plant.call("starling.retained.clear", "com.cleared").join();
     }
 

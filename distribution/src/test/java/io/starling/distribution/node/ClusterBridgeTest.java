@@ -66,8 +66,7 @@ class ClusterBridgeTest {
   }
 
   private static String state(TestNode node) {
-    Authentication login = Authentication.wampCra("bootstrap", node.node().bootstrapToken());
-    try (WampClient root = node.join("starling.master", login)) {
+    try (WampClient root = node.administrator()) {
       List<?> rows = (List<?>) root.call("starling.bridge.status").join().value();
       Map<?, ?> row = (Map<?, ?>) rows.getFirst();
       return row.get("state") + " on " + row.get("node");

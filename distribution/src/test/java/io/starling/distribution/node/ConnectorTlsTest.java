@@ -73,9 +73,7 @@ class ConnectorTlsTest {
             "realms: [{uri: shop, security_enabled: false}]\n"
                 + "outbound: {allow: [127.0.0.1/32]}\nsecrets:\n"
                 + secrets);
-    root =
-        node.join(
-            "starling.master", Authentication.wampCra("bootstrap", node.node().bootstrapToken()));
+    root = node.administrator();
     client = node.join("shop", Authentication.anonymous());
   }
 

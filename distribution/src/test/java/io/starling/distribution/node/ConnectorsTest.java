@@ -58,9 +58,7 @@ class ConnectorsTest {
             secrets: {key: {file: "%s", realms: [shop]}}
             """
                 .formatted(Files.writeString(directory.resolve("key"), "hush/hush")));
-    admin =
-        node.join(
-            "starling.master", Authentication.wampCra("bootstrap", node.node().bootstrapToken()));
+    admin = node.administrator();
     client = node.join("shop", Authentication.anonymous());
   }
 

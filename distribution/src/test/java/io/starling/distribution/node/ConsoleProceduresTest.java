@@ -17,7 +17,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Matcher;
@@ -74,10 +73,7 @@ class ConsoleProceduresTest {
     a =
         TestNode.start(
             Files.createDirectory(directory.resolve("a")), REALMS, TestNode.clustered("a"));
-    WampClient bootstrap =
-        a.join(
-            MASTER,
-            Authentication.wampCra("bootstrap", Objects.requireNonNull(a.node().bootstrapToken())));
+    WampClient bootstrap = a.administrator();
     Map.of("root", "administrators", "temp", "administrators", "nina", "observers")
         .forEach(
             (name, group) ->

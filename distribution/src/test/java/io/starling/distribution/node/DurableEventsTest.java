@@ -173,8 +173,7 @@ class DurableEventsTest {
     publish(one.join("shop", Authentication.anonymous()), "com.shop.sold", "first");
     publish(two.join("shop", Authentication.anonymous()), "com.shop.sold", "second");
     try (TestNode three = TestNode.start(third, REALMS, TestNode.joining("c", two))) {
-      Authentication token = Authentication.wampCra("bootstrap", three.node().bootstrapToken());
-      WampClient root = three.join("starling.master", token);
+      WampClient root = three.administrator();
       WampClient reader = three.join("shop", Authentication.anonymous());
       Path history = third.resolve("data/events/shop/prefix-com.shop.");
       ConditionFactory soon = await().atMost(Duration.ofMinutes(1));

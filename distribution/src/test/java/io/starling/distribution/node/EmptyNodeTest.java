@@ -129,8 +129,7 @@ class EmptyNodeTest {
   }
 
   private static Object admin(TestNode node, String procedure, Object... args) {
-    Authentication login = Authentication.wampCra("bootstrap", node.node().bootstrapToken());
-    try (WampClient root = node.join("starling.master", login)) {
+    try (WampClient root = node.administrator()) {
       return root.call("starling." + procedure, args).join().value();
     }
   }

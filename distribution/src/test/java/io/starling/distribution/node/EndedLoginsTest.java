@@ -99,9 +99,7 @@ class EndedLoginsTest {
   static void start() throws IOException {
     here = node("a", REALMS);
     there = node("b", "", "cluster.join=" + here.node().listeners().get("cluster").getFirst());
-    master =
-        here.join(
-            "starling.master", Authentication.wampCra("bootstrap", here.node().bootstrapToken()));
+    master = here.administrator();
     for (String realm : List.of("shop", "guest")) {
       master
           .call(

@@ -37,9 +37,7 @@ class HistoryDependentsTest {
   @BeforeEach
   void start(@TempDir Path directory) throws IOException {
     node = TestNode.start(directory, REALMS);
-    root =
-        node.join(
-            "starling.master", Authentication.wampCra("bootstrap", node.node().bootstrapToken()));
+    root = node.administrator();
     client = node.join("shop", Authentication.anonymous());
   }
 

@@ -32,11 +32,6 @@ class HistoryLifecycleTest {
   @TempDir private Path first;
   @TempDir private Path second;
 
-  private static WampClient root(TestNode node) {
-    return node.join(
-        "starling.master", Authentication.wampCra("bootstrap", node.node().bootstrapToken()));
-  }
-
   private static void setHistory(WampClient root, int copies) {
     root.call(
             "starling.history.set", "shop", Map.of("uri", TOPIC, "durable", true, "copies", copies))
@@ -64,14 +59,15 @@ class HistoryLifecycleTest {
   }
 
   private static Object storedEvents(TestNode node) {
-    return ((Map<?, ?>) root(node).call("starling.history.get", "shop", TOPIC).join().value())
+    return ((Map<?, ?>)
+            node.administrator().call("starling.history.get", "shop", TOPIC).join().value())
         .get("stored_events");
   }
 
   @Test
   void theCountOfStoredEventsIncludesThoseThatOnlyAReplicaHas() throws IOException {
     try (TestNode a = TestNode.start(first, REALMS, TestNode.clustered("a"))) {
-      setHistory(root(a), 2);
+      setHistory(a.administrator(), 2);
       publish(a, "one");
       try (TestNode b = TestNode.start(second, REALMS, TestNode.joining("b", a))) {
         awaitEvents(b, "one");
@@ -87,7 +83,7 @@ class HistoryLifecycleTest {
   @Test
   void deletedEventsStayDeletedEvenOnANodeThatWasOffline() throws IOException {
     try (TestNode one = TestNode.start(first, REALMS, TestNode.clustered("a"))) {
-      WampClient root = root(one);
+      WampClient root = one.administrator();
       setHistory(root, 2);
       try (TestNode other = TestNode.start(second, REALMS, TestNode.joining("b", one))) {
         publish(one, "old of a");
@@ -110,11 +106,11 @@ class HistoryLifecycleTest {
   @Test
   void aNodeMovesItsEventsAwayBeforeItLeaves() throws IOException {
     try (TestNode one = TestNode.start(first, REALMS, TestNode.clustered("a"))) {
-      setHistory(root(one), 1);
+      setHistory(one.administrator(), 1);
       try (TestNode leaving = TestNode.start(second, REALMS, TestNode.joining("b", one))) {
         publish(leaving, "only on b");
 
-        root(leaving).call("starling.cluster.leave").join();
+        leaving.administrator().call("starling.cluster.leave").join();
       }
 
       awaitEvents(one, "only on b");
@@ -124,7 +120,7 @@ class HistoryLifecycleTest {
   @Test
   void aNodeThatCannotMoveItsEventsLeavesOnlyByForce() throws IOException {
     try (TestNode one = TestNode.start(first, REALMS, TestNode.clustered("a"))) {
-      WampClient root = root(one);
+      WampClient root = one.administrator();
       setHistory(root, 1);
       TestNode.start(second, REALMS, TestNode.joining("b", one)).close();
       publish(one, "only on a");
@@ -141,11 +137,11 @@ class HistoryLifecycleTest {
   @Test
   void eventsThatANodeAcknowledgesBeforeItLearnsOfTheDeletionAreReported() throws IOException {
     try (TestNode one = TestNode.start(first, REALMS, TestNode.clustered("a"))) {
-      setHistory(root(one), 1);
+      setHistory(one.administrator(), 1);
       try (TestNode other = TestNode.start(second, REALMS, TestNode.joining("b", one))) {
         publish(other, "before");
       }
-      root(one).call("starling.history.delete", "shop", TOPIC).join();
+      one.administrator().call("starling.history.delete", "shop", TOPIC).join();
     }
     try (TestNode alone = TestNode.start(second, REALMS, TestNode.clustered("b", NO_WAIT))) {
       publish(alone, "after");
@@ -153,7 +149,7 @@ class HistoryLifecycleTest {
 
     try (TestNode one = TestNode.start(first, REALMS, TestNode.clustered("a", NO_WAIT));
         TestNode other = TestNode.start(second, REALMS, TestNode.joining("b", one))) {
-      WampClient root = root(other);
+      WampClient root = other.administrator();
       await()
           .atMost(Duration.ofMinutes(1))
           .untilAsserted(

@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -42,8 +41,7 @@ class HistoryLimitsTest {
             "limits.histories-per-realm=2",
             "limits.histories=4",
             "limits.memory-budget=16MiB");
-    String token = Objects.requireNonNull(node.node().bootstrapToken());
-    administrator = node.join("starling.master", Authentication.wampCra("bootstrap", token));
+    administrator = node.administrator();
   }
 
   @AfterEach

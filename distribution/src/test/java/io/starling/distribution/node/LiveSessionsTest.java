@@ -104,8 +104,7 @@ class LiveSessionsTest {
             .collect(joining());
     here = node("a", "realms:\n" + realms + RELATED);
     there = node("b", "", "cluster.join=" + here.node().listeners().get("cluster").getFirst());
-    String token = here.node().bootstrapToken();
-    admin = here.join("starling.master", Authentication.wampCra("bootstrap", token));
+    admin = here.administrator();
   }
 
   private static TestNode node(String name, String realms, String... more) throws IOException {

@@ -3,7 +3,6 @@ package io.starling.distribution.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.client.WampClient;
-import io.starling.client.auth.Authentication;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,11 +19,6 @@ class RabbitRuleFilesTest {
   private static final String RULE =
       "{name: orders, realm: shop, out: [{topic: com.sold, exchange: shop, durable: true}]}";
 
-  private static WampClient root(TestNode node) {
-    String token = node.node().bootstrapToken();
-    return node.join("starling.master", Authentication.wampCra("bootstrap", token));
-  }
-
   private static List<?> rules(WampClient root) {
     return (List<?>) root.call("starling.rabbitmq.list").join().value();
   }
@@ -34,14 +28,14 @@ class RabbitRuleFilesTest {
     Path file = Files.writeString(directory.resolve("rule.yaml"), RULE);
     String configuration = "realms: [{uri: shop}]\nrabbitmq: {rules: ['" + file + "']}\n";
     try (TestNode node = TestNode.start(directory, configuration)) {
-      WampClient root = root(node);
+      WampClient root = node.administrator();
       assertThat(rules(root)).hasSize(1);
       root.call("starling.realm.delete", "shop").join();
       root.call("starling.realm.create", Map.of("uri", "shop")).join();
     }
 
     try (TestNode node = TestNode.start(directory, configuration)) {
-      WampClient root = root(node);
+      WampClient root = node.administrator();
       assertThat(rules(root)).isEmpty();
 
       root.call("starling.rabbitmq.load", RULE).join();

@@ -28,9 +28,7 @@ abstract class RealmPerTest {
   @BeforeAll
   void startNode(@TempDir Path directory) throws IOException {
     node = TestNode.start(directory, "");
-    root =
-        node.join(
-            "starling.master", Authentication.wampCra("bootstrap", node.node().bootstrapToken()));
+    root = node.administrator();
   }
 
   @AfterAll

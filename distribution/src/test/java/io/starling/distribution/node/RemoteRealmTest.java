@@ -47,9 +47,7 @@ class RemoteRealmTest {
       throws IOException {
     try (TestNode node =
         TestNode.start(directory, "realms: [{uri: shop, security_enabled: false}]")) {
-      WampClient root =
-          node.join(
-              "starling.master", Authentication.wampCra("bootstrap", node.node().bootstrapToken()));
+      WampClient root = node.administrator();
       node.join("shop", Authentication.anonymous())
           .subscribe("com.price", it -> prices.add(it.value()))
           .join();

@@ -47,9 +47,7 @@ class RemovedHistoryTest {
             + List.of(histories)
             + "}]\n";
     node = TestNode.start(Files.createDirectories(folder), realms, settings);
-    root =
-        node.join(
-            "starling.master", Authentication.wampCra("bootstrap", node.node().bootstrapToken()));
+    root = node.administrator();
     client = node.join("shop", Authentication.anonymous());
   }
 

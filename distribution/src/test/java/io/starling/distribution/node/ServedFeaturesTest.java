@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.starling.client.WampClient;
-import io.starling.client.auth.Authentication;
 import io.starling.gateway.testing.HttpAdmin;
 import io.starling.gateway.testing.HttpApi;
 import java.io.IOException;
@@ -85,9 +84,7 @@ class ServedFeaturesTest {
 
   @Test
   void whatIsWrongWithThemIsInTheStatusAmongTheAlarmsAndInTheMetrics() {
-    WampClient admin =
-        node.join(
-            "starling.master", Authentication.wampCra("bootstrap", node.node().bootstrapToken()));
+    WampClient admin = node.administrator();
 
     await()
         .until(

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -73,6 +74,12 @@ final class TestNode implements AutoCloseable {
 
   Node node() {
     return node;
+  }
+
+  /** Opens a session in the master realm with the bootstrap token. */
+  WampClient administrator() {
+    String token = Objects.requireNonNull(node.bootstrapToken());
+    return join("starling.master", Authentication.wampCra("bootstrap", token));
   }
 
   WampClient join(String realm, Authentication authentication) {

@@ -13,7 +13,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -47,8 +46,7 @@ class TraceLimitsTest {
   @BeforeEach
   void start(@TempDir Path directory) throws IOException {
     node = TestNode.start(directory, REALMS, "limits.traces-per-realm=2");
-    String token = Objects.requireNonNull(node.node().bootstrapToken());
-    administrator = node.join("starling.master", Authentication.wampCra("bootstrap", token));
+    administrator = node.administrator();
     administrator.call("starling.grant.create", "com.shop", grant("starling.trace")).join();
     administrator.call("starling.grant.create", "com.shop", grant("starling.trace.payload")).join();
     ann = node.join("com.shop", Authentication.wampCra("ann", "open sesame"));

@@ -22,7 +22,6 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterEach;
@@ -67,12 +66,6 @@ class TraceTest {
     one.close();
   }
 
-  private WampClient administrator() {
-    return one.join(
-        "starling.master",
-        Authentication.wampCra("bootstrap", Objects.requireNonNull(one.node().bootstrapToken())));
-  }
-
   private WampClient ann() {
     return one.join("com.shop", Authentication.wampCra("ann", "open sesame"));
   }
@@ -112,7 +105,7 @@ class TraceTest {
     WampClient bob = bob();
     bob.subscribe("com.shop.sold", event -> {}).join();
     WampClient ann = ann();
-    Queue<Map<?, ?>> seen = trace(administrator(), Map.of("user", "ann", "uri", "com.shop.*"));
+    Queue<Map<?, ?>> seen = trace(one.administrator(), Map.of("user", "ann", "uri", "com.shop.*"));
 
     await()
         .until(
@@ -163,7 +156,7 @@ class TraceTest {
 
   @Test
   void observersSeeNoPayloads() {
-    administrator()
+    one.administrator()
         .call(
             "starling.user.add",
             Map.of("username", "olga", "password", "looks on", "groups", List.of("observers")))
@@ -182,7 +175,7 @@ class TraceTest {
   void whatWasLostOnAnyNodeIsRememberedWithItsRemedy() {
     TestNode.outcome(bob(), "com.shop.none");
 
-    assertThat(administrator().call("starling.why.dropped").join().args().toString())
+    assertThat(one.administrator().call("starling.why.dropped").join().args().toString())
         .contains("node=b", "cause=no_such_procedure", "uri=com.shop.none", "(bob)")
         .contains("start the service");
   }
@@ -194,7 +187,7 @@ class TraceTest {
           .hasMessageContaining("denied");
     }
 
-    assertThat(administrator().call("starling.why.login").join().args().toString())
+    assertThat(one.administrator().call("starling.why.login").join().args().toString())
         .contains("realm=com.shop", "realm=starling.master");
     assertThat(ann().call("starling.why.login").join().args().toString())
         .contains("node=b", "authid=eve", "reason=denied", "text=no such user")
@@ -204,7 +197,7 @@ class TraceTest {
   @Test
   void aBusyNodeTellsHowManyMessagesItLeavesOut() {
     WampClient ann = ann();
-    Queue<Map<?, ?>> seen = trace(administrator(), Map.of("uri", "com.shop.*"));
+    Queue<Map<?, ?>> seen = trace(one.administrator(), Map.of("uri", "com.shop.*"));
 
     await()
         .until(

@@ -47,12 +47,6 @@ class TrafficTest {
     one.close();
   }
 
-  private WampClient administrator() {
-    return one.join(
-        "starling.master",
-        Authentication.wampCra("bootstrap", Objects.requireNonNull(one.node().bootstrapToken())));
-  }
-
   private static Map<?, ?> top(WampClient administrator, Object... realm) {
     return (Map<?, ?>) administrator.call("starling.top", realm).join().args().getFirst();
   }
@@ -75,7 +69,7 @@ class TrafficTest {
       there.publish(PublishRequest.to("com.shop.news").withAcknowledge()).join();
     }
 
-    Map<?, ?> top = top(administrator());
+    Map<?, ?> top = top(one.administrator());
 
     assertThat(top.get("unreachable")).isEqualTo(List.of());
     assertThat(first(top, "procedures"))
@@ -102,7 +96,7 @@ class TrafficTest {
     WampClient home = one.join("com.home", Authentication.anonymous());
     home.publish(PublishRequest.to("com.home.news").withAcknowledge()).join();
 
-    WampClient administrator = administrator();
+    WampClient administrator = one.administrator();
 
     assertThat(top(administrator).toString()).contains("com.shop.news", "com.home.news");
     assertThat(top(administrator, "com.shop").toString())
@@ -116,7 +110,7 @@ class TrafficTest {
     flood.publish(PublishRequest.to("com.shop.news").withAcknowledge()).join();
     flood.close();
 
-    assertThat(first(top(administrator()), "sessions")).containsEntry("address", "127.0.0.1");
+    assertThat(first(top(one.administrator()), "sessions")).containsEntry("address", "127.0.0.1");
   }
 
   @Test
@@ -125,7 +119,7 @@ class TrafficTest {
     CompletableFuture<Integer> answer = new CompletableFuture<>();
     client.register("com.shop.slow", call -> answer.join()).join();
     CompletableFuture<CallResult> reply = client.call("com.shop.slow");
-    WampClient administrator = administrator();
+    WampClient administrator = one.administrator();
 
     await()
         .untilAsserted(
@@ -154,7 +148,7 @@ class TrafficTest {
     callee.close();
 
     await().until(reply::isCompletedExceptionally);
-    assertThat(first(top(administrator()), "procedures"))
+    assertThat(first(top(one.administrator()), "procedures"))
         .containsEntry("queue", 0L)
         .containsEntry("errors", 1L);
     answer.complete(1);

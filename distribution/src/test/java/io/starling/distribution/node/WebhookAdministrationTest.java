@@ -51,9 +51,7 @@ class WebhookAdministrationTest {
                   - {permissions: [wamp.subscribe, wamp.publish], roles: [bob], uri: com.bob}
             outbound: {allow: [127.0.0.1/32]}
             """);
-    root =
-        node.join(
-            "starling.master", Authentication.wampCra("bootstrap", node.node().bootstrapToken()));
+    root = node.administrator();
   }
 
   @AfterAll

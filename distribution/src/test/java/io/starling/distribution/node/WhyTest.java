@@ -14,7 +14,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -55,11 +54,7 @@ class WhyTest {
   void start() throws IOException {
     one = TestNode.start(first, REALMS, TestNode.clustered("a"));
     other = TestNode.start(second, REALMS, TestNode.joining("b", one));
-    administrator =
-        one.join(
-            "starling.master",
-            Authentication.wampCra(
-                "bootstrap", Objects.requireNonNull(one.node().bootstrapToken())));
+    administrator = one.administrator();
   }
 
   @AfterEach
