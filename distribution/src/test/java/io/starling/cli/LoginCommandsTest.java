@@ -25,7 +25,7 @@ class LoginCommandsTest {
   private static final String CONFIGURATION =
       """
       node: {data-dir: "%s/data"}
-      security: {argon-memory: 1MiB}
+      security: {pbkdf-iterations: 5000, argon-memory: 1MiB}
       listeners:
         http: {bind: "127.0.0.1:0"}
         admin-http: {bind: "127.0.0.1:0"}

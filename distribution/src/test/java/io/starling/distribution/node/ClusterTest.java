@@ -601,6 +601,8 @@ class ClusterTest {
             List.of(
                 "node.name=" + name,
                 "node.data-dir=" + directory.resolve(name),
+                "security.pbkdf-iterations=5000",
+                "security.argon-memory=1MiB",
                 "cluster.name=test",
                 "cluster.secret=" + secret,
                 "listeners.http.bind=127.0.0.1:0",
