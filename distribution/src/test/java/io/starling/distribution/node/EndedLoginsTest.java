@@ -215,8 +215,13 @@ class EndedLoginsTest {
     Map<String, BooleanSupplier> staying = new LinkedHashMap<>(open);
     staying.keySet().removeIf(name -> ends(name, expected.get(name.split(" ", 2)[0])));
     open.keySet().removeAll(staying.keySet());
-    open.forEach(
-        (name, isOpen) -> await(name).atMost(20, SECONDS).until(() -> !isOpen.getAsBoolean()));
+    await()
+        .atMost(20, SECONDS)
+        .untilAsserted(
+            () -> {
+              open.values().removeIf(isOpen -> !isOpen.getAsBoolean());
+              assertThat(open.keySet()).as("still open").isEmpty();
+            });
     staying.forEach((name, isOpen) -> assertThat(isOpen.getAsBoolean()).as(name).isTrue());
   }
 
@@ -279,9 +284,10 @@ class EndedLoginsTest {
     await()
         .until(
             () ->
-                there.login(realm, Authentication.wampCra(user, "of the user")).equals("welcome"));
-    await()
-        .until(() -> there.login(realm, Authentication.wampCra(app, appSecret)).equals("welcome"));
+                there.login(realm, Authentication.wampCra(user, "of the user")).equals("welcome")
+                    && there
+                        .login(realm, Authentication.wampCra(app, appSecret))
+                        .equals("welcome"));
   }
 
   private void end(String what, String realm, String access, String refresh) {
