@@ -111,7 +111,11 @@ final class LinkTls {
                     provider,
                     SslContextBuilder.forClient()
                         .trustManager(InsecureTrustManagerFactory.INSTANCE)),
-                build(provider, SslContextBuilder.forServer(made.key(), made.certificate()))));
+                build(
+                    provider,
+                    SslContextBuilder.forServer(made.key(), made.certificate())
+                        // Dialers show no certificate. The default would load the system's CAs.
+                        .trustManager(made.certificate()))));
   }
 
   private static Read read(Tls files) throws IOException {
