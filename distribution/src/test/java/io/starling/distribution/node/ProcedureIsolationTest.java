@@ -1,0 +1,196 @@
+package io.starling.distribution.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
+
+import io.starling.client.WampClient;
+import io.starling.client.auth.Authentication;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Clients of one realm, including its administrator, learn nothing about another realm from any
+ * procedure, not even whether it exists, and change nothing in it. They call every administrative
+ * procedure of the node, and every other URI that the sources name in the router's namespaces.
+ */
+class ProcedureIsolationTest extends TwoTenants {
+
+  /** Procedures after which our realm need not be restored. */
+  private static final Pattern READS =
+      Pattern.compile(
+          "\\.(list|get|find|count|status|export|diff|check|lookup|match|grants|is_\\w+)$|\\.why\\.");
+
+  /** The answers to one call about names that do not exist, and about the other realm's names. */
+  private record Answers(String notFound, String found) {
+    boolean hasResult() {
+      return isResult(notFound) || isResult(found);
+    }
+  }
+
+  @Test
+  void anonymousClientsLearnNothingByAnyProcedure() {
+    askEverything(OURS, Authentication.anonymous(), false);
+  }
+
+  @Test
+  void usersLearnNothingByAnyProcedure() {
+    askEverything(OURS, own("ann"), false);
+  }
+
+  @Test
+  void administratorsOfARealmLearnNothingByAnyProcedure() {
+    askEverything(OURS, own("admin"), true);
+  }
+
+  @Test
+  void clientsOfARealmWithoutSecurityLearnNothingByAnyProcedure() {
+    askEverything(OPEN, Authentication.anonymous(), false);
+  }
+
+  /**
+   * Asks for what is there, and for what is not: the answers have to be the same.
+   *
+   * @param changes whether the client may change its realm, which it gets back after each answer
+   */
+  private void askEverything(String realm, Authentication who, boolean changes) {
+    String before = kept();
+    WampClient client = join(realm, who);
+    int answered = 0;
+    for (String procedure : names()) {
+      client = rejoined(client, realm, who);
+      List<Answers> answers = askConcurrently(client, procedure);
+      // A call that fails changes nothing. One that succeeds may have affected the others.
+      boolean writes =
+          changes
+              && !READS.matcher(procedure).find()
+              && answers.stream().anyMatch(Answers::hasResult);
+      if (writes) {
+        restore();
+        client = rejoined(client, realm, who);
+        answers = askInTurn(client, procedure);
+      }
+      for (int i = 0; i < FORMS.size(); i++) {
+        Function<Names, List<?>> form = FORMS.get(i);
+        String found = checked(answers.get(i).found(), procedure, form, ofTheirs);
+        String notFound = checked(answers.get(i).notFound(), procedure, form, OF_NOBODY);
+        if (!writes && !found.equals(notFound)) { // Either call may have come first.
+          notFound = askAndCheck(client, procedure, form, OF_NOBODY);
+          found = askAndCheck(client, procedure, form, ofTheirs);
+        }
+        if (!found.equals(notFound)) {
+          // What differs by itself, like what is made at random, must at least be of a kind.
+          String again = askAndCheck(client, procedure, form, OF_NOBODY);
+          assertThat(kind(found))
+              .as("%s%s", procedure, form.apply(ofTheirs))
+              .isEqualTo(kind(again));
+          assertThat(again.equals(found) || !again.equals(notFound))
+              .as("%s%s is answered with %s", procedure, form.apply(ofTheirs), found)
+              .isTrue();
+        }
+        answered += found.startsWith("error") ? 0 : 1;
+      }
+    }
+    assertThat(answered).as("calls that were answered").isGreaterThan(10);
+    assertThat(kept()).isEqualTo(before);
+    assertThat(theirs.session().orElseThrow().id()).isEqualTo(ofTheirs.session());
+    assertThat(theirs.call("com.shop.buy").join().value()).isEqualTo(SECRET + "answer");
+  }
+
+  /** Some procedures end their caller's session. */
+  private WampClient rejoined(WampClient client, String realm, Authentication who) {
+    return client.session().isEmpty() ? join(realm, who) : client;
+  }
+
+  private List<Answers> askConcurrently(WampClient client, String procedure) {
+    List<CompletableFuture<Answers>> pending = new ArrayList<>();
+    for (Function<Names, List<?>> form : FORMS) {
+      pending.add(
+          ask(client, procedure, form, OF_NOBODY)
+              .thenCombine(ask(client, procedure, form, ofTheirs), Answers::new));
+    }
+    return pending.stream().map(CompletableFuture::join).toList();
+  }
+
+  /** Makes one call at a time, and restores our realm after each that succeeds. */
+  private List<Answers> askInTurn(WampClient client, String procedure) {
+    List<Answers> answers = new ArrayList<>();
+    for (Function<Names, List<?>> form : FORMS) {
+      String notFound = askAndRestore(client, procedure, form, OF_NOBODY);
+      answers.add(new Answers(notFound, askAndRestore(client, procedure, form, ofTheirs)));
+    }
+    return answers;
+  }
+
+  private String askAndRestore(
+      WampClient client, String procedure, Function<Names, List<?>> form, Names names) {
+    String answer = ask(client, procedure, form, names).join();
+    if (isResult(answer)) {
+      restore();
+    }
+    return answer;
+  }
+
+  private static boolean isResult(String answer) {
+    return answer.startsWith("result ");
+  }
+
+  private static CompletableFuture<String> ask(
+      WampClient client, String procedure, Function<Names, List<?>> form, Names names) {
+    List<?> args = form.apply(names);
+    return answer(client, procedure, args, args.isEmpty() ? Map.of() : keywords(names));
+  }
+
+  private String askAndCheck(
+      WampClient client, String procedure, Function<Names, List<?>> form, Names names) {
+    return checked(ask(client, procedure, form, names).join(), procedure, form, names);
+  }
+
+  /** Fails if an answer reveals the other realm; returns it without what the call itself named. */
+  private String checked(
+      String answer, String procedure, Function<Names, List<?>> form, Names names) {
+    List<?> args = form.apply(names);
+    String ofRouter = answer;
+    for (String part : names.ticket().split("\\.", -1)) { // As errors quote it.
+      ofRouter = ofRouter.replace(part, "TICKET");
+    }
+    // A ticket says its realm.
+    String said = args + (args.contains(names.ticket()) ? names.realm() : "");
+    for (String own : List.of(names.realm(), names.user(), names.group(), names.uri())) {
+      if (said.contains(own)) {
+        ofRouter = ofRouter.replace(own, "NAME");
+      }
+    }
+    for (String secret : List.of(SECRET, THEIRS)) {
+      if (ofRouter.contains(secret)) {
+        fail("%s%s reveals %s: %s", procedure, args, secret, ofRouter);
+      }
+    }
+    for (long id : List.of(ofTheirs.session(), ofTheirs.registration(), ofTheirs.subscription())) {
+      if (ofRouter.contains(Long.toString(id)) && !args.contains(id)) {
+        fail("%s%s reveals the id %s: %s", procedure, args, id, ofRouter);
+      }
+    }
+    return NUMBER.matcher(ofRouter).replaceAll("NUMBER");
+  }
+
+  private static Map<String, Object> keywords(Names names) {
+    return Map.of(
+        "realm",
+        names.realm(),
+        "realm_uri",
+        names.realm(),
+        "uri",
+        names.realm(),
+        "secrets",
+        true,
+        "force",
+        true,
+        "prune",
+        true);
+  }
+}
