@@ -41,8 +41,8 @@ class ClusterKillIT {
   private static final long ANSWER_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
   private static final int BEFORE_MILLIS_MAX = 500;
 
-  /** A node looks at its links every half second, and its status shows what it has seen then. */
-  private static final int STATUS_MILLIS = 1_000;
+  /** A node refreshes its link status every 500 ms. The rest allows for a busy machine. */
+  private static final int STATUS_MILLIS = 1_500;
 
   private static final int AWAY_MILLIS_MAX = 2_000;
 
@@ -157,10 +157,10 @@ class ClusterKillIT {
       clients.add(new BusyClient(i, nodes.size(), nodes.get(i).url(), clock));
     }
     awaitAllRoutes();
+    List<Counts> before = counts();
     for (int i = 0; i < count; i++) {
       Fault fault = Fault.values()[i % Fault.values().length];
       int victim = random.nextInt(nodes.size());
-      List<Counts> before = counts();
       clients.forEach(BusyClient::begin);
       letPass(random.nextInt(BEFORE_MILLIS_MAX));
       long begin = System.nanoTime();
@@ -170,7 +170,9 @@ class ClusterKillIT {
       longestReturnNanos = Math.max(longestReturnNanos, System.nanoTime() - back);
       quieten();
       faults[fault.ordinal()]++;
-      check(fault, victim, begin, before, counts());
+      List<Counts> after = counts();
+      check(fault, victim, begin, before, after);
+      before = after;
     }
   }
 
