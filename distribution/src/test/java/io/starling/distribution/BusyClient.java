@@ -16,6 +16,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -61,7 +62,7 @@ final class BusyClient implements AutoCloseable {
   private final ScheduledExecutorService clock;
   private final WampClient client;
 
-  private final Collection<Call> calls = new ConcurrentLinkedQueue<>();
+  private final Queue<Call> calls = new ConcurrentLinkedQueue<>();
   private final AtomicLong answers = new AtomicLong();
   private final Map<String, CompletableFuture<?>> underWay = new LinkedHashMap<>();
   private volatile boolean isBusy;
@@ -233,8 +234,10 @@ final class BusyClient implements AutoCloseable {
 
   /** The calls that have ended since the last time. */
   List<Call> takeCalls() {
-    List<Call> taken = List.copyOf(calls);
-    calls.removeAll(taken);
+    List<Call> taken = new ArrayList<>();
+    for (Call call = calls.poll(); call != null; call = calls.poll()) {
+      taken.add(call);
+    }
     return taken;
   }
 
