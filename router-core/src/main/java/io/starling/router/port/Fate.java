@@ -129,6 +129,8 @@ public enum Fate {
       "find out why the callee is slow, or raise the timeout"),
   /** The call was ended before its answer. */
   CANCELED("the call was canceled before it completed", "find out why the caller or callee left"),
+  /** The router answered with an error that has no cause of its own. */
+  REFUSED("the router refused the request", "read the error's description, and correct the request"),
   /** A bug. */
   FAILED("the router failed", "report the error in the log");
 
@@ -149,7 +151,8 @@ public enum Fate {
           entry(WampUris.FEATURE_NOT_SUPPORTED, FEATURE_NOT_SUPPORTED),
           entry(WampUris.NETWORK_FAILURE, NETWORK_FAILURE),
           entry(WampUris.TIMEOUT, TIMEOUT),
-          entry(WampUris.CANCELED, CANCELED));
+          entry(WampUris.CANCELED, CANCELED),
+          entry(WampUris.INTERNAL_ERROR, FAILED));
 
   private final String label = name().toLowerCase(Locale.ROOT);
   private final String text;
@@ -166,7 +169,7 @@ public enum Fate {
 
   /** Returns what an error of the router means for the message that it answers. */
   public static Fate of(Uri error) {
-    return OF_ERRORS.getOrDefault(error, FAILED);
+    return OF_ERRORS.getOrDefault(error, REFUSED);
   }
 
   /** Returns whether the message did not reach whom it was for. */
