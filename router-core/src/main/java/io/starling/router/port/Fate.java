@@ -130,7 +130,8 @@ public enum Fate {
   /** The call was ended before its answer. */
   CANCELED("the call was canceled before it completed", "find out why the caller or callee left"),
   /** The router answered with an error that has no cause of its own. */
-  REFUSED("the router refused the request", "read the error's description, and correct the request"),
+  REFUSED(
+      "the router refused the request", "read the error's description, and correct the request"),
   /** A bug. */
   FAILED("the router failed", "report the error in the log");
 

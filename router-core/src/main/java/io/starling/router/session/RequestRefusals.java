@@ -2,6 +2,7 @@ package io.starling.router.session;
 
 import io.starling.router.dealer.Participant;
 import io.starling.router.port.Counter;
+import io.starling.router.port.Fate;
 import io.starling.router.port.LimitExceeded;
 import io.starling.router.port.Passage;
 import io.starling.router.port.Passage.Party;
@@ -42,15 +43,14 @@ final class RequestRefusals {
               .dealer()
               .cancel(session.participant(), new Cancel(id, CancelMode.KILLNOWAIT));
       case YIELD, ERROR ->
-          failInvocation(
-              session,
-              Errors.of(
-                  MessageType.INVOCATION,
-                  id,
-                  WampUris.RUNTIME_ERROR,
-                  "the callee's answer is malformed: " + text));
+          malformedAnswer(session, id, "the callee's answer is malformed: " + text);
       default -> malformedRequest(session, request, text);
     }
+  }
+
+  private static void malformedAnswer(Session session, long invocation, String text) {
+    Error error = Errors.of(MessageType.INVOCATION, invocation, WampUris.RUNTIME_ERROR, text);
+    failInvocation(session, error, Fate.INVALID_ARGUMENT, text);
   }
 
   private static void malformedRequest(Session session, BadRequest request, String text) {
@@ -89,17 +89,24 @@ final class RequestRefusals {
     LimitExceeded limitExceeded =
         yield.options().progress() ? allowance.take(payload) : allowance.tooLarge(payload);
     if (limitExceeded != null && !allowance.endsForFlood(limitExceeded, payload)) {
-      failInvocation(session, Errors.of(MessageType.INVOCATION, yield.request(), limitExceeded));
+      answerOverLimit(session, yield.request(), limitExceeded);
     }
     return limitExceeded == null;
   }
 
-  /** Returns a callee's error, or the error that replaces it if it is too large. */
-  static Error withinSizeLimit(Allowance allowance, Error error) {
+  /** Returns false if a callee's error is too large, which fails its invocation. */
+  static boolean admits(Session session, Allowance allowance, Error error) {
     LimitExceeded limitExceeded = allowance.tooLarge(InputSize.of(error));
-    return limitExceeded == null
-        ? error
-        : Errors.of(MessageType.INVOCATION, error.request(), limitExceeded);
+    if (limitExceeded != null) {
+      answerOverLimit(session, error.request(), limitExceeded);
+    }
+    return limitExceeded == null;
+  }
+
+  private static void answerOverLimit(
+      Session session, long invocation, LimitExceeded limitExceeded) {
+    Error error = Errors.of(MessageType.INVOCATION, invocation, limitExceeded);
+    failInvocation(session, error, Fate.of(error.error()), limitExceeded.text());
   }
 
   /** Later chunks of a call that has ended are ignored, with or without a limit. */
@@ -142,7 +149,13 @@ final class RequestRefusals {
     session.realm().dealer().refuseChunk(session.participant(), call, error, payload);
   }
 
-  private static void failInvocation(Session session, Error error) {
+  /** Records that a callee's answer is lost, and gives the caller an error in its place. */
+  private static void failInvocation(Session session, Error error, Fate cause, String detail) {
+    session
+        .loop()
+        .lost(
+            new Passage(
+                realmOf(session), null, error, session.party(), Party.ROUTER, cause, detail));
     session.realm().dealer().error(session.participant(), error);
   }
 

@@ -281,8 +281,8 @@ public final class Session extends Peer {
   private void error(Error error) {
     if (error.requestType() != MessageType.INVOCATION) {
       violate("ERROR.Type: expected 68 (INVOCATION), found " + error.requestType().code());
-    } else if (hasRole(Role.CALLEE)) {
-      realm.dealer().error(participant, RequestRefusals.withinSizeLimit(allowance, error));
+    } else if (hasRole(Role.CALLEE) && RequestRefusals.admits(this, allowance, error)) {
+      realm.dealer().error(participant, error);
     }
   }
 

@@ -209,6 +209,63 @@ class LostMessagesScenarioTest extends ScenarioTest {
   }
 
   @Test
+  void theResultIsMalformed() {
+    play(REGISTERED.replace("realm1", "lenient"));
+    assertLost(
+        "invalid_argument",
+        "ERROR",
+        "ann",
+        "the callee's answer is malformed",
+        """
+        B -> [48, 1, {}, 'com.x']
+        A <- [68, 1, ...]
+        A -> [70, 1, {'progress': 'no'}]
+        B <- [8, 48, 1, {}, 'wamp.error.runtime_error', ...]
+        """);
+  }
+
+  @Test
+  void theResultExceedsTheRealmsPayloadLimit() {
+    assertAnswerIsTooLarge("[70, 1, {}, [%s]]");
+  }
+
+  @Test
+  void theCalleesErrorExceedsTheRealmsPayloadLimit() {
+    assertAnswerIsTooLarge("[8, 68, 1, {}, 'com.error', [%s]]");
+  }
+
+  private void assertAnswerIsTooLarge(String answer) {
+    limited(Quota.PAYLOAD_SIZE, 100);
+    play(REGISTERED);
+    assertLost(
+        "payload_size_exceeded",
+        "ERROR",
+        "ann",
+        "100",
+        """
+        B -> [48, 1, {}, 'com.x']
+        A <- [68, 1, ...]
+        A -> %s
+        B <- [8, 48, 1, {}, 'wamp.error.payload_size_exceeded', ...]
+        """
+            .formatted(answer.formatted(LONG)));
+  }
+
+  @Test
+  void anErrorWithoutItsOwnCauseIsNotBlamedOnTheRouter() {
+    play("B joins realm1 as bob/user");
+    assertLost(
+        "refused",
+        "SUBSCRIBE",
+        "bob",
+        "history",
+        """
+        B -> [32, 1, {'x_after': 'now'}, 'com.x']
+        B <- [8, 32, 1, {}, 'starling.error.no_such_history', ...]
+        """);
+  }
+
+  @Test
   void theProcedureIsTaken() {
     play(REGISTERED);
     assertLost(
