@@ -75,6 +75,7 @@ class CrowdedLoginsTest {
     Client(String address) throws IOException {
       URI uri = URI.create("tcp://" + address);
       socket = new Socket(uri.getHost(), uri.getPort());
+      socket.setTcpNoDelay(true); // Otherwise each message waits 40 ms after its length.
       in = new DataInputStream(socket.getInputStream());
       out = new DataOutputStream(socket.getOutputStream());
       out.writeInt(0x7FF10000);
