@@ -50,6 +50,7 @@
     <module>dev/example</module>
     <module>dev/contract</module>
     <module>dev/analysis</module>
+    <module>dev/analysis/second-pass</module>
   </modules>
 
   <properties>

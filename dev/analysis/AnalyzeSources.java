@@ -15,6 +15,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.Diagnostic;
 import javax.tools.DiagnosticListener;
@@ -25,8 +26,9 @@ import javax.tools.StandardLocation;
 import javax.tools.ToolProvider;
 
 /**
- * Runs Error Prone and NullAway on the sources of all modules: {@code AnalyzeSources ROOT}. Any
- * warning fails the build. Sources that have passed are skipped until Maven compiles them again.
+ * Runs Error Prone and NullAway: {@code AnalyzeSources ROOT all|FILE}. It analyzes all modules, or
+ * those on the class path in the file. Any warning fails the build. Sources that have passed are
+ * skipped until Maven compiles them again.
  *
  * <p>The analysis takes several times as long as the compilation. As a plugin of Maven's compiler,
  * it would delay all tests, and Error Prone would be loaded twice per module.
@@ -58,10 +60,17 @@ final class AnalyzeSources {
 
   public static void main(String[] args)
       throws IOException, InterruptedException, ExecutionException {
-    List<Analysis> analyses = outdatedAnalyses(Path.of(args[0]));
+    List<Path> modules = modules(Path.of(args[0]));
+    int cores = Runtime.getRuntime().availableProcessors();
+    if (!args[1].equals("all")) {
+      String classPath = Files.readString(Path.of(args[1]));
+      modules.removeIf(module -> !classPath.contains(module.resolve("target") + File.separator));
+      cores--; // Other modules are still being tested.
+    }
+    List<Analysis> analyses = outdatedAnalyses(modules);
     // The largest start first, so that all threads finish at about the same time.
     analyses.sort(Comparator.comparingInt((Analysis each) -> each.sources().size()).reversed());
-    int threads = Math.min(MAX_THREADS, Runtime.getRuntime().availableProcessors());
+    int threads = Math.clamp(cores, 1, MAX_THREADS);
     boolean hasFindings = false;
     try (ExecutorService pool = Executors.newFixedThreadPool(threads)) {
       for (Future<String> result : pool.invokeAll(analyses)) {
@@ -73,13 +82,15 @@ final class AnalyzeSources {
     System.exit(hasFindings ? 1 : 0);
   }
 
-  private static List<Analysis> outdatedAnalyses(Path root) throws IOException {
-    List<Path> modules =
-        MODULE
-            .matcher(Files.readString(root.resolve("pom.xml")))
-            .results()
-            .map(match -> root.resolve(match.group(1)))
-            .toList();
+  private static List<Path> modules(Path root) throws IOException {
+    return MODULE
+        .matcher(Files.readString(root.resolve("pom.xml")))
+        .results()
+        .map(match -> root.resolve(match.group(1)))
+        .collect(Collectors.toCollection(ArrayList::new));
+  }
+
+  private static List<Analysis> outdatedAnalyses(List<Path> modules) throws IOException {
     List<Analysis> analyses = new ArrayList<>();
     for (Path module : modules) {
       for (Scope scope : Scope.values()) {
@@ -125,9 +136,11 @@ final class AnalyzeSources {
       return true;
     }
 
-    /** The class path holds the versions of the analyzers. */
+    /** The jars tell the versions of the analyzers, and are the same in both passes. */
     private String configuration() {
-      return scope.checks + "\n" + System.getProperty("java.class.path");
+      return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+          .filter(entry -> entry.endsWith(".jar"))
+          .collect(Collectors.joining("\n", scope.checks + "\n", ""));
     }
 
     @Override

@@ -12,12 +12,13 @@
 
   <artifactId>starling-analysis</artifactId>
   <packaging>pom</packaging>
-  <name>Starling :: static analysis</name>
-  <description>Runs Error Prone and NullAway on all other modules; never shipped</description>
+  <name>Starling :: static analysis, first pass</name>
+  <description>Runs Error Prone and NullAway on the large modules while the distribution is tested; never shipped</description>
 
   <properties>
     <errorprone.version>2.50.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
+    <analysis.modules>${project.build.directory}/analysis.classpath</analysis.modules>
     <!-- The analyzers need different versions of their own libraries, and none of them is shipped. -->
     <enforcer.skip>true</enforcer.skip>
   </properties>
@@ -34,42 +35,42 @@
       <version>${nullaway.version}</version>
     </dependency>
 
-    <!-- These make Maven build this module last. All other modules come before one of them. -->
+    <!-- This pass analyzes these modules and those that they depend on. -->
     <dependency>
       <groupId>io.starling</groupId>
-      <artifactId>starling-bench</artifactId>
+      <artifactId>starling-agents</artifactId>
       <version>${project.version}</version>
-      <type>pom</type>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.starling</groupId>
-      <artifactId>starling-contract</artifactId>
+      <artifactId>starling-cli</artifactId>
       <version>${project.version}</version>
-      <type>pom</type>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.starling</groupId>
-      <artifactId>starling-testkit</artifactId>
+      <artifactId>starling-cluster</artifactId>
       <version>${project.version}</version>
-      <type>pom</type>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.starling</groupId>
+      <artifactId>starling-events</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.starling</groupId>
+      <artifactId>starling-kafka-bridge</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.starling</groupId>
+      <artifactId>starling-mqtt</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
     </dependency>
   </dependencies>
 
@@ -99,8 +100,9 @@
                     <argument>@${starling.root}/dev/build-tools/javac-tools.options</argument>
                     <argument>-cp</argument>
                     <classpath/>
-                    <argument>${project.basedir}/AnalyzeSources.java</argument>
+                    <argument>${starling.root}/dev/analysis/AnalyzeSources.java</argument>
                     <argument>${starling.root}</argument>
+                    <argument>${analysis.modules}</argument>
                   </arguments>
                 </configuration>
               </execution>
