@@ -313,7 +313,10 @@ class KafkaBridgeTest {
     }
     router.setPaused("short", false);
 
-    await().atMost(SOON).until(() -> router.eventsOf("com.short").equals(List.of(1L, 4L, 5L)));
+    await().atMost(SOON).until(() -> router.eventsOf("com.short").contains(5L));
+    // A fetch that was sent before the pause may have got records before they were deleted.
+    assertThat(router.eventsOf("com.short"))
+        .isIn(List.of(1L, 4L, 5L), List.of(1L, 2L, 4L, 5L), List.of(1L, 2L, 3L, 4L, 5L));
   }
 
   /** The node may not make it, so its first records are there before its reader knows of it. */
