@@ -271,6 +271,7 @@ class MeshTest {
         .until(() -> a.mesh.counters().get(ClusterCounter.REFUSED_FOREIGN) == 4);
     TestNode b = start(TestNode.named("b").join(a));
     b.awaitLinks("a");
+    a.awaitLinks("b");
     assertThat(a.mesh.status().members()).hasSize(2);
   }
 
@@ -588,6 +589,7 @@ class MeshTest {
     TestNode b = TestNode.named("b").join(a).start();
     TestNode c = TestNode.named("c").join(a).start();
     a.awaitLinks("b", "c");
+    c.awaitLinks("a", "b");
     UUID lost = a.node("b").process();
     UUID stopped = a.node("c").process();
 
@@ -606,6 +608,7 @@ class MeshTest {
     TestNode a = start(TestNode.named("a"));
     TestNode b = TestNode.named("b").join(a).start();
     a.awaitLinks("b");
+    b.awaitLinks("a");
     RemoteNode node = a.node("b");
     CompletableFuture<Void> answered = new CompletableFuture<>();
     a.core.answered = answered;
@@ -627,6 +630,7 @@ class MeshTest {
     TestNode a = start(TestNode.named("a"));
     TestNode b = start(TestNode.named("b").join(a));
     a.awaitLinks("b");
+    b.awaitLinks("a");
 
     b.mesh.leave();
 

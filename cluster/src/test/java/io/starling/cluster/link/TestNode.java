@@ -43,6 +43,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A node on loopback: all of it but a router, in whose place there is a {@link FakeCore}. */
@@ -316,13 +317,15 @@ final class TestNode implements AutoCloseable {
     return mesh.status().members().getFirst();
   }
 
-  /** Waits until there are links to exactly these nodes. */
+  /** Waits until this node has links to exactly these nodes, which may not be ready yet. */
   TestNode awaitLinks(String... names) {
     await()
         .atMost(PATIENCE)
         .until(
             () -> mesh.nodes().stream().map(RemoteNode::name).sorted().toList(),
             List.of(names)::equals);
+    // The status is a snapshot that follows the links.
+    await().atMost(PATIENCE).until(() -> Stream.of(names).allMatch(name -> member(name) != null));
     return this;
   }
 
