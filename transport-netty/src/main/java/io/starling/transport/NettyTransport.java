@@ -291,6 +291,19 @@ public final class NettyTransport implements AutoCloseable {
     return shown;
   }
 
+  /** Returns why listeners use an earlier revocation list instead of their file, by their names. */
+  public Map<String, String> revocationProblems() {
+    Map<String, String> problems = new HashMap<>();
+    certificates.forEach(
+        (name, context) -> {
+          String problem = context.revocationProblem();
+          if (problem != null) {
+            problems.put(name, problem);
+          }
+        });
+    return problems;
+  }
+
   /**
    * Connects a client inside this process, on one of the loops.
    *

@@ -150,12 +150,54 @@ class RevocationTest {
     Files.write(directory.resolve("revoked.crl"), root.revoke(stolen).getEncoded());
     assertThatThrownBy(node.transport::reloadCertificates).hasMessageContaining("server.crt");
     assertThat(isLetIn(client(stolen))).isFalse();
+    assertThat(node.transport.revocationProblems()).isEmpty();
 
     Files.delete(directory.resolve("revoked.crl"));
     assertThatThrownBy(node.transport::reloadCertificates).isInstanceOf(IOException.class);
 
+    assertThat(node.transport.revocationProblems().get("devices")).contains("revoked.crl");
     assertThat(isLetIn(client(stolen))).isFalse();
     assertThat(isLetIn(client(honest))).isTrue();
+  }
+
+  /** The list in use is three days old, and has the number 5. */
+  @ParameterizedTest
+  @CsvSource({"4, 0", "4, 5", "2, 4"})
+  void olderListUndoesNoRevocationAndIsReportedUntilItIsReplaced(int ageDays, int number)
+      throws Exception {
+    write("revoked.crl", pem(root.revoke(3, 5, stolen)));
+    open(settings());
+
+    write("revoked.crl", pem(root.revoke(ageDays, number)));
+    assertThatThrownBy(node.transport::reloadCertificates).isInstanceOf(IOException.class);
+
+    assertThat(isLetIn(client(stolen))).isFalse();
+    assertThat(node.transport.revocationProblems().get("devices"))
+        .contains("revoked.crl lacks list 5 of CN=root");
+
+    write("revoked.crl", pem(root.revoke(3, 6)));
+    node.transport.reloadCertificates();
+
+    assertThat(isLetIn(client(stolen))).as("a newer list can lift a revocation").isTrue();
+    assertThat(node.transport.revocationProblems()).isEmpty();
+  }
+
+  @Test
+  void missingListStaysInUseWhileItsAuthorityIsTrusted() throws Exception {
+    TestIdentity other = TestIdentity.root("other");
+    TestIdentity lost = other.issue("lost");
+    write("trust.pem", pem(root.certificate(), other.certificate()));
+    write("revoked.crl", pem(root.revoke(), other.revoke(lost)));
+    open(settings());
+
+    write("revoked.crl", pem(root.revoke(stolen)));
+    assertThatThrownBy(node.transport::reloadCertificates).hasMessageContaining("CN=other");
+
+    assertThat(isLetIn(client(lost))).isFalse();
+    assertThat(isLetIn(client(stolen))).isFalse();
+    write("trust.pem", pem(root.certificate()));
+    node.transport.reloadCertificates();
+    assertThat(node.transport.revocationProblems()).isEmpty();
   }
 
   @Test

@@ -13,6 +13,7 @@ import java.util.Date;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.security.auth.x500.X500Principal;
 import org.bouncycastle.asn1.x509.BasicConstraints;
+import org.bouncycastle.asn1.x509.CRLNumber;
 import org.bouncycastle.asn1.x509.CRLReason;
 import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.cert.X509v2CRLBuilder;
@@ -64,7 +65,15 @@ record TestIdentity(X509Certificate certificate, KeyPair keys) {
 
   /** Returns a list whose next update was due yesterday. */
   X509CRL revoke(TestIdentity... revoked) throws Exception {
-    X509v2CRLBuilder list = new JcaX509v2CRLBuilder(certificate, inDays(-2));
+    return revoke(2, 0, revoked);
+  }
+
+  /** Returns an overdue list of some age, with a CRL number unless that is 0. */
+  X509CRL revoke(int ageDays, int number, TestIdentity... revoked) throws Exception {
+    X509v2CRLBuilder list = new JcaX509v2CRLBuilder(certificate, inDays(-ageDays));
+    if (number > 0) {
+      list.addExtension(Extension.cRLNumber, false, new CRLNumber(BigInteger.valueOf(number)));
+    }
     list.setNextUpdate(inDays(-1));
     for (TestIdentity each : revoked) {
       list.addCRLEntry(each.certificate.getSerialNumber(), inDays(-2), CRLReason.keyCompromise);

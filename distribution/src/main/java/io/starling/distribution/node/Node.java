@@ -331,6 +331,7 @@ public final class Node {
     all.add(reload.condition());
     all.add(documents.condition());
     all.addAll(new CertificateConditions(this::certificates, InstantSource.system()).all());
+    all.add(CertificateConditions.revocationLists(transport::revocationProblems));
     all.add(new Condition("issuer_away", Condition.Severity.WARNING, issuers::away));
     if (cluster != null) {
       all.addAll(ClusterConditions.of(cluster));

@@ -4,18 +4,18 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
-import java.security.cert.CRLReason;
 import java.security.cert.CertPathValidatorException;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.X509CRL;
-import java.security.cert.X509CRLEntry;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 import javax.security.auth.x500.X500Principal;
@@ -33,14 +33,14 @@ import org.jspecify.annotations.Nullable;
 public final class ClientTrust {
 
   private final List<X509Certificate> authorities;
-  private final List<X509CRL> lists;
+  private final List<RevocationList> lists;
 
   /**
    * A client need not present an authority that the listener trusts, so its chain is not enough.
    */
   private final Set<X500Principal> revokedAuthorities = new HashSet<>();
 
-  private ClientTrust(List<X509Certificate> authorities, List<X509CRL> lists) {
+  private ClientTrust(List<X509Certificate> authorities, List<RevocationList> lists) {
     this.authorities = authorities;
     this.lists = lists;
     int known;
@@ -62,10 +62,13 @@ public final class ClientTrust {
    */
   public static ClientTrust read(Path authorities, @Nullable Path revocations) throws IOException {
     List<X509Certificate> trusted = Credentials.authorities(authorities);
-    List<X509CRL> lists =
+    List<X509CRL> found =
         revocations == null ? List.of() : PemFile.read(revocations).revocationLists();
-    for (X509CRL list : lists) {
-      if (trusted.stream().noneMatch(authority -> hasSigned(authority, list))) {
+    List<RevocationList> lists = new ArrayList<>();
+    for (X509CRL list : found) {
+      X509Certificate signer =
+          trusted.stream().filter(it -> hasSigned(it, list)).findFirst().orElse(null);
+      if (signer == null) {
         throw new IOException(
             revocations
                 + " has a revocation list of "
@@ -74,8 +77,22 @@ public final class ClientTrust {
                 + authorities
                 + " has signed; add the certificate of its issuer there");
       }
+      lists.add(new RevocationList(list, signer));
     }
     return new ClientTrust(trusted, lists);
+  }
+
+  /** Returns the lists of still trusted authorities that {@code next} lacks or has outdated. */
+  List<RevocationList> listsLostIn(ClientTrust next) {
+    return lists.stream()
+        .filter(own -> next.lists.stream().noneMatch(list -> list.canReplace(own)))
+        .filter(own -> next.authorities.stream().anyMatch(it -> hasSigned(it, own.crl())))
+        .toList();
+  }
+
+  /** Returns a copy that applies some more lists. */
+  ClientTrust with(List<RevocationList> more) {
+    return new ClientTrust(authorities, Stream.concat(lists.stream(), more.stream()).toList());
   }
 
   private static boolean hasSigned(X509Certificate authority, X509CRL list) {
@@ -93,21 +110,13 @@ public final class ClientTrust {
   }
 
   private boolean isRevoked(X509Certificate certificate) {
-    for (X509CRL list : lists) {
-      X509CRLEntry entry = list.getRevokedCertificate(certificate);
-      if (entry != null && entry.getRevocationReason() != CRLReason.REMOVE_FROM_CRL) {
-        return true;
-      }
-    }
-    return revokedAuthorities.contains(certificate.getIssuerX500Principal());
+    return lists.stream().anyMatch(list -> list.revokes(certificate))
+        || revokedAuthorities.contains(certificate.getIssuerX500Principal());
   }
 
   /** Returns the issuers of the lists that should have been replaced by now. */
   List<X500Principal> overdueIssuers(Instant now) {
-    return lists.stream()
-        .filter(it -> it.getNextUpdate() != null && it.getNextUpdate().toInstant().isBefore(now))
-        .map(X509CRL::getIssuerX500Principal)
-        .toList();
+    return lists.stream().filter(it -> it.isOverdue(now)).map(RevocationList::issuer).toList();
   }
 
   /** Returns the check of a handshake. */

@@ -59,6 +59,7 @@ public final class TlsContext {
   private volatile Credentials own;
 
   private @Nullable ClientTrust clients;
+  private volatile @Nullable String revocationProblem;
   private boolean isOverdueLogged;
   private List<FileTime> readAt;
 
@@ -88,6 +89,11 @@ public final class TlsContext {
   /** Returns the certificate that new connections are shown. */
   public X509Certificate certificate() {
     return own.chain().getFirst();
+  }
+
+  /** Returns why the listener uses an earlier revocation list instead of its file, or null. */
+  public @Nullable String revocationProblem() {
+    return revocationProblem;
   }
 
   /** Makes the handler of a new connection. */
@@ -127,7 +133,7 @@ public final class TlsContext {
   public synchronized void reloadIfChanged() {
     try {
       List<FileTime> times = times();
-      if (!times.equals(readAt)) {
+      if (!times.equals(readAt) || revocationProblem != null) {
         read();
         readAt = times;
         log.atInfo().addKeyValue("identity", settings.identity()).log("certificates reloaded");
@@ -178,9 +184,27 @@ public final class TlsContext {
   /** A broken certificate does not hold back a revocation, nor a broken list a renewal. */
   private void read() throws IOException {
     try {
-      use(own, clientTrust());
+      readClientTrust();
+      revocationProblem = null;
+    } catch (IOException unusable) {
+      revocationProblem = revocable == null ? null : unusable.getMessage();
+      throw unusable;
     } finally {
       use(credentials(), clients);
+    }
+  }
+
+  /** An outdated list undoes no revocation, and holds back no other authority's list. */
+  private void readClientTrust() throws IOException {
+    ClientTrust next = clientTrust();
+    if (next == null || clients == null) {
+      return;
+    }
+    List<RevocationList> kept = clients.listsLostIn(next);
+    use(own, next.with(kept));
+    if (!kept.isEmpty()) {
+      throw new IOException(
+          settings.revocationList() + " lacks " + kept.getFirst() + ", and has no newer one");
     }
   }
 

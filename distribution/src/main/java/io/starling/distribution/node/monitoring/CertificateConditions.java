@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * Certificates that end.
+ * Alarms for certificates that expire, and for revocation lists that cannot be used.
  *
  * @param certificates those that others are shown now, by the keys of their settings
  */
@@ -26,6 +26,22 @@ public record CertificateConditions(
     return List.of(
         new Condition("certificate_ended", Severity.CRITICAL, this::ended),
         new Condition("certificate_ends_soon", Severity.WARNING, this::endsSoon));
+  }
+
+  /** Returns the condition for the problems of revocation list files, by listener name. */
+  public static Condition revocationLists(Supplier<Map<String, String>> problems) {
+    return new Condition(
+        "revocation_list_rejected", Severity.CRITICAL, () -> rejections(problems.get()));
+  }
+
+  private static Map<String, String> rejections(Map<String, String> problems) {
+    Map<String, String> found = new TreeMap<>();
+    problems.forEach(
+        (listener, problem) ->
+            found.put(
+                "listeners." + listener + ".tls",
+                problem + "; the previous list stays in use until you replace the file"));
+    return found;
   }
 
   private Map<String, String> ended() {

@@ -34,6 +34,15 @@ class CertificateConditionsTest {
     assertThat(wrong()).containsExactly("certificate_ended");
   }
 
+  @Test
+  void aRejectedRevocationListNamesItsListenerAndCause() {
+    Condition condition =
+        CertificateConditions.revocationLists(() -> Map.of("devices", "revoked.crl is damaged"));
+
+    assertThat(condition.wrong().get().get("listeners.devices.tls"))
+        .startsWith("revoked.crl is damaged; the previous list stays in use");
+  }
+
   private List<String> wrong() {
     return new CertificateConditions(() -> Map.of("listeners.https.tls", certificate), () -> now)
         .all().stream()
