@@ -26,6 +26,7 @@ module io.starling.kit {
   exports io.starling.kit.history;
   exports io.starling.kit.job;
   exports io.starling.kit.log;
+  exports io.starling.kit.member;
   exports io.starling.kit.http;
   exports io.starling.kit.endpoint;
   exports io.starling.kit.outbox;

@@ -1,13 +1,12 @@
 package io.starling.openid;
 
 import io.starling.kit.FeatureContext;
+import io.starling.kit.member.ConfirmedMembers;
 import io.starling.kit.report.NodeAnswers;
-import io.starling.security.token.SecretStore;
 import io.starling.wamp.text.FailureText;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
@@ -34,14 +33,13 @@ final class OlderNodes {
   static final String REPORT = "openid.confirm";
 
   private static final Logger LOG = LoggerFactory.getLogger(OlderNodes.class);
-  private static final String CONFIRMED = SecretStore.UNARCHIVED + "login_node";
 
   /** The first cluster protocol version whose nodes keep login cookies from applications. */
   private static final int SAFE_PROTOCOL = 6;
 
   private final FeatureContext node;
   private final LoginTable table;
-  private final Set<String> confirmed = ConcurrentHashMap.newKeySet();
+  private final ConfirmedMembers confirmed;
 
   /** The older nodes that the store does not reflect yet, each with the number of its change. */
   private final Map<String, Long> met = new ConcurrentHashMap<>();
@@ -62,11 +60,13 @@ final class OlderNodes {
   OlderNodes(FeatureContext node, LoginTable table) {
     this.node = node;
     this.table = table;
+    this.confirmed = new ConfirmedMembers(node, "login_node");
   }
 
   /** Reads the stored confirmations, and follows their changes and the node's links. */
   void open(LoginTable.Listener sessions) {
-    node.secrets().follow(CONFIRMED, kept -> kept.forEach(this::take));
+    // Another node may have met an older member that this one has missed.
+    confirmed.open(this::invalidate);
     node.onLink(
         (name, protocol) -> {
           if (protocol < SAFE_PROTOCOL) {
@@ -75,16 +75,6 @@ final class OlderNodes {
             inBackground(this::recordMeetings);
           }
         });
-  }
-
-  private void take(SecretStore.Kept change) {
-    SecretStore.Entry after = change.after();
-    if (after == null) {
-      confirmed.remove(Objects.requireNonNull(change.before()).id());
-      invalidate(); // Another node may have met an older member that this one has missed.
-    } else {
-      confirmed.add(after.id());
-    }
   }
 
   /** Returns whether every member is confirmed. It does not block. */
@@ -114,7 +104,7 @@ final class OlderNodes {
 
   /** Takes the names of the nodes that are up. */
   void liveNodesChanged(Set<String> live) {
-    if (!confirmed.containsAll(live)) {
+    if (!live.stream().allMatch(confirmed::contains)) {
       invalidate();
     }
   }
@@ -143,9 +133,7 @@ final class OlderNodes {
     boolean hadLogins = table.all().findAny().isPresent();
     table.change(
         writing -> {
-          older.stream()
-              .filter(confirmed::contains)
-              .forEach(name -> writing.remove(node.masterRealm(), CONFIRMED, name));
+          older.forEach(name -> confirmed.remove(writing, name));
           table.all().forEach(login -> table.remove(writing, login));
         });
     if (hadLogins) {
@@ -212,10 +200,7 @@ final class OlderNodes {
         writing -> {
           // A member that has answered may have returned with an older version since.
           if (changes() == changesBefore) {
-            for (String name : added) {
-              writing.putUnmetered(
-                  new SecretStore.Entry(node.masterRealm(), CONFIRMED, name, "{}", null));
-            }
+            added.forEach(name -> confirmed.add(writing, name));
           }
         });
   }

@@ -1,6 +1,7 @@
 package io.starling.mqtt.node;
 
 import io.starling.kit.FeatureContext;
+import io.starling.kit.member.MemberVersions;
 import io.starling.mqtt.persistent.Host;
 import io.starling.mqtt.persistent.Loss;
 import io.starling.mqtt.persistent.state.DelayedWill;
@@ -44,6 +45,9 @@ final class NodeHost implements Host {
   /** Sessions and queue indexes can take this fraction of the heap. */
   private static final int HEAP_DIVISOR = 3;
 
+  /** The first cluster protocol version with wide subscriptions and {@code drop-oldest}. */
+  private static final int CURRENT_PROTOCOL = 6;
+
   private final QueueLosses losses;
   private final MemberVersions versions;
   private final FeatureContext node;
@@ -60,7 +64,11 @@ final class NodeHost implements Host {
   NodeHost(FeatureContext node, Executor storeThread) {
     this.node = node;
     this.losses = new QueueLosses(node);
-    this.versions = new MemberVersions(node, Thread::startVirtualThread);
+    this.versions =
+        new MemberVersions(
+            node,
+            new MemberVersions.Capability("mqtt_node", CURRENT_PROTOCOL, () -> node.serves("mqtt")),
+            Thread::startVirtualThread);
     this.storeThread = storeThread;
     this.folder = node.data().resolve(FOLDER);
     versions.open();

@@ -1,4 +1,4 @@
-package io.starling.mqtt.node;
+package io.starling.kit.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -31,11 +31,14 @@ class MemberVersionsTest {
                   case "memberNames" -> members;
                   case "secrets" -> store;
                   case "masterRealm" -> Uri.of("master");
-                  case "serves" -> true;
                   case "onLink" -> link = (ObjIntConsumer<String>) arguments[0];
                   default -> throw new UnsupportedOperationException(method.getName());
                 });
-    MemberVersions versions = new MemberVersions((FeatureContext) node, Runnable::run);
+    MemberVersions versions =
+        new MemberVersions(
+            (FeatureContext) node,
+            new MemberVersions.Capability("test_node", 6, () -> true),
+            Runnable::run);
     versions.open();
     versions.start();
     return versions;

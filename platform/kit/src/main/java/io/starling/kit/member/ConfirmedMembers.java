@@ -1,0 +1,63 @@
+package io.starling.kit.member;
+
+import io.starling.kit.FeatureContext;
+import io.starling.security.token.SecretStore;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * The names of the members that are known to have a capability. The replicated store keeps them, so
+ * a member stays confirmed while it is down. Backups omit them.
+ *
+ * <p>Threads: safe for all.
+ */
+public final class ConfirmedMembers {
+
+  private final FeatureContext node;
+  private final String kind;
+  private final Set<String> names = ConcurrentHashMap.newKeySet();
+
+  /** Creates the set of one capability, whose entries in the store have the type {@code kind}. */
+  public ConfirmedMembers(FeatureContext node, String kind) {
+    this.node = node;
+    this.kind = SecretStore.UNARCHIVED + kind;
+  }
+
+  /** Follows the store, and runs {@code onRemoval} when any node has removed a member. */
+  public void open(Runnable onRemoval) {
+    node.secrets().follow(kind, changes -> changes.forEach(change -> apply(change, onRemoval)));
+  }
+
+  private void apply(SecretStore.Kept change, Runnable onRemoval) {
+    SecretStore.Entry after = change.after();
+    if (after == null) {
+      names.remove(Objects.requireNonNull(change.before()).id());
+      onRemoval.run();
+    } else {
+      names.add(after.id());
+    }
+  }
+
+  /** Returns whether a member is confirmed. */
+  public boolean contains(String member) {
+    return names.contains(member);
+  }
+
+  /** Returns whether no member is confirmed. */
+  public boolean isEmpty() {
+    return names.isEmpty();
+  }
+
+  /** Confirms a member as part of a transaction. */
+  public void add(SecretStore.Writing writing, String member) {
+    writing.putUnmetered(new SecretStore.Entry(node.masterRealm(), kind, member, "{}", null));
+  }
+
+  /** Removes a member's confirmation, if it has one, as part of a transaction. */
+  public void remove(SecretStore.Writing writing, String member) {
+    if (contains(member)) {
+      writing.remove(node.masterRealm(), kind, member);
+    }
+  }
+}
