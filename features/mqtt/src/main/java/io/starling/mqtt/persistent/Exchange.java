@@ -111,14 +111,7 @@ final class Exchange {
     this.epoch = attachment.stamp;
     this.openMax = Math.min(openMax, SPAN_MAX);
     this.inbox = new Inbox(replica, mailbox.progress().receipts());
-    for (Progress.Flight flight : mailbox.progress().flights()) {
-      StoredMessage message = mailbox.find(flight.origin(), flight.sequence());
-      if (message != null) {
-        add(new Sent(message, flight.packetId(), flight.step()));
-      } else if (flight.step() == Progress.Step.PUBREC || flight.step() == Progress.Step.PUBCOMP) {
-        ids.markStale(flight.packetId());
-      }
-    }
+    mailbox.progress().flights().forEach(this::resume);
     if (!replica.peers().isComplete()) {
       // The client can hold ids that a missing node gave it, and would take them for repetitions.
       ids.continueAfter(
@@ -126,6 +119,21 @@ final class Exchange {
     }
     if (isRestoredWithQos2()) {
       ids.markRestored();
+    }
+  }
+
+  private void resume(Progress.Flight flight) {
+    StoredMessage last = mailbox.lastUpTo(flight.origin(), flight.sequence());
+    if (last != null && last.sequence() == flight.sequence()) {
+      add(new Sent(last, flight.packetId(), flight.step()));
+      return;
+    }
+    // The message has left the queue, or has not reached this node. Those before it are done.
+    if (last != null && last.sequence() > window.taken().get(flight.origin())) {
+      add(new Sent(last, 0, Progress.Step.DONE));
+    }
+    if (flight.step() == Progress.Step.PUBREC || flight.step() == Progress.Step.PUBCOMP) {
+      ids.markStale(flight.packetId());
     }
   }
 
@@ -267,9 +275,8 @@ final class Exchange {
    * Such a message is lost only if the client never confirms it.
    */
   int drop(VersionVector position) {
-    List<Sent> affected = window.queuedUpTo(mailbox, position);
-    affected.forEach(sent -> sent.isDropped = true);
-    return affected.size();
+    window.queuedUpTo(mailbox, position).forEach(sent -> sent.isDropped = true);
+    return mailbox.countUpTo(position.min(window.taken()));
   }
 
   private void countIfDropped(Sent sent) {
@@ -309,7 +316,7 @@ final class Exchange {
     if (message == null) {
       return Wait.NOTHING;
     }
-    if (window.entries().size() >= SPAN_MAX) {
+    if (mailbox.countUpTo(window.taken()) >= SPAN_MAX) {
       return isChanged ? Wait.COMMIT : Wait.NOTHING;
     }
     DeliveryMemory.Lease lease = memory.lease(receiver, mailbox.id(), message.size());
@@ -397,6 +404,7 @@ final class Exchange {
       adoptStaleIds();
 
       VersionVector done = window.removeDone();
+      window.mergeDone();
       List<Progress.Flight> flights = new ArrayList<>(window.entries().size());
       for (Sent sent : window.entries()) {
         StoredMessage message = sent.message;

@@ -95,11 +95,13 @@ final class QueueTrimmer {
 
   /** Returns how many messages up to a position an offline client has confirmed. */
   private static long received(Mailbox mailbox, VersionVector position) {
-    return mailbox.progress().flights().stream()
-        .filter(it -> it.step() == Progress.Step.DONE || it.step() == Progress.Step.PUBCOMP)
-        .filter(it -> it.sequence() <= position.get(it.origin()))
-        .filter(it -> mailbox.find(it.origin(), it.sequence()) != null)
-        .count();
+    long unconfirmed =
+        mailbox.progress().flights().stream()
+            .filter(it -> it.step() == Progress.Step.PUBACK || it.step() == Progress.Step.PUBREC)
+            .filter(it -> it.sequence() <= position.get(it.origin()))
+            .filter(it -> mailbox.find(it.origin(), it.sequence()) != null)
+            .count();
+    return mailbox.countUpTo(position.min(mailbox.progress().sent())) - unconfirmed;
   }
 
   private void remove(Mailbox mailbox, Excess excess) {

@@ -44,6 +44,11 @@ final class Window<E extends Window.Entry> {
     return entries;
   }
 
+  /** Returns the position up to which messages were taken. */
+  VersionVector taken() {
+    return taken;
+  }
+
   /** Returns the entries up to a position whose messages are still in the queue. */
   List<E> queuedUpTo(Mailbox mailbox, VersionVector position) {
     return entries.stream()
@@ -70,5 +75,23 @@ final class Window<E extends Window.Entry> {
     }
     entries.subList(kept, entries.size()).clear();
     return done;
+  }
+
+  /** Keeps only the last of an origin's consecutive finished messages, which stands for all. */
+  void mergeDone() {
+    VersionVector nextIsDone = VersionVector.EMPTY;
+    int kept = entries.size();
+    for (int i = entries.size() - 1; i >= 0; i--) {
+      E entry = entries.get(i);
+      long origin = entry.message().origin();
+      boolean precedesDone = nextIsDone.get(origin) > 0;
+      if (entry.isDone() != precedesDone) {
+        nextIsDone = nextIsDone.with(origin, entry.isDone() ? 1 : 0);
+      }
+      if (!entry.isDone() || !precedesDone) {
+        entries.set(--kept, entry);
+      }
+    }
+    entries.subList(0, kept).clear();
   }
 }

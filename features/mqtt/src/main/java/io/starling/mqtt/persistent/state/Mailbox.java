@@ -80,11 +80,24 @@ public final class Mailbox {
 
   /** Returns a queued message, or null. */
   public @Nullable StoredMessage find(long origin, long sequence) {
+    StoredMessage last = lastUpTo(origin, sequence);
+    return last != null && last.sequence() == sequence ? last : null;
+  }
+
+  /** Returns an origin's last queued message up to a sequence number, or null. */
+  public @Nullable StoredMessage lastUpTo(long origin, long sequence) {
     Lane lane = lane(origin);
     int index = lane == null ? -1 : lane.indexAfter(sequence) - 1;
-    return lane != null && index >= 0 && lane.get(index).sequence() == sequence
-        ? lane.get(index)
-        : null;
+    return lane != null && index >= 0 ? lane.get(index) : null;
+  }
+
+  /** Returns the number of queued messages up to a position. */
+  public int countUpTo(VersionVector position) {
+    int count = 0;
+    for (Lane lane : lanes) {
+      count += lane.indexAfter(position.get(lane.origin()));
+    }
+    return count;
   }
 
   /** Returns whether a message is still queued. */

@@ -7,7 +7,8 @@ import java.util.Set;
 /**
  * The unfinished exchanges between a session and its client. The higher epoch and revision win.
  *
- * @param flights the messages to the client that were started and are still in its queue, in order
+ * @param flights the messages to the client that were started and are still in its queue, in order.
+ *     A queued message that precedes a flight of its origin, and is not listed, is done
  * @param staleIds QoS 2 packet ids from the other side of a network partition. The client may still
  *     hold them, and would discard the next message with such an id, so they need a PUBREL
  */
@@ -33,6 +34,15 @@ public record Progress(
   public Progress {
     flights = List.copyOf(flights);
     staleIds = Set.copyOf(staleIds);
+  }
+
+  /** Returns the position up to which messages were sent. */
+  public VersionVector sent() {
+    VersionVector sent = VersionVector.EMPTY;
+    for (Flight flight : flights) {
+      sent = sent.with(flight.origin(), flight.sequence());
+    }
+    return sent;
   }
 
   /**

@@ -79,6 +79,13 @@ public final class VersionVector {
     return withAll(other.beyond(this));
   }
 
+  /** Returns the lower sequence number for each origin. */
+  public VersionVector min(VersionVector other) {
+    long[] lower = new long[size()];
+    Arrays.setAll(lower, i -> Math.min(sequences[i], other.get(origins[i])));
+    return new VersionVector(origins, lower);
+  }
+
   /** Returns the entries that are higher than in another vector. */
   public VersionVector beyond(VersionVector other) {
     if (other.covers(this)) {
