@@ -40,6 +40,7 @@ final class SimulatedCluster {
   private final SessionSettings settings;
   private final Map<Loss, Long> losses = new EnumMap<>(Loss.class);
   private long traffic;
+  private long trafficBytes;
   private long now;
   private long order;
   private @Nullable Node isolated;
@@ -54,6 +55,11 @@ final class SimulatedCluster {
   /** Returns the number of messages that nodes have sent to each other. */
   long traffic() {
     return traffic;
+  }
+
+  /** Returns the size of the messages that nodes have sent to each other. */
+  long trafficBytes() {
+    return trafficBytes;
   }
 
   /** Returns the losses that all processes so far have counted. */
@@ -243,6 +249,11 @@ final class SimulatedCluster {
       disk = new SimulatedDisk(random);
     }
 
+    /** Stops or continues the process, without the other nodes' failure detection noticing. */
+    void stall(boolean stalled) {
+      isFrozen = stalled;
+    }
+
     void freeze(boolean frozen) {
       isFrozen = frozen;
       detect();
@@ -371,6 +382,7 @@ final class SimulatedCluster {
       Process receiver = to.process;
       if (receiver != null && !node.equals(isolated) && !to.equals(isolated)) {
         traffic++;
+        trafficBytes += message.length;
         node.linkTo(to).send(() -> receiver.execute(other -> other.received(node.name, message)));
       }
     }

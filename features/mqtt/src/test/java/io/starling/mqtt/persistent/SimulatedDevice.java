@@ -58,6 +58,7 @@ final class SimulatedDevice {
   private final List<String> received = new ArrayList<>();
   private @Nullable Connection connection;
   private boolean isSubscribed;
+  private boolean withholdsNext;
   private int published;
   private long connections;
 
@@ -85,6 +86,11 @@ final class SimulatedDevice {
 
   boolean isIdle() {
     return unfinished.isEmpty() && isSubscribed;
+  }
+
+  /** Leaves the next message unacknowledged, until it is repeated on another connection. */
+  void withholdNextAcknowledgement() {
+    withholdsNext = true;
   }
 
   /** Loses the connection. The node notices that only if {@code isNoticed}. */
@@ -284,7 +290,9 @@ final class SimulatedDevice {
       } else if (delivery.qos() == 1 || unreleased.add(packetId)) {
         received.add(text(delivery.message()));
       }
-      if (delivery != null && delivery.qos() == 2) {
+      if (withholdsNext) {
+        withholdsNext = false;
+      } else if (delivery != null && delivery.qos() == 2) {
         toNode(store -> store.exchanges().received(attachment, packetId));
       } else {
         toNode(store -> store.exchanges().completed(attachment, packetId));

@@ -23,6 +23,12 @@ import java.util.List;
  */
 record Envelope(long origin, long round, long counter, long clock, PeerMessage message) {
 
+  /**
+   * Numbers the additions to the format, which a node uses only if its peer has reported them.
+   * Revision 1 has partial vectors in a status.
+   */
+  static final int REVISION = 1;
+
   private static final int FORMAT = 2;
 
   private static final int REQUEST = 1;
@@ -47,8 +53,10 @@ record Envelope(long origin, long round, long counter, long clock, PeerMessage m
 
   private void writeMessage(ByteBuf out) {
     switch (message) {
-      case PeerMessage.Request request ->
-          writeVector(out.writeByte(REQUEST).writeBoolean(request.isIntact()), request.position());
+      case PeerMessage.Request request -> {
+        writeVector(out.writeByte(REQUEST).writeBoolean(request.isIntact()), request.position());
+        out.writeByte(request.revision());
+      }
       case PeerMessage.Changes changes ->
           writeBytes(
               out.writeByte(CHANGES).writeByte(STAGES.indexOf(changes.stage())), changes.batch());
@@ -104,7 +112,8 @@ record Envelope(long origin, long round, long counter, long clock, PeerMessage m
     return switch (kind) {
       case REQUEST -> {
         boolean isIntact = in.readBoolean();
-        yield new PeerMessage.Request(readVector(in), isIntact);
+        yield new PeerMessage.Request(
+            readVector(in), isIntact, in.isReadable() ? in.readByte() : 0);
       }
       case CHANGES -> new PeerMessage.Changes(STAGES.get(in.readByte()), readBytes(in));
       case STATUS ->

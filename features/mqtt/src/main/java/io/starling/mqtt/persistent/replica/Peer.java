@@ -32,6 +32,16 @@ final class Peer {
 
     long sentProbe;
 
+    /** The peer's {@link Envelope#REVISION}, and the position that it was last told. */
+    int revision;
+
+    VersionVector reported = VersionVector.EMPTY;
+
+    /** After a pause: how many messages a fresh status confirms, and then that status's vector. */
+    long freshAfter;
+
+    VersionVector toCatchUp = VersionVector.EMPTY;
+
     boolean isFeeding;
     @Nullable Snapshot snapshot;
     final Queue<byte[]> backlog = new ArrayDeque<>();
@@ -56,6 +66,8 @@ final class Peer {
 
   private record PendingProbe(long number, BooleanSupplier isEnforced) {}
 
+  private record Answer(long probe, VersionVector stored) {}
+
   private final String name;
   private final Environment environment;
   private final LogicalClock clock;
@@ -68,7 +80,7 @@ final class Peer {
   private VersionVector stored = VersionVector.EMPTY;
 
   /** The peer's answers to probes, until this node has the changes that the peer had then. */
-  private final Queue<PeerMessage.Status> answers = new ArrayDeque<>();
+  private final Queue<Answer> answers = new ArrayDeque<>();
 
   private long answeredProbe;
   private long passedProbe;
@@ -118,9 +130,18 @@ final class Peer {
     return stored;
   }
 
-  /** Returns whether this node has the peer's sessions as of the start of the round. */
-  boolean hasSessions() {
-    return round.hasSessions;
+  /** Returns whether a table has the peer's sessions as of the round's start or a later pause. */
+  boolean hasSessions(VersionVector seen) {
+    if (seen.covers(round.toCatchUp)) {
+      round.toCatchUp = VersionVector.EMPTY;
+    }
+    return round.hasSessions && round.freshAfter == 0 && round.toCatchUp.size() == 0;
+  }
+
+  /** Asks what the peer has now. The claims that this node has missed precede the answer. */
+  void catchUp() {
+    round.freshAfter = round.sent + 1;
+    ping();
   }
 
   /** See {@link PeerMessage.Request}. */
@@ -168,7 +189,7 @@ final class Peer {
 
   void request(VersionVector position, boolean isIntact) {
     round.awaitsSnapshot = true;
-    send(new PeerMessage.Request(position, isIntact));
+    send(new PeerMessage.Request(position, isIntact, Envelope.REVISION));
   }
 
   void received(PeerMessage.Changes changes) {
@@ -198,9 +219,11 @@ final class Peer {
       owesStatus = true;
     }
     if (owesStatus || isPingDue) {
+      VersionVector news = round.revision > 0 ? seen.beyond(round.reported) : seen;
+      round.reported = seen;
       send(
           new PeerMessage.Status(
-              seen, round.receivedBytes, round.enforcedProbe, round.received, isPingDue));
+              news, round.receivedBytes, round.enforcedProbe, round.received, isPingDue));
       owesStatus = false;
       isPingDue = false;
     }
@@ -209,11 +232,15 @@ final class Peer {
   // Changes to the peer.
 
   void received(PeerMessage.Status status) {
-    stored = status.stored();
+    stored = stored.max(status.stored());
+    if (round.freshAfter > 0 && status.received() >= round.freshAfter) {
+      round.freshAfter = 0;
+      round.toCatchUp = stored;
+    }
     round.acknowledgedBytes = status.receivedBytes();
     if (status.probe() > answeredProbe) {
       answeredProbe = status.probe();
-      answers.add(status);
+      answers.add(new Answer(answeredProbe, stored));
     }
     owesStatus |= status.isPing();
     isWaiting =
@@ -230,8 +257,9 @@ final class Peer {
     return passedProbe;
   }
 
-  void feed(Snapshot snapshot, boolean isIntact) {
-    round.isIntact = isIntact;
+  void feed(Snapshot snapshot, PeerMessage.Request request) {
+    round.isIntact = request.isIntact();
+    round.revision = request.revision();
     round.isFeeding = true;
     round.snapshot = snapshot;
     round.backlog.clear();

@@ -15,8 +15,9 @@ public sealed interface PeerMessage {
    *
    * @param isIntact false if the sender has started with a damaged or empty disk, and has not
    *     copied an intact node since
+   * @param revision the {@link Envelope#REVISION} of the sender; 0 from an earlier version
    */
-  record Request(VersionVector position, boolean isIntact) implements PeerMessage {}
+  record Request(VersionVector position, boolean isIntact, int revision) implements PeerMessage {}
 
   /** Carries an encoded batch. */
   record Changes(Stage stage, byte[] batch) implements PeerMessage {}
@@ -32,7 +33,8 @@ public sealed interface PeerMessage {
   /**
    * Acknowledges messages, batches and probes.
    *
-   * @param stored what is on the sender's disk
+   * @param stored what is on the sender's disk. It can omit the origins that are unchanged since
+   *     the previous status of the round
    * @param receivedBytes the size of all batches that the sender has received in this round
    * @param probe the latest probe whose claims the sender has enforced
    * @param received the number of messages that the sender has received in this round

@@ -30,7 +30,7 @@ public final class Peers {
   /** A linked node that does not answer for this long is treated as unreachable. */
   private static final long SILENCE_MILLIS = 10_000;
 
-  /** After a longer gap between turns, the other nodes may have given this one up. */
+  /** After a longer gap between turns, this node must learn what it has missed before it acts. */
   private static final long PAUSE_MILLIS = 3000;
 
   /** How long a node that has started or was paused looks for the others before it acts alone. */
@@ -114,7 +114,11 @@ public final class Peers {
       searchEndMillis = now + SEARCH_MILLIS;
       partialSearchEndMillis = now + PARTIAL_SEARCH_MILLIS;
       all.values().forEach(Peer::heard);
-      restartAll();
+      if (now - turnMillis < SILENCE_MILLIS) {
+        all.values().forEach(Peer::catchUp);
+      } else {
+        restartAll();
+      }
     }
     turnMillis = now;
     if (!environment.isClusterComplete()) {
@@ -202,6 +206,9 @@ public final class Peers {
     }
     if (peer.accept(envelope)) {
       if (!origins.contains(peer.origin())) {
+        if (!responsive.contains(peer)) {
+          sendProbe(peer, listener.claims()); // They include the wills published without it.
+        }
         review();
       }
       handle(peer, envelope.message());
@@ -225,7 +232,7 @@ public final class Peers {
   private void handle(Peer peer, PeerMessage message) {
     switch (message) {
       case PeerMessage.Request request ->
-          peer.feed(new Snapshot(table, request.position()), request.isIntact());
+          peer.feed(new Snapshot(table, request.position()), request);
       case PeerMessage.Changes changes -> {
         Batch effective = table.apply(BatchCodec.fromNetwork(changes.batch()));
         if (effective != null) {
@@ -374,7 +381,7 @@ public final class Peers {
       return turnMillis >= searchEndMillis;
     }
     for (Peer peer : responsive) {
-      if (!peer.hasSessions()) {
+      if (!peer.hasSessions(table.seen())) {
         return false;
       }
     }
