@@ -547,7 +547,7 @@ class AdminCommandsTest extends NodeCommands {
     assertThat(done("key", "list", "com.shop").lines()).hasSize(3);
     assertThat(done("key", "jwks", "com.shop", "--json")).startsWith("{\"keys\":[");
 
-    failed("name a ticket", "ticket", "revoke", "com.shop");
+    failed("give either the ticket's id", "ticket", "revoke", "com.shop");
     done(and(asAnn, "ticket", "issue", "--device", "phone"));
     done("ticket", "revoke", "com.shop", id);
     failed("the ticket is invalid", "ticket", "verify", "com.shop", "" + ticket);

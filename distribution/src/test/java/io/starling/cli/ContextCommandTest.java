@@ -154,7 +154,7 @@ class ContextCommandTest extends NodeCommands {
     assertThat(show.out()).contains("--secret", "***", "ann").doesNotContain("sesame");
 
     with("context", "remove", "prod");
-    assertThat(with("context", "show").err()).contains("no context is chosen");
+    assertThat(with("context", "show").err()).contains("there is no current context");
     assertThat(Files.readString(contexts.file())).doesNotContain("sesame");
   }
 

@@ -105,7 +105,7 @@ public final class Fields {
     } else if (found == null) {
       return String.valueOf(otherwise);
     }
-    findings.fault(pointer(name), "has to be a string that does not depend on the request");
+    findings.fault(pointer(name), "has to be a constant string, which does not use the request");
     return String.valueOf(otherwise);
   }
 
@@ -172,7 +172,7 @@ public final class Fields {
       return list.stream().map(String.class::cast).toList();
     }
     findings.fault(
-        pointer(name), "has to be a list of strings that does not depend on the request");
+        pointer(name), "has to be a list of constant strings, which do not use the request");
     return otherwise;
   }
 

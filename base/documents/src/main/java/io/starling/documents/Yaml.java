@@ -147,7 +147,11 @@ final class Yaml {
     if (event instanceof AliasEvent alias) {
       Anchored anchored = anchors.get(alias.getAlias().getValue());
       if (anchored == null) {
-        throw malformed("*" + alias.getAlias().getValue() + " has no anchor; quote it", event);
+        throw malformed(
+            "*"
+                + alias.getAlias().getValue()
+                + " is a YAML alias without an anchor; if you mean a string, put it in quotes",
+            event);
       }
       aliasRoom -= anchored.size();
       if (aliasRoom < 0) {

@@ -50,7 +50,7 @@ class DocumentTextTest {
           a: 1\\nkey: {{event.id}}  | put quotes around an {{expression}} (line 2
           a: 1\\na: 2               | duplicate key 'a' (line 2
           a: *.example.com          | is not valid YAML
-          a: &x [*x]                | *x has no anchor
+          a: &x [*x]                | *x is a YAML alias without an anchor
           a: !env HOME              | tags such as !env
           a: &x {b: 1}\\nc: {<<: *x} | no merge key
           '# only a comment'        | is empty

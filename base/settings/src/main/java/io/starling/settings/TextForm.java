@@ -196,6 +196,6 @@ public record TextForm(String noun, Function<String, Object> parse) {
     } catch (InvalidPathException e) {
       throw new IllegalArgumentException("is not a path: " + e.getReason(), e);
     }
-    throw new IllegalArgumentException("is not a path; leave the key out instead");
+    throw new IllegalArgumentException("is not a path; to use the default, omit the key");
   }
 }

@@ -292,7 +292,7 @@ public record ClientConfig(
     /** Checks the bounds. */
     public Timing {
       if (drain.isNegative()) {
-        throw new IllegalArgumentException("drain must not be negative");
+        throw new IllegalArgumentException("the drain time must not be negative, found " + drain);
       }
       if (!connect.isPositive()
           || ping.isNegative()

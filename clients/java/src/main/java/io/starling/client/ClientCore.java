@@ -243,7 +243,8 @@ final class ClientCore implements Link.Owner, Mailbox.Owner {
   private void run(CompletableFuture<?> future, Consumer<Link> request) {
     Link current = establishedLink();
     if (current == null) {
-      dispatcher.fail(future, ConnectionException.unsent("there is no session now"));
+      dispatcher.fail(
+          future, ConnectionException.unsent("the client is not connected, so it has no session"));
       return;
     }
     try {

@@ -29,7 +29,8 @@ final class PresenceList {
   }
 
   static Object field(Map<?, ?> dictionary, String key) {
-    return Objects.requireNonNull(dictionary.get(key), () -> "the router sent no " + key);
+    return Objects.requireNonNull(
+        dictionary.get(key), () -> "the router's presence data has no field " + key);
   }
 
   static long number(Map<?, ?> dictionary, String key) {

@@ -235,7 +235,7 @@ public final class PresenceWatch implements AutoCloseable {
     @Override
     public void subscriptionEnded(Subscription ended, String reason) {
       if (ended.equals(subscription)) {
-        String text = "the router ended the watch of " + topic;
+        String text = "the router stopped sending presence changes for " + topic;
         inLane(() -> end(new WampException(WampException.Caused.of(reason, text))));
       }
     }

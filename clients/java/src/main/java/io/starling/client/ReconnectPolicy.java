@@ -24,14 +24,14 @@ public record ReconnectPolicy(Duration initialDelay, Duration maxDelay, int maxA
         || initialDelay.isZero()
         || maxDelay.compareTo(initialDelay) < 0) {
       throw new IllegalArgumentException(
-          "delays "
+          "the delays range from "
               + DurationText.of(initialDelay)
               + " to "
               + DurationText.of(maxDelay)
-              + ", expected 0 < initial <= max");
+              + ", but the initial delay must be positive and at most the maximum");
     }
     if (maxAttempts < 0) {
-      throw new IllegalArgumentException(maxAttempts + " attempts, expected 0 or more");
+      throw new IllegalArgumentException("maxAttempts must be 0 or more, found " + maxAttempts);
     }
   }
 

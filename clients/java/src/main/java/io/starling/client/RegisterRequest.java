@@ -47,7 +47,7 @@ public record RegisterRequest(String procedure, RegisterOptions options) {
    */
   public RegisterRequest withConcurrency(int max) {
     if (max < 0) {
-      throw new IllegalArgumentException("concurrency " + max + ", expected 0 or more");
+      throw new IllegalArgumentException("the concurrency must be 0 or more, found " + max);
     }
     return with(options.withConcurrency(max));
   }

@@ -105,7 +105,7 @@ final class ApiCommand extends DocumentCommand {
   private static Map<String, ?> object(String text) {
     Map<String, @Nullable Object> object = new HashMap<>();
     if (!(Json.read(text) instanceof Map<?, ?> map)) {
-      throw new IllegalArgumentException("--result has to be an object");
+      throw new IllegalArgumentException("--result: '" + text + "' is not a JSON object");
     }
     map.forEach((key, value) -> object.put(String.valueOf(key), value));
     return object;

@@ -83,7 +83,8 @@ final class HealthCommand implements Callable<Integer> {
       }
       return addresses.getFirst(); // Also the address that stands for all leads to this machine.
     } catch (IOException _) {
-      throw new CommandFailure("starling: no node is ready: there is no " + readyFile);
+      throw new CommandFailure(
+          "starling: no node is ready, because there is no ready file at " + readyFile);
     }
   }
 }

@@ -17,7 +17,8 @@ public record FileMode(int bits) {
   /** Refuses other bits than the nine of permissions with an {@link IllegalArgumentException}. */
   public FileMode {
     if ((bits & ~0777) != 0) {
-      throw new IllegalArgumentException("has bits other than the nine permission bits");
+      throw new IllegalArgumentException(
+          "is above 0777; setuid, setgid and sticky bits are not supported");
     }
   }
 

@@ -74,7 +74,8 @@ public record ListenerTls(
     versions = List.copyOf(versions);
     if (developmentCertificate && certificate != null) {
       throw ConfigException.of(
-          "development-certificate", "true is not allowed together with certificate");
+          "development-certificate",
+          "cannot be true if 'certificate' is set; remove one of the two keys");
     }
     if (!developmentCertificate && certificate == null) {
       throw ConfigException.of(

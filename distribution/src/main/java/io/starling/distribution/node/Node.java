@@ -605,7 +605,9 @@ public final class Node {
     int cut =
         new Drain(new Draining(), System::nanoTime).run(configuration.limits().drainTimeout());
     if (cut > 0) {
-      LOG.atWarn().addKeyValue("sessions", cut).log("calls in flight were cut off");
+      LOG.atWarn()
+          .addKeyValue("sessions", cut)
+          .log("limits.drain-timeout has expired, so the node stops with calls still open");
     }
     LOG.atInfo().addKeyValue("node", configuration.node().name()).log("node stopped");
   }

@@ -41,7 +41,8 @@ record NodeConditions(
             () -> administration.unwritten() > 0,
             () ->
                 "changes from other nodes are applied, but not saved to disk: "
-                    + administration.unwritten()),
+                    + administration.unwritten()
+                    + " so far; check the disk"),
         critical(
             "memory_short",
             node,

@@ -88,7 +88,8 @@ final class NodeStatus {
     }
     if (administration.bootstrap().token() != null
         && !administration.bootstrap().hasAdministrator()) {
-      warnings.add("only the bootstrap user can administer this node");
+      warnings.add(
+          "this node has no administrator yet, so only the bootstrap user can administer it");
     }
     for (Quota quota : Quota.values()) {
       long reached = sum(loop -> router.loop(loop).counters().get(quota));

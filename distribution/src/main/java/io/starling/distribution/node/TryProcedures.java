@@ -106,7 +106,9 @@ final class TryProcedures {
       if (sessions.merge(realm, 1, Integer::sum) > SESSIONS_PER_REALM) {
         throw new AdminException(
             "limit_exceeded",
-            "a realm can run " + SESSIONS_PER_REALM + " calls of starling.try at a time");
+            "a realm is limited to "
+                + SESSIONS_PER_REALM
+                + " concurrent starling.try calls; try again later");
       }
       try (UserSession session = UserSession.open(connector, origin, identity, memory).join()) {
         return work.apply(call, session);
@@ -143,7 +145,7 @@ final class TryProcedures {
       return Objects.requireNonNullElse(name, DEFAULT_USER);
     }
     if (name == null) {
-      throw AdminException.invalid("user: name the user whose permissions apply");
+      throw AdminException.invalid("user: missing; name the user to act as");
     }
     User user = call.realm().user(name);
     if (user == null) {
@@ -180,7 +182,8 @@ final class TryProcedures {
 
   private @Nullable Object subscribe(AdminCall call, UserSession session) {
     if (!call.call().takesProgress()) {
-      throw AdminException.invalid("the events are progressive results; set receive_progress");
+      throw AdminException.invalid(
+          "this call returns events as progressive results; set the option receive_progress");
     }
     MatchPolicy match =
         MatchPolicy.of(Objects.requireNonNullElse(call.textKeyword("match"), "exact"));

@@ -61,7 +61,7 @@ class ConfigurationErrorsTest {
           {listeners: {http: {tls: {}}}}             | c:1:26: listeners.http.tls.certificate: missing; give certificate and key, or development-certificate: true
           {listeners: {https: {enabled: true}}}      | c:1:21: listeners.https.tls.certificate: missing; give certificate and key, or development-certificate: true
           {listeners: {http: {tls: {certificate: c}}}} | c:1:26: listeners.http.tls.key: missing; set both certificate and key
-          {listeners: {http: {tls: {certificate: c, development-certificate: true}}}} | c:1:68: listeners.http.tls.development-certificate: true is not allowed together with certificate
+          {listeners: {http: {tls: {certificate: c, development-certificate: true}}}} | c:1:68: listeners.http.tls.development-certificate: cannot be true if 'certificate' is set; remove one of the two keys
           {listeners: {http: {tls: {development-certificate: true, client-auth: required}}}} | c:1:26: listeners.http.tls.trust: missing; client-auth needs the trusted certificate authorities
           {listeners: {http: {tls: {development-certificate: true, versions: [TLSv1.1]}}}} | c:1:69: listeners.http.tls.versions[0]: 'TLSv1.1' is not allowed; did you mean 'TLSv1.2'?
           {listeners: {my: {bind: "h:1"}}}           | c:1:18: listeners.my.type: missing; Protocol: HTTP with WebSocket, HTTP administration, raw sockets, MQTT, or cluster links.
@@ -163,7 +163,7 @@ class ConfigurationErrorsTest {
     assertThatThrownBy(() -> Configurations.load(sources))
         .hasMessage(
             """
-            environment STARLING____NAME: has an empty level; write it like STARLING__LIMITS__NESTING
+            environment STARLING____NAME: has an empty part between its double underscores; write it like STARLING__LIMITS__NESTING
             --set nonsense: has no value; write it like key.path=value
             --set a..b: 'a..b' is not a key; write it like limits.nesting
             --set realms[0].uri: realms[0].uri: a single list item cannot be set; set the whole list: key=[a, b]

@@ -122,7 +122,8 @@ class ConfigurationsTest {
     Files.writeString(file, Files.readString(file).replace("{uri: a}", "{uri: a, description: x}"));
 
     assertThatThrownBy(() -> Configurations.load(ConfigurationSources.none().withFile(file)))
-        .hasMessageContaining(realms + ":2:3: realms[0].description: written twice, first at ");
+        .hasMessageContaining(
+            realms + ":2:3: realms[0].description: is set twice; it first appears at ");
   }
 
   @Test

@@ -148,7 +148,8 @@ class WordForWordTest {
       })
   void aSlipInTheFileOfASecretIsNotTheSecret(String slip) {
     String message =
-        "secret: would be used literally; to read a file, write {file: PATH} with the space";
+        "secret: looks like a file reference, but would be used as the secret itself; to read a"
+            + " file, write {file: PATH}, with a space after the colon";
 
     assertThatThrownBy(() -> file("secret: " + slip)).hasMessage("a:1:9: " + message);
     assertThatThrownBy(() -> variable("SECRET", slip)).hasMessageContaining(message);

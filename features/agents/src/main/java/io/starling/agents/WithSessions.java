@@ -201,7 +201,8 @@ final class WithSessions {
     EventLog stream = last == null ? session.news : session.streamOf(last);
     if (stream == null || (last != null && !stream.hasAnswerBehind(last))) {
       throw RpcException.malformed( // Not 404, which would end the session.
-          RpcException.INVALID_REQUEST, "the response after event " + last + " has expired");
+          RpcException.INVALID_REQUEST,
+          "cannot resume the stream after event " + last + ": its response has expired");
     }
     StreamKeepAlive streamKeepAlive =
         new StreamKeepAlive(agentRequest, () -> sessions.use(session));
@@ -340,7 +341,10 @@ final class WithSessions {
                 answers.put(name, each.orTimeout(ANSWER_MINUTES, TimeUnit.MINUTES).join()));
       } catch (CompletionException | CancellationException silent) {
         throw new RpcException(
-            RpcException.INTERNAL_ERROR, 200, "the client has not answered", null);
+            RpcException.INTERNAL_ERROR,
+            200,
+            "the client did not answer the request for input in time",
+            null);
       }
       return answers;
     }

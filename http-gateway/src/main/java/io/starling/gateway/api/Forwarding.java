@@ -142,14 +142,16 @@ final class Forwarding {
         return method;
       }
     }
-    throw new ExpressionException("http_method has to name a method that returns a response");
+    throw new ExpressionException(
+        "http_method has to be an HTTP method such as GET or POST, and not CONNECT");
   }
 
   static Duration millis(Expression said, Context context) {
     if (said.valueIn(context) instanceof Number number && number.longValue() >= 0) {
       return Duration.ofMillis(number.longValue());
     }
-    throw new ExpressionException("durations and retry counts have to be numbers");
+    throw new ExpressionException(
+        "timeouts, delays and retry counts have to be numbers of at least 0");
   }
 
   /** Returns a body that a specification says, and has the headers fit it. */

@@ -230,7 +230,9 @@ public final class HttpGateway implements AutoCloseable {
   private static void serveAlias(HttpRoutes.@Nullable Handler handler, HttpExchange exchange) {
     if (handler == null) {
       throw new ApiError(
-          404, "unknown_provider", "the realm does not have this API's OpenID provider");
+          404,
+          "unknown_provider",
+          "this API names an OpenID provider that its realm does not have");
     }
     handler.handle(exchange);
   }

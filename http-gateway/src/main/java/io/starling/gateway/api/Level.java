@@ -197,7 +197,7 @@ final class Level {
           });
       return new StatusCodes(map);
     }
-    findings.fault("/" + STATUS_CODES, "has to be numbers that do not depend on the request");
+    findings.fault("/" + STATUS_CODES, "has to map error URIs to constant HTTP status codes");
     return new StatusCodes(Map.of());
   }
 
@@ -210,8 +210,8 @@ final class Level {
     Set<String> known = OUTSIDE.get(names.getFirst());
     if (known == null) {
       return names.getFirst()
-          + " is not known; paths begin with request, action, security, variables, defaults or"
-          + " status_codes";
+          + " is not known; an expression must begin with request, action, security, variables,"
+          + " defaults or status_codes";
     }
     return names.size() > 1 && !known.contains(names.get(1))
         ? names.getFirst() + "." + names.get(1) + " is not known"

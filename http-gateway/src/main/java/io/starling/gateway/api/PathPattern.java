@@ -52,7 +52,10 @@ record PathPattern(List<String> segments, List<String> names, boolean isOpen) {
     if (open < 0 && close < 0) {
       found.add(text);
       if (found.size() > VARIANTS_MAX) {
-        throw new IllegalArgumentException("has too many optional parts");
+        throw new IllegalArgumentException(
+            "has too many optional parts in brackets; they allow more than "
+                + VARIANTS_MAX
+                + " paths");
       }
       return;
     }

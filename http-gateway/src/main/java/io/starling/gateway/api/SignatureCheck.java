@@ -126,7 +126,7 @@ record SignatureCheck(SignatureScheme scheme, List<Secret> secrets, @Nullable Us
     if (user == null) {
       findings.warn(
           security.pointer(),
-          "without user and password, requests are anonymous, and repeated deliveries are not"
+          "has no 'user' and 'password', so requests are anonymous, and repeated deliveries are not"
               + " recognised");
     }
     security.ignore("description");

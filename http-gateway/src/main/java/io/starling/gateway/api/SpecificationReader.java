@@ -144,11 +144,12 @@ final class SpecificationReader {
   private String id(Fields api) {
     String name = api.text("name", realm.text());
     if (api.find("id") == null) {
-      findings.warn(api.pointer(), "id is missing; it will be " + name);
+      findings.warn(api.pointer(), "id is missing, so it defaults to " + name);
     }
     String id = api.text("id", name);
     if (id.isBlank()) {
-      findings.warn(api.pointer("id"), "id is missing: this API cannot be requested individually");
+      findings.warn(
+          api.pointer("id"), "id is empty, so commands cannot refer to this API; give it an id");
     }
     return id;
   }
@@ -259,7 +260,7 @@ final class SpecificationReader {
     }
     if (operations.isEmpty()) {
       findings.fault(
-          pointer, "has no method; methods are " + String.join(", ", new TreeSet<>(METHODS)));
+          pointer, "has no HTTP method; add one of " + String.join(", ", new TreeSet<>(METHODS)));
     }
     fields.ignore("is_collection", "summary", "description", "info");
     fields.warnOfOthers();

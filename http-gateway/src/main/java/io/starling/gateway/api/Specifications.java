@@ -246,7 +246,9 @@ final class Specifications implements DocumentHandler<Specification> {
     int refused = state.claims.refused(api.content().key()).size();
     Map<String, @Nullable Object> status = new LinkedHashMap<>();
     status.put("paths", api.content().places().size());
-    status.put("problem", refused == 0 ? null : "other APIs serve " + refused + " of its paths");
+    status.put(
+        "problem",
+        refused == 0 ? null : refused + " of this API's paths are already served by other APIs");
     return status;
   }
 }

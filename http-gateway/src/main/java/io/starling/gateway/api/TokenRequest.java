@@ -82,7 +82,7 @@ final class TokenRequest {
       return new ApiError(
               503,
               "temporarily_unavailable",
-              "the realm cannot store more tokens: limits.store-per-realm")
+              "the realm cannot store more tokens; raise limits.store-per-realm")
           .answer();
     } catch (RuntimeException failure) {
       return ApiError.of(
@@ -121,7 +121,7 @@ final class TokenRequest {
     String client =
         claims().stream().map(this::login).filter(Objects::nonNull).findFirst().orElse(null);
     if (client == null || !tokens.isIn(realm, client, TokenIssuer.CLIENTS)) {
-      throw new OAuthException(INVALID_CLIENT, "the client or its secret is wrong");
+      throw new OAuthException(INVALID_CLIENT, "the client id or the client secret is wrong");
     }
     body.waitsNoMore(memory);
     return client;
@@ -189,7 +189,8 @@ final class TokenRequest {
         yield tokens.forUser(realm, owner(text(form, "username"), text(form, "password")), client);
       }
       default ->
-          throw new OAuthException("unsupported_grant_type", "there are no tokens for " + grant);
+          throw new OAuthException(
+              "unsupported_grant_type", "the grant_type " + grant + " is not supported");
     };
   }
 

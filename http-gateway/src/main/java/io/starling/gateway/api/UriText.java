@@ -35,7 +35,7 @@ final class UriText {
   /** Returns a value that stands for itself, whatever separators are in it. */
   private static String quoted(String value) {
     if (value.equals(".") || value.equals("..")) {
-      throw new ExpressionException("'" + value + "' leads to another path");
+      throw new ExpressionException("'" + value + "' is not allowed as a path segment");
     }
     return escaped(
         value,
@@ -53,7 +53,7 @@ final class UriText {
     for (String segment : path.split("/", -1)) {
       String name = segment.replaceAll("(?i)%2e", ".");
       if (name.equals(".") || name.equals("..")) {
-        throw new ExpressionException("'" + segment + "' leads to another path");
+        throw new ExpressionException("'" + segment + "' is not allowed as a path segment");
       }
     }
   }

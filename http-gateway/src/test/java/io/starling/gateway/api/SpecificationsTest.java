@@ -165,7 +165,7 @@ class SpecificationsTest {
       quoteCharacter = '`',
       textBlock =
           """
-          "id": "a"         | "id": ""         | id is missing
+          "id": "a"         | "id": ""         | id is empty
           "exclude_me"      | "exclud_me"      | did you mean 'exclude_me'?
           "retain": true    | "timeout": "1"   | is not known
           "timeout": 1      | "timout": 1      | did you mean 'timeout'?
@@ -272,7 +272,7 @@ class SpecificationsTest {
   void anApiWithoutAnIdIsCalledByItsRealm() {
     Node node = new Node();
     assertThat(node.load(1, api("", "r", "x")).warnings())
-        .containsExactly("/ (line 1): id is missing; it will be r");
+        .containsExactly("/ (line 1): id is missing, so it defaults to r");
     assertThat(node.list("r").getFirst()).containsEntry("id", "r");
     assertThatThrownBy(() -> node.load(2, "[" + api("", "r", "x") + "," + api("r", "r", "y") + "]"))
         .hasMessageContaining("another API in this document has the id r");
@@ -315,7 +315,7 @@ class SpecificationsTest {
     node.load(3, api("a", "s", "y", "z"));
     assertThat(List.of(node.at("x"), node.at("y"), node.at("z"))).containsExactly("a", "a", "a");
     assertThatThrownBy(() -> node.delete("a", of("master")))
-        .hasMessage("specify the realm; it exists in: r, s");
+        .hasMessage("this name exists in several realms; specify one of: r, s");
     node.delete("a", of("s"));
     assertThatThrownBy(() -> node.delete("a", of("s"))).hasMessage("there is no API a");
     assertThat(List.of(node.at("x"), node.at("y"))).containsExactly("a", "nobody");

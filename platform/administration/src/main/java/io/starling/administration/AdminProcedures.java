@@ -300,7 +300,10 @@ public final class AdminProcedures implements Services {
           false,
           call.realm(),
           () -> handle(named, call),
-          () -> call.error(WampUris.UNAVAILABLE, "too many large documents at once"));
+          () ->
+              call.error(
+                  WampUris.UNAVAILABLE,
+                  "the node is processing too many large documents; try again later"));
     } else {
       executor.execute(() -> handle(named, call));
     }
@@ -344,7 +347,7 @@ public final class AdminProcedures implements Services {
               result == null ? List.of() : Collections.singletonList(result),
               remarks(named.procedure, admitted));
         } else {
-          error(named, call, AdminException.TOO_LONG, "it was done, but " + excess);
+          error(named, call, AdminException.TOO_LONG, "the call succeeded, but " + excess);
         }
       } else {
         error(
@@ -436,7 +439,8 @@ public final class AdminProcedures implements Services {
     } else if (!context.isAdministrator(own, call.principal(), call.procedure())) {
       throw new AdminException(
           AdminException.NOT_AUTHORIZED,
-          "needs a grant of wamp.call on this procedure or its namespace by name, not on all URIs");
+          "needs a wamp.call grant that names this procedure or its namespace; a grant on all URIs"
+              + " is not enough");
     }
     if (procedure.needsPayloadGrant()
         && !context.isAdministrator(own, call.principal(), TraceProcedures.PAYLOADS)) {
@@ -445,7 +449,7 @@ public final class AdminProcedures implements Services {
     if (procedure.needsUserUpdateGrant() && !context.mayForOthers(call)) {
       throw new AdminException(
           AdminException.NOT_AUTHORIZED,
-          "acting as a user needs a grant of wamp.call on starling.user.update by name");
+          "acting as a user needs a wamp.call grant that names starling.user.update");
     }
     if (procedure.scope() == Scope.MASTER) {
       if (!isMaster) {

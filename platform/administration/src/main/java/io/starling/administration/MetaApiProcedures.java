@@ -151,7 +151,7 @@ final class MetaApiProcedures {
     return switch (call.call().args().getLast()) {
       case Long id -> id;
       case Double id when id == Math.rint(id) -> id.longValue(); // As JavaScript may write it.
-      case null, default -> throw AdminException.invalid("the last argument is not an id");
+      case null, default -> throw AdminException.invalid("the last argument must be a numeric id");
     };
   }
 

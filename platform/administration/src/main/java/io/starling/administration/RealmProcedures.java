@@ -218,7 +218,7 @@ final class RealmProcedures {
     }
     if (call.call().kwargs().containsKey("limit") || call.call().kwargs().containsKey("after")) {
       throw AdminException.invalid(
-          "limit, after: these apply only to lists; select a list with 'part'");
+          "'limit' and 'after' apply only to lists; select a list with 'part'");
     }
     Map<String, Object> document =
         ObjectForms.definition(

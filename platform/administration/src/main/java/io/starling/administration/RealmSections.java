@@ -63,7 +63,8 @@ final class RealmSections {
         || (own != null && context.isAdministrator(own, call.call().principal(), needed))) {
       return documents;
     }
-    call.warn(section.key() + " are left out, because you may not call " + needed);
+    call.warn(
+        "the section '" + section.key() + "' is left out, because you may not call " + needed);
     return List.of();
   }
 

@@ -200,7 +200,8 @@ final class TicketProcedures {
       named = of.authid();
     }
     if (user.equals(named)) {
-      throw AdminException.invalid("the ticket's client must differ from its user");
+      throw AdminException.invalid(
+          "a user cannot be the client of their own ticket; name another client");
     }
     return named;
   }

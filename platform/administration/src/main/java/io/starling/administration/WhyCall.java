@@ -39,7 +39,7 @@ record WhyCall(Uri realm, Uri procedure, WhyEvidence evidence, WhyReport report)
       return steering == null ? choose(callees, policy) : steer(steering, callees, policy);
     }
     if (Boolean.TRUE.equals(route.get("is_of_router"))) {
-      report.require(Check.passes("registration", "the router answers it itself"));
+      report.require(Check.passes("registration", "the router itself provides this procedure"));
       return "the router";
     }
     Steering steering = features.onCall(realm, procedure, caller, groups, List.of());
@@ -164,9 +164,9 @@ record WhyCall(Uri realm, Uri procedure, WhyEvidence evidence, WhyReport report)
   private static Check unserved(String bridge) {
     return Check.fails(
             "callee",
-            "it goes to "
+            "calls are routed to "
                 + bridge
-                + ", and the last call found no callee on the other side of the bridge",
+                + ", but the last one found no callee on the other side of the bridge",
             "run `starling why call` on the other side, and start the service there")
         .causedBy(Fate.NO_SUCH_PROCEDURE);
   }

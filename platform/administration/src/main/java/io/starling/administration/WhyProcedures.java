@@ -91,7 +91,7 @@ record WhyProcedures(
     access.checkSender(sender, access.externals().groupsFor(call, sender), permission, uri, report);
     String limits = limits(call.realm());
     if (!limits.isEmpty()) {
-      report.note(Check.passes("limits", "if it stays within " + limits));
+      report.note(Check.passes("limits", "the sender must stay within " + limits));
     }
     return report;
   }

@@ -18,7 +18,7 @@ class AdminProceduresTest extends AdminProceduresFixture {
   void whoHasNoGrantThatNamesAdministrationIsNoAdministrator() {
     assertThat(call(SHOP, "ada", "starling.user.list", Map.of()))
         .asString()
-        .startsWith("wamp.error.not_authorized: needs a grant of wamp.call on this procedure");
+        .startsWith("wamp.error.not_authorized: needs a wamp.call grant that names this procedure");
     assertThat(call(SHOP, "anonymous", "starling.user.list", Map.of()))
         .asString()
         .startsWith("wamp.error.not_authorized");
@@ -73,7 +73,9 @@ class AdminProceduresTest extends AdminProceduresFixture {
 
   @Test
   void whatIsSaidOfAdministrationIsWhatHappens() {
-    assertThat(call(SHOP, "ada", "starling.user.list", Map.of())).asString().contains("by name");
+    assertThat(call(SHOP, "ada", "starling.user.list", Map.of()))
+        .asString()
+        .contains("names this procedure");
     assertThat(admin("rbac.authorize", "ada", "wamp.call", "starling.user.list")).isEqualTo(false);
     assertThat(admin("rbac.authorize", "ada", "wamp.call", "starling.ticket.issue"))
         .as("is for everybody")

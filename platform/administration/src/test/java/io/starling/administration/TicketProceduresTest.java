@@ -260,7 +260,9 @@ class TicketProceduresTest {
         .startsWith("wamp.error.invalid_argument: client_ticket: must be the client's own ticket");
     assertThat(call("app", "starling.ticket.issue", Map.of("client_ticket", apps)))
         .asString()
-        .startsWith("wamp.error.invalid_argument: the ticket's client must differ from its user");
+        .startsWith(
+            "wamp.error.invalid_argument: a user cannot be the client of their own ticket; name"
+                + " another client");
     assertThat(
             call("ann", "starling.ticket.issue", Map.of("client_ticket", apps, "client_id", "bob")))
         .asString()

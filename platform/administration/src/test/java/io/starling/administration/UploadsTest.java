@@ -208,6 +208,6 @@ class UploadsTest {
         .isEqualTo(Map.of("uri", "com.shop"));
     assertThat(call(1, "realm.export", Map.of("limit", 10L), "com.shop"))
         .asString()
-        .contains("these apply only to lists");
+        .contains("apply only to lists");
   }
 }

@@ -183,7 +183,7 @@ public final class AdminOptions {
       case ConnectionException lost when !json ->
           new CommandFailure(
               connection.isDefault()
-                  ? "starling: no node runs here: "
+                  ? "starling: no local node is running: "
                       + lost.getMessage()
                       + "; start one with 'starling start', or give another node's address with"
                       + " --url"

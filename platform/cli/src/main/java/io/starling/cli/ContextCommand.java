@@ -89,7 +89,8 @@ public final class ContextCommand {
     Contexts.Saved saved = contexts.read();
     String shown = name == null ? saved.chosen() : name;
     if (shown == null) {
-      throw new CommandFailure("starling: no context is chosen; name one");
+      throw new CommandFailure(
+          "starling: there is no current context; name one from 'starling context list'");
     }
     List<List<String>> lines = new ArrayList<>();
     saved

@@ -66,7 +66,7 @@ public final class Prompt {
         BufferedReader in = Files.newBufferedReader(TERMINAL)) {
       Runtime.getRuntime().addShutdownHook(restoring); // For who presses Ctrl-C meanwhile.
       if (!echo("-echo")) {
-        throw new IOException("stty cannot hide what is typed");
+        throw new IOException("stty could not turn off the terminal's echo");
       }
       for (String question : questions) {
         answers.add(answer(out, in, question));

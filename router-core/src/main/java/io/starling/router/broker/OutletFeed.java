@@ -22,7 +22,9 @@ import org.jspecify.annotations.Nullable;
 final class OutletFeed {
 
   private static final Failure NO_ROOM =
-      new Failure(WampUris.UNAVAILABLE, "a queue that receives this event is full; see the alarms");
+      new Failure(
+          WampUris.UNAVAILABLE,
+          "a queue that receives this event is full; 'starling alarm list' shows which one");
 
   private final Loop loop;
   private final Uri realm;

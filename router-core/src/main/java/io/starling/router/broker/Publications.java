@@ -366,7 +366,7 @@ final class Publications implements MetaEvents {
       return "this realm does not allow publisher disclosure";
     }
     return error.equals(WampUris.UNAVAILABLE)
-        ? "the storage or receiver of events on " + topic + " is full; see the alarms for the cause"
+        ? "a history or queue for " + topic + " is full; 'starling alarm list' shows the cause"
         : "may not publish to " + topic;
   }
 

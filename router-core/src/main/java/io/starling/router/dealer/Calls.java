@@ -46,7 +46,7 @@ import org.jspecify.annotations.Nullable;
 final class Calls {
 
   static final String ROUTING_KEY_MISSING =
-      "CALL.Options.rkey is needed by a registration with jump_consistent_hash";
+      "CALL.Options.rkey is missing; this procedure's policy jump_consistent_hash requires it";
 
   private final Loop loop;
   private final Rules rules;
@@ -154,7 +154,8 @@ final class Calls {
     if (request.options().progress()
         && !caller.has(Role.CALLER, Feature.PROGRESSIVE_CALL_INVOCATIONS)) {
       caller.violate(
-          request, "CALL.Options.progress: progressive_call_invocations was not announced");
+          request,
+          "CALL.Options.progress: progressive_call_invocations was not announced in HELLO");
       return true;
     }
     return rules.endsForPassthru(
@@ -201,7 +202,11 @@ final class Calls {
     if (meta.isOfTheCore(procedure) || meta.isInternalService(procedure)) {
       answerItself(open(caller, request), request);
     } else if (!rules.isOpenToClients(procedure, MatchPolicy.EXACT)) {
-      refuse(caller, request, WampUris.NO_SUCH_PROCEDURE, "no client can register " + procedure);
+      refuse(
+          caller,
+          request,
+          WampUris.NO_SUCH_PROCEDURE,
+          "there is no procedure " + procedure + "; the URI is reserved for the router");
     } else {
       route(caller, request);
     }
@@ -397,7 +402,8 @@ final class Calls {
       finish(
           call,
           WampUris.FEATURE_NOT_SUPPORTED,
-          "the result is in payload passthru mode, which the caller did not announce");
+          "the result is a passthru payload, but the caller did not announce"
+              + " payload_passthru_mode");
       giveUp(call);
     } else if (!answer.progress()) {
       end(call);

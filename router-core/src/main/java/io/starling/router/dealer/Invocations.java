@@ -229,7 +229,8 @@ final class Invocations {
   private static @Nullable OfferedCall invoked(Participant participant, long id, String message) {
     OfferedCall call = participant.invocation(id);
     if (call == null && !participant.wasInvoked(id)) {
-      participant.peer.violate(message + ".Request: no invocation had the id " + id);
+      participant.peer.violate(
+          message + ".Request: the router never sent an invocation with the id " + id);
     }
     return call;
   }

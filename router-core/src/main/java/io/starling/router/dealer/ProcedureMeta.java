@@ -286,6 +286,7 @@ final class ProcedureMeta {
 
   private static Refusal noRoom() {
     return new Refusal(
-        WampUris.LIMIT_EXCEEDED, "there is no memory for the description: limits.routing-size");
+        WampUris.LIMIT_EXCEEDED,
+        "there is no memory for the description; raise limits.routing-size");
   }
 }

@@ -203,7 +203,8 @@ public final class MetaProcedures {
   public void handle(Peer caller, Call request, MetaCall.Answers answers) {
     if (request.options().passthru() != null) {
       answers.error(
-          WampUris.FEATURE_NOT_SUPPORTED, "the router does not look inside passthru payloads");
+          WampUris.FEATURE_NOT_SUPPORTED,
+          "the router's own procedures do not accept passthru payloads");
       return;
     }
     try {

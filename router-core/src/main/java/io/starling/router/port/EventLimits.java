@@ -154,7 +154,7 @@ public record EventLimits(
         || testamentBytes < 0
         || publicationNames < 1
         || bridgeIdTime.isNegative()) {
-      throw new IllegalArgumentException("a limit is too small");
+      throw new IllegalArgumentException("an event limit is below its minimum");
     }
   }
 }

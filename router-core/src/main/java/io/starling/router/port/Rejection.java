@@ -11,7 +11,7 @@ public enum Rejection {
   /** It works on as many invocations as it allows. */
   BUSY(WampUris.UNAVAILABLE, "every callee is at its concurrency limit"),
   /** Its outbound queue is over the soft limit. */
-  OVER_BUDGET(WampUris.UNAVAILABLE, "no callee reads fast enough"),
+  OVER_BUDGET(WampUris.UNAVAILABLE, "every callee reads its invocations too slowly"),
   /** Its node cannot be reached now, or takes no new calls. */
   UNREACHABLE(WampUris.NO_AVAILABLE_CALLEE, "no callee's node can be reached"),
   /** It was invoked and answered that it is unavailable. */
@@ -22,7 +22,9 @@ public enum Rejection {
       "the callee did not announce a feature that the call needs: payload_passthru_mode,"
           + " or progressive_call_invocations with call_canceling"),
   /** Its calls keep timing out. Decided on the caller's node, so it is never sent to a node. */
-  CIRCUIT_OPEN(WampUris.UNAVAILABLE, "the callee's circuit breaker is open: its calls time out");
+  CIRCUIT_OPEN(
+      WampUris.UNAVAILABLE,
+      "the callee's circuit breaker is open, because its recent calls timed out");
 
   private final Uri error;
   private final String text;

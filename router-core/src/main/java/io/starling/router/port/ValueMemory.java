@@ -101,7 +101,10 @@ public final class ValueMemory {
       do { // Nobody sees what is not taken after all.
         others = taken.get();
         if (others + bytes > room) {
-          throw refusal("there is no memory for the request's values: limits.values-size", true);
+          throw refusal(
+              "there is no memory for the request's values; retry later, or raise"
+                  + " limits.values-size",
+              true);
         }
       } while (!taken.compareAndSet(others, others + bytes));
       if (holder != null) {
@@ -117,7 +120,9 @@ public final class ValueMemory {
         charged.resize(has + bytes);
       } else if (!charged.tryResize(has + bytes)) {
         giveBack(bytes);
-        throw refusal("the node's memory budget is in use: limits.memory-budget", true);
+        throw refusal(
+            "the node's memory budget is used up; retry later, or raise limits.memory-budget",
+            true);
       }
       has += bytes;
       unused += bytes;

@@ -238,12 +238,16 @@ public final class Rules {
       return false;
     }
     if (!sender.supports(role, passthru)) {
-      sender.violate(message, where + ".ppt_scheme: payload_passthru_mode was not announced");
+      sender.violate(
+          message, where + ".ppt_scheme: payload_passthru_mode was not announced in HELLO");
       return true;
     }
     if (!loop.payloads().isOneArgument(message.payload())) {
       sender.violate(
-          message, where + ".ppt_scheme: expected Arguments of one element and no ArgumentsKw");
+          message,
+          where
+              + ".ppt_scheme: a passthru payload must be one positional argument, without keyword"
+              + " arguments");
       return true;
     }
     return false;

@@ -331,7 +331,7 @@ public final class Connection extends Timer implements Work {
       loop.count(Counter.SESSIONS_FLOODING);
       abort(
           WampUris.RATE_LIMITED,
-          limitExceeded.text() + ", and this one far exceeded that limit",
+          limitExceeded.text() + ", and this session far exceeded that limit",
           CloseCause.FLOOD);
     }
   }

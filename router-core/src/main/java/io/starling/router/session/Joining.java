@@ -104,7 +104,8 @@ final class Joining extends Unjoined {
       if (parked.park(message)) {
         loop.outputs().pauseReading(link);
       } else {
-        connection.violate("too many messages before WELCOME, ABORT or CHALLENGE");
+        connection.violate(
+            "the client sent too many messages before the router answered its login");
       }
     } else if (message instanceof Authenticate authenticate) {
       authenticate(authenticate);

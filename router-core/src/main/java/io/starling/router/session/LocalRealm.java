@@ -254,7 +254,10 @@ public final class LocalRealm {
       then.accept(
           new Failure(
               WampUris.LIMIT_EXCEEDED,
-              List.of("the router has " + INSIDE_CALLS_MAX + " calls open"),
+              List.of(
+                  "the router already has "
+                      + INSIDE_CALLS_MAX
+                      + " of its own calls open, which is the limit"),
               Map.of(),
               true));
       return;

@@ -137,7 +137,8 @@ final class Renewal {
         case Accept accept when isSameIdentity(accept.principal()) -> apply(accept);
         case Accept _ -> deny("the credential belongs to another identity");
         case Deny deny when deny.reason().equals(WampUris.AUTHENTICATION_FAILED) ->
-            postpone(Objects.requireNonNullElse(deny.message(), "the credential was not checked"));
+            postpone(
+                Objects.requireNonNullElse(deny.message(), "the credential could not be checked"));
         case Deny _ -> deny("the credential was refused");
         case Postpone _ -> postpone("the credential cannot be checked now; try again later");
       }
@@ -147,7 +148,7 @@ final class Renewal {
       String proof = credential;
       credential = null;
       if (proof == null) {
-        deny("the login needs more than one credential");
+        deny("the login sent a second challenge, which a renewal cannot answer");
       } else {
         challenge.answer().judge(proof, Map.of(), this::post);
       }

@@ -143,7 +143,7 @@ final class Requests {
 
   private static boolean hasRole(Session session, Role role) {
     if (session.realm().settings().strictRoles() && !session.has(role)) {
-      session.violate("the role " + role.wireName() + " was not announced");
+      session.violate("the role " + role.wireName() + " was not announced in HELLO");
       return false;
     }
     return true;

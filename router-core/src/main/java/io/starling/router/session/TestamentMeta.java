@@ -69,7 +69,7 @@ final class TestamentMeta {
       call.loop().count(Counter.TESTAMENTS_REFUSED_LIMIT);
       throw new Refusal(
           WampUris.LIMIT_EXCEEDED,
-          "the node has no memory left for this session's testaments: limits.routing-size");
+          "the node has no memory left for this session's testaments; raise limits.routing-size");
     }
     session.testamentsChanged();
     call.result();

@@ -319,7 +319,7 @@ class QuotaScenarioTest extends ScenarioTest {
         """
         A <- nothing
         A -> [16, 12, {}, 'com.x']
-        A <- [3, {'message': 'a session is limited to 1 messages per second, and this one far exceeded that limit'}, 'starling.error.rate_limited']
+        A <- [3, {'message': 'a session is limited to 1 messages per second, and this session far exceeded that limit'}, 'starling.error.rate_limited']
         A <- closed FLOOD
         """);
     assertThat(count(Counter.SESSIONS_FLOODING)).isEqualTo(1);

@@ -294,9 +294,7 @@ final class Claim {
     return policy.postponed(
         this,
         Refusal.BUSY,
-        "too many logins are waiting: the limit is "
-            + limit
-            + ", extended by security.waiting-size");
+        "too many logins are waiting; raise " + limit + " or security.waiting-size");
   }
 
   /** The router has failed. */

@@ -82,7 +82,9 @@ final class CookieMethod implements Method {
     }
     if (login.kind() == Kind.OPENID_USER) {
       if (claim.identity() != null) {
-        return policy.disproven(claim, "a user of the realm has the name " + login.authid());
+        return policy.disproven(
+            claim,
+            "the OpenID name " + login.authid() + " already belongs to a stored user of the realm");
       }
       if (!isAdmittedAsOpenId(claim)) {
         return policy.disproven(

@@ -409,6 +409,6 @@ final class LoginPolicy {
         reason,
         offered.isEmpty()
             ? "this realm requires a login, but the client offered no authmethods"
-            : "none of the authmethods " + offered + " is admitted");
+            : "the realm accepts none of the authmethods " + offered + " from this client");
   }
 }

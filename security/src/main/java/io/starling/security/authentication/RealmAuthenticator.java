@@ -352,7 +352,7 @@ public final class RealmAuthenticator implements Authenticator, AutoCloseable {
 
   private boolean isAvailable(AuthMethod method, Realm realm, String name, List<String> whyNot) {
     if (method != AuthMethod.ANONYMOUS && !methods.containsKey(method)) {
-      whyNot.add(name + " does not work on this node");
+      whyNot.add(name + " is not available on this node");
       return false;
     }
     if (!realm.effectiveMethods().contains(method)) {

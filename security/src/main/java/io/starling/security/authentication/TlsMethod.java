@@ -60,7 +60,7 @@ final class TlsMethod implements Method {
     next.accept(
         isHis
             ? claim.proven(Map.of())
-            : claim.disproven("the certificate belongs to " + LoginLog.printable(name)));
+            : claim.disproven("the certificate names another user: " + LoginLog.printable(name)));
   }
 
   private static Step withoutAccount(Claim claim, @Nullable String name, String group) {
@@ -70,7 +70,7 @@ final class TlsMethod implements Method {
     }
     if (!name.equals(claim.authid())) {
       return claim.disprovenWithoutAccount(
-          "the certificate belongs to " + LoginLog.printable(name));
+          "the certificate names another user: " + LoginLog.printable(name));
     }
     // A user whose single sign-on account is missing has no identity, but still owns the name.
     return claim.realm().userByNameOrAlias(name) == null

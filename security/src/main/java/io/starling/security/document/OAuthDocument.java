@@ -115,7 +115,7 @@ final class OAuthDocument {
 
   private static @Nullable Keys keys(Section section, String issuer) {
     if (section.has("jwks_uri") && section.has("jwks")) {
-      section.error("jwks", "set either this or jwks_uri");
+      section.error("jwks", "cannot be combined with jwks_uri; remove one of the two keys");
       return null;
     }
     if (section.has("jwks")) {

@@ -155,7 +155,7 @@ public final class PasswordDocument {
     record.knows(Set.of("version", "protocol", "params", "data", "type", "auto_correct"));
     String version = record.textOr("version", VERSION);
     if (!version.equals(VERSION) && !version.equals("1.1")) {
-      record.error("version", "'" + version + "' cannot be read; known: 1.1, 1.2");
+      record.error("version", "'" + version + "' is not a supported version; allowed: 1.1, 1.2");
       return null;
     }
     return switch (record.requiredText("protocol")) {

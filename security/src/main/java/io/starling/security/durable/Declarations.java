@@ -320,7 +320,7 @@ final class Declarations {
           .addKeyValue("objects", others)
           .log(
               "this node's configuration differs from the other nodes' configuration;"
-                  + " their version is kept");
+                  + " the cluster keeps using theirs");
     }
   }
 

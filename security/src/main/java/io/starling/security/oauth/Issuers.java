@@ -146,14 +146,15 @@ public final class Issuers {
       String base = issuer.endsWith("/") ? issuer.substring(0, issuer.length() - 1) : issuer;
       Map<String, Object> metadata = JSONObjectUtils.parse(fetch(URI.create(base + METADATA)));
       if (!issuer.equals(metadata.get("issuer"))) {
-        throw new IOException("the metadata belong to " + metadata.get("issuer"));
+        throw new IOException(
+            "the discovery document names another issuer: " + metadata.get("issuer"));
       }
       if (!(metadata.get("jwks_uri") instanceof String address)) {
-        throw new IOException("the metadata have no jwks_uri");
+        throw new IOException("the discovery document has no jwks_uri");
       }
       return URI.create(address);
     } catch (ParseException | IllegalArgumentException e) {
-      throw new IOException("the metadata are malformed", e);
+      throw new IOException("the discovery document is malformed", e);
     }
   }
 }

@@ -85,7 +85,7 @@ public final class SealingCodec implements ValueCodec {
       Cipher cipher = cipher(Cipher.DECRYPT_MODE, secret, nonce, key, field);
       return cipher.doFinal(stored, sealed.position(), sealed.remaining());
     } catch (AEADBadTagException e) {
-      throw new IOException(key + " was modified or moved", e);
+      throw new IOException(key + " cannot be decrypted, because it was modified or moved", e);
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("every Java has AES/GCM", e);
     }

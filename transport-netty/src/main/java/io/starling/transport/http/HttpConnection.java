@@ -522,7 +522,8 @@ public final class HttpConnection extends ChannelInboundHandlerAdapter {
     return error(
         HttpResponseStatus.SERVICE_UNAVAILABLE,
         "no_room",
-        "there is no memory for the rest of the request: limits.unfinished-size");
+        "there is no memory for the rest of the request; retry later, or raise"
+            + " limits.unfinished-size");
   }
 
   private void schedule(Duration delay) {

@@ -323,7 +323,9 @@ abstract class HttpTransports<L extends HttpLink> {
     public void gone() {
       respond(
           JsonErrors.ofTransports(
-              HttpResponseStatus.NOT_FOUND, "transport_not_found", "there is no such transport"));
+              HttpResponseStatus.NOT_FOUND,
+              "transport_not_found",
+              "this transport id is unknown or has expired; open a new transport"));
     }
 
     /** What a browser asks before it lets a script of another origin send requests. */

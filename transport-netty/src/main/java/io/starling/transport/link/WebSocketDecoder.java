@@ -242,7 +242,7 @@ final class WebSocketDecoder {
     }
     boolean begins = opcode == TEXT || opcode == BINARY;
     if ((first & COMPRESSED) != 0 && !(deflate && begins)) {
-      return "the compression bit is set";
+      return "the compression bit is set on a frame that cannot be compressed";
     }
     if (begins) {
       return inMessage ? "a new message began before the previous one had ended" : null;

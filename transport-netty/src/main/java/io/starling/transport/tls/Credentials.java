@@ -71,7 +71,7 @@ public record Credentials(List<X509Certificate> chain, PrivateKey key) {
                   + (i + 1)
                   + " in "
                   + certificate
-                  + "; it has to be the first, before those that issued it");
+                  + "; move it to the top of the file, before the certificates of its issuers");
         }
         return new Credentials(chain, secret);
       }

@@ -37,7 +37,8 @@ public record TlsSettings(
       throw new IllegalArgumentException("no TLS version is enabled");
     }
     if (revocationList != null && clientAuthorities == null) {
-      throw new IllegalArgumentException("a revocation list needs the clients' authorities");
+      throw new IllegalArgumentException(
+          "a revocation list needs the certificate authorities that issue client certificates");
     }
     if (reloadInterval.isNegative()) {
       throw new IllegalArgumentException(

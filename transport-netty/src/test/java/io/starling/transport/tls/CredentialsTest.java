@@ -163,7 +163,8 @@ class CredentialsTest {
 
     refusal(certificate, other, null)
         .hasMessageContainingAll("issuer.key does not match", "own.crt (CN=own)", "openssl");
-    refusal(wrongOrder, key, null).hasMessageContainingAll("is number 2 in", "has to be the first");
+    refusal(wrongOrder, key, null)
+        .hasMessageContainingAll("is number 2 in", "move it to the top of the file");
   }
 
   @Test

@@ -307,7 +307,7 @@ public final class Compiler {
       deepest = Math.min(deepest, DEPTH_MAX);
       nodes = Math.min(nodes, NODES_MAX);
       throw new ExpressionException(
-          "it is too large after its variables are substituted: more than "
+          "the expression is too large after its variables are substituted: more than "
               + (nodes == NODES_MAX ? NODES_MAX + " parts" : DEPTH_MAX + " levels"));
     }
   }

@@ -163,7 +163,7 @@ public final class Json {
       }
       Object value = value(parser, memory);
       if (parser.nextToken() != null) {
-        throw new IllegalArgumentException("is not JSON: something follows the first value");
+        throw new IllegalArgumentException("is not JSON: there is more text after the first value");
       }
       return value;
     } catch (JsonProcessingException e) {

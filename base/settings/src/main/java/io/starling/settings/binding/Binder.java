@@ -35,7 +35,8 @@ final class Binder {
       Pattern.compile("(?is)\\s*(?:[\\[{]\\s*[\"']?file\\b|file:).*");
 
   private static final String NO_FILE =
-      "would be used literally; to read a file, write {file: PATH} with the space";
+      "looks like a file reference, but would be used as the secret itself; to read a file, write"
+          + " {file: PATH}, with a space after the colon";
 
   private final Value.Mapping tree;
   private final Problems problems;

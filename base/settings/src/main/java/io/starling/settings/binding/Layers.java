@@ -80,7 +80,9 @@ public final class Layers {
                   problems.error(
                       origin,
                       KeyPath.ROOT,
-                      "has an empty level; write it like " + prefix + "LIMITS__NESTING");
+                      "has an empty part between its double underscores; write it like "
+                          + prefix
+                          + "LIMITS__NESTING");
                 } else {
                   put(new KeyPath(levels), withoutReturn(value), origin);
                 }

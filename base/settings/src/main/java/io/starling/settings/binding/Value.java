@@ -239,7 +239,7 @@ sealed interface Value {
               problems.error(
                   entry.keyOrigin(),
                   path.child(key),
-                  "written twice, first at " + present.keyOrigin().describe());
+                  "is set twice; it first appears at " + present.keyOrigin().describe());
             }
           });
       return new Mapping(joined, origin);

@@ -301,7 +301,7 @@ final class YamlReader {
         problems.error(
             keyOrigin,
             path.child(key.getValue()),
-            "written twice, first at " + first.keyOrigin().describe());
+            "is set twice; it first appears at " + first.keyOrigin().describe());
       }
     }
     return new Value.Mapping(entries, origin);

@@ -171,7 +171,7 @@ class BinderTest {
           {text: t, ratio: NaN}           | a:1:18: ratio: 'NaN' is not a finite number
           {text: t, flag: yes}            | a:1:17: flag: 'yes' is not allowed; write true or false
           {text: t, time: 10}             | a:1:17: time: '10' is not a duration; write it like 500ms, 10s, 2m or 1h
-          {text: t, file: ""}             | a:1:17: file: '' is not a path; leave the key out instead
+          {text: t, file: ""}             | a:1:17: file: '' is not a path; to use the default, omit the key
           {text: t, choice: secondone}    | a:1:19: choice: 'secondone' is not allowed; did you mean 'second-one'?
           {text: t, choice: x}            | a:1:19: choice: 'x' is not allowed; allowed: first-one, second-one
           {text: t, small: [1]}           | a:1:18: small: expected a single value (integer), found a list
@@ -187,7 +187,7 @@ class BinderTest {
           {text: t, inners: 3}            | a:1:19: inners: expected a list, found a single value
           {text: t, inners: [{nmber: 3}]} | a:1:21: inners[0].nmber: unknown key; did you mean 'number'?
           {text: t, zzz: 3}               | a:1:11: zzz: unknown key; known here: text, small, large, ratio, flag, time, file, choice, names, numbers, secret, inner, inners
-          {text: t, text: u}              | a:1:11: text: written twice, first at a:1:2
+          {text: t, text: u}              | a:1:11: text: is set twice; it first appears at a:1:2
           {text: t, [a, b]: u}            | a:1:11: a key must be a single string
           {small: 3}                      | a:1:1: text: missing; A text.
           [a]                             | a:1:1: expected keys with values, found a list

@@ -105,9 +105,9 @@ class RealmFileTest {
             () ->
                 open("- uri: a\n  users: [{username: ann, username: bob}]\n- b\n- {x: 1, x: 2}\n"))
         .isInstanceOf(ConfigException.class)
-        .hasMessageContaining(name + ":2:27: [0].users[0].username: written twice")
+        .hasMessageContaining(name + ":2:27: [0].users[0].username: is set twice")
         .hasMessageContaining(name + ":3:3: expected keys with values, found a single value")
-        .hasMessageContaining(name + ":4:10: [2].x: written twice");
+        .hasMessageContaining(name + ":4:10: [2].x: is set twice");
     assertThatThrownBy(() -> open("uri: a\nusers:\n- [\n// all of them\n"))
         .isInstanceOf(ConfigException.class)
         .hasMessageContaining("line 4 has a comment that does not begin with #");

@@ -25,7 +25,7 @@ public interface JournalKeys {
 
         @Override
         public byte[] open(byte[] sealed) throws IOException {
-          throw new IOException("it is encrypted, and there is no key");
+          throw new IOException("the data is encrypted, but no key is configured");
         }
 
         @Override

@@ -75,7 +75,8 @@ final class KeyFile {
       file.read(0, header);
       int rows = header.getInt(ROWS_AT);
       if (!header.flip().equals(header(segment, rows))) {
-        throw new DamagedException(disk.locate(name), 0, "the keys do not match their segment");
+        throw new DamagedException(
+            disk.locate(name), 0, "the key file does not belong to its segment");
       }
       RowTable table = new RowTable(file, disk.locate(name), HEADER, rows);
       List<Hit> hits = new ArrayList<>();

@@ -50,11 +50,11 @@ public sealed interface Backoff {
     public Exponential {
       if (!initial.isPositive() || max.compareTo(initial) < 0) {
         throw new IllegalArgumentException(
-            "delays "
+            "the delays range from "
                 + DurationText.of(initial)
                 + " to "
                 + DurationText.of(max)
-                + ", expected 0 < initial <= max");
+                + ", but the initial delay must be positive and at most the maximum");
       }
       if (!(factor >= 1)) {
         throw new IllegalArgumentException("factor " + factor + ", expected at least 1");

@@ -58,7 +58,7 @@ final class MessagePackReader extends TokenReader {
       case 0xDD -> enter(ValueKind.LIST, length(4));
       case 0xDE -> enter(ValueKind.DICT, length(2));
       case 0xDF -> enter(ValueKind.DICT, length(4));
-      default -> throw malformed(at - 1, "the code 0xc1 is not used");
+      default -> throw malformed(at - 1, "0xc1 is not a valid MessagePack type");
     };
   }
 

@@ -90,7 +90,7 @@ public final class ValueCodec {
       }
       in.skip();
       if (in.more()) {
-        throw new ProtocolViolation(format.wireName() + ": something follows the value");
+        throw new ProtocolViolation(format.wireName() + ": unexpected bytes follow the value");
       }
       in.finish();
     } finally {

@@ -158,7 +158,7 @@ final class WampScram implements Authentication {
       String plain = shown.startsWith("v=") ? shown.substring(2) : shown;
       byte[] right = Base64.getEncoder().encode(expected);
       if (!MessageDigest.isEqual(right, plain.getBytes(UTF_8))) {
-        throw new IllegalArgumentException("the router does not know the password");
+        throw new IllegalArgumentException("the router did not prove that it knows the password");
       }
     }
   }

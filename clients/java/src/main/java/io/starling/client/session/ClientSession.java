@@ -347,7 +347,8 @@ public final class ClientSession {
   }
 
   private static ProtocolViolation unexpected(Message message) {
-    return new ProtocolViolation(message.type() + " from the router in an open session");
+    return new ProtocolViolation(
+        "the router must not send " + message.type() + " in an open session");
   }
 
   private void aborted(Abort abort) {

@@ -59,7 +59,7 @@ public record Endpoint(
   private static Endpoint unix(URI url, Framing framing) {
     if (url.getPath() == null || url.getPath().isEmpty() || url.getAuthority() != null) {
       throw new IllegalArgumentException(
-          "url " + url + ", expected three slashes and the path of a socket");
+          "url " + url + " names no Unix socket; write it like rs+unix:///run/starling.sock");
     }
     if (framing == Framing.RAW) {
       return new Endpoint(framing, false, "localhost", -1, "", url.getPath());

@@ -90,7 +90,7 @@ class WampScramTest {
     char other = signature.charAt(0) == 'A' ? 'B' : 'A';
     assertThatThrownBy(() -> login.welcomed(Map.of("verifier", other + signature.substring(1))))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessage("the router does not know the password");
+        .hasMessage("the router did not prove that it knows the password");
   }
 
   @Test
@@ -101,9 +101,9 @@ class WampScramTest {
 
     login.answer(new Challenge("wamp-scram", CHALLENGE));
 
-    assertThatThrownBy(() -> login.welcomed(Map.of())).hasMessageContaining("does not know");
+    assertThatThrownBy(() -> login.welcomed(Map.of())).hasMessageContaining("did not prove");
     assertThatThrownBy(() -> login.welcomed(Map.of("verifier", 7L)))
-        .hasMessageContaining("does not know");
+        .hasMessageContaining("did not prove");
   }
 
   @ParameterizedTest

@@ -98,13 +98,13 @@ public final class Banner {
 
   private static List<String> firstUser(FirstUser user, Path file) {
     return List.of(
-        "No realm is defined, so there is "
+        "No realm is defined, so the node created "
             + FirstUser.REALM
             + " for the user "
             + FirstUser.NAME
             + ", whose first password is",
         "  " + user.password(),
-        "which is in " + file + " as well.");
+        "The password is also in " + file + ".");
   }
 
   /** In a container, the URL for those who use a port that is published under its own number. */
@@ -131,9 +131,9 @@ public final class Banner {
             + realm
             + " has a password or key, "
             + Bootstrap.USER
-            + " can log in there, once, with",
+            + " can log in there with the one-time password",
         "  " + token,
-        "which is in " + file + " as well.");
+        "The password is also in " + file + ".");
   }
 
   private static List<String> realms(List<RealmEntry> realms, Predicate<RealmEntry> isOpen) {

@@ -64,7 +64,13 @@ public record CertificateConditions(
               if (end.isAfter(from) && !end.isAfter(to)) {
                 found.put(
                     key,
-                    "the certificate of " + key + " " + what + " (" + end + "): renew its file");
+                    "the certificate of "
+                        + key
+                        + " "
+                        + what
+                        + " ("
+                        + end
+                        + "): replace the file with a renewed certificate");
               }
             });
     return found;

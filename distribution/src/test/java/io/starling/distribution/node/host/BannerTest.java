@@ -81,9 +81,10 @@ class BannerTest {
                 "1.0"))
         .contains(
             "  http  ws://localhost:18080/ws",
-            "No realm is defined, so there is realm1 for the user app, whose first password is",
+            "No realm is defined, so the node created realm1 for the user app, whose first password"
+                + " is",
             "  s3cret-Word",
-            "which is in /data/first-password as well.");
+            "The password is also in /data/first-password.");
   }
 
   @Test
@@ -149,7 +150,7 @@ class BannerTest {
                 RealmEntry::isOpen,
                 "t0ken",
                 "1.0"))
-        .contains("  t0ken", "which is in /d/bootstrap-token as well.");
+        .contains("  t0ken", "The password is also in /d/bootstrap-token.");
     assertThat(
             Banner.lines(
                 Configurations.load(ConfigurationSources.none()),

@@ -155,7 +155,7 @@ final class Exchange {
     } catch (ServerFailure failed) {
       throw failed.hasDoneNothing() ? lost(failed.text()) : failed;
     }
-    throw lost("the server no longer has the response");
+    throw lost("the server could not resume its interrupted response");
   }
 
   private static ServerFailure lost(String text) {

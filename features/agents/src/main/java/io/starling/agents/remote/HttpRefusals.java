@@ -29,7 +29,7 @@ final class HttpRefusals {
     private final String location;
 
     Moved(String location) {
-      super(WampUris.UNAVAILABLE, "the server is at another path");
+      super(WampUris.UNAVAILABLE, "the server redirected the request to another path");
       this.location = location;
     }
 

@@ -111,7 +111,8 @@ public final class TicketCommand {
       @Parameters(paramLabel = REALM) String realm,
       @Parameters(paramLabel = "ID", arity = "0..1") @Nullable String id) {
     if ((id == null) == (file == null)) {
-      throw new CommandFailure("starling: name a ticket by its id, or by --ticket-file");
+      throw new CommandFailure(
+          "starling: give either the ticket's id or --ticket-file, but not both");
     }
     return admin.run("ticket.revoke", List.of(realm, file == null ? id : admin.secretIn(file)));
   }

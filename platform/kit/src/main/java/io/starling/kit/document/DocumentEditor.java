@@ -194,7 +194,7 @@ public final class DocumentEditor<T> {
           List<String> realms = found.stream().map(it -> it.realm().text()).distinct().toList();
           if (realms.size() > 1) {
             throw AdminException.invalid(
-                "specify the realm; it exists in: " + String.join(", ", realms));
+                "this name exists in several realms; specify one of: " + String.join(", ", realms));
           }
           return found;
         },

@@ -233,7 +233,9 @@ public final class DocumentStore<T> {
       List<String> parts = reading.findings().ineffectiveParts();
       if (!parts.isEmpty()) {
         ineffective.put(
-            key, "it runs, but needs a correction: " + reading.redact(String.join("; ", parts)));
+            key,
+            "the document is in use, but needs a correction: "
+                + reading.redact(String.join("; ", parts)));
       }
       return document;
     } catch (IllegalArgumentException | UncheckedIOException unreadable) {

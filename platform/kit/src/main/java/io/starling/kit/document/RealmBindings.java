@@ -160,7 +160,9 @@ public final class RealmBindings<T> {
                 return true;
               });
     } catch (RuntimeException full) {
-      LOG.atWarn().addKeyValue("error", full.getMessage()).log("cannot bind documents to realms");
+      LOG.atWarn()
+          .addKeyValue("error", full.getMessage())
+          .log("cannot record which realm each document belongs to");
     }
   }
 

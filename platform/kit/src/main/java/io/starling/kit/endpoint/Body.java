@@ -37,7 +37,9 @@ public final class Body {
     Runnable release = exchange.hold();
     if (release == null) {
       throw new ApiError(
-          503, "no_room", "there is no memory for the request: limits.unfinished-size");
+          503,
+          "no_room",
+          "there is no memory for the request; retry later, or raise limits.unfinished-size");
     }
     Body body = new Body(exchange.body(), release);
     exchange.onAbandoned(body::forget);

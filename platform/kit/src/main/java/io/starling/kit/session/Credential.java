@@ -142,7 +142,8 @@ public record Credential(Uri realm, List<String> methods, @Nullable String authi
    */
   public static Credential ticket(Uri realm, @Nullable String ticket) {
     if (ticket == null || !Tickets.isTicket(ticket)) {
-      throw unauthorized(realm, "authentication_required", "log in with a ticket");
+      throw unauthorized(
+          realm, "authentication_required", "this request needs a ticket; log in to get one");
     }
     return bearer(realm, ticket);
   }

@@ -168,8 +168,8 @@ record PendingOutcome(
         switch (end) {
           case SessionEnd.Aborted aborted -> aborted.reason().text();
           case SessionEnd.ClosedByRouter closed -> closed.reason().text();
-          case SessionEnd.Left _ -> "it has left";
-          case SessionEnd.TransportLost _ -> "the router has closed it";
+          case SessionEnd.Left _ -> "the client left the realm";
+          case SessionEnd.TransportLost _ -> "the router closed the connection";
           case SessionEnd.Violated violated -> violated.text();
         };
     outcome.completeExceptionally(new SessionEnded("the session has ended: " + why));

@@ -164,7 +164,8 @@ public final class ServingSession {
 
     @Override
     public void challenged(Challenge challenge) {
-      session.refuse(WampUris.AUTHENTICATION_FAILED, "the node has no secret");
+      session.refuse(
+          WampUris.AUTHENTICATION_FAILED, "an internal session cannot answer a login challenge");
     }
 
     @Override

@@ -169,7 +169,8 @@ public final class SessionPool {
   private void open(Place place) {
     if (isFull()) {
       place.forget();
-      place.session.completeExceptionally(ApiError.busy("too many users at once"));
+      place.session.completeExceptionally(
+          ApiError.busy("the node is serving too many users at once; try again later"));
       return;
     }
     CompletableFuture<?> _ =

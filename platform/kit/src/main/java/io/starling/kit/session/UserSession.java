@@ -201,7 +201,9 @@ public final class UserSession implements AutoCloseable {
 
     @Override
     public void challenged(Challenge challenge) {
-      session.refuse(WampUris.AUTHENTICATION_FAILED, "the node does not have the user's secret");
+      session.refuse(
+          WampUris.AUTHENTICATION_FAILED,
+          "the node acts for this user, and cannot answer a login challenge");
     }
 
     @Override
