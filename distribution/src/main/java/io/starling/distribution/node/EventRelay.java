@@ -1,7 +1,7 @@
 package io.starling.distribution.node;
 
-import io.starling.router.port.ServiceCall;
-import io.starling.router.port.ValueMemory;
+import io.starling.wamp.message.EncodedPayload.Transcodings.Part;
+import io.starling.wamp.message.EncodedValue;
 import io.starling.wamp.message.Event;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.ProtocolViolation;
@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,16 +39,15 @@ final class EventRelay {
   private record Batch(List<Received> events, long skipped) {}
 
   private final Uri topic;
-  private final ServiceCall caller;
-  private final ValueMemory values;
+  private final Predicate<List<?>> progress;
   private List<Received> waiting = new ArrayList<>();
   private int waitingBytes;
   private long skipped;
 
-  EventRelay(Uri topic, ServiceCall caller, ValueMemory values) {
+  /** {@code progress} sends a progressive result, and returns false if the call has ended. */
+  EventRelay(Uri topic, Predicate<List<?>> progress) {
     this.topic = topic;
-    this.caller = caller;
-    this.values = values;
+    this.progress = progress;
   }
 
   synchronized void add(Event event) {
@@ -104,22 +104,26 @@ final class EventRelay {
   /** The empty result keeps the call from timing out, and detects a caller that has left. */
   private boolean send(Batch batch) {
     for (Received event : batch.events) {
-      caller.progress(List.of(withPayload(event)));
+      progress.test(List.of(withPayload(event)));
     }
     if (batch.skipped > 0) {
-      caller.progress(
-          List.of(Map.of("time", System.currentTimeMillis(), "left_out", batch.skipped)));
+      progress.test(List.of(Map.of("time", System.currentTimeMillis(), "left_out", batch.skipped)));
     }
-    return caller.progress(List.of());
+    return progress.test(List.of());
   }
 
+  /**
+   * Leaves the payload encoded. The result waits for the caller's loop outside the memory budget,
+   * and parsed values would be many times larger than the bytes that this class limits.
+   */
   private Map<String, Object> withPayload(Received event) {
     if (event.payload != null) {
-      PayloadReader reader = new PayloadReader(Serializers.NESTING_LIMIT / 2);
-      try (ValueMemory.Share memory = values.open()) {
-        event.view.put("args", reader.args(event.payload, memory));
-        event.view.put("kwargs", reader.kwargs(event.payload, memory));
-      } catch (ProtocolViolation | ValueMemory.Refusal unreadable) {
+      try {
+        // The scan refuses a payload that is too deep to be nested in a result.
+        long _ = new PayloadReader(Serializers.NESTING_LIMIT / 2).parsedSize(event.payload);
+        event.view.put("args", EncodedValue.of(event.payload, Part.ARGS));
+        event.view.put("kwargs", EncodedValue.of(event.payload, Part.KWARGS));
+      } catch (ProtocolViolation unreadable) {
         event.view.put("omitted", "the payload cannot be shown: " + unreadable.getMessage());
       }
     }

@@ -194,7 +194,7 @@ final class TryProcedures {
     Duration time = Duration.ofSeconds(Math.min(call.numberKeyword("seconds", longest), longest));
     call.record("match", match.wireName());
     Uri topic = Uri.of(call.text(0));
-    EventRelay relay = new EventRelay(topic, call.call(), values);
+    EventRelay relay = new EventRelay(topic, call.call()::progress);
     SubscribeOptions options = SubscribeOptions.DEFAULT.withMatch(match).withGetRetained(true);
     if (session.subscribe(topic, options, relay::add).join()
         instanceof CallOutcome.Failure refusal) {
