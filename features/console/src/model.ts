@@ -248,6 +248,7 @@ export interface History {
   full: string
   copies: number
   copies_missing: string
+  zone_replication: string
   stored_events: number
   stored_bytes: number
   oldest_at: number | null

@@ -104,6 +104,7 @@ export function HistoryPage({ realm, name: uri }: { realm: string; name: string 
                 ['When full', value.durable ? new Map(WHEN_FULL).get(value.full) : undefined],
                 ['Replicas', value.durable ? value.copies : undefined],
                 ['While replicas are missing', value.durable ? plain(value.copies_missing) : undefined],
+                ['Zone replication', value.durable ? plain(value.zone_replication) : undefined],
               ]}
             />
             {mayRead && (
@@ -174,8 +175,8 @@ function Edit({
   const [before] = useState<Record<string, unknown>>({ ...history })
   const [after, setAfter] = useState<Record<string, unknown>>({ match: 'exact', durable: true, ...before })
   const set = (key: string, value: unknown) => setAfter({ ...after, [key]: value })
-  // The node refuses these two for a history in memory, and the form hides them.
-  const { copies: _copies, full: _full, ...common } = after
+  // The node refuses these for a history in memory, and the form hides them.
+  const { copies: _copies, full: _full, zone_replication: _zones, ...common } = after
   const setDurable = (durable: boolean) => setAfter({ ...common, durable })
   const bound = (key: string) => ({
     value: String(after[key] || ''),

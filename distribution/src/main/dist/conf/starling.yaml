@@ -43,6 +43,7 @@ node:
 #         copies: 2                    # on how many nodes then
 #         copies_missing: accept       # or refuse: no publications while too few nodes are there
 #         full: drop_oldest            # or refuse: no publications while consumers are too far behind
+#         zone_replication: sync       # or strict, async: whether PUBLISHED waits for another zone
 #     is_prototype: false              # or true: others inherit from it
 #     prototype_uri: com.example.base  # the prototype to inherit from; none by default
 #     is_sso_realm: false              # or true: keeps passwords and keys for other realms

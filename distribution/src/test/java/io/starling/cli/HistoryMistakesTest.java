@@ -50,7 +50,11 @@ class HistoryMistakesTest extends NodeCommands {
             "{uri: com.shop.orders, full: refuse}",
             "full: " + NEEDS_DURABLE,
             "{uri: com.shop.orders, copies_missing: refuse}",
-            "copies_missing: " + NEEDS_DURABLE);
+            "copies_missing: " + NEEDS_DURABLE,
+            "{uri: com.shop.orders, zone_replication: async}",
+            "zone_replication: " + NEEDS_DURABLE,
+            "{uri: com.shop.orders, durable: true, copies: 1, zone_replication: strict}",
+            "zone_replication: strict needs a replica for another zone");
     for (Map.Entry<String, String> mistake : corrections.entrySet()) {
       String file = file(mistake.getKey()).toString();
       CommandRun check = CommandRun.of("config", "check", file);
@@ -76,6 +80,17 @@ class HistoryMistakesTest extends NodeCommands {
         .containsPattern("full +refuse");
     assertThat(done("history", "set", "realm1", "com.log", "--no-durable"))
         .containsPattern("full +drop_oldest");
+  }
+
+  @Test
+  void theZoneSettingSurvivesOtherEditsAndIsExported() {
+    done("history", "set", "realm1", "com.zoned", "--durable", "--zone-replication=strict");
+
+    assertThat(run("history", "set", "realm1", "com.zoned", "--copies=1").err())
+        .contains("set copies to 2 or more");
+    assertThat(done("history", "set", "realm1", "com.zoned", "--copies=3"))
+        .containsPattern("zone replication +strict");
+    assertThat(done("export")).contains("zone_replication: strict", "copies: 3");
   }
 
   @Test

@@ -274,8 +274,9 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
     Map<String, String> missing =
         those(
             history -> history.log().lacksReplicas(),
-            "its events are on fewer nodes than `copies` requires: too few nodes are reachable, or"
-                + " lost replicas are being rebuilt");
+            "its events are on fewer nodes than `copies` requires, or in fewer zones than"
+                + " `zone_replication` requires: too few nodes are reachable, or lost replicas are"
+                + " being rebuilt");
     open.forEach(
         (name, history) -> {
           long damaged = history.log().damagedEntries();

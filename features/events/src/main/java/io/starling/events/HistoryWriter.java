@@ -6,6 +6,7 @@ import io.starling.kit.log.LogUser;
 import io.starling.kit.log.ReplicatedLog;
 import io.starling.kit.log.ReplicationBatch;
 import io.starling.kit.log.RetentionHold;
+import io.starling.kit.log.ZoneRule;
 import io.starling.router.history.api.EventHistory.Entry;
 import io.starling.router.history.api.Place;
 import io.starling.router.loop.Stamps;
@@ -90,8 +91,14 @@ final class HistoryWriter implements LogUser<Entry> {
 
   static LogPolicy policyOf(HistorySettings settings) {
     boolean isStrict = settings.copiesMissing() == MissingCopies.REFUSE;
+    ZoneRule zones =
+        switch (settings.zoneReplication()) {
+          case SYNC -> ZoneRule.SYNC;
+          case STRICT -> ZoneRule.STRICT;
+          case ASYNC -> ZoneRule.ASYNC;
+        };
     return new LogPolicy(
-        settings.events(), settings.bytes(), settings.time(), settings.copies(), isStrict);
+        settings.events(), settings.bytes(), settings.time(), settings.copies(), isStrict, zones);
   }
 
   ReplicatedLog<Entry> log() {

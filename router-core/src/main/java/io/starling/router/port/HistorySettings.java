@@ -29,6 +29,7 @@ import java.util.TreeMap;
  * @param copies the number of nodes that shall have each event on disk
  * @param copiesMissing what becomes of publications while fewer nodes can have them
  * @param full what gives way at a bound while consumers have yet to do the oldest events
+ * @param zoneReplication whether an acknowledgement waits for a replica in another zone
  */
 public record HistorySettings(
     @Key(fallback = "exact", doc = "How topics are matched.") MatchPolicy match,
@@ -85,7 +86,15 @@ public record HistorySettings(
                 "If `durable`, what to do when the history is full of events that"
                     + " consumers have not processed: evict the oldest, or refuse new"
                     + " publications.")
-        Full full)
+        Full full,
+    @Key(
+            name = "zone_replication",
+            fallback = "sync",
+            doc =
+                "If `durable`, whether an acknowledgement waits for a replica in another zone:"
+                    + " while one is reachable, always, or only if the node's own zone has too few"
+                    + " nodes.")
+        ZoneReplication zoneReplication)
     implements Checked, TopicPattern {
 
   /** What becomes of publications that too few nodes can have on disk. */
@@ -109,6 +118,16 @@ public record HistorySettings(
     }
   }
 
+  /** Whether an acknowledgement waits for a replica in another zone than the publisher's node. */
+  public enum ZoneReplication {
+    /** It waits while another zone is reachable. */
+    SYNC,
+    /** It always waits. Publications are refused while no other zone is reachable. */
+    STRICT,
+    /** It waits for the node's own zone. Another zone gets an extra replica afterwards. */
+    ASYNC
+  }
+
   private static final int EVENTS_IN_MEMORY = 10_000;
   private static final long BYTES_IN_MEMORY = 16 << 20;
   private static final long BYTES_ON_DISK = 1 << 30;
@@ -124,6 +143,7 @@ public record HistorySettings(
       copies = 1;
       copiesMissing = MissingCopies.ACCEPT;
       full = Full.DROP_OLDEST;
+      zoneReplication = ZoneReplication.SYNC;
     }
     if (bytes == 0) {
       bytes = durable ? BYTES_ON_DISK : BYTES_IN_MEMORY;
@@ -134,6 +154,30 @@ public record HistorySettings(
     if (events < 0 || bytes < 1 || time.isNegative()) {
       throw new IllegalArgumentException("history of " + uri + ": each limit must be positive");
     }
+  }
+
+  /** Waits for another zone while one is reachable. */
+  public HistorySettings(
+      MatchPolicy match,
+      Uri uri,
+      int events,
+      long bytes,
+      Duration time,
+      boolean durable,
+      int copies,
+      MissingCopies copiesMissing,
+      Full full) {
+    this(
+        match,
+        uri,
+        events,
+        bytes,
+        time,
+        durable,
+        copies,
+        copiesMissing,
+        full,
+        ZoneReplication.SYNC);
   }
 
   /** Forgets the oldest events at a bound. */
@@ -154,7 +198,7 @@ public record HistorySettings(
     this(match, uri, events, bytes, time, false, 1, MissingCopies.ACCEPT);
   }
 
-  /** Refuses topics to which no client can publish. */
+  /** Refuses topics to which no client can publish, and a zone rule that cannot be met. */
   @Override
   public void check() {
     if (!uri.isValid(match.rule(false))) {
@@ -164,6 +208,10 @@ public record HistorySettings(
       throw ConfigException.of(
           "uri",
           "'" + uri + "' is reserved for the router; only events that clients publish are stored");
+    }
+    if (zoneReplication == ZoneReplication.STRICT && copies < 2) {
+      throw ConfigException.of(
+          "zone_replication", "strict needs a replica for another zone; set copies to 2 or more");
     }
   }
 
@@ -176,7 +224,15 @@ public record HistorySettings(
       mistakes.add(new ConfigProblem(null, "uri", inUri));
     }
     new TreeMap<String, Object>(
-            Map.of("copies", copies, "copies_missing", copiesMissing, "full", full))
+            Map.of(
+                "copies",
+                copies,
+                "copies_missing",
+                copiesMissing,
+                "full",
+                full,
+                "zone_replication",
+                zoneReplication))
         .forEach(
             (key, effective) -> {
               if (!effective.equals(written.getOrDefault(key, effective))) {

@@ -25,7 +25,7 @@ final class HistoryDocument {
 
   /** The keys whose defaults depend on where the events are. */
   static final Set<String> BOUNDS =
-      Set.of("events", "size", "time", "copies", "copies_missing", "full");
+      Set.of("events", "size", "time", "copies", "copies_missing", "full", "zone_replication");
 
   private static final Schema<HistorySettings> SCHEMA = Schema.of(HistorySettings.class);
   private static final Set<String> KEYS =

@@ -5,6 +5,7 @@ import io.starling.router.port.Compatibility;
 import io.starling.router.port.HistorySettings;
 import io.starling.router.port.HistorySettings.Full;
 import io.starling.router.port.HistorySettings.MissingCopies;
+import io.starling.router.port.HistorySettings.ZoneReplication;
 import io.starling.router.port.RealmSettings.Disclosure;
 import io.starling.router.port.RoutingSettings;
 import io.starling.router.port.RoutingSettings.UriStrictness;
@@ -41,7 +42,13 @@ public final class RoutingDocument {
   private static final String HISTORY = "event_history";
   private static final String DURABLE_HISTORY = "durable_history";
   private static final String COPIES_MISSING = "copies_missing";
+  private static final String COPIES = "copies";
   private static final String FULL = "full";
+  private static final String ZONED = "zoned";
+  private static final String ZONE_REPLICATION = "zone_replication";
+
+  /** More than a cluster can have. */
+  private static final int UNREACHABLE_COPIES = 10_000;
 
   private RoutingDocument() {}
 
@@ -109,10 +116,36 @@ public final class RoutingDocument {
     form.put("time", history.time().toMillis());
     if (history.durable()) {
       form.put("durable", true);
-      form.put("copies", history.copies());
-      form.put(COPIES_MISSING, text(history.copiesMissing()));
+      form.putAll(replication(history));
       form.put(FULL, text(history.full()));
     }
+    return form;
+  }
+
+  /**
+   * Older versions ignore the zone setting, so they get settings that promise at least as much, and
+   * the real ones are nested. They refuse to publish to a strict history, and to edit it unless the
+   * edit names {@code copies}. They write the extra replica of an asynchronous one synchronously.
+   */
+  private static Map<String, Object> replication(HistorySettings history) {
+    Map<String, Object> real = copies(history.copies(), history.copiesMissing());
+    Map<String, Object> form =
+        switch (history.zoneReplication()) {
+          case SYNC -> real;
+          case STRICT -> copies(UNREACHABLE_COPIES, MissingCopies.REFUSE);
+          case ASYNC -> copies(history.copies() + 1, history.copiesMissing());
+        };
+    if (history.zoneReplication() != ZoneReplication.SYNC) {
+      real.put(ZONE_REPLICATION, text(history.zoneReplication()));
+      form.put(ZONED, real);
+    }
+    return form;
+  }
+
+  private static Map<String, Object> copies(int copies, MissingCopies missing) {
+    Map<String, Object> form = new LinkedHashMap<>();
+    form.put(COPIES, copies);
+    form.put(COPIES_MISSING, text(missing));
     return form;
   }
 
@@ -152,6 +185,7 @@ public final class RoutingDocument {
    * @throws IllegalArgumentException for what this version does not understand
    */
   public static HistorySettings history(Map<?, ?> form) {
+    Map<?, ?> replication = form.get(ZONED) instanceof Map<?, ?> zoned ? zoned : form;
     return new HistorySettings(
         Objects.requireNonNull(MatchPolicy.of(String.valueOf(form.get("match")))),
         Uri.of(String.valueOf(form.get("uri"))),
@@ -159,11 +193,14 @@ public final class RoutingDocument {
         number(form, "size"),
         Duration.ofMillis(number(form, "time")),
         Boolean.TRUE.equals(form.get("durable")),
-        form.containsKey("copies") ? Math.toIntExact(number(form, "copies")) : 1,
-        form.containsKey(COPIES_MISSING)
-            ? constant(MissingCopies.class, form, COPIES_MISSING)
+        replication.containsKey(COPIES) ? Math.toIntExact(number(replication, COPIES)) : 1,
+        replication.containsKey(COPIES_MISSING)
+            ? constant(MissingCopies.class, replication, COPIES_MISSING)
             : MissingCopies.ACCEPT,
-        form.containsKey(FULL) ? constant(Full.class, form, FULL) : Full.DROP_OLDEST);
+        form.containsKey(FULL) ? constant(Full.class, form, FULL) : Full.DROP_OLDEST,
+        replication.containsKey(ZONE_REPLICATION)
+            ? constant(ZoneReplication.class, replication, ZONE_REPLICATION)
+            : ZoneReplication.SYNC);
   }
 
   private static <E extends Enum<E>> E constant(Class<E> of, Map<?, ?> all, String key) {

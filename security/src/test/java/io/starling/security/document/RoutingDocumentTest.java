@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.starling.router.port.CircuitBreakerSettings;
 import io.starling.router.port.HistorySettings;
+import io.starling.router.port.HistorySettings.Full;
+import io.starling.router.port.HistorySettings.MissingCopies;
+import io.starling.router.port.HistorySettings.ZoneReplication;
 import io.starling.router.port.RealmSettings.Disclosure;
 import io.starling.router.port.RoutingSettings;
 import io.starling.router.port.RoutingSettings.UriStrictness;
@@ -18,6 +21,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RoutingDocumentTest {
 
@@ -58,6 +63,32 @@ class RoutingDocumentTest {
                     Duration.ofMillis(250))));
 
     assertThat(stored(all)).isEqualTo(all);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"SYNC, 2, ACCEPT", "ASYNC, 3, ACCEPT", "STRICT, 10000, REFUSE"})
+  void anOlderVersionPromisesAtLeastAsMuchAsTheZoneSetting(
+      ZoneReplication zones, int olderCopies, MissingCopies olderMissing) {
+    HistorySettings history =
+        new HistorySettings(
+            MatchPolicy.EXACT,
+            Uri.of("com.shop.orders"),
+            0,
+            0,
+            Duration.ZERO,
+            /* durable= */ true,
+            2,
+            MissingCopies.ACCEPT,
+            Full.DROP_OLDEST,
+            zones);
+    Map<String, Object> form = RoutingDocument.history(history);
+    assertThat(RoutingDocument.history(form)).isEqualTo(history);
+
+    form.remove("zoned");
+
+    assertThat(RoutingDocument.history(form))
+        .extracting(HistorySettings::copies, HistorySettings::copiesMissing)
+        .containsExactly(olderCopies, olderMissing);
   }
 
   @Test

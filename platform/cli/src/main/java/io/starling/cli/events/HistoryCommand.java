@@ -91,7 +91,14 @@ public final class HistoryCommand {
               description =
                   "What to do when the history is full of events that consumers have not"
                       + " processed.")
-          @Nullable String full) {
+          @Nullable String full,
+      @Option(
+              names = "--zone-replication",
+              paramLabel = "sync|strict|async",
+              description =
+                  "Whether an acknowledgement waits for a replica in another zone: while one is"
+                      + " reachable, always, or only if the node's own zone has too few nodes.")
+          @Nullable String zoneReplication) {
     return admin.run(
         "history.set",
         List.of(
@@ -105,7 +112,8 @@ public final class HistoryCommand {
                 "durable", durable,
                 "copies", copies,
                 "copies_missing", copiesMissing,
-                "full", full)));
+                "full", full,
+                "zone_replication", zoneReplication)));
   }
 
   @Command(

@@ -15,10 +15,13 @@ record LogContext(ReplicatedLog.Name name, LogHost host, LocalLogs local, LogNet
     return local.policy();
   }
 
-  /** Returns how many other nodes should store each new entry. */
-  int replicasWanted() {
+  /** Returns what the policy asks of other nodes. Outside a cluster, only a strict one asks. */
+  Quorum quorum() {
     LogPolicy policy = policy();
-    return network.isClustered() || policy.isStrict() ? policy.copies() - 1 : 0;
+    boolean isStrict = policy.isStrict() || policy.zones() == ZoneRule.STRICT;
+    return network.isClustered() || isStrict
+        ? new Quorum(policy.copies() - 1, policy.isStrict(), policy.zones())
+        : Quorum.NONE;
   }
 
   /**

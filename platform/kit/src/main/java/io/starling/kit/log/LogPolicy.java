@@ -11,9 +11,22 @@ import java.time.Duration;
  * @param ageMax the retention time; zero for no limit
  * @param copies the number of nodes that store each entry, including its origin
  * @param isStrict whether entries stay unconfirmed while fewer nodes are reachable
+ * @param zones whether confirmations wait for another zone
  */
 public record LogPolicy(
-    int entriesMax, long bytesMax, Duration ageMax, int copies, boolean isStrict) {
+    int entriesMax, long bytesMax, Duration ageMax, int copies, boolean isStrict, ZoneRule zones) {
+
+  /** Checks that a rule that requires another zone has a replica to put there. */
+  public LogPolicy {
+    if (zones == ZoneRule.STRICT && copies < 2) {
+      throw new IllegalArgumentException("a replica in another zone needs at least 2 copies");
+    }
+  }
+
+  /** Creates a policy with {@link ZoneRule#SYNC}. */
+  public LogPolicy(int entriesMax, long bytesMax, Duration ageMax, int copies, boolean isStrict) {
+    this(entriesMax, bytesMax, ageMax, copies, isStrict, ZoneRule.SYNC);
+  }
 
   /** Returns a policy for files that are only inspected or restored. */
   public static LogPolicy ofSize(long bytesMax) {

@@ -366,8 +366,8 @@ final class LogWriter<T> implements Replicator.Listener {
     if (isFull() || !user.hold().equals(RetentionHold.NONE)) {
       scheduleWrite();
     }
-    if (!replicator.hasEnoughNodes() && context.policy().isStrict()) {
-      replicated.delayAll("too few nodes can be reached");
+    if (!replicator.canConfirm()) {
+      replicated.delayAll("too few nodes or zones can be reached");
     }
   }
 

@@ -37,7 +37,7 @@ final class Repair {
    *
    * @param discovered see {@link LocalLogs#discoveredReplicas}
    */
-  private record Cluster(Set<UUID> processes, int copies, int discovered) {}
+  private record Cluster(Set<UUID> processes, int copies, ZoneRule zones, int discovered) {}
 
   private final LogContext context;
   private final Replicator replicator;
@@ -66,8 +66,10 @@ final class Repair {
   void tick() {
     List<RemoteNode> others = context.network().reachable();
     Set<UUID> processes = others.stream().map(RemoteNode::process).collect(Collectors.toSet());
+    LogPolicy policy = context.policy();
     Cluster cluster =
-        new Cluster(processes, context.policy().copies(), context.local().discoveredReplicas());
+        new Cluster(
+            processes, policy.copies(), policy.zones(), context.local().discoveredReplicas());
     Cluster done = repaired;
     if (done != null && !done.processes.containsAll(processes)) {
       repaired = null; // A new node may take replicas, and be gone before the cluster is whole.
@@ -92,6 +94,9 @@ final class Repair {
             : pass.replicate(() -> rangesOf(context.local().replicas()))
                 .thenCompose(_ -> repairOwn(pass));
     return isFinal
+        .thenComposeAsync(
+            isDone -> repairOtherZone(cluster, others, pass).thenApply(also -> isDone && also),
+            context.scheduler()::maintain)
         .thenAccept(isDone -> succeeded(cluster, isDone))
         .exceptionally(
             failure -> {
@@ -118,6 +123,34 @@ final class Repair {
     LogRange finished = rangeOf(own, replicator.finishedUpTo(own));
     replicator.replicas().forEach(node -> holders.add(own.sequence(), node.name()));
     return List.of(finished);
+  }
+
+  /**
+   * Copies the entries that only this zone has to another one, if the policy promises that.
+   *
+   * @param counted the pass that has just checked the number of replicas
+   * @return false if another attempt is needed
+   */
+  private CompletableFuture<Boolean> repairOtherZone(
+      Cluster cluster, List<RemoteNode> others, RepairPass counted) {
+    List<RemoteNode> elsewhere = others.stream().filter(node -> !node.isInSameZone()).toList();
+    if (cluster.zones == ZoneRule.SYNC || elsewhere.isEmpty()) {
+      return CompletableFuture.completedFuture(true);
+    }
+    boolean isFinal = replicator.knowsOtherZones();
+    RepairPass pass =
+        RepairPass.ofRepair(context, elsewhere, holders, 1, () -> lacksReplicas = true);
+    return pass.replicate(() -> rangesForOtherZone(counted))
+        .thenRun(pass::requireComplete)
+        .thenApply(_ -> isFinal);
+  }
+
+  private List<LogRange> rangesForOtherZone(RepairPass counted) throws IOException {
+    List<LogRange> ranges = rangesOf(context.local().replicas());
+    ranges.removeIf(range -> counted.hasLeftToOrigin(range.log().sequence()));
+    LocalLog own = context.local().own();
+    ranges.add(rangeOf(own, replicator.finishedInOtherZoneUpTo(own)));
+    return ranges;
   }
 
   private void succeeded(Cluster cluster, boolean isFinal) {

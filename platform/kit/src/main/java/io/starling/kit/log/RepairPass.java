@@ -53,6 +53,9 @@ final class RepairPass {
   /** The names of the nodes that have refused. They get no more entries in this pass. */
   private final Set<String> refusing = new TreeSet<>();
 
+  /** The sequences that their origins still write. */
+  private final Set<Long> leftToOrigin = new TreeSet<>();
+
   private boolean isComplete = true;
 
   private RepairPass(
@@ -103,6 +106,10 @@ final class RepairPass {
     return all;
   }
 
+  boolean hasLeftToOrigin(long sequence) {
+    return leftToOrigin.contains(sequence);
+  }
+
   /** Throws if some entries are still on too few nodes. */
   void requireComplete() {
     if (!isComplete) {
@@ -126,6 +133,7 @@ final class RepairPass {
   /** Returns the number at which to continue. */
   private CompletableFuture<Long> advance(LogRange rest, List<Answer> answers) {
     if (isLeftToOrigin(answers)) {
+      leftToOrigin.add(rest.log().sequence());
       return CompletableFuture.completedFuture(rest.last() + 1);
     }
     List<Long> ends =

@@ -2,6 +2,7 @@ package io.starling.kit.log;
 
 import io.starling.router.port.RemoteNode;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -16,6 +17,19 @@ final class ReplicaPlacement {
   /** Orders the nodes differently for each sequence, so that replicas are spread evenly. */
   static int rank(RemoteNode node, long sequence) {
     return new SplittableRandom(sequence + node.name().hashCode()).nextInt();
+  }
+
+  /** Returns the candidates that an origin's confirmations wait for. The best ones come first. */
+  static <T> List<T> choose(List<T> candidates, Function<T, RemoteNode> node, Quorum quorum) {
+    List<T> ordered = spreadOverZones(candidates, node, true);
+    int limit = quorum.replicas();
+    if (quorum.zones() == ZoneRule.ASYNC) {
+      ordered.sort(Comparator.comparing(candidate -> !node.apply(candidate).isInSameZone()));
+    } else if (quorum.zones() == ZoneRule.STRICT
+        && ordered.stream().map(node).allMatch(RemoteNode::isInSameZone)) {
+      limit--; // One replica is reserved for another zone.
+    }
+    return ordered.subList(0, Math.min(limit, ordered.size()));
   }
 
   /**

@@ -49,6 +49,10 @@ final class ReplicaProgress {
     this.node = node;
   }
 
+  boolean isInOtherZone() {
+    return !node.isInSameZone();
+  }
+
   /** Returns whether a batch that starts at a number can follow the batches in flight. */
   boolean isReadyFor(long first) {
     return isStreaming
@@ -68,6 +72,10 @@ final class ReplicaProgress {
     if (--batchesInFlight == 0) {
       sent = last;
     }
+  }
+
+  boolean isRefusing() {
+    return last == LogNetwork.REFUSED;
   }
 
   /** Returns whether it may count soon: after its answer, or in the origin's next sequence. */

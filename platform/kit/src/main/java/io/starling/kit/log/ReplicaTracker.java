@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -20,8 +21,6 @@ import java.util.Set;
  *
  * <p>A disk that was restored to an older state gives old numbers to new entries. A node's replica
  * therefore counts only after its last entry has been compared with the origin's.
- *
- * <p>The parameter {@code wanted} is the number of other nodes that should store each entry.
  *
  * <p>Threads: guarded by its {@link Replicator}.
  */
@@ -49,11 +48,17 @@ final class ReplicaTracker {
   /** The number of the first entry that too few nodes have. */
   private long needed;
 
-  /** The value of {@code wanted} for which {@link #needed} holds. */
+  /** The number of the first entry that no other zone is known to have. */
+  private long neededInOtherZone;
+
+  /** The number of replicas for which {@link #needed} holds. */
   private int counted;
 
   /** How many more nodes should store new entries; -1 until it is known. Safe for all threads. */
   private volatile int missing = -1;
+
+  /** Whether confirmations wait for a node in another zone. Safe for all threads. */
+  private volatile boolean awaitsOtherZone;
 
   List<ReplicaProgress> nodes() {
     return nodes;
@@ -63,8 +68,20 @@ final class ReplicaTracker {
     return missing == 0;
   }
 
-  boolean lacksReplicas() {
-    return missing > 0 && needed <= last;
+  /** Returns whether the nodes that can store new entries would be enough to confirm them. */
+  boolean canConfirm(Quorum quorum) {
+    return (hasEnoughNodes() || !quorum.isStrict())
+        && (awaitsOtherZone || quorum.zones() != ZoneRule.STRICT);
+  }
+
+  boolean lacksReplicas(Quorum quorum) {
+    boolean isOtherZoneCurrent = bestInOtherZone().filter(node -> node.isAwaited).isPresent();
+    return (missing > 0 && needed <= last) || (owesOtherZone(quorum) && !isOtherZoneCurrent);
+  }
+
+  /** Returns whether entries have yet to reach their asynchronous replica. */
+  boolean owesOtherZone(Quorum quorum) {
+    return quorum.zones() == ZoneRule.ASYNC && Math.max(neededInOtherZone, 1) <= last;
   }
 
   // ---------------------------------------------------------------------------------- inputs
@@ -78,6 +95,7 @@ final class ReplicaTracker {
     if (current != sequence) {
       sequence = current;
       needed = 0;
+      neededInOtherZone = 0;
       nodes.clear();
       // The old sequence has lost entries. Their waiters were told, so nothing waits for them.
       for (int left = unconfirmed.size(); left > 0; left--) {
@@ -98,6 +116,9 @@ final class ReplicaTracker {
   /** Takes a node's answer, and returns whether the node needs no further message. */
   boolean answered(ReplicaProgress node, long reached, boolean hasStored) {
     node.answered(reached, hasStored);
+    if (node.isInOtherZone() && node.last <= last && nodes.contains(node)) {
+      neededInOtherZone = Math.max(neededInOtherZone, node.last + 1);
+    }
     return hasStored && node.sent == last && reached <= last && node.isAwaited && !node.isToBeAsked;
   }
 
@@ -127,10 +148,10 @@ final class ReplicaTracker {
   }
 
   /** Returns the nodes that get a new batch now, before the origin has synced it. */
-  List<ReplicaProgress> takeStreaming(long first, int count, int wanted) {
+  List<ReplicaProgress> takeStreaming(long first, int count, Quorum quorum) {
     last = first + count - 1;
     List<ReplicaProgress> ready =
-        chosen(wanted).stream().filter(node -> node.isReadyFor(first)).toList();
+        chosen(quorum).stream().filter(node -> node.isReadyFor(first)).toList();
     for (ReplicaProgress node : ready) {
       node.batchesInFlight++;
       node.sent = last;
@@ -139,17 +160,21 @@ final class ReplicaTracker {
   }
 
   /** Returns the nodes that are due for a message. Each is returned once until it has answered. */
-  List<ReplicaProgress> takeDue(long oldest, int wanted) {
-    if (wanted > counted) {
+  List<ReplicaProgress> takeDue(long oldest, Quorum quorum) {
+    if (quorum.replicas() > counted) {
       needed = 0; // What was on enough nodes no longer is.
     }
-    counted = wanted;
+    counted = quorum.replicas();
     needed = Math.max(needed, oldest); // Evicted entries need no replicas.
-    List<ReplicaProgress> chosen = new ArrayList<>(chosen(wanted));
-    chosen.addAll(spread(byProgress(), wanted)); // A lagging node in a better zone catches up.
+    neededInOtherZone = Math.max(neededInOtherZone, oldest);
+    List<ReplicaProgress> chosen = new ArrayList<>(chosen(quorum));
+    chosen.addAll(place(byProgress(), quorum)); // A lagging node in a better zone catches up.
+    if (quorum.zones() == ZoneRule.ASYNC) {
+      bestInOtherZone().ifPresent(chosen::add);
+    }
     List<ReplicaProgress> due = new ArrayList<>();
     for (ReplicaProgress node : nodes) {
-      boolean lacksEntries = firstFor(node, oldest) <= last;
+      boolean lacksEntries = firstFor(node, oldest, quorum) <= last;
       node.isAwaited |= !lacksEntries;
       boolean isAsked = node.isToBeAsked || node.claimed > 0;
       if (node.batchesInFlight == 0 && (isAsked || (lacksEntries && chosen.contains(node)))) {
@@ -162,9 +187,13 @@ final class ReplicaTracker {
   }
 
   /** Returns the number of the first entry that a node gets next. */
-  long firstFor(ReplicaProgress node, long oldest) {
-    boolean begins = node.last == 0 || node.last + 1 < oldest;
-    return begins ? Math.max(needed, oldest) : node.last + 1;
+  long firstFor(ReplicaProgress node, long oldest, Quorum quorum) {
+    if (node.last != 0 && node.last + 1 >= oldest) {
+      return node.last + 1;
+    }
+    // No replica starts after an unconfirmed entry, because confirmations may wait for it later.
+    boolean isAsync = quorum.zones() == ZoneRule.ASYNC && node.isInOtherZone();
+    return Math.max(isAsync ? Math.min(needed, neededInOtherZone) : needed, oldest);
   }
 
   /**
@@ -178,18 +207,20 @@ final class ReplicaTracker {
   }
 
   /** Removes the batches that are on enough nodes, or on all that can store them, in order. */
-  List<Batch> takeConfirmed(int wanted, LogPolicy policy) {
-    List<ReplicaProgress> awaited = chosen(wanted).stream().filter(node -> node.isAwaited).toList();
-    int absent = wanted - awaited.size();
+  List<Batch> takeConfirmed(Quorum quorum) {
+    List<ReplicaProgress> awaited = chosen(quorum).stream().filter(node -> node.isAwaited).toList();
+    int absent = quorum.replicas() - awaited.size();
     if (absent > 0 && nodes.stream().anyMatch(ReplicaProgress::isUnsettled)) {
       return List.of();
     }
     missing = absent;
+    awaitsOtherZone = awaited.stream().anyMatch(ReplicaProgress::isInOtherZone);
+    if (!canConfirm(quorum)) {
+      return List.of();
+    }
     long stored = awaited.stream().mapToLong(node -> node.last).min().orElse(Long.MAX_VALUE);
     if (absent == 0) {
       needed = Math.max(needed, Math.min(stored, last) + 1);
-    } else if (policy.isStrict()) {
-      return List.of();
     }
     long upTo = Math.max(stored, needed - 1); // The rest was on enough nodes, or is evicted.
     List<Batch> confirmed = new ArrayList<>();
@@ -207,26 +238,40 @@ final class ReplicaTracker {
   }
 
   /** Returns up to which number the entries of a sequence will not be sent again. */
-  long finishedUpTo(long ofSequence, int wanted) {
-    long reached = chosen(wanted).stream().mapToLong(node -> node.last).min().orElse(0);
+  long finishedUpTo(long ofSequence, Quorum quorum) {
+    long reached = chosen(quorum).stream().mapToLong(node -> node.last).min().orElse(0);
     return ofSequence == sequence ? Math.max(needed - 1, reached) : 0;
+  }
+
+  /** Like {@link #finishedUpTo}, for the nodes in other zones. */
+  long finishedInOtherZoneUpTo(long ofSequence, Quorum quorum) {
+    if (quorum.zones() != ZoneRule.ASYNC) {
+      return finishedUpTo(ofSequence, quorum);
+    }
+    return ofSequence == sequence ? neededInOtherZone - 1 : 0;
   }
 
   // ------------------------------------------------------------------------------- placement
 
   /**
    * Returns the nodes that get new entries. A lagging node is not chosen for its zone, because
-   * confirmations could not wait for it.
+   * confirmations could not wait for it, unless they must.
    */
-  private List<ReplicaProgress> chosen(int wanted) {
+  private List<ReplicaProgress> chosen(Quorum quorum) {
+    ReplicaProgress required =
+        quorum.zones() == ZoneRule.STRICT ? bestInOtherZone().orElse(null) : null;
     List<ReplicaProgress> candidates = new ArrayList<>();
     for (ReplicaProgress node : byProgress()) {
       boolean isCurrent = node.isAwaited && (node.last == 0 || node.last + 1 >= needed);
-      if (isCurrent || candidates.size() < wanted) {
+      if (isCurrent || node.equals(required) || candidates.size() < quorum.replicas()) {
         candidates.add(node);
       }
     }
-    return spread(candidates, wanted);
+    return place(candidates, quorum);
+  }
+
+  private Optional<ReplicaProgress> bestInOtherZone() {
+    return byProgress().stream().filter(ReplicaProgress::isInOtherZone).findFirst();
   }
 
   private List<ReplicaProgress> byProgress() {
@@ -239,9 +284,7 @@ final class ReplicaTracker {
         .toList();
   }
 
-  private static List<ReplicaProgress> spread(List<ReplicaProgress> candidates, int wanted) {
-    return ReplicaPlacement.spreadOverZones(candidates, node -> node.node, true).stream()
-        .limit(wanted)
-        .toList();
+  private static List<ReplicaProgress> place(List<ReplicaProgress> candidates, Quorum quorum) {
+    return ReplicaPlacement.choose(candidates, node -> node.node, quorum);
   }
 }

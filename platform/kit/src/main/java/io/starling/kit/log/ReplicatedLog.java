@@ -24,9 +24,9 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>A confirmed entry is on the disks of {@link LogPolicy#copies} nodes, or of all that were
- * reachable unless the policy is strict. A number is never given to two entries of a sequence,
- * unless a disk is restored to an older state; {@link LocalLog#divergence} lets readers detect
- * that.
+ * reachable unless the policy is strict. Its {@link ZoneRule} decides which nodes these are. A
+ * number is never given to two entries of a sequence, unless a disk is restored to an older state;
+ * {@link LocalLog#divergence} lets readers detect that.
  *
  * <p>The user passes messages of other nodes to {@link #receive}, calls {@link LogHost#tick} once a
  * second and {@link #tidy} at the start and once a minute, and finally calls {@link #close}.
@@ -80,10 +80,7 @@ public final class ReplicatedLog<T> {
 
   /** Returns whether new messages should be accepted now. */
   public boolean hasRoom() {
-    return failure() == null
-        && !isFull()
-        && host.hasRoom()
-        && (replicator.hasEnoughNodes() || !local.policy().isStrict());
+    return failure() == null && !isFull() && host.hasRoom() && replicator.canConfirm();
   }
 
   /** Queues a message until {@link #flush}, even without room. Returns false after the close. */
@@ -139,7 +136,11 @@ public final class ReplicatedLog<T> {
 
   /** Applies another policy from the next write on. */
   public void setPolicy(LogPolicy policy) {
+    ZoneRule before = local.policy().zones();
     local.setPolicy(policy);
+    if (policy.zones() != before) {
+      replicator.resume();
+    }
   }
 
   // --------------------------------------------------------------------------------- reading

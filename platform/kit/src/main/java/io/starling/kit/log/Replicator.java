@@ -63,8 +63,13 @@ final class Replicator {
     return tracker.hasEnoughNodes();
   }
 
+  /** Returns false while the policy forbids a confirmation by the nodes that are there. */
+  boolean canConfirm() {
+    return tracker.canConfirm(context.quorum());
+  }
+
   synchronized boolean lacksReplicas() {
-    return tracker.lacksReplicas();
+    return tracker.lacksReplicas(context.quorum());
   }
 
   /** Returns the nodes that have confirmed entries. */
@@ -74,7 +79,18 @@ final class Replicator {
 
   /** Returns up to which number the entries of a log will not be sent again from here. */
   synchronized long finishedUpTo(LocalLog log) {
-    return Math.min(log.latest(), tracker.finishedUpTo(log.sequence(), context.replicasWanted()));
+    return Math.min(log.latest(), tracker.finishedUpTo(log.sequence(), context.quorum()));
+  }
+
+  /** Like {@link #finishedUpTo}, for the nodes in other zones. */
+  synchronized long finishedInOtherZoneUpTo(LocalLog log) {
+    long finished = tracker.finishedInOtherZoneUpTo(log.sequence(), context.quorum());
+    return Math.min(log.latest(), finished);
+  }
+
+  /** Returns whether the last number of each node in another zone is known. */
+  synchronized boolean knowsOtherZones() {
+    return tracker.nodes().stream().noneMatch(node -> node.isInOtherZone() && node.last < 0);
   }
 
   /** Returns whether some node can get the next batch before it is synced here. */
@@ -91,7 +107,7 @@ final class Replicator {
         return;
       }
       recent.add(first, entries);
-      ready = tracker.takeStreaming(first, entries.size(), context.replicasWanted());
+      ready = tracker.takeStreaming(first, entries.size(), context.quorum());
     }
     if (!ready.isEmpty()) {
       byte[] batch = ReplicationBatch.ofOrigin(log, first, entries).encode();
@@ -128,14 +144,25 @@ final class Replicator {
 
   /**
    * Looks for more nodes if too few store the entries. Otherwise it resumes a confirmation, which
-   * may wait for a node that has replaced a lost one and was not sent anything yet. Never waits.
+   * may wait for a node that has replaced a lost one and was not sent anything yet, or an
+   * asynchronous replica. Never waits.
    */
   synchronized void tick() {
     if (!hasEnoughNodes()) {
       context.scheduler().read(this::askAll);
-    } else if (tracker.hasUnconfirmed()) {
-      context.scheduler().read(this::proceed);
+    } else if (tracker.owesOtherZone(context.quorum())) {
+      tracker
+          .nodes()
+          .forEach(node -> node.isToBeAsked |= node.isInOtherZone() && node.isRefusing());
+      resume();
+    } else if (tracker.hasUnconfirmed() || !canConfirm()) {
+      resume();
     }
+  }
+
+  /** Chooses the nodes again, soon. Never waits. */
+  void resume() {
+    context.scheduler().read(this::proceed);
   }
 
   /** Asks the nodes that have refused, and those that are due for a check or an announcement. */
@@ -199,7 +226,7 @@ final class Replicator {
       return null;
     }
     tracker.setReachable(context.network().reachable());
-    return tracker.takeDue(log.oldest(), context.replicasWanted());
+    return tracker.takeDue(log.oldest(), context.quorum());
   }
 
   private void send(LocalLog log, ReplicaProgress node) {
@@ -240,7 +267,7 @@ final class Replicator {
     long synced = log.latest(); // A page from the disk may end here.
     long first;
     synchronized (this) {
-      first = tracker.firstFor(node, oldest);
+      first = tracker.firstFor(node, oldest, context.quorum());
     }
     List<JournalEntry> inMemory = recent.from(first);
     List<JournalEntry> entries = inMemory.isEmpty() ? log.page(first) : inMemory;
@@ -255,7 +282,7 @@ final class Replicator {
     synchronized (this) {
       tracker.answered(node, reached, false);
     }
-    context.scheduler().read(this::proceed);
+    resume();
   }
 
   /** Takes the answer to entries. */
@@ -268,7 +295,7 @@ final class Replicator {
       confirm(); // After a refusal, another node has to be chosen first.
     }
     if (!isUpToDate) {
-      context.scheduler().read(this::proceed);
+      resume();
     }
   }
 
@@ -276,7 +303,7 @@ final class Replicator {
     List<Batch> confirmed;
     synchronized (this) {
       tracker.setReachable(context.network().reachable());
-      confirmed = tracker.takeConfirmed(context.replicasWanted(), context.policy());
+      confirmed = tracker.takeConfirmed(context.quorum());
       if (!confirmed.isEmpty()) {
         recent.removeUpTo(confirmed.getLast().last);
       }

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -51,13 +52,19 @@ final class LogSimulation {
   private int nodesStarted;
   private long lastId;
 
+  /** Creates a cluster without zones. */
   LogSimulation(long seed) {
+    this(seed, ZoneRule.SYNC, List.of(""));
+  }
+
+  /** Creates a cluster whose nodes are put into the zones in turn. */
+  LogSimulation(long seed, ZoneRule rule, List<String> zones) {
     this.random = new SplittableRandom(seed);
     this.time = new VirtualTime(random);
     int copies = 2 + random.nextInt(2);
-    this.policy = new LogPolicy(0, 1 << 20, Duration.ZERO, copies, random.nextBoolean());
+    this.policy = new LogPolicy(0, 1 << 20, Duration.ZERO, copies, random.nextBoolean(), rule);
     for (int left = copies + random.nextInt(3); left > 0; left--) {
-      addNode();
+      addNode(zones.get(nodes.size() % zones.size()));
     }
   }
 
@@ -123,9 +130,11 @@ final class LogSimulation {
     if (delay == null) {
       confirmed.add(id);
     }
-    if (delay == null && policy.isStrict() && random.nextInt(16) == 0) {
+    boolean isStrict = policy.isStrict() || policy.zones() == ZoneRule.STRICT;
+    if (delay == null && isStrict && random.nextInt(16) == 0) {
       // A check inside the callback would be taken for a failure of the disk.
-      List<SimulatedFolder> disks = nodes.stream().map(node -> node.folder().restart()).toList();
+      Map<SimulatedNode, SimulatedFolder> disks = new LinkedHashMap<>();
+      nodes.forEach(node -> disks.put(node, node.folder().restart()));
       time.after(0, () -> checkSurvivesPowerCut(id, disks));
     }
   }
@@ -144,7 +153,7 @@ final class LogSimulation {
       assertThat(node.host().queuedBytes()).as("queued bytes").isZero();
       node.log().tidy(); // Opens the replicas that a fault has kept closed.
     }
-    time.advance(10_000);
+    time.advance(zonesOf(nodes) > 1 ? 30_000 : 10_000); // Each step of a repair is a round trip.
     Map<Long, Set<SimulatedNode>> holders = new HashMap<>();
     for (SimulatedNode node : nodes) {
       for (LocalLog log : node.log().local().all()) {
@@ -159,6 +168,15 @@ final class LogSimulation {
                 .filter(id -> holders.getOrDefault(id, Set.of()).size() < policy.copies()))
         .as("confirmed messages on fewer than %d nodes", policy.copies())
         .isEmpty();
+    if (policy.zones() != ZoneRule.SYNC) {
+      assertThat(confirmed.stream().filter(id -> zonesOf(holders.get(id)) < 2))
+          .as("confirmed messages in only one zone")
+          .isEmpty();
+    }
+  }
+
+  private static long zonesOf(Collection<SimulatedNode> some) {
+    return some.stream().map(SimulatedNode::zone).distinct().count();
   }
 
   /** Cancels the faults that have not happened yet, and returns whether the power is gone. */
@@ -193,14 +211,15 @@ final class LogSimulation {
   }
 
   private void replaceLostNode() {
-    remove(any(nodes));
-    addNode();
+    SimulatedNode lost = any(nodes);
+    remove(lost);
+    addNode(lost.zone());
   }
 
   /** The entries must be safe without any repair, so a second node is lost at once. */
   private void replaceByHandOver() throws IOException {
     SimulatedNode leaving = any(nodes);
-    addNode();
+    addNode(leaving.zone());
     nodes.forEach(nodes.getLast()::connect);
     CompletableFuture<?> done = leaving.host().handOver(() -> List.of(leaving.log()));
     for (int left = 10_000; left > 0 && !done.isDone(); left--) {
@@ -242,8 +261,8 @@ final class LogSimulation {
     return new Page(runs, true);
   }
 
-  private void addNode() {
-    new SimulatedNode(nodesStarted++, nodes, time, policy, random);
+  private void addNode(String zone) {
+    new SimulatedNode(nodesStarted++, zone, nodes, time, policy, random);
   }
 
   private void remove(SimulatedNode node) {
@@ -275,10 +294,15 @@ final class LogSimulation {
     return found;
   }
 
-  private void checkSurvivesPowerCut(long id, List<SimulatedFolder> disks) {
-    assertThat(disks.stream().filter(disk -> contains(disk, id)))
+  private void checkSurvivesPowerCut(long id, Map<SimulatedNode, SimulatedFolder> disks) {
+    List<SimulatedNode> holders =
+        disks.keySet().stream().filter(node -> contains(disks.get(node), id)).toList();
+    assertThat(holders)
         .as("disks that have the confirmed message %d", id)
-        .hasSizeGreaterThanOrEqualTo(policy.copies());
+        .hasSizeGreaterThanOrEqualTo(policy.isStrict() ? policy.copies() : 2);
+    if (policy.zones() == ZoneRule.STRICT) {
+      assertThat(zonesOf(holders)).as("zones that have message %d", id).isGreaterThan(1);
+    }
   }
 
   private boolean contains(SimulatedFolder disk, long id) {

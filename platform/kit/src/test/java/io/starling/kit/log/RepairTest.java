@@ -18,8 +18,8 @@ class RepairTest {
   private final Random random = new Random(1);
   private final VirtualTime time = new VirtualTime(random);
   private final List<SimulatedNode> nodes = new ArrayList<>();
-  private final SimulatedNode origin = new SimulatedNode(0, nodes, time, POLICY, random);
-  private final SimulatedNode other = new SimulatedNode(1, nodes, time, POLICY, random);
+  private final SimulatedNode origin = new SimulatedNode(0, "", nodes, time, POLICY, random);
+  private final SimulatedNode other = new SimulatedNode(1, "", nodes, time, POLICY, random);
 
   @Test
   void aSequenceThatEndsDuringAPartitionIsRepaired() throws IOException {

@@ -19,10 +19,14 @@ import org.jspecify.annotations.Nullable;
 /** A machine with one log, in a cluster whose links delay, reorder and lose messages. */
 final class SimulatedNode {
 
+  /** The additional delay of a message between zones. */
+  static final long ZONE_MILLIS = 75;
+
   private final int tag;
+  private final String zone;
   private final List<SimulatedNode> members;
   private final VirtualTime time;
-  private final LogPolicy policy;
+  private LogPolicy policy;
   private final RandomGenerator random;
   private SimulatedFolder folder;
   private @Nullable Process process;
@@ -30,11 +34,13 @@ final class SimulatedNode {
   /** Starts a node, and adds it to the members. It has no links yet. */
   SimulatedNode(
       int tag,
+      String zone,
       List<SimulatedNode> members,
       VirtualTime time,
       LogPolicy policy,
       RandomGenerator random) {
     this.tag = tag;
+    this.zone = zone;
     this.members = members;
     this.time = time;
     this.policy = policy;
@@ -42,6 +48,15 @@ final class SimulatedNode {
     this.folder = new SimulatedFolder(random);
     members.add(this);
     start();
+  }
+
+  String zone() {
+    return zone;
+  }
+
+  void setPolicy(LogPolicy next) {
+    policy = next;
+    log().setPolicy(next);
   }
 
   boolean isUp() {
@@ -87,7 +102,7 @@ final class SimulatedNode {
 
   void connect(SimulatedNode other) {
     if (other != this && isUp() && other.isUp() && !process.links.containsKey(other)) {
-      process.links.put(other, new StubPeer(other.tag, other.process.id));
+      process.links.put(other, new StubPeer(other.tag, other.process.id, other.zone, zone));
       other.connect(this);
     }
   }
@@ -168,12 +183,17 @@ final class SimulatedNode {
 
     /** Does something at the other end of a link, unless the link has closed by then. */
     private void carry(RemoteNode link, Consumer<Process> arrival) {
-      time.soon(
+      Runnable deliver =
           () ->
               links.entrySet().stream()
                   .filter(open -> open.getValue() == link)
                   .findAny()
-                  .ifPresent(open -> arrival.accept(open.getKey().process)));
+                  .ifPresent(open -> arrival.accept(open.getKey().process));
+      if (link.zone().equals(zone)) {
+        time.soon(deliver);
+      } else {
+        time.after(ZONE_MILLIS, () -> time.soon(deliver));
+      }
     }
   }
 }

@@ -9,12 +9,16 @@ final class StubPeer implements RemoteNode {
 
   private final int tag;
   private final UUID process;
+  private final String zone;
+  private final String localZone;
 
   StubPeer(int tag) {
-    this(tag, new UUID(0, tag));
+    this(tag, new UUID(0, tag), "", "");
   }
 
-  StubPeer(int tag, UUID process) {
+  StubPeer(int tag, UUID process, String zone, String localZone) {
+    this.zone = zone;
+    this.localZone = localZone;
     this.tag = tag;
     this.process = process;
   }
@@ -22,6 +26,16 @@ final class StubPeer implements RemoteNode {
   @Override
   public String name() {
     return "node" + tag;
+  }
+
+  @Override
+  public String zone() {
+    return zone;
+  }
+
+  @Override
+  public boolean isInSameZone() {
+    return !zone.isEmpty() && zone.equals(localZone);
   }
 
   @Override
