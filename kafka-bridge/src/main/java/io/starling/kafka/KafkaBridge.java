@@ -6,6 +6,7 @@ import io.starling.kafka.feature.KafkaMetrics;
 import io.starling.kafka.feature.RuleKind;
 import io.starling.kafka.in.Reader;
 import io.starling.kafka.link.Connection;
+import io.starling.kafka.link.ProducerBuffer;
 import io.starling.kafka.link.Traffic;
 import io.starling.kafka.out.Outgoing;
 import io.starling.kafka.out.Production;
@@ -83,7 +84,7 @@ final class KafkaBridge implements BrokerBridge, DocumentHandler<RuleDocument> {
                     new Connection(
                         name,
                         surroundings.node(),
-                        client.properties(),
+                        ProducerBuffer.limit(client.properties(), producerMemory(surroundings)),
                         surroundings.tracer(),
                         surroundings.outbound(),
                         surroundings.budget())));
@@ -95,7 +96,7 @@ final class KafkaBridge implements BrokerBridge, DocumentHandler<RuleDocument> {
             this::trafficOf,
             surroundings.directory(),
             surroundings.keys());
-    this.outgoing = new Outgoing(writers, this::trafficOf);
+    this.outgoing = new Outgoing(writers, surroundings.budget(), this::trafficOf);
     this.production = new Production(connections);
 
     this.rules = new DocumentStore<>(new RuleKind<>(this::parse), surroundings.documents(), this);
@@ -103,6 +104,11 @@ final class KafkaBridge implements BrokerBridge, DocumentHandler<RuleDocument> {
     this.calls = new Calls(surroundings.node(), connections, this::trafficOf, bindings::serves);
     rules.open();
     bindings.onChange(this::followRules);
+  }
+
+  /** The producers together take as much memory as a quarter of the budget. */
+  private static long producerMemory(Surroundings surroundings) {
+    return surroundings.budget().size() / 4 / surroundings.clients().size();
   }
 
   private @Nullable RuleDocument parse(Map<String, @Nullable Object> document, Reading reading) {

@@ -134,7 +134,7 @@ public final class Connection implements AutoCloseable {
     Map<String, Object> settings = new HashMap<>();
     settings.put(ProducerConfig.ACKS_CONFIG, "all");
     settings.put(ProducerConfig.LINGER_MS_CONFIG, "5");
-    settings.put(ProducerConfig.BATCH_SIZE_CONFIG, "131072");
+    settings.put(ProducerConfig.BATCH_SIZE_CONFIG, String.valueOf(ProducerBuffer.BATCH_SIZE));
     // A broker that does not know a topic yet may refuse a batch and take the next one. It then
     // refuses the first for ever, because their sequence is broken.
     settings.put(ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION, "1");

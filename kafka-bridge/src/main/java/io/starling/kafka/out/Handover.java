@@ -29,6 +29,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,7 +49,7 @@ final class Handover {
   /** Further records wait on disk while the outbox is larger than this. */
   private static final long BYTES_MAX = 8 << 20;
 
-  /** The memory of a record apart from its value. */
+  /** The memory of a record apart from its key, headers and value. */
   private static final int OBJECTS = 100;
 
   /** The producer batches, paces and retries by itself, so the window is unlimited. */
@@ -66,9 +67,20 @@ final class Handover {
       AtomicReference<Spool.@Nullable Entry> kept,
       Consumer<@Nullable String> then) {
 
-    int size() {
-      byte[] value = form.made().value();
-      return value == null ? 0 : value.length;
+    int valueSize() {
+      return length(form.made().value());
+    }
+
+    long memory() {
+      long bytes = OBJECTS + length(form.made().key()) + (long) valueSize();
+      for (Header header : form.made().headers()) {
+        bytes += header.key().length() + length(header.value());
+      }
+      return bytes;
+    }
+
+    private static int length(byte @Nullable [] bytes) {
+      return bytes == null ? 0 : bytes.length;
     }
   }
 
@@ -143,7 +155,7 @@ final class Handover {
   }
 
   private boolean giveNew(Producer<byte[], byte[]> producer, Given next) {
-    Entry<Given> entry = Objects.requireNonNull(outbox.add(next, next.size() + OBJECTS, null));
+    Entry<Given> entry = Objects.requireNonNull(outbox.add(next, next.memory(), null));
     if (send(producer, entry)) {
       return true;
     }
@@ -246,7 +258,7 @@ final class Handover {
           public void arrived() {
             Long published = next.form().made().timestamp();
             counted.add(Count.SENT, 1);
-            counted.add(Count.SENT_BYTES, next.size());
+            counted.add(Count.SENT_BYTES, next.valueSize());
             counted.add(
                 Count.SENT_MILLIS,
                 published == null ? 0 : Math.max(0, System.currentTimeMillis() - published));

@@ -3,6 +3,7 @@ package io.starling.kafka.out;
 import io.starling.kafka.link.Traffic;
 import io.starling.kafka.rule.OutgoingRule;
 import io.starling.kafka.rule.RuleDocument;
+import io.starling.router.port.MemoryBudget;
 import io.starling.router.port.Outlet;
 import io.starling.router.routing.Matches;
 import io.starling.router.routing.PatternTable;
@@ -38,6 +39,7 @@ public final class Outgoing implements Outlet {
       Map<Uri, ConcurrentHashMap<Uri, List<OutgoingRule>>> known) {}
 
   private final Writers writers;
+  private final MemoryBudget budget;
   private final Function<String, Traffic> traffic;
   private volatile Table table = new Table(Map.of(), Map.of());
 
@@ -45,9 +47,11 @@ public final class Outgoing implements Outlet {
    * Follows no rules yet.
    *
    * @param writers take the events
+   * @param budget is charged with the events until the writers have passed them on
    * @param traffic the counts of each document
    */
-  public Outgoing(Writers writers, Function<String, Traffic> traffic) {
+  public Outgoing(Writers writers, MemoryBudget budget, Function<String, Traffic> traffic) {
+    this.budget = budget;
     this.traffic = traffic;
     this.writers = writers;
   }
@@ -149,6 +153,11 @@ public final class Outgoing implements Outlet {
     if (!hasRoom) {
       return Taken.REFUSED;
     }
+    EventMemory memory = EventMemory.reserve(budget, event, rules.size());
+    if (memory == null) {
+      rules.forEach(rule -> traffic.apply(rule.document()).add(Traffic.Count.REFUSED, 1));
+      return Taken.REFUSED;
+    }
     Outlet.Outgoing kept =
         new Outlet.Outgoing(
             event.realm(),
@@ -162,10 +171,12 @@ public final class Outgoing implements Outlet {
     if (rules.size() == 1) {
       OutgoingRule rule = rules.getFirst();
       boolean isAwaited = event.isAcknowledged() && rule.isConfirmed();
-      writers.of(rule).add(new Waiting(rule, kept, time, isAwaited ? inTime(rule, then) : null));
+      writers
+          .of(rule)
+          .add(new Waiting(rule, kept, memory, time, isAwaited ? inTime(rule, then) : null));
       return isAwaited ? Taken.LATER : Taken.AT_ONCE;
     }
-    return takeAll(rules, kept, time, then);
+    return takeAll(rules, kept, memory, time, then);
   }
 
   /** Answers once: what has become of the event, or soon enough that it takes longer. */
@@ -184,6 +195,7 @@ public final class Outgoing implements Outlet {
   private Taken takeAll(
       List<OutgoingRule> rules,
       Outlet.Outgoing event,
+      EventMemory memory,
       long time,
       Consumer<@Nullable Failure> then) {
     int awaited =
@@ -202,7 +214,11 @@ public final class Outgoing implements Outlet {
     for (OutgoingRule rule : rules) {
       Waiting waiting =
           new Waiting(
-              rule, event, time, awaited > 0 && rule.isConfirmed() ? inTime(rule, each) : null);
+              rule,
+              event,
+              memory,
+              time,
+              awaited > 0 && rule.isConfirmed() ? inTime(rule, each) : null);
       writers.of(rule).add(waiting);
     }
     return awaited > 0 ? Taken.LATER : Taken.AT_ONCE;

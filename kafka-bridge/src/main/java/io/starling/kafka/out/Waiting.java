@@ -10,16 +10,17 @@ import org.jspecify.annotations.Nullable;
  * An event that one rule takes to Kafka.
  *
  * @param event with a payload that nobody needs to release
+ * @param memory its charge, shared with the event's other rules
  * @param time when it was published, in milliseconds since 1970
  * @param then is told what came of it; null when nobody waits
  */
 record Waiting(
     OutgoingRule rule,
     Outlet.Outgoing event,
+    EventMemory memory,
     long time,
     @Nullable Consumer<Outlet.@Nullable Failure> then) {
 
-  private static final int OBJECTS = 200;
   private static final Uri FAILED = Uri.of("starling.error.kafka_failed");
   private static final Uri DEFERRED = Uri.of("starling.error.deferred");
 
@@ -30,14 +31,20 @@ record Waiting(
 
   /** About how much memory it takes. */
   int bytes() {
-    return OBJECTS + event.payload().size();
+    return EventMemory.PER_RULE + event.payload().size();
   }
 
   /** Tells whether Kafka has the event, or why it never will. */
   void tell(@Nullable String failure) {
-    if (then != null) {
-      then.accept(failure == null ? null : new Outlet.Failure(FAILED, failure));
-    }
+    answer().accept(failure);
+  }
+
+  /** Returns {@link #tell} as a callback that does not keep the event in memory. */
+  Consumer<@Nullable String> answer() {
+    Consumer<Outlet.@Nullable Failure> publisher = then;
+    return publisher == null
+        ? _ -> {}
+        : failure -> publisher.accept(failure == null ? null : new Outlet.Failure(FAILED, failure));
   }
 
   /** Tells that it may take hours until Kafka has the event. */

@@ -7,6 +7,7 @@ import io.starling.kafka.out.Backlog.Added;
 import io.starling.kafka.rule.OutgoingRule;
 import io.starling.kafka.spool.RecordForm;
 import io.starling.kafka.spool.Spool;
+import io.starling.router.port.MemoryHolder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,6 +47,9 @@ final class Writer {
 
   /** Without a rest, a busy publisher would wake the thread for each event. */
   private static final long GATHERING_MILLIS = 1;
+
+  /** While Kafka works off a backlog, a longer queue goes to the disk before it refuses events. */
+  private final long spillBytes;
 
   private final RecordMaker records;
   private final Function<String, Traffic> traffic;
@@ -78,6 +83,7 @@ final class Writer {
       Function<String, Traffic> traffic,
       Spool spool,
       boolean dropsOldest) {
+    this.spillBytes = Math.min(QUEUE_MAX, connection.budget().limit(MemoryHolder.KAFKA_QUEUES)) / 8;
     this.records = records;
     this.traffic = traffic;
     this.spool = spool;
@@ -147,7 +153,7 @@ final class Writer {
   private long step() throws InterruptedException {
     if (!backlog.isEmpty()) {
       boolean isGiven = backlog.handOver(handover);
-      if (!isGiven || bytes.get() > QUEUE_MAX / 2) {
+      if (!isGiven || bytes.get() > spillBytes) {
         keepQueue();
       }
       if (!isGiven) {
@@ -187,7 +193,7 @@ final class Writer {
     String reason =
         unsound instanceof Error ? unsound.toString() : String.valueOf(unsound.getMessage());
     trafficOf(waiting).failed(Count.SEND_ERRORS, reason);
-    bytes.addAndGet(-waiting.bytes());
+    release(waiting);
     pending.remove(waiting.rule().document());
     waiting.tell(reason);
   }
@@ -197,10 +203,10 @@ final class Writer {
     for (int i = 0; i < next.size(); i++) {
       Made made = next.get(i);
       try {
-        if (!handover.give(made.form, made.waiting::tell)) {
+        if (!handover.give(made.form, made.waiting.answer())) {
           return next.subList(i, next.size());
         }
-        bytes.addAndGet(-made.waiting.bytes());
+        release(made.waiting);
       } catch (RuntimeException | Error unsound) {
         fail(made.waiting, unsound);
       }
@@ -251,7 +257,7 @@ final class Writer {
     }
     unkept = List.of();
     for (Made made : sound) {
-      bytes.addAndGet(-made.waiting.bytes());
+      release(made.waiting);
       pending.remove(made.form.document());
       if (added == Added.KEPT) {
         trafficOf(made.waiting).add(Count.SPOOLED, 1);
@@ -261,6 +267,11 @@ final class Writer {
       }
     }
     return true;
+  }
+
+  private void release(Waiting waiting) {
+    bytes.addAndGet(-waiting.bytes());
+    waiting.memory().release();
   }
 
   private void notSpooled(Waiting waiting) {
@@ -281,8 +292,11 @@ final class Writer {
       Thread.currentThread().interrupt();
     }
     keepQueue();
-    unkept.forEach(made -> notSpooled(made.waiting));
-    queue.forEach(this::notSpooled);
+    for (Waiting lost :
+        Stream.concat(unkept.stream().map(Made::waiting), queue.stream()).toList()) {
+      release(lost);
+      notSpooled(lost);
+    }
     handover.end();
   }
 

@@ -25,6 +25,8 @@ public enum MemoryHolder {
   DELIVERIES(50),
   /** Durable events that were read for a bridge or a socket, until its receiver has taken them. */
   BACKLOGS(50),
+  /** Events that wait to be passed to Kafka's producer, or written to its spool. */
+  KAFKA_QUEUES(50),
   /** The arguments of calls that wait for a callee under a call policy. */
   WAITING_CALLS(50),
   /** Large messages that wait for validation against their contracts. */

@@ -1,0 +1,43 @@
+package io.starling.kafka.out;
+
+import io.starling.router.port.MemoryBudget;
+import io.starling.router.port.MemoryHolder;
+import io.starling.router.port.Outlet;
+import io.starling.router.port.Reservation;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Charges a queued event to its realm until every rule has passed it to Kafka's producer or to a
+ * spool. The rules share one payload, so it is charged once.
+ *
+ * <p>Threads: safe for all.
+ */
+final class EventMemory {
+
+  /** The memory of the objects that one rule needs for an event. */
+  static final int PER_RULE = 200;
+
+  private final Reservation reservation;
+  private final AtomicInteger rules;
+
+  private EventMemory(Reservation reservation, int rules) {
+    this.reservation = reservation;
+    this.rules = new AtomicInteger(rules);
+  }
+
+  /** Charges an event for a number of rules; null if the realm's share is used up. */
+  static @Nullable EventMemory reserve(MemoryBudget budget, Outlet.Outgoing event, int rules) {
+    Reservation reservation = budget.account(event.realm(), MemoryHolder.KAFKA_QUEUES).open();
+    return reservation.tryResize(event.payload().size() + (long) PER_RULE * rules)
+        ? new EventMemory(reservation, rules)
+        : null;
+  }
+
+  /** Notes that one rule no longer needs the event. */
+  void release() {
+    if (rules.decrementAndGet() == 0) {
+      reservation.close();
+    }
+  }
+}

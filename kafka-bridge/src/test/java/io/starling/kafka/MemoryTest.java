@@ -1,0 +1,61 @@
+package io.starling.kafka;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.starling.kafka.link.ProducerBuffer;
+import io.starling.router.port.MemoryHolder;
+import io.starling.router.port.Reservation;
+import io.starling.wamp.uri.Uri;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** What waits for an unreachable broker stays within the node's memory. */
+class MemoryTest {
+
+  private static final String RULES =
+      """
+      {"id": "%s", "subscriptions": [{"match": {"realm": "realm1", "topic": "com.log"},
+        "action": {"topic": "log"}}]}
+      """;
+
+  @Test
+  void queuedEventsAreChargedOnceToTheirRealmUntilTheyAreSpooled() throws IOException {
+    try (LateBroker broker = new LateBroker();
+        BridgedRouter router = new BridgedRouter(broker.address());
+        Reservation others =
+            router.budget.account(Uri.of("realm1"), MemoryHolder.KAFKA_QUEUES).open()) {
+      router.load(RULES.formatted("first"));
+      router.load(RULES.formatted("second"));
+      List<String> args = List.of("x".repeat(100_000));
+      long limit = router.budget.limit(MemoryHolder.KAFKA_QUEUES);
+
+      others.resize(limit - 50_000);
+      assertThatThrownBy(() -> router.publish("com.log", args, Map.of()))
+          .hasMessageContaining("wamp.error.unavailable");
+      assertThat(router.measured("refused")).as("one for each rule").isEqualTo(2);
+
+      others.resize(limit - 150_000);
+      router.publish("com.log", args, Map.of());
+
+      await().atMost(Duration.ofMinutes(2)).until(() -> router.measured("spooled") == 2);
+      assertThat(router.budget.used()).isEqualTo(others.bytes());
+    }
+  }
+
+  @Test
+  void theProducersBufferFitsTheNodeAndItsLargestRequest() {
+    assertThat(buffer(Map.of(), 6_000_000)).isEqualTo(6_000_000);
+    assertThat(buffer(Map.of(), 1 << 30)).isEqualTo(32 << 20);
+    assertThat(buffer(Map.of("max.request.size", "8000000"), 1)).isGreaterThan(8_000_000);
+    assertThat(buffer(Map.of("buffer.memory", "99000000"), 1)).isEqualTo(99_000_000);
+  }
+
+  private static long buffer(Map<String, String> properties, long bytes) {
+    return Long.parseLong(ProducerBuffer.limit(properties, bytes).get("buffer.memory"));
+  }
+}
