@@ -24,6 +24,9 @@ public final class Traffic {
           "Kafka was unreachable, and the event could not be written to disk",
           "repair the connection, and check the disk");
 
+  private static final LossCause DAMAGED =
+      LossCause.durable("damaged", "events in the spool are damaged", "check the disk");
+
   /** What is counted; the metric's help text describes each count. */
   @SuppressWarnings("ImmutableEnumChecker") // A metric copies its labels.
   public enum Count {
@@ -100,6 +103,11 @@ public final class Traffic {
   /** Counts an event that neither Kafka nor the spool has taken. */
   public void notSpooled() {
     add(Count.DROPPED, NOT_SPOOLED, 1);
+  }
+
+  /** Counts spooled events that cannot be read. */
+  public void damaged(long events) {
+    losses.accept(DAMAGED, events);
   }
 
   private void add(Count count, @Nullable LossCause cause, long number) {

@@ -7,6 +7,7 @@ import io.starling.kafka.spool.Spool;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,6 +24,7 @@ final class Backlog {
 
   private final Spool spool;
   private final Pending pending;
+  private final Function<String, Traffic> traffic;
   private final boolean dropsOldest;
   private volatile boolean hasRoom = true;
   private boolean isWritable = true;
@@ -33,7 +35,8 @@ final class Backlog {
   /** What was read and could not be handed over. */
   private Spool.@Nullable Entry next;
 
-  Backlog(Spool spool, Pending pending, boolean dropsOldest) {
+  Backlog(Spool spool, Pending pending, Function<String, Traffic> traffic, boolean dropsOldest) {
+    this.traffic = traffic;
     this.pending = pending;
     this.spool = spool;
     this.dropsOldest = dropsOldest;
@@ -65,13 +68,12 @@ final class Backlog {
    * Queues entries behind all others.
    *
    * @param handover has what comes before them
-   * @param counted counts what is lost to make room for them
    */
-  Added add(List<byte[]> entries, Handover handover, Traffic counted) {
+  Added add(List<byte[]> entries, Handover handover) {
     isTidy = false;
     try {
       if (dropsOldest && spool.isFull()) {
-        counted.add(Count.DROPPED, makeRoom());
+        makeRoom();
       }
       if (isEmpty()) {
         handover.keep();
@@ -89,14 +91,14 @@ final class Backlog {
     }
   }
 
-  private long makeRoom() throws IOException {
-    long lost = spool.makeRoom();
+  private void makeRoom() throws IOException {
+    spool.makeRoom().forEach((document, lost) -> traffic.apply(document).add(Count.DROPPED, lost));
     if (next != null && !spool.has(next)) {
-      pending.remove(RecordForm.documentOf(next.bytes()));
+      String document = RecordForm.documentOf(next.bytes());
+      pending.remove(document);
+      traffic.apply(document).add(Count.DROPPED, 1);
       next = null;
-      lost++;
     }
-    return lost;
   }
 
   /** Hands over some of what waits; false when Kafka is still away. */
@@ -123,7 +125,8 @@ final class Backlog {
   }
 
   private Spool.@Nullable Entry read() throws IOException {
-    Spool.Entry entry = spool.next();
+    Spool.Entry entry =
+        spool.next(lost -> traffic.apply(RecordForm.UNKNOWN_DOCUMENT).damaged(lost));
     if (entry != null) {
       pending.add(RecordForm.documentOf(entry.bytes()));
     }
@@ -138,6 +141,7 @@ final class Backlog {
       LOG.atError().setCause(unsound).log("A spooled event for Kafka is lost");
       spool.confirm(entry);
       pending.remove(RecordForm.documentOf(entry.bytes()));
+      traffic.apply(RecordForm.UNKNOWN_DOCUMENT).damaged(1);
       return true;
     }
   }

@@ -87,7 +87,7 @@ final class Writer {
     this.records = records;
     this.traffic = traffic;
     this.spool = spool;
-    this.backlog = new Backlog(spool, pending, dropsOldest);
+    this.backlog = new Backlog(spool, pending, traffic, dropsOldest);
     this.handover =
         new Handover(connection, connection::producer, System::nanoTime, traffic, spool, pending);
     this.thread =
@@ -247,10 +247,7 @@ final class Writer {
         fail(made.waiting, unsound);
       }
     }
-    Added added =
-        sound.isEmpty()
-            ? Added.KEPT
-            : backlog.add(entries, handover, trafficOf(sound.getFirst().waiting));
+    Added added = sound.isEmpty() ? Added.KEPT : backlog.add(entries, handover);
     if (added == Added.REFUSED) {
       unkept = sound;
       return false;

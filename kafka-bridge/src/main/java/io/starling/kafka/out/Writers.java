@@ -6,6 +6,7 @@ import io.starling.kafka.link.Connection;
 import io.starling.kafka.link.Traffic;
 import io.starling.kafka.rule.OutgoingRule;
 import io.starling.kafka.rule.OutgoingRule.WhenFull;
+import io.starling.kafka.spool.RecordForm;
 import io.starling.kafka.spool.Spool;
 import io.starling.store.log.JournalKeys;
 import java.io.IOException;
@@ -88,13 +89,19 @@ public final class Writers implements AutoCloseable {
             return new Writer(
                 connection,
                 new RecordMaker(node, connection.tracer(), connection.budget()),
-                traffic,
+                document -> trafficOf(document, kind.connection),
                 Spool.open(spool(kind), client(kind.connection).spool().spoolSize(), keys),
                 kind.whenFull == WhenFull.DROP_OLDEST);
           } catch (IOException e) {
             throw new IllegalArgumentException("the spool cannot be opened: " + e, e);
           }
         });
+  }
+
+  /** Counts for the connection if a damaged record does not show its document. */
+  private Traffic trafficOf(String document, String connection) {
+    return traffic.apply(
+        document.equals(RecordForm.UNKNOWN_DOCUMENT) ? "connection " + connection : document);
   }
 
   private Client client(String connection) {

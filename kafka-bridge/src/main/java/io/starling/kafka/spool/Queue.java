@@ -14,10 +14,12 @@ import java.nio.file.NoSuchFileException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -132,10 +134,14 @@ final class Queue implements AutoCloseable {
     return added;
   }
 
-  /** Reads the next entry; null when all were read. */
-  @Nullable Entry next() throws IOException {
+  /**
+   * Reads the next entry; null when all were read.
+   *
+   * @param damaged receives the number of damaged entries that were skipped
+   */
+  @Nullable Entry next(LongConsumer damaged) throws IOException {
     while (!isRead() && ahead.isEmpty()) {
-      readAhead();
+      readAhead(damaged);
     }
     Entry next = ahead.poll();
     if (next != null) {
@@ -144,17 +150,19 @@ final class Queue implements AutoCloseable {
     return next;
   }
 
-  private void readAhead() throws IOException {
+  private void readAhead(LongConsumer damaged) throws IOException {
     long number = reader.number();
     try {
       for (JournalEntry entry : reader.next(AHEAD_MAX, AHEAD_BYTES)) {
         ahead.add(new Entry(null, number++, entry.bytes()));
       }
     } catch (DamagedException damage) {
+      long lost = reader.skip();
       LOG.atError()
-          .addKeyValue("events", reader.skip())
+          .addKeyValue("events", lost)
           .setCause(damage)
           .log("Spooled events for Kafka are lost");
+      damaged.accept(lost);
     }
   }
 
@@ -191,9 +199,10 @@ final class Queue implements AutoCloseable {
   /**
    * Removes the oldest entries, if there are more than the settings of the journal allow.
    *
-   * @return how many of them were never read
+   * @return how many of them were never read, by document
    */
-  long makeRoom() throws IOException {
+  Map<String, Long> makeRoom() throws IOException {
+    Map<String, Long> dropped = new HashMap<>(unread.allFrom(toBeRead()));
     journal.trim(0);
     underWay.headSet(journal.first()).clear();
     long lost = 0;
@@ -201,7 +210,14 @@ final class Queue implements AutoCloseable {
       ahead.remove();
       lost++;
     }
-    return lost + reader.skip();
+    lost += reader.skip();
+    unread
+        .allFrom(toBeRead())
+        .forEach((document, left) -> dropped.merge(document, -left, Long::sum));
+    long damaged = lost - dropped.values().stream().mapToLong(Long::longValue).sum();
+    dropped.merge(RecordForm.UNKNOWN_DOCUMENT, damaged, Long::sum);
+    dropped.values().removeIf(count -> count <= 0);
+    return dropped;
   }
 
   /** Closes the files, which stay. */

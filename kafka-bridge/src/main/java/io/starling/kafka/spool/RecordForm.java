@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record RecordForm(String document, ProducerRecord<byte[], byte[]> made) {
 
+  /** Stands for the document of a record that cannot be read. */
+  public static final String UNKNOWN_DOCUMENT = "";
+
   private static final int NOTHING = -1;
 
   /** Returns the bytes of a record. */
@@ -49,12 +52,12 @@ public record RecordForm(String document, ProducerRecord<byte[], byte[]> made) {
     }
   }
 
-  /** Returns the document of a written record, or an empty string if the bytes are no record. */
+  /** Returns the document of a written record, or else {@link #UNKNOWN_DOCUMENT}. */
   public static String documentOf(byte[] bytes) {
     try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes))) {
       return in.readUTF();
     } catch (IOException _) {
-      return "";
+      return UNKNOWN_DOCUMENT;
     }
   }
 

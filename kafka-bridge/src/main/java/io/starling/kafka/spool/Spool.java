@@ -10,9 +10,11 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -167,15 +169,19 @@ public final class Spool implements AutoCloseable {
     return queue().appendRead(entries);
   }
 
-  /** Reads the next entry; null when all were read. */
-  public synchronized @Nullable Entry next() throws IOException {
+  /**
+   * Reads the next entry; null when all were read.
+   *
+   * @param damaged receives the number of damaged entries that were skipped
+   */
+  public synchronized @Nullable Entry next(LongConsumer damaged) throws IOException {
     for (OldFile file : old) {
       byte[] entry = file.next();
       if (entry != null) {
         return new Entry(file, 0, entry);
       }
     }
-    return queue == null ? null : queue.next();
+    return queue == null ? null : queue.next(damaged);
   }
 
   /** Says that an entry is where it was to go. */
@@ -201,18 +207,21 @@ public final class Spool implements AutoCloseable {
   /**
    * Removes the oldest entries while it is full.
    *
-   * @return how many of them were never read
+   * @return how many of them were never read, by document
    */
-  public synchronized long makeRoom() throws IOException {
-    long lost = 0;
+  public synchronized Map<String, Long> makeRoom() throws IOException {
+    Map<String, Long> lost = new HashMap<>();
     while (isFull() && !old.isEmpty()) {
       OldFile oldest = old.removeFirst();
-      while (oldest.next() != null) {
-        lost++;
+      for (byte[] entry = oldest.next(); entry != null; entry = oldest.next()) {
+        lost.merge(RecordForm.documentOf(entry), 1L, Long::sum);
       }
       oldest.delete();
     }
-    return queue == null ? lost : lost + queue.makeRoom();
+    if (queue != null) {
+      queue.makeRoom().forEach((document, count) -> lost.merge(document, count, Long::sum));
+    }
+    return lost;
   }
 
   /** Returns whether an entry that was read is still there. */

@@ -59,6 +59,15 @@ final class UnreadCounts {
     return sum;
   }
 
+  /** Like {@link #from}, but reads as much as it needs to. */
+  Map<String, Long> allFrom(long first) throws IOException {
+    Map<String, Long> counts = from(first);
+    while (counts == null) {
+      counts = from(first);
+    }
+    return counts;
+  }
+
   /** Joins small blocks, so that frequent calls do not make many. */
   private void append(Block block) {
     Block last = blocks.peekLast();

@@ -92,7 +92,7 @@ class HandoverTest {
     producer.completeNext();
     Files.delete(directory.resolve("spool"));
 
-    new Backlog(spool, new Pending(), false).close(handover);
+    new Backlog(spool, new Pending(), _ -> traffic, false).close(handover);
 
     assertThat(losses).containsExactly("not_spooled");
   }

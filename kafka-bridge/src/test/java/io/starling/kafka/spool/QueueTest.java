@@ -1,6 +1,7 @@
 package io.starling.kafka.spool;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 
 import io.starling.store.disk.SimulatedDisk;
 import io.starling.store.disk.SimulatedDisk.PowerLost;
@@ -103,7 +104,7 @@ class QueueTest {
   private static List<Spool.Entry> read(Queue queue, int most) throws IOException {
     List<Spool.Entry> read = new ArrayList<>();
     while (read.size() < most) {
-      Spool.Entry next = queue.next();
+      Spool.Entry next = queue.next(lost -> fail("%d entries are damaged", lost));
       if (next == null) {
         break;
       }

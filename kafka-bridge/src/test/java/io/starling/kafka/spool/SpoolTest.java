@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.fail;
 
 import io.starling.security.sealing.JournalSealing;
 import io.starling.security.sealing.KeyRing;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Test;
@@ -27,6 +29,8 @@ class SpoolTest {
 
   /** What the first spools have left, which had a file for what was put before all others. */
   private static final Path OLD = Path.of("src/test/resources/spool");
+
+  private static final LongConsumer NO_DAMAGE = lost -> fail("%d entries are damaged", lost);
 
   @TempDir private Path directory;
 
@@ -40,7 +44,7 @@ class SpoolTest {
 
   private static List<Spool.Entry> entries(Spool spool) throws IOException {
     List<Spool.Entry> all = new ArrayList<>();
-    for (Spool.Entry entry = spool.next(); entry != null; entry = spool.next()) {
+    for (Spool.Entry entry = spool.next(NO_DAMAGE); entry != null; entry = spool.next(NO_DAMAGE)) {
       all.add(entry);
     }
     return all;
@@ -72,7 +76,7 @@ class SpoolTest {
       List<Spool.Entry> read = entries(spool);
       assertThat(read).hasSize(3);
       spool.appendRead(List.of("d".getBytes(UTF_8), "e".getBytes(UTF_8)));
-      assertThat(spool.next()).isNull();
+      assertThat(spool.next(NO_DAMAGE)).isNull();
       append(spool, "f");
       assertThat(all(spool)).containsExactly("f");
       spool.confirm(read.getFirst());
@@ -94,7 +98,7 @@ class SpoolTest {
       spool.append(List.of(record("a", 1), record("b", 1), record("a", 1)));
       assertThat(spool.unread()).isEqualTo(Map.of("a", 2L, "b", 1L));
 
-      spool.confirm(spool.next());
+      spool.confirm(spool.next(NO_DAMAGE));
       spool.append(List.of(record("b", 1)));
 
       assertThat(spool.unread()).isEqualTo(Map.of("a", 1L, "b", 2L));
@@ -112,7 +116,7 @@ class SpoolTest {
       }
       assertThat(spool.unread()).isEqualTo(Map.of("a", 30L));
 
-      long lost = spool.makeRoom();
+      long lost = spool.makeRoom().get("a");
 
       assertThat(lost).isPositive();
       assertThat(spool.unread()).isEqualTo(Map.of("a", 30 - lost));
@@ -133,7 +137,7 @@ class SpoolTest {
       }
     }
     try (Spool spool = open()) {
-      assertThat(spool.next()).isNull();
+      assertThat(spool.next(NO_DAMAGE)).isNull();
     }
   }
 
@@ -162,7 +166,7 @@ class SpoolTest {
       }
       assertThat(spool.isFull()).isTrue();
 
-      int lost = (int) spool.makeRoom();
+      int lost = spool.makeRoom().values().stream().mapToInt(Long::intValue).sum();
 
       assertThat(spool.bytes()).isLessThanOrEqualTo(1 << 20);
       assertThat(lost).isBetween(20, 25);
