@@ -126,6 +126,23 @@ def test_nothing_returns_to_where_it_came_from(shop, channel):
     shop.await_status('loop', skipped_by_cause={'duplicate': 0, 'echo': 3, 'receiver_lists': 0})
 
 
+def test_a_skipped_event_that_is_read_again_is_counted_once(shop, channel):
+    entry = {'topic': 'durable.reread', 'exchange': 'reread.absent', 'durable': True}
+    bind(channel, 'reread')
+    load(shop, 'reread', out=[entry])
+    shop.publish('durable.reread', [1])
+    with shop.session() as session:
+        session.send(PUBLISH, session.next(), {'acknowledge': True, 'eligible_authrole': ['others']}, 'durable.reread', ['skipped'])
+        session.receive(DEADLINE)
+    shop.publish('durable.reread', [2])
+    shop.await_status('reread', state='blocked', pending=3)
+
+    load(shop, 'reread', out=[{**entry, 'exchange': 'reread'}])
+
+    assert messages(channel, 'reread', 2) == [1, 2]
+    shop.await_status('reread', sent=2, pending=0, skipped=1)
+
+
 def test_a_full_queue_slows_the_rule_down(shop, channel):
     channel.queue_declare('full', durable=True, arguments={'x-max-length': 2, 'x-overflow': 'reject-publish'})
     load(shop, 'full', out=[{'topic': 'durable.full', 'exchange': '', 'routing_key': 'full', 'durable': True}])

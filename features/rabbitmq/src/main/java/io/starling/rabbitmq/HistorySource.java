@@ -10,7 +10,9 @@ import io.starling.router.history.api.Place;
 import io.starling.router.history.api.PlacedEvent;
 import io.starling.router.memory.KeptEvent;
 import io.starling.router.port.PageGate;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -69,20 +71,29 @@ final class HistorySource implements EventSource, EventReader {
       return;
     }
     problem = null;
+    Map<Skip, Long> skipped = new EnumMap<>(Skip.class);
     for (PlacedEvent placed : events) {
       KeptEvent event = placed.event();
       read = read.after(placed);
       if (rule.mark().isIn(event.attributes().get(RealmMark.OPTION))) {
-        rule.counts().skip(Skip.ECHO);
+        skipped.merge(Skip.ECHO, 1L, Long::sum);
       } else if (!event.receivers().include(0, authid, RuleKind.NAME)) {
-        rule.counts().skip(Skip.RECEIVER_LISTS);
+        skipped.merge(Skip.RECEIVER_LISTS, 1L, Long::sum);
       } else {
+        countOnce(skipped);
         outbox.add(new Item(event, placed.unixMillis(), true), event.bytes(), read);
       }
     }
+    countOnce(skipped);
     outbox.pass(read);
     buffer.whenRoom(proceed);
     wake.run();
+  }
+
+  /** Counts skipped events when the position passes them, because until then they can be reread. */
+  private void countOnce(Map<Skip, Long> skipped) {
+    skipped.forEach((cause, events) -> outbox.gap(() -> rule.counts().skip(cause, events)));
+    skipped.clear();
   }
 
   @Override

@@ -32,7 +32,11 @@ final class RuleCounts {
   }
 
   void skip(Skip cause) {
-    skipped.merge(cause, 1L, Long::sum);
+    skip(cause, 1);
+  }
+
+  void skip(Skip cause, long messages) {
+    skipped.merge(cause, messages, Long::sum);
   }
 
   /** Returns the skipped messages and events by cause, including the causes that have none. */

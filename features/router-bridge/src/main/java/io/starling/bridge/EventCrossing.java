@@ -115,7 +115,7 @@ final class EventCrossing implements Crossing, EventHandler {
   }
 
   private void addLive(Event event) throws InterruptedException {
-    Map<String, Object> next = attributesAcross(event, BridgeLosses.HOP_LIMIT);
+    Map<String, Object> next = attributesAcross(event);
     if (next == null) {
       return;
     }
@@ -133,7 +133,7 @@ final class EventCrossing implements Crossing, EventHandler {
   private void addDurable(Event event, Durability entry) throws InterruptedException {
     noteGap(event, entry);
     String after = event.details().attributes().get(End.PLACE) instanceof String it ? it : null;
-    Map<String, Object> next = attributesAcross(event, BridgeLosses.UNDELIVERABLE);
+    Map<String, Object> next = attributesAcross(event);
     if (next != null) {
       next.put(ID, ID_PREFIX + event.publication());
       ChainedOptions options = options(event.details().passthru(), next);
@@ -164,11 +164,16 @@ final class EventCrossing implements Crossing, EventHandler {
   }
 
   /** Returns null if the event does not cross, and counts it unless the other end has seen it. */
-  private @Nullable Map<String, Object> attributesAcross(Event event, LossCause tooManyHops) {
+  private @Nullable Map<String, Object> attributesAcross(Event event) {
     Map<String, Object> attributes = event.details().attributes();
     Map<String, Object> next = way.from().attributesTo(way.to(), attributes);
     if (next == null && !way.to().hasSeen(attributes)) {
-      lose(tooManyHops, event, "has crossed too many bridges");
+      String reason = "has crossed too many bridges";
+      if (durability == null) {
+        lose(BridgeLosses.HOP_LIMIT, event, reason);
+      } else {
+        gap(BridgeLosses.UNDELIVERABLE, event.topic(), 1, reason);
+      }
     }
     return next;
   }

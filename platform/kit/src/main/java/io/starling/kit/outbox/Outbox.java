@@ -156,8 +156,9 @@ public final class Outbox<M, P> {
   }
 
   /**
-   * Notes that the source has lost messages before the next {@link #add} or {@link #pass}. A
-   * restart finds the gap again until the position has passed it, so it is counted only then.
+   * Notes that the source has lost or skipped messages before the next {@link #add} or {@link
+   * #pass}. A restart finds the gap again until the position has passed it, so it is counted only
+   * then.
    *
    * @param count runs before {@link #position} shows the move, and must not block
    */
