@@ -1,0 +1,225 @@
+"""Measures latency percentiles of calls and events at a fixed rate, beside NATS, and while the node has other work.
+
+A message that cannot be sent on time is timed from when it was due, so a stall counts for every message that it delays. The other work
+comes from processes with the lowest priority. The node comes from STARLING_HOME or ./mvnw package, and nats-server from NATS_SERVER or
+the PATH. Use an idle machine.
+"""
+
+import argparse
+import collections
+import contextlib
+import itertools
+import json
+import multiprocessing
+import os
+import pathlib
+import resource
+import socket
+import statistics
+import subprocess
+import sys
+import time
+import uuid
+from collections.abc import Callable, Iterator
+
+sys.path += [str(pathlib.Path(__file__).resolve().parents[1] / folder) for folder in ('e2e/wire', 'e2e/cluster')]
+
+import durable_nats
+from durable import HISTORIES, ORDERS, REALM, publish, read_back
+from durable_load import PAYLOAD_BYTES
+from mqtt_restart import ACCEPTED_AND_SUBSCRIBED, realm
+
+from load.cluster import Host
+from mqtt_packets import connect, subscribe
+from node import COMMAND
+from wire import CALL, EVENT, INVOCATION, MSGPACK, PUBLISH, RESULT, YIELD, RawSocket, Session
+
+PROBED_REALM, URI = 'probe', 'com.example.probe'
+PAYLOAD = 'x' * PAYLOAD_BYTES
+STORED_EVENTS = 200_000
+DEVICES = 5_000
+LOGINS_AT_ONCE = 100
+WARM_UP = 100_000
+DEADLINE = 120
+
+Exchange = Callable[[], None]
+"""Sends one call or event, and returns when its result or the event has arrived."""
+
+Samples = dict[str, list[float]]
+"""Latencies in seconds, by the name of the exchange."""
+
+
+def starling_exchanges(stack: contextlib.ExitStack, host: Host) -> dict[str, Exchange]:
+    sender, receiver = (stack.enter_context(Session(RawSocket(host.node.address('raw-tcp'), MSGPACK), PROBED_REALM)) for _ in range(2))
+    receiver.register(URI)
+    receiver.subscribe(URI)
+
+    def call() -> None:
+        sender.send(CALL, sender.next(), {}, URI, [PAYLOAD])
+        receiver.send(YIELD, receiver.expect(INVOCATION)[1], {}, [PAYLOAD])
+        sender.expect(RESULT)
+
+    def event() -> None:
+        sender.send(PUBLISH, sender.next(), {}, URI, [PAYLOAD])
+        receiver.expect(EVENT)
+
+    return {'calls': call, 'events': event}
+
+
+class NatsClient:
+    def __init__(self, stack: contextlib.ExitStack, port: int, subject: str) -> None:
+        end = time.monotonic() + DEADLINE
+        while True:
+            try:
+                self.socket = stack.enter_context(socket.create_connection(('127.0.0.1', port), DEADLINE))
+                break
+            except ConnectionRefusedError:
+                if time.monotonic() > end:
+                    raise
+                time.sleep(durable_nats.POLL_SECONDS)
+        self.socket.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+        self.lines = stack.enter_context(self.socket.makefile('rb'))
+        self.socket.sendall(f'CONNECT {{"verbose": false}}\r\nSUB {subject} 1\r\nPING\r\n'.encode())
+        self.skip_to(b'PONG')
+
+    def skip_to(self, start: bytes) -> None:
+        for line in self.lines:
+            if line.startswith(start):
+                return
+            if line.startswith(b'PING'):
+                self.socket.sendall(b'PONG\r\n')
+        raise ConnectionError('nats-server has closed the connection')
+
+    def send_to(self, other: 'NatsClient', subject: str) -> None:
+        self.socket.sendall(durable_nats.request(subject, PAYLOAD))
+        other.skip_to(b'x')
+
+
+def nats_exchanges(stack: contextlib.ExitStack) -> dict[str, Exchange]:
+    port, _ = stack.enter_context(durable_nats.servers(1, {}))
+    sender, receiver = NatsClient(stack, port, 'reply'), NatsClient(stack, port, URI)
+
+    def call() -> None:
+        sender.send_to(receiver, URI)
+        receiver.send_to(sender, 'reply')
+
+    return {'calls': call, 'events': lambda: sender.send_to(receiver, URI)}
+
+
+def probe(exchanges: dict[str, Exchange], rate: int, is_over: Callable[[], bool], samples: Samples) -> None:
+    """Performs the exchanges in turn, at a fixed total rate."""
+    began = time.perf_counter()
+    for number, (name, exchange) in enumerate(itertools.cycle(exchanges.items())):
+        if is_over():
+            return
+        start = began + number / rate
+        if (early := start - time.perf_counter()) > 0:
+            time.sleep(early)
+            start = time.perf_counter()  # Oversleeping is not the server's latency.
+        exchange()
+        samples[name].append(time.perf_counter() - start)
+
+
+def after(seconds: float) -> Callable[[], bool]:
+    end = time.monotonic() + seconds
+    return lambda: time.monotonic() > end
+
+
+class OtherWork:
+    """What other realms and operators do on the node."""
+
+    def __init__(self, host: Host) -> None:
+        self.host = host
+        self.secrets = self.run('user', 'secret', '--count', DEVICES).split()
+        file = host.node.directory / 'fleet.json'
+        file.write_text(json.dumps([realm(self.secrets)]), encoding='utf-8')
+        self.administer('apply', file)
+        publish(host, [ORDERS], events=STORED_EVENTS)
+
+    @staticmethod
+    def run(*arguments: object) -> str:
+        return subprocess.run([str(COMMAND), *map(str, arguments)], stdout=subprocess.PIPE, text=True, check=True).stdout
+
+    def administer(self, *arguments: object) -> None:
+        node = self.host.node
+        self.run(*arguments, '--data-dir', node.data, '--url', f'ws://{node.ready["listeners"]["admin-http"]}/ws')
+
+    def replay(self) -> None:
+        read_back(self.host, ORDERS, STORED_EVENTS)
+
+    def backup(self) -> None:
+        self.administer('backup', 'create', uuid.uuid4().hex, '--events')
+
+    def logins(self) -> None:
+        host, _, port = self.host.node.ready['listeners']['mqtt'].rpartition(':')
+        with contextlib.ExitStack() as connections:
+            for first in range(0, DEVICES, LOGINS_AT_ONCE):
+                devices = [connections.enter_context(socket.create_connection((host, port))) for _ in range(LOGINS_AT_ONCE)]
+                for number, device in enumerate(devices, first):
+                    name = f'device{number}'
+                    device.sendall(connect(name, name, self.secrets[number]) + subscribe(f'devices/{name}/set'))
+                for device in devices:
+                    if (response := device.recv(len(ACCEPTED_AND_SUBSCRIBED), socket.MSG_WAITALL)) != ACCEPTED_AND_SUBSCRIBED:
+                        raise ConnectionRefusedError(f'a device received {response!r}')
+
+
+@contextlib.contextmanager
+def in_background(*jobs: Callable[[], None]) -> Iterator[Callable[[], bool]]:
+    """Runs each job in its own process, and yields a test for the end of all of them."""
+    def run(job: Callable[[], None]) -> None:
+        os.nice(19)
+        job()
+
+    processes = [multiprocessing.get_context('fork').Process(target=run, args=[job], daemon=True) for job in jobs]
+    for process in processes:
+        process.start()
+    yield lambda: not any(process.is_alive() for process in processes)
+    if any(process.exitcode for process in processes):
+        raise ChildProcessError('the other work has failed')
+
+
+def report(cases: dict[str, Samples]) -> None:
+    print('| case | kind | samples | p50, µs | p99 | p99.9 | p99 / NATS |')
+    print('|---|---|--:|--:|--:|--:|--:|')
+    for case, samples in cases.items():
+        for name, latencies in samples.items():
+            cuts, of_nats = (statistics.quantiles(each, n=1000, method='inclusive') for each in (latencies, cases['NATS'][name]))
+            percentiles = ' | '.join(f'{cuts[thousandths - 1] * 1e6:,.0f}' for thousandths in (500, 990, 999))
+            print(f'| {case} | {name} | {len(latencies):,} | {percentiles} | {cuts[989] / of_nats[989]:.2f} |')
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument('--rate', type=int, default=2_000, help='calls and events per second, together (default: 2000)')
+    parser.add_argument('--seconds', type=float, default=4, help='the length of an undisturbed measurement (default: 4)')
+    parser.add_argument('--rounds', type=int, default=3, help='how often each case runs, after one round of warm-up (default: 3)')
+    options = parser.parse_args()
+    _, most = resource.getrlimit(resource.RLIMIT_NOFILE)
+    resource.setrlimit(resource.RLIMIT_NOFILE, (most, most))
+
+    host = Host('latency', listeners__mqtt__bind='127.0.0.1:0', listeners__mqtt__realm='fleet')
+    host.node.settings['realms'] = json.dumps([
+        {'uri': PROBED_REALM, 'security_enabled': False}, {'uri': REALM, 'security_enabled': False, 'event_history': HISTORIES}])
+    with contextlib.ExitStack() as stack:
+        stack.enter_context(host.node)
+        work = OtherWork(host)
+        starling, nats = starling_exchanges(stack, host), nats_exchanges(stack)
+        for exchange in itertools.islice(itertools.cycle(starling.values()), WARM_UP):
+            exchange()
+        disturbances = {
+            'during a replay': [work.replay], 'during a backup': [work.backup], f'during {DEVICES:,} logins': [work.logins],
+            'during all three': [work.replay, work.backup, work.logins]}
+        cases: dict[str, Samples] = collections.defaultdict(lambda: collections.defaultdict(list))
+        for number in range(1 + options.rounds):
+            if number == 1:
+                cases.clear()
+            probe(nats, options.rate, after(options.seconds), cases['NATS'])
+            probe(starling, options.rate, after(options.seconds), cases['Starling'])
+            for title, jobs in disturbances.items():
+                with in_background(*jobs) as is_over:
+                    probe(starling, options.rate, is_over, cases[title])
+        report(cases)
+
+
+if __name__ == '__main__':
+    main()
