@@ -27,8 +27,9 @@ public final class RetryAfter {
   }
 
   private static Duration requested(String header, Instant now) {
-    if (header.matches("[0-9]{1,9}")) {
-      return Duration.ofSeconds(Long.parseLong(header));
+    // The RFC allows no fraction, but Shopify sends "2.0".
+    if (header.matches("[0-9]{1,9}(?:\\.[0-9]++)?")) {
+      return Duration.ofMillis(Math.round(Double.parseDouble(header) * 1000));
     }
     try {
       return Duration.between(

@@ -16,6 +16,8 @@ class RetryAfterTest {
       value = {
         "-|0",
         "7|7",
+        "2.0|2",
+        "0.25|0.25",
         "' 120 '|120",
         "999999999|3600",
         "99999999999999999999|0",
@@ -25,8 +27,8 @@ class RetryAfterTest {
         "Thu, 24 Dec 2026 11:00:00 GMT|0",
         "Fri, 25 Dec 2026 12:00:00 GMT|3600"
       })
-  void secondsAndDatesAreParsedAndBounded(String header, long seconds) {
+  void secondsAndDatesAreParsedAndBounded(String header, double seconds) {
     assertThat(RetryAfter.parse(header, Instant.parse("2026-12-24T12:00:00Z")))
-        .isEqualTo(Duration.ofSeconds(seconds));
+        .isEqualTo(Duration.ofMillis((long) (seconds * 1000)));
   }
 }
