@@ -147,4 +147,29 @@ class ConnectorOAuthTest {
     assertThat(site.service.requests("limited-issuer")).hasSize(1);
     assertThat(site.status("limited")).contains("state=blocked", "slow_down");
   }
+
+  @Test
+  void anEchoedSecretWithAQuoteIsHiddenInTheIssuersError() {
+    Map<String, String> error =
+        Map.of("error", "invalid_client", "error_description", "bad secret " + ConnectorSite.KEY);
+    load("quoted", "client_secret: {secret: key}", _ -> Response.of(401, Json.write(error)));
+
+    assertThat(site.error("quoted", Map.of()).args().toString()).contains("bad secret (hidden)");
+    assertThat(site.status("quoted")).contains("bad secret (hidden)");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          lines  | {"error": "e", "error_description": "Für \\"a\\"\\r\\nTrace"} | 400: e: Für "a" Trace
+          nested | {"error": {"message": "no such app", "code": 101}}        | 400: no such app
+          plain  | {"message": "no such app"}                                | 400: no such app
+          """)
+  void anErrorThatDepartsFromTheStandardIsShown(String name, String body, String shown) {
+    load(name, "client_secret: {secret: key}", _ -> Response.of(400, body));
+
+    assertThat(site.error(name, Map.of()).args().toString()).contains(shown);
+  }
 }

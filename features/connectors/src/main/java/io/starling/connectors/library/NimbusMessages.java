@@ -4,7 +4,6 @@ import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.util.X509CertUtils;
 import com.nimbusds.oauth2.sdk.ClientCredentialsGrant;
-import com.nimbusds.oauth2.sdk.ErrorObject;
 import com.nimbusds.oauth2.sdk.Scope;
 import com.nimbusds.oauth2.sdk.TokenRequest;
 import com.nimbusds.oauth2.sdk.auth.ClientAuthentication;
@@ -14,23 +13,18 @@ import com.nimbusds.oauth2.sdk.auth.JWTAuthenticationClaimsSet;
 import com.nimbusds.oauth2.sdk.auth.PrivateKeyJWT;
 import com.nimbusds.oauth2.sdk.auth.Secret;
 import com.nimbusds.oauth2.sdk.http.HTTPRequest;
-import com.nimbusds.oauth2.sdk.http.HTTPResponse;
 import com.nimbusds.oauth2.sdk.id.Audience;
 import com.nimbusds.oauth2.sdk.id.ClientID;
 import com.nimbusds.oauth2.sdk.id.JWTID;
 import io.starling.connectors.oauth.OAuthClient;
 import io.starling.connectors.oauth.TokenMessages;
-import io.starling.kit.document.DocumentEditor.Request;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
 import java.util.List;
-import java.util.Objects;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
-/** Token messages from the Nimbus OAuth 2.0 SDK, whose own HTTP client is never used. */
+/** Token requests from the Nimbus OAuth 2.0 SDK, whose own HTTP client is never used. */
 public final class NimbusMessages implements TokenMessages {
 
   /** Called by {@link java.util.ServiceLoader}. */
@@ -85,16 +79,5 @@ public final class NimbusMessages implements TokenMessages {
       throw new IllegalArgumentException(
           "this key cannot sign with " + proof.algorithm() + ": " + unfit.getMessage(), unfit);
     }
-  }
-
-  @Override
-  public String error(int status, String body) {
-    HTTPResponse response = new HTTPResponse(status);
-    response.setHeader("Content-Type", "application/json"); // Some issuers declare another type.
-    response.setBody(body);
-    ErrorObject error = ErrorObject.parse(response);
-    return Stream.of(error.getCode(), error.getDescription())
-        .filter(Objects::nonNull)
-        .collect(Collectors.joining(": "));
   }
 }

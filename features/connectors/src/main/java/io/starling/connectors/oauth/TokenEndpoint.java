@@ -6,6 +6,7 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
+import io.starling.documents.json.Json;
 import io.starling.kit.http.TokenSource.Token;
 import io.starling.kit.http.Upstream;
 import io.starling.kit.http.Upstreams;
@@ -16,9 +17,12 @@ import io.starling.wamp.uri.Uri;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Requests tokens from an issuer, through the node's HTTP client. Thread-safe. */
 public record TokenEndpoint(
@@ -61,22 +65,38 @@ public record TokenEndpoint(
             TIMEOUT,
             0);
     return http.send(loop.get(), Upstream.originOf(client.tokenUrl()), request)
-        .thenApply(response -> parse(response, messages));
+        .thenApply(TokenEndpoint::parse);
   }
 
   /** The SDK's own parser would refuse the many tokens that come without {@code token_type}. */
-  private static Token parse(Upstreams.Response response, TokenMessages messages) {
+  private static Token parse(Upstreams.Response response) {
     Token token = Token.in(response);
     if (token != null) {
       return token;
     }
     int status = response.status();
-    String error = messages.error(status, new String(response.body(), StandardCharsets.UTF_8));
+    String error = errorIn(response);
     throw new NoToken(
         "the token endpoint responded with status "
             + status
             + (status / 100 == 2 ? ", but without a valid access_token" : "")
             + (error.isEmpty() ? "" : ": " + JWT.matcher(error).replaceAll("(hidden)")),
         RetryAfter.parse(response.headers().get(HttpHeaderNames.RETRY_AFTER), Instant.now()));
+  }
+
+  /**
+   * Returns the code and the description of an error; empty if the response has neither. The SDK's
+   * parser removes quotes and non-ASCII characters, so an echoed secret would escape its mask.
+   */
+  private static String errorIn(Upstreams.Response response) {
+    String body = new String(response.body(), StandardCharsets.UTF_8);
+    if (!(Json.readOrText(body) instanceof Map<?, ?> json)) {
+      return "";
+    }
+    Map<?, ?> error = json.get("error") instanceof Map<?, ?> nested ? nested : json;
+    return Stream.of("error", "error_description", "message")
+        .filter(key -> error.get(key) instanceof String)
+        .map(key -> String.valueOf(error.get(key)).replaceAll("\\p{Cc}++", " "))
+        .collect(Collectors.joining(": "));
   }
 }

@@ -4,7 +4,7 @@ import io.starling.kit.FeatureLibrary;
 import java.util.List;
 import java.util.Map;
 
-/** Writes token requests and reads their errors. Its implementation is in {@code lib/oauth2}. */
+/** Writes token requests. Its implementation is in {@code lib/oauth2}. */
 public interface TokenMessages {
 
   /** The headers and the form of a token request. */
@@ -21,7 +21,4 @@ public interface TokenMessages {
    * @throws IllegalArgumentException if the client's settings cannot be used
    */
   Request request(OAuthClient client);
-
-  /** Returns the code and the description in an error response; empty if it has none. */
-  String error(int status, String body);
 }
