@@ -263,4 +263,55 @@ class ConnectorFailuresTest {
     patiently().until(() -> requestsWith("broken", "event 3") == 4);
     assertThat(requestsWith("broken", "event 4")).isZero();
   }
+
+  @ParameterizedTest
+  @ValueSource(ints = {401, 403})
+  void aWebhookWhoseSignatureIsRefusedIsBlocked(int status) {
+    String name = "unsigned" + status;
+    site.service.on(name, _ -> Response.of(status, ""));
+    site.administer(
+        "webhook.add",
+        "shop",
+        Map.of("name", name, "topic", "com." + name, "url", site.service.url() + "/" + name));
+
+    for (int i = 0; i < 5; i++) {
+      site.administer("webhook.test", "shop", name);
+    }
+
+    assertThat(site.status("webhook-" + name)).contains("state=blocked", "status " + status);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2 << 10, 1 << 20})
+  void anErrorPageAboveTheSizeLimitKeepsItsStatusAndDelay(int size) {
+    String name = "verbose" + size;
+    site.service.on(name, _ -> Response.of(503, "x".repeat(size), "Retry-After", "20"));
+    site.load(name, "response_size: 1KiB", "method: GET");
+
+    assertThat(site.error(name, Map.of()).kwargs())
+        .containsEntry("status", 503L)
+        .containsEntry("retry_after_ms", 20_000L)
+        .containsEntry("body", "");
+  }
+
+  @Test
+  void aResponseThatCannotBeParsedIsInTheErrorUnlessTheResultSelectsAPart() {
+    site.service.on("garbled", _ -> Response.of(201, "created for " + ConnectorSite.KEY));
+    site.load("garbled", "login: {type: bearer, token: {secret: key}}", "method: POST");
+
+    assertThat(site.error("garbled", Map.of()).kwargs())
+        .containsEntry("status", 201L)
+        .containsEntry("body", "created for (hidden)");
+    site.load("garbled", "", "method: POST, result: '{{response.body.id}}'");
+    assertThat(site.error("garbled", Map.of()).kwargs()).doesNotContainKey("body");
+  }
+
+  @Test
+  void theErrorOfARedirectNamesItsTargetWithoutSecrets() {
+    site.service.on("private", request -> Response.of(308, "", "Location", request.target() + "/"));
+    site.load("moved", "{secret: url}", "", "method: GET");
+
+    assertThat(site.error("moved", Map.of()).kwargs())
+        .containsEntry("location", "/private/(hidden)/");
+  }
 }

@@ -2,6 +2,7 @@ package io.starling.connectors.call;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.netty.handler.codec.http.HttpHeaderNames;
 import io.starling.connectors.document.Connector;
 import io.starling.connectors.document.Login;
 import io.starling.connectors.document.Procedure;
@@ -88,6 +89,12 @@ final class ConnectorSecrets {
 
   SecretMask ofErrors() {
     return masks().ofErrors();
+  }
+
+  /** Returns the {@code Location} of a redirect, without secrets; null for any other response. */
+  @Nullable String redirectTarget(Response response) {
+    String location = response.headers().get(HttpHeaderNames.LOCATION);
+    return location == null || response.status() / 100 != 3 ? null : ofErrors().hide(location);
   }
 
   /** Returns the mask for a result. It hides literals only if the response names one of them. */

@@ -64,7 +64,7 @@ record OperationBinding(Procedure procedure, ConnectorSecrets secrets) implement
     Object body =
         isSeeOther
             ? Map.of("location", response.headers().get(HttpHeaderNames.LOCATION))
-            : ResponseBody.decode(response, memory);
+            : decode(response, memory);
     Expression result = procedure.result();
     if (result == null) {
       return response.body().length == 0 && !isSeeOther
@@ -87,6 +87,16 @@ record OperationBinding(Procedure procedure, ConnectorSecrets secrets) implement
     return Collections.singletonList(mask.hideIn(context.written(result.valueIn(context))));
   }
 
+  private @Nullable Object decode(Response response, LongConsumer memory) {
+    try {
+      return ResponseBody.decode(response, memory);
+    } catch (Failure malformed) {
+      malformed.with("status", (long) response.status());
+      // A result expression may exist to keep the rest of the body from callers.
+      throw procedure.result() == null ? malformed.with("body", errorText(response)) : malformed;
+    }
+  }
+
   /** 303 means that the service has performed the request, so a caller must not repeat it. */
   private boolean isSeeOther(Response response) {
     HttpMethod method = procedure.request().method();
@@ -98,6 +108,10 @@ record OperationBinding(Procedure procedure, ConnectorSecrets secrets) implement
 
   private Failure error(Response response, LongConsumer memory) {
     Failure failure = Failure.ofStatus(response.status()).with("body", errorBody(response, memory));
+    String location = secrets.redirectTarget(response);
+    if (location != null) {
+      failure.with("location", location);
+    }
     Duration delay =
         RetryAfter.parse(response.headers().get(HttpHeaderNames.RETRY_AFTER), Instant.now());
     return delay.isZero() ? failure : failure.with("retry_after_ms", delay.toMillis());
@@ -112,8 +126,12 @@ record OperationBinding(Procedure procedure, ConnectorSecrets secrets) implement
         // The status matters more, and the caller still gets the text.
       }
     }
+    return errorText(response);
+  }
+
+  private String errorText(Response response) {
     // Secrets are hidden before the text is cut, which could leave a part of one.
-    String text = secrets.ofErrors().hide(new String(body, UTF_8));
+    String text = secrets.ofErrors().hide(new String(response.body(), UTF_8));
     return text.substring(0, Math.min(text.length(), ERROR_BODY_MAX));
   }
 }

@@ -25,6 +25,9 @@ final class ResponseBuffer implements AnswerReader {
   private final LongConsumer memory;
   private final ByteArrayOutputStream body = new ByteArrayOutputStream(0);
 
+  private int status;
+  private long length;
+
   /** Kept because a refusal from the client's timer does not end the request. */
   private @Nullable RuntimeException refusal;
 
@@ -41,21 +44,24 @@ final class ResponseBuffer implements AnswerReader {
   }
 
   @Override
-  public void begun(int status, HttpHeaders headers) {}
+  public void begun(int status, HttpHeaders headers) {
+    this.status = status;
+  }
 
   @Override
   public CompletableFuture<?> received(byte[] piece) {
-    if (keepsBody) {
+    length += piece.length;
+    if (!keepsBody) {
+      body.write(piece, 0, Math.min(piece.length, START_BYTES - body.size()));
+    } else if (!isOversizedError(status, length)) {
       try {
-        requireRoom(body.size() + (long) piece.length);
+        requireRoom(length);
         memory.accept(3L * piece.length); // The buffer doubles, and is copied at the end.
       } catch (RuntimeException full) {
         refusal = full;
         throw full;
       }
       body.writeBytes(piece);
-    } else {
-      body.write(piece, 0, Math.min(piece.length, START_BYTES - body.size()));
     }
     return TAKEN;
   }
@@ -65,10 +71,18 @@ final class ResponseBuffer implements AnswerReader {
     if (!keepsBody && body.size() == 0) {
       var _ = received(response.body());
     }
+    if (keepsBody && isOversizedError(response.status(), length + response.body().length)) {
+      return new Response(response.status(), response.headers(), new byte[0]);
+    }
     requireRoom(keepsBody ? response.body().length : 0);
     return body.size() == 0
         ? response
         : new Response(response.status(), response.headers(), body.toByteArray());
+  }
+
+  /** Such a response loses its body, because the caller still needs its status and headers. */
+  private boolean isOversizedError(int status, long size) {
+    return status / 100 != 2 && size > limit;
   }
 
   private void requireRoom(long size) {

@@ -21,6 +21,7 @@ import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +45,7 @@ public final class RunningConnector implements AutoCloseable {
   private static final LossCause UNREACHABLE =
       LossCause.live("unreachable", "the service was unreachable", "see starling connector status");
 
+  private static final Set<Long> LOGIN_REFUSALS = Set.of(401L, 403L);
   private static final int CAUSES_MAX = 5;
 
   /** An issuer's error description can be of any length. */
@@ -159,7 +161,7 @@ public final class RunningConnector implements AutoCloseable {
   private static CallCounts.Meaning meaning(Failure failure) {
     boolean isAboutTheCall =
         failure.kwargs().get("status") instanceof Long status
-            ? status / 100 == 4 && !failure.error().equals(WampUris.NOT_AUTHORIZED)
+            ? status / 100 == 4 && !LOGIN_REFUSALS.contains(status)
             : failure.error().equals(WampUris.PAYLOAD_SIZE_EXCEEDED);
     return isAboutTheCall ? CallCounts.Meaning.REFUSED : CallCounts.Meaning.FAILED;
   }

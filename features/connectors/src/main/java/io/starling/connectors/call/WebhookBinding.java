@@ -191,9 +191,12 @@ final class WebhookBinding implements Binding {
   }
 
   private String textOf(Response response) {
-    return ResponseBody.isCompressed(response)
-        ? "(compressed)"
-        : secrets.ofErrors().hide(new String(response.body(), StandardCharsets.UTF_8));
+    String body =
+        ResponseBody.isCompressed(response)
+            ? "(compressed)"
+            : secrets.ofErrors().hide(new String(response.body(), StandardCharsets.UTF_8));
+    String location = secrets.redirectTarget(response);
+    return location == null ? body : "Location: " + location + " " + body;
   }
 
   /** Decides whether a refused event becomes a dead letter, so that later events can continue. */
