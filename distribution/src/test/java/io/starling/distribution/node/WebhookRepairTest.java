@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.starling.client.CallRequest;
 import io.starling.distribution.node.RecordingService.Request;
 import io.starling.distribution.node.RecordingService.Response;
 import io.starling.kit.http.WebhookSignature;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -183,6 +185,7 @@ class WebhookRepairTest {
       delimiter = '|',
       value = {
         "add shop a com.a ftp://example.com | the URL: expected a URL",
+        "add shop a com.a https://ann:pw@example.com | in the webhook's connector",
         "add shop a com.a secret:nothing | the URL: ",
         "add shop A.b com.a https://example.com | the name: expected",
         "add shop a com.a https://example.com --signing-secret key | the signing secret: ",
@@ -237,5 +240,32 @@ class WebhookRepairTest {
                     .doesNotContain("webhook-named"));
     assertThatThrownBy(() -> site.administer("history.delete", "shop", "com.named"))
         .hasMessageContaining("of webhook named");
+  }
+
+  @Test
+  void theLogNamesTheTargetOfARedirectWithoutSecrets() {
+    site.service.on(
+        "slash", request -> Response.of(308, "Moved", "Location", request.target() + "/"));
+    add("slash", "/slash/" + ConnectorSite.URL_TOKEN);
+
+    assertThat(webhook("test shop slash")).contains("Location: /slash/(hidden)/ Moved");
+  }
+
+  @Test
+  void aWebhookWithoutItsConnectorIsListedWithTheReasonWhyItWaits() {
+    add("orphan", "/orphan");
+    site.admin
+        .call(
+            CallRequest.to("starling.connector.delete")
+                .withArgs("shop", "webhook-orphan")
+                .withKwargs(Map.of("force", true)))
+        .join();
+
+    site.client.publish("com.orphan", 1).join();
+
+    await()
+        .pollInterval(Duration.ofMillis(500))
+        .untilAsserted(
+            () -> assertThat(webhook("list shop")).containsPattern("orphan .* webhook.orphan"));
   }
 }

@@ -9,6 +9,8 @@ import io.starling.kit.report.WebhookName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -102,26 +104,31 @@ public final class WebhookCommand {
           "pending",
           "dead_letters",
           "next_attempt",
+          "waits",
           "last_error");
       return 0;
     }
   }
 
+  /** Includes a webhook that has lost one of its parts, because its events can still pile up. */
   private static List<Map<String, Object>> webhooks(Procedures node, String realm) {
-    Map<Object, Map<String, Object>> consumers = byName(node.rows("consumer.list", realm));
-    Map<Object, Map<String, Object>> statuses = byName(node.rows("connector.status", realm));
+    Map<String, Map<String, Object>> consumers = byName(node.rows("consumer.list", realm));
+    Map<String, Map<String, Object>> statuses = byName(node.rows("connector.status", realm));
+    Map<String, Map<String, Object>> connectors = byName(node.rows("connector.list", realm));
+    Set<String> documents = new TreeSet<>(connectors.keySet());
+    documents.addAll(consumers.keySet());
+
     List<Map<String, Object>> webhooks = new ArrayList<>();
-    for (Map<String, Object> connector : node.rows("connector.list", realm)) {
-      WebhookName name = WebhookName.ofDocument(String.valueOf(connector.get("name")));
-      if (name != null) {
-        Map<String, Object> row = Procedures.row(consumers.get(name.document()));
+    for (String document : documents) {
+      WebhookName name = WebhookName.ofDocument(document);
+      Map<String, Object> connector = connectors.get(document);
+      Map<String, Object> row = Procedures.row(consumers.get(document));
+      if (name != null && (connector != null || name.procedure().equals(row.get("procedure")))) {
         row.put("name", name.text());
-        row.put(
-            "url",
-            connector.get("base_url") instanceof Map<?, ?> named
-                ? WebhookEditor.SECRET_URL + named.get("secret")
-                : String.valueOf(connector.get("base_url")));
-        if (Boolean.TRUE.equals(Procedures.row(statuses.get(name.document())).get("paused"))) {
+        if (connector != null) {
+          row.put("url", urlOf(connector));
+        }
+        if (Boolean.TRUE.equals(Procedures.row(statuses.get(document)).get("paused"))) {
           row.put("paused", true);
         }
         webhooks.add(row);
@@ -130,7 +137,13 @@ public final class WebhookCommand {
     return webhooks;
   }
 
-  private static Map<Object, Map<String, Object>> byName(List<Map<String, Object>> rows) {
+  private static String urlOf(Map<String, Object> connector) {
+    return connector.get("base_url") instanceof Map<?, ?> named
+        ? WebhookEditor.SECRET_URL + named.get("secret")
+        : String.valueOf(connector.get("base_url"));
+  }
+
+  private static Map<String, Map<String, Object>> byName(List<Map<String, Object>> rows) {
     return rows.stream()
         .collect(Collectors.toMap(row -> String.valueOf(row.get("name")), row -> row));
   }

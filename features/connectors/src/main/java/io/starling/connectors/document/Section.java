@@ -9,6 +9,7 @@ import io.starling.settings.Durations;
 import io.starling.settings.Secret;
 import io.starling.settings.Suggestion;
 import java.net.URI;
+import java.net.URISyntaxException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -19,6 +20,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +49,7 @@ public final class Section {
           "accept-encoding");
 
   private static final int TOKEN_MIN = 8;
+  private static final Pattern ORIGIN = Pattern.compile("https?://[^/?#]*+");
 
   /** Stands for a URL that is invalid, or whose secret only a node can read. */
   private static final URI UNKNOWN_URL = URI.create("https://invalid");
@@ -233,16 +237,12 @@ public final class Section {
     if (isSecret ? !hasSecrets() : !(get(key) instanceof String)) {
       return UNKNOWN_URL;
     }
-    URI url = parseUrl(text);
-    if (url == null) {
-      fault(
-          key,
-          "expected a URL such as https://api.example.com/v1"
-              + (text.contains("@")
-                  ? "; put the user and password under 'login', not in the URL"
-                  : ""));
+    String mistake = mistakeInUrl(text);
+    if (mistake != null) {
+      fault(key, "expected a URL such as https://api.example.com/v1; " + mistake);
       return UNKNOWN_URL;
     }
+    URI url = URI.create(URI.create(text).toASCIIString());
     if (isSecret) {
       addTokensIn(url);
     }
@@ -256,13 +256,27 @@ public final class Section {
         .forEach(part -> secrets.add(Secret.of(part)));
   }
 
-  private static @Nullable URI parseUrl(String text) {
+  private static @Nullable String mistakeInUrl(String text) {
+    Matcher origin = ORIGIN.matcher(text);
+    if (!origin.lookingAt()) {
+      return "it must start with http:// or https://";
+    }
+    if (origin.group().contains("@")) {
+      return "put the user and password under 'login', not in the URL";
+    }
+    if (text.contains("#")) {
+      return "remove the part from '#' on, or write %23 for that character";
+    }
     try {
-      URI url = URI.create(URI.create(text).toASCIIString());
-      Upstream _ = Upstream.originOf(url);
-      return text.matches("https?://[^/?#@]++(?:[/?][^#]*+)?") ? url : null;
+      Upstream _ = Upstream.of(origin.group());
     } catch (IllegalArgumentException malformed) {
+      return "its host or port is invalid";
+    }
+    try {
+      URI _ = new URI(text);
       return null;
+    } catch (URISyntaxException malformed) {
+      return "character " + (malformed.getIndex() + 1) + " must be removed or percent-encoded";
     }
   }
 

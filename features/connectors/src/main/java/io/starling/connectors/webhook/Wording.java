@@ -35,7 +35,7 @@ public final class Wording {
           Rule.of(
               "dead_letter: matches the webhook's topic, so it",
               "the topic: includes the webhook's dead-letter topic, so the webhook"),
-          Rule.of("belong in login", "belong in the login of the webhook's connector"),
+          Rule.of("under 'login'", "under 'login' in the webhook's connector"),
           // An edit of a webhook cannot be forced.
           Rule.of(
               "(this edit would discard .*)\\. Use --force to do it anyway",

@@ -46,6 +46,26 @@ class ConnectorKindTest {
         .hasMessageContaining("(line 3)");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      textBlock =
+          """
+          example.com/s3cret              ; it must start with http:// or https://
+          'https://example.com/s3cret '   ; character 27 must be removed or percent-encoded
+          https://example.com/s3cret?a=|  ; character 30 must be removed or percent-encoded
+          https://example.com/@s3cret#top ; remove the part from '#' on
+          https://ann:s3cret@example.com  ; put the user and password under 'login'
+          https://example.com:99999       ; its host or port is invalid
+          """)
+  void anInvalidUrlIsExplainedButNotQuoted(String url, String reason) {
+    String document = "{name: a, base_url: '" + url + "', procedures: [{uri: a}]}";
+
+    assertThatThrownBy(() -> new ConnectorKind().check(document))
+        .hasMessageContaining(reason)
+        .hasMessageNotContaining("s3cret");
+  }
+
   @Test
   void aHostCanHaveAnUnderscore() {
     Connector connector =
