@@ -244,7 +244,7 @@ public final class ClusterNode implements AutoCloseable {
     return started().counters();
   }
 
-  /** Returns whether some other node has told this one all that it has, or none can be reached. */
+  /** Returns whether this node has the data of the members that are up, or has stopped waiting. */
   public boolean isReady() {
     Mesh present = mesh;
     return present != null && present.isReady();

@@ -143,6 +143,14 @@ final class MemberLinks implements Effects<MemberMessage> {
     return outOfReach;
   }
 
+  /**
+   * Returns whether the table shows that all linked nodes are up. Until then it is older than the
+   * links, and {@link #outOfReach} is incomplete.
+   */
+  boolean reflectsLinks() {
+    return membership.up().containsAll(links.keySet());
+  }
+
   /** Returns whether there are links to all members. */
   boolean isWhole() {
     return isWhole;

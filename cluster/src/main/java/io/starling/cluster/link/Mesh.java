@@ -161,7 +161,13 @@ public final class Mesh implements AutoCloseable {
     this.bypass = new Bypass(node.id(), members, links, neighbours, pendingConnections);
     this.startupSync =
         new StartupSync(
-            links, localNode, neighbours, place.durable(), settings.waitForOthers(), startupClock);
+            links,
+            localNode,
+            neighbours,
+            members,
+            place.durable(),
+            settings.waitForOthers(),
+            startupClock);
     String exclusion = members.exclusion();
     if (exclusion != null) {
       localNode.refused(exclusion);
@@ -276,7 +282,7 @@ public final class Mesh implements AutoCloseable {
     return new Totals(counts, links, members, place.durable());
   }
 
-  /** Returns whether some other node has told this one all that it has, or none can be reached. */
+  /** Returns whether this node has the data of the members that are up, or has stopped waiting. */
   public boolean isReady() {
     return startupSync.isReady();
   }

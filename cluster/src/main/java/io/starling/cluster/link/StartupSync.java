@@ -4,23 +4,28 @@ import io.netty.util.concurrent.Future;
 import io.starling.cluster.port.Correspondent;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Waits until this node is together with the others, and has what they had to tell.
+ * Waits until this node is linked to all members that are up, and has their data.
  *
- * <p>It waits as long as others tell something. When nothing comes any more, because nobody is
- * there or all hang, it gives up after a time.
+ * <p>It waits as long as links open or data arrives. It gives up after a time without progress, so
+ * that a node also starts when the others are stopped, hang or are out of reach.
  *
  * <p>Threads: confined to the cluster's event loop, but for what blocks.
  */
 final class StartupSync {
+
+  private static final Logger LOG = LoggerFactory.getLogger(StartupSync.class);
 
   private static final long CHECK_MILLIS = 10;
 
@@ -33,6 +38,7 @@ final class StartupSync {
   private final Links links;
   private final LocalNode localNode;
   private final Neighbours neighbours;
+  private final MemberLinks members;
   private final Correspondent durable;
   private final long waitNanos;
   private final LongSupplier clock;
@@ -58,12 +64,14 @@ final class StartupSync {
       Links links,
       LocalNode localNode,
       Neighbours neighbours,
+      MemberLinks members,
       Correspondent durable,
       Duration wait,
       LongSupplier clock) {
     this.links = links;
     this.localNode = localNode;
     this.neighbours = neighbours;
+    this.members = members;
     this.durable = durable;
     this.waitNanos = wait.toNanos();
     this.clock = clock;
@@ -81,7 +89,9 @@ final class StartupSync {
     boolean isSearched = neighbours.isSearched();
     boolean isAlone = !localNode.isRefused() && !isLinked && isSearched && !neighbours.mayExist();
     List<NodeLink> missing = links.all().stream().filter(link -> !isTaughtBy(link)).toList();
-    if (isAlone || (isLinked && isSearched && missing.isEmpty())) {
+    // A failed attempt also ends the search at an address, so the search alone is not enough.
+    boolean hasAllLinks = isSearched && members.reflectsLinks() && members.outOfReach().isEmpty();
+    if (isAlone || (isLinked && hasAllLinks && missing.isEmpty())) {
       end(true);
       return;
     }
@@ -90,6 +100,11 @@ final class StartupSync {
       if (!over.isDone()) {
         show.run();
         over.complete(isTaught);
+      }
+      if (isTaught && !members.outOfReach().isEmpty()) {
+        LOG.atWarn()
+            .addKeyValue("nodes", String.join(", ", members.outOfReach()))
+            .log("starting without the routes of some nodes that are up");
       }
       if (isTaught || !isLinked) {
         end(isTaught);
@@ -121,12 +136,11 @@ final class StartupSync {
   }
 
   private String describe(List<NodeLink> missing) {
-    return missing.isEmpty()
+    Set<String> names = new TreeSet<>(members.outOfReach());
+    missing.forEach(link -> names.add(link.peer().node().name()));
+    return names.isEmpty()
         ? "other nodes"
-        : missing.stream().map(link -> link.peer().node().name()).collect(Collectors.joining(", "))
-            + ", "
-            + durable.learned()
-            + " entries so far";
+        : String.join(", ", names) + ", " + durable.learned() + " entries so far";
   }
 
   private void again(Runnable check) {
