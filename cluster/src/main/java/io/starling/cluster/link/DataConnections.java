@@ -2,6 +2,7 @@ package io.starling.cluster.link;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
+import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import io.starling.cluster.link.Greeting.LaneOpened;
 import io.starling.cluster.link.Greeting.Ready;
 import io.starling.cluster.wire.WireViolation;
@@ -95,6 +96,7 @@ final class DataConnections implements Lane.Owner {
       return;
     }
     begun.add(lane);
+    owner.laneAdvanced();
     if (areOpen()) {
       node.open(home.loops(), List.of(lanes));
       owner.lanesOpen();
@@ -182,6 +184,7 @@ final class DataConnections implements Lane.Owner {
       FrameChannel connection = connection();
       if (ControlLine.acceptorOf(connection).equals(control.acceptor())) {
         connection.send(GreetingCodec.write(new LaneOpened(terms.ticket(), number)));
+        owner.laneAdvanced();
       } else {
         owner.laneFailed(
             "several nodes answer at " + connection.remote() + "; each node needs its own address");
@@ -202,6 +205,9 @@ final class DataConnections implements Lane.Owner {
 
     @Override
     public void closed(@Nullable Throwable cause) {
+      if (cause instanceof SslHandshakeTimeoutException) {
+        owner.laneTimedOut();
+      }
       owner.laneFailed("a data connection failed" + NodeLink.because(cause));
     }
   }

@@ -29,6 +29,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
@@ -47,7 +48,8 @@ import org.slf4j.LoggerFactory;
  * itself, which says nothing of who it is: that is what the {@link Handshake} proves, bound to the
  * very connection.
  *
- * <p>Threads: safe for all. Making and reloading read files and block.
+ * <p>Threads: handlers are made on the cluster's event loop. The rest is safe for all; making and
+ * reloading read files and block.
  */
 final class LinkTls {
 
@@ -72,7 +74,7 @@ final class LinkTls {
   private record Read(Contexts contexts, X509Certificate certificate) {}
 
   private final @Nullable Tls files;
-  private final long timeoutMillis;
+  private final HandshakeTimeout timeout;
   private volatile Contexts current;
   private volatile @Nullable X509Certificate certificate;
   private List<FileTime> readAt;
@@ -84,9 +86,9 @@ final class LinkTls {
    * @param timeout how long a handshake of TLS may take
    * @throws IOException when the files cannot be read or do not fit together
    */
-  LinkTls(@Nullable Tls files, Duration timeout) throws IOException {
+  LinkTls(@Nullable Tls files, HandshakeTimeout timeout) throws IOException {
     this.files = files;
-    this.timeoutMillis = timeout.toMillis();
+    this.timeout = timeout;
     this.readAt = times();
     if (files == null) {
       this.current = selfMade();
@@ -173,13 +175,18 @@ final class LinkTls {
           case CONTROL -> current.control.dialling.newHandler(allocator);
           case DATA -> current.data.dialling.newHandler(allocator, DATA, -1);
         };
-    handler.setHandshakeTimeoutMillis(timeoutMillis);
+    handler.setHandshakeTimeoutMillis(timeoutMillis());
     return handler;
+  }
+
+  private long timeoutMillis() {
+    return TimeUnit.NANOSECONDS.toMillis(timeout.nanos(System.nanoTime()));
   }
 
   /** Makes the handler of a connection that comes from another node. */
   ChannelHandler accepting() {
     Contexts contexts = current;
+    long timeoutMillis = timeoutMillis();
     return new SniHandler(
         (Mapping<String, SslContext>)
             name -> (DATA.equals(name) ? contexts.data : contexts.control).accepting,

@@ -337,6 +337,11 @@ final class Links implements NodeLink.Home {
   }
 
   @Override
+  public HandshakeTimeout handshakeTimeout() {
+    return sockets.handshakeTimeout();
+  }
+
+  @Override
   public boolean hasNoSecret() {
     return hasNoSecret;
   }

@@ -137,7 +137,7 @@ final class Neighbours {
   }
 
   /** A node that hangs, or has just been, says nothing: that is no stranger's silence. */
-  private boolean isWhereANodeIs(PendingConnection guest) {
+  boolean isWhereANodeIs(PendingConnection guest) {
     return guest.side() == Side.DIALER
         ? book.hasAnswered(guest.remote()) || known.isAt(Endpoint.of(guest.remote()))
         : known.isOn(guest.host());

@@ -74,6 +74,8 @@ final class NodeLink implements FrameChannel.Owner, Admission.Present {
 
     Limits limits();
 
+    HandshakeTimeout handshakeTimeout();
+
     /** Returns whether certificates alone prove who belongs to the cluster. */
     boolean hasNoSecret();
 
@@ -119,7 +121,8 @@ final class NodeLink implements FrameChannel.Owner, Admission.Present {
   private final RouteExchange routes;
   private final StateTransfer stateTransfer;
   private final DataConnections lanes;
-  private long began;
+  private final long stepLimit;
+  private long stepBegan;
   private final long sentBefore;
   private final long receivedBefore;
   private boolean up;
@@ -141,7 +144,8 @@ final class NodeLink implements FrameChannel.Owner, Admission.Present {
     this.routes = new RouteExchange(home.routes(), home.core(), node, this.control);
     this.stateTransfer = new StateTransfer(home.core(), node, home.eventLoop());
     this.heartbeats = new Heartbeats(home, terms.peer(), node, this.control, this::traffic);
-    this.began = now;
+    this.stepLimit = home.handshakeTimeout().nanos(now);
+    this.stepBegan = now;
     this.sentBefore = node.counts().get(ClusterCounter.EVENTS_SENT);
     this.receivedBefore = node.counts().get(ClusterCounter.EVENTS_RECEIVED);
   }
@@ -163,6 +167,11 @@ final class NodeLink implements FrameChannel.Owner, Admission.Present {
     lanes.shortcut().controlMoved();
   }
 
+  /** Called when a data connection has come one step closer to being open. */
+  void laneAdvanced() {
+    stepBegan = System.nanoTime();
+  }
+
   /** Called when all data connections have arrived on their loops. */
   void lanesOpen() {
     node.setReachable(true);
@@ -175,6 +184,11 @@ final class NodeLink implements FrameChannel.Owner, Admission.Present {
     }
   }
 
+  /** Called when the TLS handshake of a data connection has timed out; it then fails. */
+  void laneTimedOut() {
+    home.handshakeTimeout().expired(stepLimit, System.nanoTime());
+  }
+
   /** Called for each data connection that fails. */
   void laneFailed(String why) {
     end(why);
@@ -183,6 +197,7 @@ final class NodeLink implements FrameChannel.Owner, Admission.Present {
 
   private void goUp() {
     up = true;
+    heartbeats.liveness().heard(System.nanoTime()); // The wait for data connections is no silence.
     control.setOnDemand(
         home.relay()
             .add(
@@ -345,9 +360,10 @@ final class NodeLink implements FrameChannel.Owner, Admission.Present {
       return; // Its data connections are still closing.
     }
     heartbeats.liveness().stoodStill(stoodStill);
-    began += stoodStill;
+    stepBegan += stoodStill;
     if (!up) {
-      if (now - began > home.limits().handshakeTimeout().toNanos()) {
+      if (now - stepBegan > stepLimit) {
+        home.handshakeTimeout().expired(stepLimit, now);
         end("its data connections took too long");
       }
     } else {
@@ -453,9 +469,9 @@ final class NodeLink implements FrameChannel.Owner, Admission.Present {
     return routes.isComplete() && stateTransfer.isDone();
   }
 
-  /** Grows while the other node tells what it has. */
+  /** Grows while the link opens, and while the other node sends its data. */
   long taught() {
-    return routes.progress() + (up ? 1 : 0) + (stateTransfer.isDone() ? 1 : 0);
+    return routes.progress() + (up ? 2 : 1) + (stateTransfer.isDone() ? 1 : 0);
   }
 
   /** Returns what the other node makes its ids with; null when it has not told yet. */

@@ -2,6 +2,7 @@ package io.starling.cluster.link;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
+import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import io.netty.util.concurrent.Future;
 import io.starling.cluster.link.Greeting.Agreed;
 import io.starling.cluster.link.Greeting.LaneOpened;
@@ -37,7 +38,11 @@ final class PendingConnection implements FrameChannel.Owner, Handshake.Judge {
 
     List<byte[]> secrets();
 
+    /** Returns how long the next step of a handshake may take. */
     long timeoutNanos();
+
+    /** Called when a step has taken longer than its limit; {@link #ended} follows. */
+    void timedOut(PendingConnection pendingConnection, long limitNanos);
 
     /** Returns why not to go on with a node that was dialled; null to go on. */
     @Nullable Refusal greet(PendingConnection pendingConnection, Hello peer);
@@ -75,6 +80,7 @@ final class PendingConnection implements FrameChannel.Owner, Handshake.Judge {
   private @Nullable Future<?> timeout;
   private @Nullable Handshake handshake;
   private @Nullable Hello peer;
+  private long limitNanos;
   private boolean counted;
   private boolean over;
 
@@ -94,13 +100,23 @@ final class PendingConnection implements FrameChannel.Owner, Handshake.Judge {
   /** The connection is there or on its way: it has a time limit from now on. */
   void begin(FrameChannel begun) {
     connection = begun;
+    awaitNextStep();
+  }
+
+  /** Restarts the time limit. A handshake has a fixed number of steps, so it stays bounded. */
+  private void awaitNextStep() {
+    cancelTimeout();
+    FrameChannel open = connection();
+    limitNanos = home.timeoutNanos();
     timeout =
-        begun
-            .eventLoop()
-            .schedule(
-                () -> begun.fail(new TimeoutException()),
-                home.timeoutNanos(),
-                TimeUnit.NANOSECONDS);
+        open.eventLoop()
+            .schedule(() -> open.fail(new TimeoutException()), limitNanos, TimeUnit.NANOSECONDS);
+  }
+
+  private void cancelTimeout() {
+    if (timeout != null) {
+      timeout.cancel(false);
+    }
   }
 
   Side side() {
@@ -156,6 +172,7 @@ final class PendingConnection implements FrameChannel.Owner, Handshake.Judge {
 
   @Override
   public void opened() {
+    awaitNextStep();
     Octets exporter = LinkTls.exporter(side, connection().tls());
     if (exporter == null) {
       return; // A data connection, which shows its ticket.
@@ -187,7 +204,7 @@ final class PendingConnection implements FrameChannel.Owner, Handshake.Judge {
     present.take(greeting);
     peer = present.peer();
     switch (present.outcome()) {
-      case null -> {}
+      case null -> awaitNextStep();
       case Outcome.Linked link -> {
         end();
         home.agreed(this, link);
@@ -225,6 +242,9 @@ final class PendingConnection implements FrameChannel.Owner, Handshake.Judge {
   public void closed(@Nullable Throwable cause) {
     if (!over) {
       end();
+      if (cause instanceof TimeoutException || cause instanceof SslHandshakeTimeoutException) {
+        home.timedOut(this, limitNanos);
+      }
       home.ended(this, new Outcome.Ended(refusal(cause), peer, false));
     }
   }
@@ -241,9 +261,7 @@ final class PendingConnection implements FrameChannel.Owner, Handshake.Judge {
 
   private void end() {
     over = true;
-    if (timeout != null) {
-      timeout.cancel(false);
-    }
+    cancelTimeout();
   }
 
   // For the handshake.

@@ -103,7 +103,15 @@ final class PendingConnections implements PendingConnection.Home {
 
   @Override
   public long timeoutNanos() {
-    return settings.limits().handshakeTimeout().toNanos();
+    return sockets.handshakeTimeout().nanos(System.nanoTime());
+  }
+
+  /** A stranger that keeps silent must not gain time by it. */
+  @Override
+  public void timedOut(PendingConnection guest, long limitNanos) {
+    if (neighbours.isWhereANodeIs(guest)) {
+      sockets.handshakeTimeout().expired(limitNanos, System.nanoTime());
+    }
   }
 
   @Override

@@ -47,6 +47,7 @@ final class Sockets implements AutoCloseable {
 
   private final IoBackend io;
   private final ByteBufAllocator allocator;
+  private final HandshakeTimeout handshakeTimeout;
   private final LinkTls tls;
   private final int connectMillis;
   private final EventLoopGroup group;
@@ -57,7 +58,8 @@ final class Sockets implements AutoCloseable {
       throws IOException {
     this.io = io;
     this.allocator = allocator;
-    this.tls = new LinkTls(settings.tls(), settings.limits().handshakeTimeout());
+    this.handshakeTimeout = new HandshakeTimeout(settings.limits().handshakeTimeout());
+    this.tls = new LinkTls(settings.tls(), handshakeTimeout);
     this.connectMillis = (int) settings.limits().handshakeTimeout().toMillis();
     this.group =
         new MultiThreadIoEventLoopGroup(
@@ -108,6 +110,10 @@ final class Sockets implements AutoCloseable {
   /** Returns the addresses that are listened on, with the ports that were chosen. */
   List<InetSocketAddress> addresses() {
     return listening.stream().map(server -> (InetSocketAddress) server.localAddress()).toList();
+  }
+
+  HandshakeTimeout handshakeTimeout() {
+    return handshakeTimeout;
   }
 
   /** Returns the encryption, which can be renewed. */

@@ -193,7 +193,7 @@ public record ClusterSettings(
    *     above it events are dropped and calls refused
    * @param silence how long another node may say nothing before it gets no new calls; after twice
    *     the time the link to it ends
-   * @param handshakeTimeout how long a connection may take until both ends have proven themselves
+   * @param handshakeTimeout how long each step of opening a link may take, unless steps time out
    * @param tunnels how many links the node carries for others that cannot reach each other
    * @param ringThreshold the number of links up to which all of them stay connected
    * @param idleTimeout how long the connections of an unused link stay open above that number
@@ -222,7 +222,9 @@ public record ClusterSettings(
               fallback = "5s",
               min = "10ms",
               max = "10m",
-              doc = "Timeout for two nodes to authenticate each other.")
+              doc =
+                  "Timeout for each step of opening a link. It doubles, up to eight times this"
+                      + " value, while steps with known nodes time out.")
           Duration handshakeTimeout,
       @Key(
               fallback = "64",

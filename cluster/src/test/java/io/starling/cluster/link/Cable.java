@@ -6,11 +6,13 @@ import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 
 /** A way to a port of this host that can be cut, pulled out or made short. */
 final class Cable implements AutoCloseable {
@@ -23,6 +25,7 @@ final class Cable implements AutoCloseable {
   private final AtomicLong left = new AtomicLong(Long.MAX_VALUE);
 
   private final Semaphore plugged = new Semaphore(1);
+  private volatile Duration firstDelay = Duration.ZERO;
 
   /** The connections that are still taken, and below 0 those that were closed at once. */
   private final AtomicInteger room;
@@ -85,6 +88,7 @@ final class Cable implements AutoCloseable {
         to) {
       InputStream in = from.getInputStream();
       OutputStream out = to.getOutputStream();
+      LockSupport.parkNanos(firstDelay.toNanos());
       for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
         plugged.acquireUninterruptibly();
         plugged.release();
@@ -108,6 +112,11 @@ final class Cable implements AutoCloseable {
   /** Ends all connections when so many bytes more have come through. */
   void cutAfter(long bytes) {
     left.set(bytes);
+  }
+
+  /** Holds back the first bytes of each new connection, as a busy machine does. */
+  void delayNewConnections(Duration delay) {
+    firstDelay = delay;
   }
 
   /** Nothing gets through from now on, and nobody is told. */

@@ -145,6 +145,11 @@ class ShortcutTest {
     }
 
     @Override
+    public HandshakeTimeout handshakeTimeout() {
+      return new HandshakeTimeout(limits().handshakeTimeout());
+    }
+
+    @Override
     public boolean hasNoSecret() {
       return hasNoSecret;
     }
