@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param isEnabled false if loading it pauses the bridge
  * @param urls where the other side is
  * @param messageSize the largest message to send, unless the other side announces a lower limit
+ * @param isCompressed whether the connection offers WebSocket compression
  */
 record BridgeDocument(
     String name,
@@ -26,6 +27,7 @@ record BridgeDocument(
     TlsTrust trust,
     Optional<ClientCertificate> certificate,
     int messageSize,
+    boolean isCompressed,
     List<SpanDocument> realms) {
 
   /** Returns this bridge without {@code enabled: false}. */
@@ -36,6 +38,6 @@ record BridgeDocument(
     Map<String, @Nullable Object> changed = new LinkedHashMap<>(document);
     changed.put("enabled", true);
     return new BridgeDocument(
-        name, changed, true, urls, proxy, trust, certificate, messageSize, realms);
+        name, changed, true, urls, proxy, trust, certificate, messageSize, isCompressed, realms);
   }
 }

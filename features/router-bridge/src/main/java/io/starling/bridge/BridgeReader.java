@@ -79,6 +79,7 @@ final class BridgeReader {
     Optional<ClientCertificate> certificate = certificate(tls);
     tls.warnOfOthers();
     int messageSize = messageSize(fields);
+    boolean isCompressed = isCompressed(fields, urls);
     fields.find("realms"); // Whose name may be misspelt.
     fields.warnOfOthers();
     List<SpanDocument> realms =
@@ -100,6 +101,7 @@ final class BridgeReader {
             authorities.isEmpty() ? TlsTrust.system() : TlsTrust.authorities(Path.of(authorities)),
             certificate,
             messageSize,
+            isCompressed,
             realms);
   }
 
@@ -133,6 +135,14 @@ final class BridgeReader {
           fields.pointer("message_size"), "must be at least " + MESSAGE_SIZE_MIN + " bytes");
     }
     return (int) Math.min(bytes, Integer.MAX_VALUE);
+  }
+
+  private boolean isCompressed(Fields fields, List<String> urls) {
+    boolean isCompressed = fields.flag("compression", false);
+    if (isCompressed && urls.stream().anyMatch(url -> url.startsWith("rs"))) {
+      findings.fault(fields.pointer("compression"), "needs WebSocket; use ws:// or wss:// in urls");
+    }
+    return isCompressed;
   }
 
   private Optional<HttpProxy> proxy(Fields fields, Map<?, ?> object) {

@@ -49,6 +49,9 @@ final class Dialer implements AutoCloseable {
             .listener(sessions);
     bridge.certificate().ifPresent(config::certificate);
     bridge.proxy().ifPresent(config::proxy);
+    if (bridge.isCompressed()) {
+      config.compression();
+    }
     return WampClient.relay(config.build(), bridge.messageSize());
   }
 

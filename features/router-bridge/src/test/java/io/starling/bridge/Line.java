@@ -6,13 +6,15 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.BooleanSupplier;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntPredicate;
 
 /** A line to a router that can be cut, and that can come back. */
 final class Line implements AutoCloseable {
 
   private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
   private final List<Socket> sockets = new CopyOnWriteArrayList<>();
+  private final AtomicLong uplinkBytes = new AtomicLong();
   private final int port;
   private volatile boolean isCut;
   private volatile boolean isUplinkStalled;
@@ -42,6 +44,16 @@ final class Line implements AutoCloseable {
     isCut = false;
   }
 
+  /** Returns how many bytes clients have sent. */
+  long uplinkBytes() {
+    return uplinkBytes.get();
+  }
+
+  private boolean passesUplink(int bytes) {
+    uplinkBytes.addAndGet(bytes);
+    return !isUplinkStalled;
+  }
+
   private void accept() {
     try {
       while (true) {
@@ -52,8 +64,8 @@ final class Line implements AutoCloseable {
         } else {
           Socket router = new Socket(InetAddress.getLoopbackAddress(), port);
           sockets.add(router);
-          Thread.startVirtualThread(() -> pump(client, router, () -> isUplinkStalled));
-          Thread.startVirtualThread(() -> pump(router, client, () -> false));
+          Thread.startVirtualThread(() -> pump(client, router, this::passesUplink));
+          Thread.startVirtualThread(() -> pump(router, client, _ -> true));
         }
       }
     } catch (IOException closed) {
@@ -61,12 +73,12 @@ final class Line implements AutoCloseable {
     }
   }
 
-  private static void pump(Socket from, Socket to, BooleanSupplier isStalled) {
+  private static void pump(Socket from, Socket to, IntPredicate passes) {
     try (from;
         to) {
       byte[] buffer = new byte[8192];
       for (int length; (length = from.getInputStream().read(buffer)) >= 0; ) {
-        if (!isStalled.getAsBoolean()) {
+        if (passes.test(length)) {
           to.getOutputStream().write(buffer, 0, length);
         }
       }

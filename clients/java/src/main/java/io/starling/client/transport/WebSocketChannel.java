@@ -17,9 +17,6 @@ import io.netty.handler.codec.http.websocketx.WebSocketClientProtocolHandler.Cli
 import io.netty.handler.codec.http.websocketx.WebSocketFrame;
 import io.netty.handler.codec.http.websocketx.WebSocketFrameAggregator;
 import io.netty.handler.codec.http.websocketx.WebSocketVersion;
-import io.netty.handler.codec.http.websocketx.extensions.WebSocketClientExtensionHandler;
-import io.netty.handler.codec.http.websocketx.extensions.compression.PerMessageDeflateClientExtensionHandshaker;
-import io.netty.handler.codec.http.websocketx.extensions.compression.PerMessageDeflateServerExtensionHandshaker;
 import io.starling.wamp.message.Message;
 import io.starling.wamp.message.SerializerFormat;
 import java.util.stream.Collectors;
@@ -31,41 +28,29 @@ final class WebSocketChannel extends WampChannel {
   private static final int INITIAL_BYTES = 256;
   private static final int HANDSHAKE_BYTES_MAX = 16 * 1024;
   private static final long CLOSE_TIMEOUT_MILLIS = 2000;
-  private static final int DEFLATE_LEVEL = 6;
 
   private final ConnectorSettings settings;
+  private final DeflateOffers compression;
   private boolean isText;
 
   private WebSocketChannel(ConnectorSettings settings, TransportListener listener) {
     super(settings, listener);
     this.settings = settings;
+    this.compression = new DeflateOffers(settings);
   }
 
   /** Adds the handlers of a WebSocket connection. */
   static void addTo(
       ChannelPipeline pipeline, ConnectorSettings settings, TransportListener listener) {
+    WebSocketChannel channel = new WebSocketChannel(settings, listener);
     pipeline.addLast(new HttpClientCodec());
     pipeline.addLast(new HttpObjectAggregator(HANDSHAKE_BYTES_MAX));
     if (settings.compression()) {
-      pipeline.addLast(new WebSocketClientExtensionHandler(deflate(settings.messageBytesMax())));
+      pipeline.addLast(channel.compression.handler());
     }
     pipeline.addLast(new WebSocketClientProtocolHandler(config(settings)));
     pipeline.addLast(new WebSocketFrameAggregator(settings.messageBytesMax()));
-    pipeline.addLast(new WebSocketChannel(settings, listener));
-  }
-
-  /**
-   * Offers compression without context take-over on either side: routers that share compressed
-   * frames between receivers ask for it, and Netty refuses an answer with more than was offered.
-   */
-  private static PerMessageDeflateClientExtensionHandshaker deflate(int messageBytesMax) {
-    return new PerMessageDeflateClientExtensionHandshaker(
-        DEFLATE_LEVEL,
-        false,
-        PerMessageDeflateServerExtensionHandshaker.MAX_WINDOW_SIZE,
-        true,
-        true,
-        messageBytesMax);
+    pipeline.addLast(channel);
   }
 
   private static WebSocketClientProtocolConfig config(ConnectorSettings settings) {
@@ -135,6 +120,7 @@ final class WebSocketChannel extends WampChannel {
       throw e;
     }
     sent(out.readableBytes());
+    compression.beforeSending(message);
     if (relay == null) {
       write(firstFrame(true, out));
     } else {
