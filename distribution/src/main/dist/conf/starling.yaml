@@ -273,6 +273,8 @@ cluster:
   #   certificate: tls/node.pem
   #   key: tls/node-key.pem
   #   ca: tls/cluster-authority.pem
+  # Compresses the calls and events for nodes in other zones. It needs a zone.
+  compression: false
   # What may wait on each connection to another node, and how long it may be silent.
   link:
     queue: 16MiB

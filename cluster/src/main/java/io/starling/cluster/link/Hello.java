@@ -42,7 +42,7 @@ record Hello(
      * What this program speaks. Version 6 has the messages of version 5, and shows that the node
      * keeps login cookies from applications.
      */
-    static final Versions OURS = new Versions(1, 6);
+    static final Versions OURS = new Versions(1, 7);
 
     /** The first version in which nodes keep retained events of others. */
     private static final int KEEPS_EVENTS = 2;
@@ -73,6 +73,14 @@ record Hello(
 
     /** The first version in which idle links close their connections. */
     private static final int CLOSES_IDLE_LINKS = 5;
+
+    /** The first version in which nodes read compressed frames on data connections. */
+    private static final int INFLATES = 7;
+
+    /** Returns whether a node that speaks these reads compressed frames. */
+    boolean inflate() {
+      return max >= INFLATES;
+    }
 
     /** Returns whether a node that speaks these can close and reopen a link's connections. */
     boolean closeIdleLinks() {

@@ -87,7 +87,7 @@ final class Lane extends ChannelInboundHandlerAdapter implements Flushable {
   private final Owner owner;
   private final LaneOutput output;
   private final LaneReader reader = new LaneReader();
-  private final FrameSplitter frames;
+  private final LaneInput input;
 
   /** Where it reads. */
   private volatile Channel channel;
@@ -115,8 +115,8 @@ final class Lane extends ChannelInboundHandlerAdapter implements Flushable {
     this.node = node;
     this.core = core;
     this.owner = owner;
-    this.output = new LaneOutput(channel, node.queueBytes());
-    this.frames = new FrameSplitter(channel.alloc(), LaneReader.LENGTH_MAX);
+    this.output = new LaneOutput(channel, node.queueBytes(), node.isCompressed());
+    this.input = new LaneInput(channel.alloc(), this::frame);
   }
 
   /** The handler is in its channel's pipeline, and reading may begin. */
@@ -317,7 +317,7 @@ final class Lane extends ChannelInboundHandlerAdapter implements Flushable {
     loop.readClock();
     node.counts().add(loopNumber, ClusterCounter.BYTES_RECEIVED, in.readableBytes());
     try {
-      frames.split(in, this::frame);
+      input.read(in);
     } catch (WireViolation violation) {
       LOG.atWarn()
           .addKeyValue("node", node.name())
@@ -391,7 +391,7 @@ final class Lane extends ChannelInboundHandlerAdapter implements Flushable {
   private void end() {
     if (!hasEnded) {
       hasEnded = true;
-      frames.release();
+      input.release();
       output.release();
       channel.close();
       Channel other = next;

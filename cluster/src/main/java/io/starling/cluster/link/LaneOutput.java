@@ -3,6 +3,7 @@ package io.starling.cluster.link;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOutboundBuffer;
+import io.starling.cluster.wire.LaneDeflater;
 import io.starling.cluster.wire.LaneWriter;
 import io.starling.router.port.NodeMessage;
 import java.util.ArrayDeque;
@@ -39,6 +40,10 @@ final class LaneOutput {
 
   private final long bytesMax;
   private final LaneWriter writer = new LaneWriter();
+
+  /** Null if the output is not compressed. */
+  private final @Nullable LaneDeflater deflater;
+
   private final Queue<Batch> complete = new ArrayDeque<>();
   private @Nullable ByteBuf open;
   private int eventsInOpen;
@@ -61,7 +66,8 @@ final class LaneOutput {
   /** The bytes that are complete and not handed to the network. */
   private final AtomicLong waiting = new AtomicLong();
 
-  LaneOutput(Channel channel, long bytesMax) {
+  LaneOutput(Channel channel, long bytesMax, boolean isCompressed) {
+    this.deflater = isCompressed ? new LaneDeflater() : null;
     this.channel = channel;
     this.bytesMax = bytesMax;
   }
@@ -122,7 +128,8 @@ final class LaneOutput {
         return;
       }
       // Encrypted bytes are only counted by the channel when they are flushed.
-      channel.writeAndFlush(next, channel.voidPromise());
+      channel.writeAndFlush(
+          deflater == null ? next : deflater.deflate(next, channel.alloc()), channel.voidPromise());
       if (left > 0 && --left == 0) {
         goOn();
       }
@@ -170,7 +177,14 @@ final class LaneOutput {
     flush();
   }
 
+  private void endCompression() {
+    if (deflater != null) {
+      deflater.reset();
+    }
+  }
+
   private synchronized void goOn() {
+    endCompression();
     isPaused = next == null;
     channel = Objects.requireNonNullElse(next, channel);
     next = null;
@@ -234,6 +248,7 @@ final class LaneOutput {
   /** The connection has ended: lets go of all that waits, and of the channel. */
   synchronized void release() {
     released = true;
+    endCompression();
     channel.close();
     complete.forEach(batch -> batch.bytes.release());
     complete.clear();

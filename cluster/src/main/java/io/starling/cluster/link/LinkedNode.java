@@ -26,6 +26,7 @@ final class LinkedNode implements RemoteNode {
   private final UUID process;
   private final String zone;
   private final boolean isInSameZone;
+  private final boolean isCompressed;
   private final long queueBytes;
   private final Counts counts;
   private final Versions versions;
@@ -40,14 +41,17 @@ final class LinkedNode implements RemoteNode {
    * Makes a node that is not reachable yet.
    *
    * @param ownZone the zone of this node, or empty
+   * @param compressesBetweenZones whether this node compresses what it sends to other zones
    * @param queueBytes the bytes that may wait on each connection
    * @param counts what is counted for it
    */
-  LinkedNode(Hello peer, String ownZone, long queueBytes, Counts counts) {
+  LinkedNode(
+      Hello peer, String ownZone, boolean compressesBetweenZones, long queueBytes, Counts counts) {
     this.name = peer.node().name();
     this.process = peer.process();
     this.zone = peer.node().zone();
     this.isInSameZone = !zone.isEmpty() && zone.equals(ownZone);
+    this.isCompressed = compressesBetweenZones && !isInSameZone && peer.versions().inflate();
     this.queueBytes = queueBytes;
     this.counts = counts;
     this.versions = peer.versions();
@@ -85,6 +89,11 @@ final class LinkedNode implements RemoteNode {
   /** Returns the bytes that may wait on each connection. */
   long queueBytes() {
     return queueBytes;
+  }
+
+  /** Returns whether the data connections compress what they send to the node. */
+  boolean isCompressed() {
+    return isCompressed;
   }
 
   /** Returns the bytes that wait now. */

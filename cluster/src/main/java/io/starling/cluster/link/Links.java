@@ -60,6 +60,7 @@ final class Links implements NodeLink.Home {
   private final Mesh.Place place;
   private final Limits limits;
   private final boolean hasNoSecret;
+  private final boolean compressesBetweenZones;
   private final Sockets sockets;
   private final EventLoop eventLoop;
   private final LocalNode localNode;
@@ -98,6 +99,7 @@ final class Links implements NodeLink.Home {
     this.place = place;
     this.limits = settings.limits();
     this.hasNoSecret = settings.secrets().isEmpty();
+    this.compressesBetweenZones = settings.compression();
     this.sockets = sockets;
     this.eventLoop = sockets.eventLoop();
     this.localNode = localNode;
@@ -163,7 +165,11 @@ final class Links implements NodeLink.Home {
                 (guest.side() == Side.ACCEPTOR ? agreement.theirs() : agreement.own()).carrier()),
             guest.connection(),
             new LinkedNode(
-                peer, localNode.self().node().zone(), limits.queueBytes(), node.counts()),
+                peer,
+                localNode.self().node().zone(),
+                compressesBetweenZones,
+                limits.queueBytes(),
+                node.counts()),
             System.nanoTime());
     if (localNode.isClosing() || !admission.link(link)) {
       guest.connection().close();

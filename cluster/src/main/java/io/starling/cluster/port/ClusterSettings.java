@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param join {@code HOST[:PORT]}, or the name of an SRV record, which begins with {@code _}
  * @param advertise {@code HOST[:PORT]}, or null
  * @param zone the failure domain that the node runs in, or null
+ * @param compression whether calls and events for other zones are compressed
  * @param waitForOthers how long a node that starts waits when nothing comes from others
  * @param acknowledge how many nodes have a change when it is answered, this one included
  * @param limits the bounds of links
@@ -58,6 +59,10 @@ public record ClusterSettings(
                 "The node's availability zone or rack. Replicas of durable events go to other"
                     + " zones, and shared registrations can prefer callees in the same zone.")
         @Nullable String zone,
+    @Key(
+            fallback = "false",
+            doc = "Compresses the calls and events that this node sends to nodes in other zones.")
+        boolean compression,
     @Key(
             name = "wait",
             fallback = "10s",
@@ -102,6 +107,10 @@ public record ClusterSettings(
     if (zone != null && !NAME.matcher(zone).matches()) {
       throw ConfigException.of(
           "zone", "'" + zone + "' is not allowed; allowed: 1 to 64 letters, digits and . _ -");
+    }
+    if (compression && zone == null) {
+      throw ConfigException.of(
+          "compression", "applies to links between zones; set cluster.zone on each node");
     }
     if (name != null && secret == null && tls == null) {
       throw ConfigException.of(

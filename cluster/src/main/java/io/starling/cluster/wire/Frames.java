@@ -14,6 +14,7 @@ final class Frames {
   static final int ASKED = 9;
   static final int REPLIED = 10;
   static final int RELAYED = 11;
+  static final int COMPRESSED = 12;
 
   /** The least type that a node may ignore, of frames of all connections. */
   static final int MAY_BE_IGNORED = 0x80;

@@ -1,6 +1,6 @@
 /**
- * The bytes between nodes: version 4 of the protocol. Which messages there are, with their types
- * and fields, is in {@code docs/internals/cluster-protocol.md}.
+ * The bytes between nodes: the cluster protocol. Which messages there are, with their types and
+ * fields, is in {@code docs/internals/cluster-protocol.md}.
  *
  * <pre>
  *   control connection   length u32, type u8, numbered fields      {@link io.starling.cluster.wire.FieldWriter}

@@ -44,7 +44,7 @@ class LaneTest {
         new NettyLoop(carried.eventLoop(), router.loop(0), settings),
         0,
         carried,
-        new LinkedNode(Hellos.of("b", 1), "", 1 << 20, new Counts(1, null)),
+        new LinkedNode(Hellos.of("b", 1), "", false, 1 << 20, new Counts(1, null)),
         new FakeCore(),
         new Told());
   }

@@ -141,8 +141,8 @@ class MemberLinksTest {
     try (TestNode a = TestNode.named("a").start()) {
       try (TestNode b = TestNode.named("b").join(a).start()) {
         awaitWorkers(a, new Workers(Set.of("a", "b"), Set.of(), Set.of()));
-        await().atMost(PATIENCE).until(() -> a.news.links.contains("b speaks 6"));
-        await().atMost(PATIENCE).until(() -> b.news.links.contains("a speaks 6"));
+        await().atMost(PATIENCE).until(() -> a.news.links.contains("b speaks 7"));
+        await().atMost(PATIENCE).until(() -> b.news.links.contains("a speaks 7"));
 
         b.mesh.leave();
 

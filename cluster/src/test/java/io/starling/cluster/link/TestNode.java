@@ -81,6 +81,7 @@ final class TestNode implements AutoCloseable {
     private Limits limits = TOLERANT;
     private int loops = 2;
     private String zone = "";
+    private boolean compression;
     private int port;
     private @Nullable String advertised;
     private @Nullable Path directory;
@@ -123,6 +124,11 @@ final class TestNode implements AutoCloseable {
 
     Plan zone(String other) {
       zone = other;
+      return this;
+    }
+
+    Plan compression() {
+      compression = true;
       return this;
     }
 
@@ -219,7 +225,8 @@ final class TestNode implements AutoCloseable {
             plan.tls,
             plan.join,
             plan.advertised,
-            null,
+            plan.zone.isEmpty() ? null : plan.zone,
+            plan.compression,
             WAIT,
             2,
             plan.limits);

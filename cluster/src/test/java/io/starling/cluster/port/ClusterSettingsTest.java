@@ -25,6 +25,7 @@ class ClusterSettingsTest {
         List.of(join),
         null,
         null,
+        false,
         Duration.ofSeconds(10),
         2,
         Limits.DEFAULT);
@@ -48,6 +49,24 @@ class ClusterSettingsTest {
   void nodesNeedSomethingToTrustEachOtherBy() {
     assertThatThrownBy(() -> settings(null)).hasMessageContaining("or certificates in tls");
     assertThatThrownBy(() -> settings("too short")).hasMessageContaining("at least 16 characters");
+  }
+
+  @Test
+  void compressionNeedsAZone() {
+    assertThatThrownBy(
+            () ->
+                new ClusterSettings(
+                    "prod",
+                    Secret.of(SECRET),
+                    null,
+                    List.of(),
+                    null,
+                    null,
+                    true,
+                    Duration.ofSeconds(10),
+                    2,
+                    Limits.DEFAULT))
+        .hasMessageContaining("set cluster.zone");
   }
 
   @Test

@@ -1,0 +1,137 @@
+package io.starling.cluster.link;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.starling.cluster.link.Hello.Versions;
+import io.starling.cluster.port.ClusterCounter;
+import io.starling.router.port.NodeMessage;
+import io.starling.router.port.NodeMessage.Accepted;
+import io.starling.router.port.NodeMessage.Published;
+import io.starling.router.port.RemoteNode;
+import io.starling.router.port.Told;
+import io.starling.wamp.message.Payload;
+import io.starling.wamp.message.Receivers;
+import io.starling.wamp.uri.Uri;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+class CompressionTest {
+
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final int EVENTS = 500;
+
+  /** A reading of one of 50 sensors. */
+  private static Published reading(Random random) {
+    int sensor = random.nextInt(50);
+    String json =
+        String.format(
+            Locale.ROOT,
+            """
+            {"device":"sensor-%04d","site":"plant-7","time":"2026-03-01T10:15:%06.3fZ",\
+            "temperature":%.2f,"humidity":%.1f,"pressure":%.1f,"battery":%d,"status":"ok"}\
+            """,
+            sensor,
+            random.nextDouble(60),
+            random.nextDouble(18, 25),
+            random.nextDouble(40, 60),
+            random.nextDouble(1000, 1020),
+            50 + sensor);
+    return event(random.nextLong(1L << 53), json);
+  }
+
+  private static Published event(long id, Object value) {
+    return new Published(
+        Uri.of("realm1"),
+        id,
+        Uri.of("com.plant.readings"),
+        Receivers.ALL,
+        Told.NOTHING,
+        Payload.of(value));
+  }
+
+  @Test
+  void telemetryForAnotherZoneTakesAThirdOfTheBytes() throws Exception {
+    try (TestNode a = TestNode.named("a").loops(1).zone("eu").compression().start();
+        TestNode near = TestNode.named("near").loops(1).zone("eu").join(a).start();
+        TestNode far = TestNode.named("far").loops(1).zone("us").join(a).start()) {
+      a.awaitLinks("far", "near");
+
+      long plain = bytesOfReadings(a, near);
+      long compressed = bytesOfReadings(a, far);
+
+      System.out.printf(
+          Locale.ROOT, "%d readings: %d bytes, %d compressed%n", EVENTS, plain, compressed);
+      assertThat(compressed).isLessThan(plain / 3);
+      assertThat(far.core.events.stream().map(FakeCore.Came::id))
+          .containsExactlyElementsOf(near.core.events.stream().map(FakeCore.Came::id).toList());
+    }
+  }
+
+  /** Flushes each event alone, which is the worst case for compression. */
+  private static long bytesOfReadings(TestNode from, TestNode to) throws InterruptedException {
+    RemoteNode node = from.node(to.self().name());
+    Random random = new Random(1);
+    for (int i = 0; i < EVENTS; i++) {
+      Published reading = reading(random);
+      from.loop(0).submit(() -> node.send(0, reading)).sync();
+    }
+    await().atMost(PATIENCE).until(() -> to.core.events.size() == EVENTS);
+    return to.mesh.counters().get(ClusterCounter.BYTES_RECEIVED);
+  }
+
+  @Test
+  void aNodeOfAnOlderReleaseGetsPlainFrames() {
+    Hello older = Hellos.speaking(new Versions(1, 6), Hellos.of("b", 1));
+
+    assertThat(linkTo(older).isCompressed()).isFalse();
+    assertThat(linkTo(Hellos.of("b", 1)).isCompressed()).isTrue();
+  }
+
+  private static LinkedNode linkTo(Hello peer) {
+    return new LinkedNode(peer, "eu", true, 1 << 20, new Counts(1, null));
+  }
+
+  @Test
+  void compressedFramesHoldThePlainOnesAcrossPausesAndMoves() {
+    assertThat(framesAcrossChannels(true)).isEqualTo(framesAcrossChannels(false)).hasSize(7);
+  }
+
+  private static List<String> framesAcrossChannels(boolean isCompressed) {
+    List<EmbeddedChannel> channels =
+        List.of(new EmbeddedChannel(), new EmbeddedChannel(), new EmbeddedChannel());
+    NodeMessage repeated = reading(new Random(1));
+    LaneOutput output = new LaneOutput(channels.get(0), 1 << 20, isCompressed);
+    output.append(repeated);
+    output.pause();
+    output.append(repeated);
+    output.append(event(1, "x".repeat(200_000)));
+    output.resume(channels.get(1));
+    output.moveTo(channels.get(2));
+    output.append(repeated);
+    output.append(new Accepted(1));
+    output.flush();
+
+    List<String> frames = new ArrayList<>();
+    LaneInput input =
+        new LaneInput(
+            channels.getFirst().alloc(),
+            (in, index, length) -> frames.add(ByteBufUtil.hexDump(in, index, length)));
+    for (EmbeddedChannel channel : channels) {
+      for (ByteBuf sent = channel.readOutbound(); sent != null; sent = channel.readOutbound()) {
+        input.read(sent);
+        sent.release();
+      }
+    }
+    input.release();
+    output.release();
+    return frames;
+  }
+}
