@@ -87,6 +87,11 @@ final class Heartbeats implements RingMonitor.Link {
   }
 
   @Override
+  public long roundTripNanos() {
+    return timing.roundTripNanos();
+  }
+
+  @Override
   public boolean wasUsed() {
     long before = lastTraffic;
     lastTraffic = traffic.getAsLong();

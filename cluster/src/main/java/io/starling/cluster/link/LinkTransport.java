@@ -60,6 +60,11 @@ final class LinkTransport implements Transport<Octets> {
   }
 
   @Override
+  public boolean isInSameZone() {
+    return link.node().isInSameZone();
+  }
+
+  @Override
   public void connect() {
     reconnector.connect();
   }

@@ -190,7 +190,7 @@ final class Links implements NodeLink.Home {
             link ->
                 link.peer().isSameNode(peer)
                     || link.peer().node().name().equals(peer.node().name()))
-        .forEach(link -> monitor.probe(link.heartbeats().id(), System.nanoTime()));
+        .forEach(NodeLink::challenge);
   }
 
   /** Called when a data connection of a link shows its ticket. */

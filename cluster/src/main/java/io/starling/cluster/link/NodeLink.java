@@ -220,6 +220,11 @@ final class NodeLink implements FrameChannel.Owner, Admission.Present {
     }
   }
 
+  /** Checks that the link still works, because its node is trying to open another one. */
+  void challenge() {
+    control.onDemand().challenge(System.nanoTime());
+  }
+
   /** Returns whether the link has its own connections. */
   boolean isConnected() {
     return isUp() && control.onDemand().isConnected();

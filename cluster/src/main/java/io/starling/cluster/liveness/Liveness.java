@@ -20,6 +20,10 @@ public final class Liveness {
   /** When the silence began, if this node is waiting for a frame. */
   private long since;
 
+  /** What congestion adds to the time until the node is overdue or dead. */
+  private long allowance;
+
+  private long longestGap;
   private boolean isMonitored = true;
   private boolean isWaiting = true;
 
@@ -41,6 +45,9 @@ public final class Liveness {
 
   /** Records that a frame has arrived. */
   public void heard(long now) {
+    if (isMonitored) {
+      longestGap = Math.max(longestGap, now - since);
+    }
     heard = now;
     since = now;
     isWaiting = isMonitored;
@@ -69,12 +76,24 @@ public final class Liveness {
 
   /** Returns whether the node has not responded for so long that the link must close. */
   public boolean isDead(long now) {
-    return isWaiting && now - since > 2 * silence;
+    return isWaiting && now - deadAt() > 0;
   }
 
   /** Returns when a silent node is dead, unless a frame arrives first. */
   public long deadAt() {
-    return since + 2 * silence;
+    return since + 2 * silence + allowance;
+  }
+
+  /** Postpones the reports about the node and its death, but not the time when it is silent. */
+  void setAllowance(long nanos) {
+    allowance = nanos;
+  }
+
+  /** Returns the longest wait of a monitored link that has ended since the last call. */
+  long takeLongestGap() {
+    long gap = longestGap;
+    longestGap = 0;
+    return gap;
   }
 
   /** Sets the link's kind for one tick, and returns whether to send a heartbeat. */
@@ -111,7 +130,7 @@ public final class Liveness {
 
   /** Returns whether two heartbeats in a row are missing. */
   boolean isOverdue(long now) {
-    return isWaiting && now - since > overdue();
+    return isWaiting && now - since > overdue() + allowance;
   }
 
   private long overdue() {

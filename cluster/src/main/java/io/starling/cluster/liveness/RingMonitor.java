@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Two more rules find what the neighbours cannot. If most neighbours are overdue, this node is
  * probably in the minority of a network partition, so it probes all links. It also probes all links
  * in turn, slowly, which finds a link that the other end has given up.
+ *
+ * <p>Above the threshold, deadlines also allow for {@link Congestion}.
  */
 public final class RingMonitor {
 
@@ -36,6 +38,9 @@ public final class RingMonitor {
 
     /** Returns the state of the link's failure detection. */
     Liveness liveness();
+
+    /** Returns the last measured round-trip time, or 0. */
+    long roundTripNanos();
 
     /** Returns whether calls, events or routes were sent since this method was last called. */
     boolean wasUsed();
@@ -66,6 +71,7 @@ public final class RingMonitor {
   /** The links that a tick visits. */
   private final Set<Link> watched = new LinkedHashSet<>();
 
+  private final Congestion congestion;
   private final RecentReports reports;
   private final SplittableRandom reportNumbers;
 
@@ -79,6 +85,7 @@ public final class RingMonitor {
   private boolean haveLinksChanged;
   private UUID lastProbed;
   private @Nullable Long lastProbe;
+  private @Nullable Long lastTick;
 
   /**
    * Starts without links.
@@ -91,6 +98,7 @@ public final class RingMonitor {
     this.threshold = threshold;
     this.pause = silence.toNanos();
     this.lastProbed = self;
+    this.congestion = new Congestion(silence);
     this.reports = new RecentReports(silence);
     this.reportNumbers = new SplittableRandom(self.getLeastSignificantBits());
   }
@@ -148,6 +156,7 @@ public final class RingMonitor {
 
   /** Sends the heartbeats that are due. Call it once per {@link Liveness#interval}. */
   public void tick(long now) {
+    updateAllowance(now);
     updateRings(now);
     for (Link link : watched()) {
       boolean isMonitored = link.wasUsed() || isNeighbour(link.id());
@@ -163,6 +172,35 @@ public final class RingMonitor {
       checkNeighbours(now);
       probeInTurn(now);
     }
+  }
+
+  /** Returns how many ticks longer than usual a response may take, because of congestion. */
+  public int allowanceTicks() {
+    return rings == null ? 0 : congestion.allowanceTicks();
+  }
+
+  /** A small cluster forwards nothing and reports nothing, so it keeps its fixed deadlines. */
+  private long allowance() {
+    return rings == null ? 0 : congestion.allowance();
+  }
+
+  private void updateAllowance(long now) {
+    long longestGap = 0;
+    for (Link link : watched) {
+      longestGap = Math.max(longestGap, link.liveness().takeLongestGap());
+    }
+    congestion.tick(lastTick == null ? 0 : now - lastTick, longestGap, distantRoundTrip());
+    lastTick = now;
+    watched.forEach(link -> link.liveness().setAllowance(allowance()));
+  }
+
+  /** Returns the second longest round trip to a neighbour, so that one slow node is ignored. */
+  private long distantRoundTrip() {
+    if (rings == null) {
+      return 0;
+    }
+    long[] all = neighbourLinks().stream().mapToLong(Link::roundTripNanos).sorted().toArray();
+    return all.length < 2 ? 0 : all[all.length - 2];
   }
 
   private void updateRings(long now) {

@@ -68,6 +68,7 @@ public final class OnDemandLink<M> {
   private long heldBytes;
   private long received;
   private boolean isAckDue;
+  private boolean isChallenged;
   private State state = State.OPEN;
   private int ticksInState;
   private int idleTicks;
@@ -130,7 +131,8 @@ public final class OnDemandLink<M> {
     idleTicks = 0;
     if (state == State.CLOSED) {
       enter(State.OPENING);
-      if (id.isDialer() || !post(Kind.OPEN, 0, null)) {
+      // The parcel may cross other zones, and a call within a zone must not wait for that.
+      if (id.isDialer() || !post(Kind.OPEN, 0, null) || transport.isInSameZone()) {
         transport.connect();
       }
     }
@@ -180,6 +182,7 @@ public final class OnDemandLink<M> {
     held.clear();
     heldBytes = 0;
     isAckDue = false;
+    isChallenged = false;
     relay.requestFlush();
   }
 
@@ -195,7 +198,7 @@ public final class OnDemandLink<M> {
    * if relayed messages are also unanswered.
    */
   public void refused(String reason, long now) {
-    if (window.stalledTicks() >= LATE_TICKS) {
+    if (isStalledFor(LATE_TICKS)) {
       transport.fail(reason);
     } else {
       probe(now);
@@ -207,6 +210,15 @@ public final class OnDemandLink<M> {
     relay.probe(this, now);
   }
 
+  /**
+   * Probes the link because the other node is trying to open a new one. That node has probably
+   * restarted, and has to wait until this link ends, so congestion is no excuse for silence.
+   */
+  public void challenge(long now) {
+    isChallenged = true;
+    probe(now);
+  }
+
   // Reports from the relay.
 
   void receive(Parcel<M> parcel, long now) {
@@ -215,6 +227,7 @@ public final class OnDemandLink<M> {
     boolean isCurrent = parcel.isDirect() || !isReading;
     if (isCurrent) {
       liveness.heard(now);
+      isChallenged = false;
     }
     window.acknowledge(parcel.acknowledged());
     switch (parcel.kind()) {
@@ -275,7 +288,7 @@ public final class OnDemandLink<M> {
       case CLOSING -> checkDeadline("its idle connection did not close in time");
       case OPENING, RESUMING -> {
         repeatOrOpen();
-        if (id.isDialer() || ticksInState >= LATE_TICKS || window.stalledTicks() >= LATE_TICKS) {
+        if (id.isDialer() || hasLasted(LATE_TICKS) || isStalledFor(LATE_TICKS)) {
           transport.connect();
         }
         checkDeadline("its connections did not reopen in time");
@@ -292,21 +305,33 @@ public final class OnDemandLink<M> {
 
   private void repeatOrOpen() {
     window.tick();
-    if (window.stalledTicks() >= LATE_TICKS) {
+    if (isStalledFor(LATE_TICKS)) {
       window.forEach((message, sequence) -> post(Kind.MESSAGE, sequence, message));
     }
     if (isAckDue) {
       post(Kind.ACK, 0, null);
     }
     int patience = liveness.isWaiting() ? LATE_TICKS : GIVE_UP_TICKS;
-    if (state == State.CLOSED && window.stalledTicks() >= patience) {
+    if (state == State.CLOSED && isStalledFor(patience)) {
       enter(State.OPENING);
       transport.connect();
     }
   }
 
+  private boolean isStalledFor(int ticks) {
+    return window.stalledTicks() >= ticks + allowanceTicks();
+  }
+
+  private boolean hasLasted(int ticks) {
+    return ticksInState >= ticks + allowanceTicks();
+  }
+
+  private int allowanceTicks() {
+    return isChallenged ? 0 : relay.allowanceTicks();
+  }
+
   private void checkDeadline(String reason) {
-    if (ticksInState > relay.settings().timeoutTicks()) {
+    if (hasLasted(relay.settings().timeoutTicks() + 1)) {
       transport.fail(reason);
     }
   }

@@ -203,6 +203,10 @@ public final class Relay<M> {
     monitor.probe(link.id().peer(), now);
   }
 
+  int allowanceTicks() {
+    return monitor.allowanceTicks();
+  }
+
   List<UUID> pathTo(UUID node) {
     return monitor.pathTo(node);
   }

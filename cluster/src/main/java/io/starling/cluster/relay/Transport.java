@@ -25,6 +25,9 @@ public interface Transport<M> {
   /** Returns whether the connections must stay open, because they were used or cannot reopen. */
   boolean isNeeded();
 
+  /** Returns whether both nodes have a zone, and it is the same. */
+  boolean isInSameZone();
+
   /**
    * Makes one attempt to open the connections, unless an attempt is in progress. The dialer opens
    * the missing ones. The acceptor contacts the dialer, and asks it to do so.

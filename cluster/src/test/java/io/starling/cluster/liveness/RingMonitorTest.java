@@ -49,6 +49,11 @@ class RingMonitorTest {
     }
 
     @Override
+    public long roundTripNanos() {
+      return 0;
+    }
+
+    @Override
     public boolean reportsSuspects() {
       return !isOld;
     }

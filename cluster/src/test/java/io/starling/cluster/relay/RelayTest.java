@@ -75,6 +75,11 @@ class RelayTest {
     }
 
     @Override
+    public boolean isInSameZone() {
+      return false;
+    }
+
+    @Override
     public boolean isNeeded() {
       return true;
     }

@@ -21,6 +21,7 @@ final class Host {
   final Map<UUID, LinkEnd> ends = new LinkedHashMap<>();
   private final Simulation simulation;
   private long nextFlush;
+  private boolean isTickPending;
 
   /** False after a power cut, when nothing refuses connections. */
   boolean hasPower = true;
@@ -40,14 +41,33 @@ final class Host {
             _ -> {});
   }
 
-  void tick() {
+  /** Ticks when the process gets to it. Like a real node, it does not blame others for the wait. */
+  void requestTick() {
+    if (isTickPending) {
+      return;
+    }
+    isTickPending = true;
+    long due = simulation.now();
+    node.work(
+        Processors.MESSAGE,
+        () -> {
+          isTickPending = false;
+          long late = simulation.now() - due;
+          if (late > BEAT) {
+            ends.values().forEach(end -> end.liveness().stoodStill(late));
+          }
+          tick();
+        });
+  }
+
+  private void tick() {
     monitor.watched().forEach(link -> ((LinkEnd) link).checkDeadline());
     monitor.tick(simulation.now());
     relay.tick();
   }
 
   private void flushSoon() {
-    simulation.after(Math.max(0, nextFlush - simulation.now()), () -> node.input(this::flush));
+    simulation.after(Math.max(0, nextFlush - simulation.now()), () -> node.work(0, this::flush));
   }
 
   private void flush() {

@@ -70,8 +70,13 @@ final class LinkEnd extends Pipe implements RingMonitor.Link, Transport<LinkEnd.
 
   /** Runs an action when the process gets to it, unless the link has ended by then. */
   private void input(Runnable action) {
+    work(Processors.MESSAGE, action);
+  }
+
+  private void work(long nanos, Runnable action) {
     if (isUp) {
-      host.node.input(
+      host.node.work(
+          nanos,
           () -> {
             if (isUp) {
               action.run();
@@ -83,6 +88,16 @@ final class LinkEnd extends Pipe implements RingMonitor.Link, Transport<LinkEnd.
   @Override
   boolean passes() {
     return link.passes(host.node, across().host.node);
+  }
+
+  @Override
+  long latency() {
+    return network().latency(host.node, across().host.node);
+  }
+
+  @Override
+  long distance() {
+    return network().distance(host.node, across().host.node);
   }
 
   @Override
@@ -104,6 +119,11 @@ final class LinkEnd extends Pipe implements RingMonitor.Link, Transport<LinkEnd.
   @Override
   public Liveness liveness() {
     return liveness;
+  }
+
+  @Override
+  public long roundTripNanos() {
+    return 2 * distance();
   }
 
   @Override
@@ -150,14 +170,21 @@ final class LinkEnd extends Pipe implements RingMonitor.Link, Transport<LinkEnd.
   @Override
   public void write(Sent sent) {
     network().traffic().add(sent.size);
+    host.node.charge(Processors.MESSAGE);
     LinkEnd to = across();
     if (!isClear()) {
       retransmit(() -> to.input(() -> to.deliver(sent)));
-    } else if (sent == PROBE && !to.liveness.needsReply() && !to.host.node.isFrozen()) {
+    } else if (sent == PROBE && isReadAtOnce() && !to.liveness.needsReply()) {
       to.liveness.heard(now()); // Saves most events of a long simulation.
     } else {
       arrive(() -> to.input(() -> to.deliver(sent)));
     }
+  }
+
+  private boolean isReadAtOnce() {
+    return distance() == 0
+        && !simulation().processors().isLimited()
+        && !across().host.node.isFrozen();
   }
 
   @Override
@@ -165,6 +192,7 @@ final class LinkEnd extends Pipe implements RingMonitor.Link, Transport<LinkEnd.
     List<Parcel<Sent>> batch = List.copyOf(parcels);
     Traffic traffic = network().traffic();
     traffic.add(traffic.sizeOf(batch));
+    host.node.charge(Processors.MESSAGE);
     LinkEnd to = across();
     transmit(() -> to.input(() -> to.readParcels(batch)));
   }
@@ -211,13 +239,18 @@ final class LinkEnd extends Pipe implements RingMonitor.Link, Transport<LinkEnd.
   }
 
   @Override
+  public boolean isInSameZone() {
+    return network().isInSameZone(host.node, across().host.node);
+  }
+
+  @Override
   public boolean isNeeded() {
     return link.isCarried();
   }
 
   @Override
   public void drain() {
-    simulation().after(2 * network().latency(), () -> input(onDemand::drained));
+    simulation().after(2 * latency(), () -> input(onDemand::drained));
   }
 
   @Override
@@ -238,7 +271,8 @@ final class LinkEnd extends Pipe implements RingMonitor.Link, Transport<LinkEnd.
       return;
     }
     isConnecting = true;
-    simulation().after(CONNECT_TRIPS * network().latency(), this::reachOtherEnd);
+    host.node.charge(Processors.HANDSHAKE);
+    simulation().after(CONNECT_TRIPS * latency(), this::reachOtherEnd);
   }
 
   private void reachOtherEnd() {
@@ -247,10 +281,12 @@ final class LinkEnd extends Pipe implements RingMonitor.Link, Transport<LinkEnd.
       isConnecting = false;
       input(() -> onDemand.refused("refused", now()));
     } else if (isDialer) {
-      to.input(to::accept);
+      network().addHandshakes(1);
+      to.work(Processors.HANDSHAKE, to::accept);
     } else {
       isConnecting = false;
-      to.input(to.onDemand::use);
+      network().addHandshakes(1);
+      to.work(Processors.HANDSHAKE, to.onDemand::use);
     }
   }
 
@@ -265,8 +301,10 @@ final class LinkEnd extends Pipe implements RingMonitor.Link, Transport<LinkEnd.
     isConnecting = false;
     hasSocket = true;
     onDemand.connected();
+    host.node.charge(Processors.HANDSHAKE); // For the data connection.
     if (isDialer) {
-      simulation().after(CONNECT_TRIPS * network().latency(), () -> input(onDemand::resumed));
+      network().addHandshakes(1);
+      simulation().after(CONNECT_TRIPS * latency(), () -> input(onDemand::resumed));
     }
   }
 
@@ -275,6 +313,7 @@ final class LinkEnd extends Pipe implements RingMonitor.Link, Transport<LinkEnd.
   @Override
   public void fail(String reason) {
     if (isUp) {
+      network().linkEnded(new Network.LinkLoss(host.node, across().host.node, reason));
       shut();
       closeSocket();
       host.node.unlinked(peer);
@@ -286,7 +325,7 @@ final class LinkEnd extends Pipe implements RingMonitor.Link, Transport<LinkEnd.
   void closeSocket() {
     LinkEnd to = across();
     if ((to.hasSocket || to.isConnecting) && passes()) {
-      simulation().after(network().latency(), () -> to.input(() -> to.fail("closed")));
+      simulation().after(latency(), () -> to.input(() -> to.fail("closed")));
     }
   }
 

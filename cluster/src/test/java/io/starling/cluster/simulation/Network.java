@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +32,9 @@ public final class Network {
   private static final long LATENCY_MAX = 2_000_000;
   private static final int HANDSHAKE_TRIPS = 6;
 
+  /** A node has ended its link to another one. */
+  public record LinkLoss(SimulatedNode at, SimulatedNode peer, String reason) {}
+
   private record Pair(SimulatedNode from, SimulatedNode to) {}
 
   private final Simulation simulation;
@@ -46,6 +50,8 @@ public final class Network {
   private int ringThreshold = Limits.DEFAULT.ringThreshold();
   private Duration idleTimeout = Limits.DEFAULT.idleTimeout();
   private long linksOpened;
+  private long[][] zoneMillis = {};
+  private Consumer<LinkLoss> endListener = _ -> {};
   private double loss;
   private double hostility;
 
@@ -76,6 +82,46 @@ public final class Network {
 
   public Traffic traffic() {
     return traffic;
+  }
+
+  /**
+   * Deals the nodes to zones in turn.
+   *
+   * @param oneWayMillis the delay between each two zones; jitter adds up to a fifth of it
+   */
+  public void setZones(long[][] oneWayMillis) {
+    zoneMillis = oneWayMillis;
+  }
+
+  /** Returns whether there are zones, and two nodes are in the same one. */
+  public boolean isInSameZone(SimulatedNode one, SimulatedNode other) {
+    return zoneMillis.length > 0 && zoneOf(one) == zoneOf(other);
+  }
+
+  private int zoneOf(SimulatedNode node) {
+    return simulation.nodes().indexOf(node) % zoneMillis.length;
+  }
+
+  /** Returns whether a node can write to its own connection to another. */
+  public boolean isConnected(SimulatedNode from, SimulatedNode to) {
+    LinkEnd end = hostOf(from).ends.get(to.identity().id());
+    return end != null && end.onDemand().isConnected();
+  }
+
+  /** Reports each end of a link that a running node notices. */
+  public void onLinkEnd(Consumer<LinkLoss> listener) {
+    endListener = listener;
+  }
+
+  void linkEnded(LinkLoss loss) {
+    endListener.accept(loss);
+  }
+
+  /** Handshakes count only with their CPU time, so that other figures show messages alone. */
+  void addHandshakes(int count) {
+    for (int i = 0; i < count && simulation.processors().isLimited(); i++) {
+      traffic.addHandshake();
+    }
   }
 
   // Trouble.
@@ -127,6 +173,15 @@ public final class Network {
     return simulation.random().nextLong(LATENCY_MIN, LATENCY_MAX);
   }
 
+  long latency(SimulatedNode from, SimulatedNode to) {
+    long distance = distance(from, to);
+    return latency() + (distance == 0 ? 0 : distance + simulation.random().nextLong(distance / 5));
+  }
+
+  long distance(SimulatedNode from, SimulatedNode to) {
+    return zoneMillis.length == 0 ? 0 : zoneMillis[zoneOf(from)][zoneOf(to)] * 1_000_000;
+  }
+
   // Nodes.
 
   void added(SimulatedNode node) {
@@ -156,7 +211,7 @@ public final class Network {
 
   private void tick(SimulatedNode node) {
     if (node.isRunning() && !node.isFrozen()) {
-      hostOf(node).tick();
+      hostOf(node).requestTick();
     }
     simulation.after(Host.BEAT, () -> tick(node));
   }
@@ -208,7 +263,9 @@ public final class Network {
     if (isAnswered && !links.containsKey(pair)) {
       SimulatedNode.Identity one = from.identity();
       SimulatedNode.Identity other = to.identity();
-      simulation.after(HANDSHAKE_TRIPS * latency(), () -> open(pair, one, other));
+      simulation.after(
+          HANDSHAKE_TRIPS * latency(from, to),
+          () -> shakeHands(pair, () -> open(pair, one, other)));
     } else {
       if (isAnswered) {
         probe(from, to.identity().id());
@@ -218,10 +275,22 @@ public final class Network {
     }
   }
 
+  /** Spends the CPU time for a control and a data connection, on one node after the other. */
+  private void shakeHands(Pair pair, Runnable then) {
+    if (simulation.processors().isLimited()) {
+      long nanos = Processors.NEW_LINK;
+      addHandshakes(2);
+      pair.from.work(nanos, () -> pair.to.work(nanos, then));
+    } else {
+      then.run();
+    }
+  }
+
   /** A node that is dialled by a linked node checks the old link. */
   private void probe(SimulatedNode node, UUID peer) {
-    if (node.isRunning() && !node.isFrozen()) {
-      hostOf(node).monitor.probe(peer, simulation.now());
+    LinkEnd end = hostOf(node).ends.get(peer);
+    if (end != null && node.isRunning() && !node.isFrozen()) {
+      end.onDemand().challenge(simulation.now());
     }
   }
 

@@ -23,6 +23,12 @@ abstract class Pipe {
   /** Returns whether the next packet gets through. */
   abstract boolean passes();
 
+  /** Draws the time that the next packet needs. */
+  abstract long latency();
+
+  /** Returns the part of the latency that is due to distance. */
+  abstract long distance();
+
   /** Returns whether the sender still retransmits. */
   abstract boolean isUp();
 
@@ -41,14 +47,14 @@ abstract class Pipe {
   }
 
   final void arrive(Runnable arrival) {
-    lastArrival = Math.max(lastArrival, simulation.now() + simulation.network().latency());
+    lastArrival = Math.max(lastArrival, simulation.now() + latency());
     simulation.after(lastArrival - simulation.now(), arrival);
   }
 
   final void retransmit(Runnable arrival) {
     if (stuck.isEmpty()) {
       stuck = new ArrayList<>();
-      retryAfter(RETRANSMISSION);
+      retryAfter(RETRANSMISSION + 2 * distance());
     }
     stuck.add(arrival);
   }

@@ -51,6 +51,7 @@ public final class SimulatedNode {
   private long clockOffsetMillis;
   private List<Channel<?>> channels = List.of();
   private Program program;
+  private Processors.Worker worker;
   private boolean running;
   private boolean frozen;
   private long frozenAt;
@@ -124,6 +125,7 @@ public final class SimulatedNode {
       return;
     }
     running = true;
+    worker = simulation.processors().new Worker();
     identity = new Identity(id, ++starts, simulation.drawId());
     simulation.network().started(this);
     program = maker.start(this);
@@ -249,6 +251,32 @@ public final class SimulatedNode {
     input(() -> channels.get(plane).received(from, message));
   }
 
+  /** Runs an action when the process has spent some CPU time on it, unless it ends before. */
+  void work(long nanos, Runnable what) {
+    if (!simulation.processors().isLimited()) {
+      input(what);
+    } else if (running) {
+      Identity then = identity;
+      worker.submit(
+          nanos,
+          () -> {
+            if (identity.equals(then)) {
+              input(what);
+            }
+          });
+    }
+  }
+
+  /** Keeps the process busy for some CPU time. */
+  public void burn(Duration time) {
+    work(time.toNanos(), () -> {});
+  }
+
+  /** Adds CPU time to the action that is running. */
+  void charge(long nanos) {
+    worker.charge(nanos);
+  }
+
   void input(Runnable what) {
     if (frozen) {
       waiting.add(what);
@@ -302,7 +330,7 @@ public final class SimulatedNode {
     public void wake(long at) {
       if (at < alarm) {
         alarm = at;
-        simulation.after(Math.max(0, at - simulation.now()), () -> input(() -> ring(at)));
+        simulation.after(Math.max(0, at - simulation.now()), () -> work(0, () -> ring(at)));
       }
     }
 

@@ -22,6 +22,7 @@ public final class Simulation {
   private final PriorityQueue<Event> events = new PriorityQueue<>();
   private final RandomGenerator random;
   private final Network network = new Network(this);
+  private final Processors processors = new Processors(this);
   private final List<SimulatedNode> nodes = new ArrayList<>();
   private long now;
   private long number;
@@ -46,6 +47,10 @@ public final class Simulation {
 
   public Network network() {
     return network;
+  }
+
+  public Processors processors() {
+    return processors;
   }
 
   public List<SimulatedNode> nodes() {

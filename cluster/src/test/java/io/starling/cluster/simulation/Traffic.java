@@ -21,6 +21,8 @@ public final class Traffic {
   /** The headers of one TLS record (22), and of a TCP segment and its acknowledgement (52 each). */
   private static final int OVERHEAD = 126;
 
+  private static final int HANDSHAKE = 5000;
+
   /** The bytes of a node id in a batch, and of each reference to it. */
   private static final int NODE_ID = 18;
 
@@ -71,6 +73,11 @@ public final class Traffic {
 
   void reopened() {
     reopened++;
+  }
+
+  /** Counts a TLS handshake, with the packets that open and close its connection. */
+  void addHandshake() {
+    bytes += HANDSHAKE;
   }
 
   /** Returns how often a link has reopened its connections. */
