@@ -7,16 +7,21 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
-/** Remembers the recent claims of all nodes, so that the will of a replaced connection is void. */
+/** Remembers the claims that went to all nodes, so that a replaced connection's will is void. */
 public final class Claims {
 
   /** Is far longer than the cluster needs to notice a dead node and publish its wills. */
-  private static final long MEMORY_MILLIS = 120_000;
+  static final long VOIDING_MILLIS = 120_000;
+
+  /** While a claim voids wills on any node, all nodes know that it was announced. */
+  private static final long MEMORY_MILLIS = VOIDING_MILLIS + 30_000;
 
   private static final int SIZE_MAX = 200_000;
 
-  private record Recent(PeerMessage.Claim claim, long millis) {}
+  /** A claim that is not announced only keeps older ones from being remembered. */
+  private record Recent(PeerMessage.Claim claim, long millis, boolean isAnnounced) {}
 
   private final Environment environment;
   private final Map<Long, Recent> byId = new ConcurrentHashMap<>();
@@ -32,7 +37,8 @@ public final class Claims {
   /** Returns whether another connection has replaced a router session. Safe for all threads. */
   public boolean isReplaced(long id, long routerSession) {
     Recent recent = byId.get(id);
-    return recent != null && recent.claim().routerSession() != routerSession;
+    return recent != null && recent.isAnnounced() && recent.claim().routerSession() != routerSession
+        && environment.uptimeMillis() - recent.millis() < VOIDING_MILLIS;
   }
 
   /** Returns whether a connection newer than an epoch has claimed an id within some time. */
@@ -43,14 +49,41 @@ public final class Claims {
         && environment.uptimeMillis() - recent.millis() < withinMillis;
   }
 
+  /** Returns whether all nodes remember an earlier claim, which would void the will of this one. */
+  boolean followsAnnounced(PeerMessage.Claim claim) {
+    Recent known = byId.get(claim.id());
+    return known != null && known.isAnnounced() && known.claim().stamp() < claim.stamp();
+  }
+
+  /** Returns the announced claim that has replaced a claim, or null. */
+  PeerMessage.@Nullable Claim announcedAfter(PeerMessage.Claim claim) {
+    Recent known = byId.get(claim.id());
+    return known != null && known.isAnnounced() && known.claim().stamp() > claim.stamp() ? known.claim() : null;
+  }
+
+  /** Records a claim that was announced to all nodes. */
   void remember(PeerMessage.Claim claim) {
     Recent known = byId.get(claim.id());
-    if (known == null || known.claim().stamp() < claim.stamp()) {
-      Recent recent = new Recent(claim, environment.uptimeMillis());
-      byId.put(claim.id(), recent);
-      byAge.add(recent);
-      expire();
+    if (known == null
+        || known.claim().stamp() < claim.stamp()
+        || (known.claim().stamp() == claim.stamp() && !known.isAnnounced())) {
+      add(claim, true);
     }
+  }
+
+  /** Forgets the earlier claims to an id, even if they arrive later. */
+  void forgetBefore(PeerMessage.Claim claim) {
+    Recent known = byId.get(claim.id());
+    if (known == null || known.claim().stamp() < claim.stamp()) {
+      add(claim, false);
+    }
+  }
+
+  private void add(PeerMessage.Claim claim, boolean isAnnounced) {
+    Recent recent = new Recent(claim, environment.uptimeMillis(), isAnnounced);
+    byId.put(claim.id(), recent);
+    byAge.add(recent);
+    expire();
   }
 
   void expire() {
@@ -65,11 +98,11 @@ public final class Claims {
    * Records a will that may have overwritten the status of a connection on a missing node. When
    * that node returns, the claim closes the connection, and the client announces itself again.
    */
-  void publishedBlindly(PeerMessage.Claim claim) {
+  void publishedBlindly(long id, long stamp) {
     if (blindWills.size() == SIZE_MAX) {
       blindWills.remove();
     }
-    blindWills.add(claim);
+    blindWills.add(new PeerMessage.Claim(id, stamp, 0, false));
   }
 
   Collection<PeerMessage.Claim> blindWills() {

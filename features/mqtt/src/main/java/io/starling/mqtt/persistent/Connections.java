@@ -35,6 +35,9 @@ public final class Connections {
   /** The highest packet id of a session's queue. A connection uses the others for groups. */
   public static final int PACKET_ID_MAX = 0x7FFF;
 
+  /** Is longer than the news of a change in the cluster takes to reach a responsive node. */
+  private static final long RECENT_MILLIS = 30_000;
+
   private final Host host;
   private final Replica replica;
   private final Quotas quotas;
@@ -42,6 +45,7 @@ public final class Connections {
   private final DeliveryMemory memory;
   private final DuplicateFilter duplicates;
   private final Exchanges exchanges;
+  private final ClaimRouter router;
   private final LongMap<Attachment> attached = new LongMap<>();
   private final Queue<Attachment> overwritten = new ArrayDeque<>();
 
@@ -52,12 +56,17 @@ public final class Connections {
     this.quotas = quotas;
     this.claims = claims;
     this.duplicates = new DuplicateFilter(replica, claims);
+    this.router = new ClaimRouter(host, replica, claims, new Held());
     this.exchanges =
         new Exchanges(replica, attachment -> evict(attachment, Client.Eviction.UNAVAILABLE));
   }
 
   Exchanges exchanges() {
     return exchanges;
+  }
+
+  ClaimRouter router() {
+    return router;
   }
 
   @Nullable Attachment find(long id) {
@@ -77,6 +86,26 @@ public final class Connections {
 
   private void claim(Attachment attachment, Attachment.Request request) {
     attachment.stamp = replica.clock().next();
+    attachment.claimedMillis = host.uptimeMillis();
+    attachment.hasPassedBarrier = false;
+    router.claim(attachment, result -> claimed(attachment, request, result));
+  }
+
+  private void claimed(
+      Attachment attachment, Attachment.Request request, ClaimRouter.Result result) {
+    if (attachment.isClosed()) {
+      return;
+    }
+    switch (result) {
+      case LOCATED -> open(attachment, request);
+      case OUTDATED -> claim(attachment, request);
+      case UNDECIDED -> claimFromAll(attachment, request);
+      case FAILED -> evict(attachment, Client.Eviction.UNAVAILABLE);
+    }
+  }
+
+  private void claimFromAll(Attachment attachment, Attachment.Request request) {
+    attachment.hasPassedBarrier = true;
     if (!replica.peers().isAlone() || !replica.peers().isComplete()) {
       claims.remember(attachment.claim());
     }
@@ -319,9 +348,7 @@ public final class Connections {
     replica.barrier(
         _ -> {
           if (!replica.peers().isComplete() && attachment.equals(attached.get(attachment.id))) {
-            claims.publishedBlindly(
-                new PeerMessage.Claim(
-                    attachment.id, replica.clock().next(), attachment.routerSession, false));
+            claims.publishedBlindly(attachment.id, replica.clock().next());
           }
           then.run();
         });
@@ -331,6 +358,7 @@ public final class Connections {
   public void release(Attachment attachment) {
     disconnect(attachment, MessageProperties.ABSENT, true);
     attachment.state = Attachment.State.RELEASED;
+    router.release(attachment.claim());
     if (attachment.equals(attached.get(attachment.id))) {
       attached.remove(attachment.id);
     }
@@ -385,23 +413,60 @@ public final class Connections {
 
   List<PeerMessage.Claim> claims() {
     List<PeerMessage.Claim> all = new ArrayList<>(claims.blindWills());
-    attached.forEach((_, attachment) -> all.add(attachment.claim()));
+    all.addAll(claimsSince(Long.MIN_VALUE));
+    return all;
+  }
+
+  private List<PeerMessage.Claim> claimsSince(long millis) {
+    List<PeerMessage.Claim> all = new ArrayList<>();
+    attached.forEach(
+        (_, attachment) -> {
+          if (attachment.claimedMillis >= millis) {
+            all.add(attachment.claim());
+          }
+        });
     return all;
   }
 
   BooleanSupplier enforce(List<PeerMessage.Claim> remote) {
     List<Attachment> losers = new ArrayList<>();
     for (PeerMessage.Claim claim : remote) {
-      claims.remember(claim);
-      Attachment local = attached.get(claim.id());
-      if (local != null && local.stamp > claim.stamp()) {
-        replica.peers().announce(local.claim());
-      } else if (local != null) {
-        evict(local, claim.isWaiting() ? Client.Eviction.TAKEN_OVER : Client.Eviction.SUPERSEDED);
-        losers.add(local);
+      if (claim.hasConnection()) {
+        claims.remember(claim);
+        announceSuccessor(claim);
+      }
+      Attachment loser = evictFor(claim);
+      if (loser != null) {
+        losers.add(loser);
       }
     }
     return () -> losers.stream().allMatch(loser -> loser.state == Attachment.State.RELEASED);
+  }
+
+  /** A connection that has missed its successor must close, because its will is void. */
+  private void announceSuccessor(PeerMessage.Claim claim) {
+    PeerMessage.Claim successor = claim.isWaiting() ? null : claims.announcedAfter(claim);
+    if (successor != null) {
+      replica
+          .peers()
+          .announce(
+              new PeerMessage.Claim(
+                  successor.id(), successor.stamp(), successor.routerSession(), false));
+    }
+  }
+
+  /** Returns the connection that loses to a claim, or null. One that wins is announced. */
+  private @Nullable Attachment evictFor(PeerMessage.Claim claim) {
+    Attachment local = attached.get(claim.id());
+    if (local != null && local.stamp > claim.stamp()) {
+      claims.remember(local.claim());
+      replica.peers().announce(local.claim());
+      return null;
+    }
+    if (local != null) {
+      evict(local, claim.isWaiting() ? Client.Eviction.TAKEN_OVER : Client.Eviction.SUPERSEDED);
+    }
+    return local;
   }
 
   /** A session has a new record. The table must not change during this call. */
@@ -446,6 +511,25 @@ public final class Connections {
       replica.write(
           new Change.Update(
               attachment.id, current.will() == null ? offline.withoutWill(next) : offline));
+    }
+  }
+
+  private final class Held implements ClaimRouter.Local {
+
+    @Override
+    public List<PeerMessage.Claim> held() {
+      return claimsSince(Long.MIN_VALUE);
+    }
+
+    @Override
+    public List<PeerMessage.Claim> recent() {
+      return claimsSince(host.uptimeMillis() - RECENT_MILLIS);
+    }
+
+    @Override
+    public BooleanSupplier enforce(PeerMessage.Claim claim) {
+      Attachment loser = evictFor(claim);
+      return () -> loser == null || loser.state == Attachment.State.RELEASED;
     }
   }
 }

@@ -1,6 +1,5 @@
 package io.starling.mqtt.persistent;
 
-import io.starling.mqtt.persistent.replica.PeerMessage;
 import io.starling.mqtt.persistent.replica.Replica;
 import io.starling.mqtt.persistent.state.Change;
 import io.starling.mqtt.persistent.state.DelayedWill;
@@ -179,14 +178,15 @@ final class Housekeeping {
     long epoch = record.version().epoch();
     return publishingWills.contains(id)
         || (local != null && local.stamp > epoch && !local.isClosed())
-        || claims.isClaimed(id, epoch, CLAIM_MILLIS);
+        || claims.isClaimed(id, epoch, CLAIM_MILLIS)
+ || connections.router().registry().isClaimed(id, epoch, CLAIM_MILLIS);
   }
 
   /** The will is removed after its publication, so a crash can repeat it but not lose it. */
   private void publishWill(long id, SessionRecord record, DelayedWill will) {
     publishingWills.add(id);
     if (!replica.peers().isComplete()) {
-      claims.publishedBlindly(new PeerMessage.Claim(id, replica.clock().next(), 0, false));
+      claims.publishedBlindly(id, replica.clock().next());
     }
     host.publishWill(
         record.owner(),

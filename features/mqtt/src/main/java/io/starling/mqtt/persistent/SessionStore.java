@@ -1,5 +1,6 @@
 package io.starling.mqtt.persistent;
 
+import io.starling.mqtt.persistent.replica.ClaimMessage;
 import io.starling.mqtt.persistent.replica.PeerListener;
 import io.starling.mqtt.persistent.replica.PeerMessage;
 import io.starling.mqtt.persistent.replica.Replica;
@@ -112,11 +113,13 @@ public final class SessionStore implements Closeable {
     if (host.uptimeMillis() - secondMillis >= SECOND_MILLIS) {
       secondMillis = host.uptimeMillis();
       claims.expire();
+      connections.router().tick();
       memory.obstructing().forEach(this::reportObstruction);
       groups.tick();
       deletedOwners.tick();
       housekeeping.tick();
     }
+    connections.router().run(intake.isIdle());
     trimmer.run();
     connections.exchanges().run();
     groups.run();
@@ -306,6 +309,11 @@ public final class SessionStore implements Closeable {
     }
 
     @Override
+    public void received(String node, ClaimMessage message) {
+      connections.router().received(node, message);
+    }
+
+    @Override
     public void offered(String node, PeerMessage.Offer offer) {
       groups.offered(node, offer);
     }
@@ -318,6 +326,7 @@ public final class SessionStore implements Closeable {
     @Override
     public void interrupted(String node) {
       groups.interrupted(node);
+      connections.router().interrupted(node);
     }
 
     @Override
@@ -328,6 +337,7 @@ public final class SessionStore implements Closeable {
     @Override
     public void membersChanged() {
       groups.membersChanged();
+      connections.router().agreement().withdraw();
       housekeeping.visitSoon();
     }
   }

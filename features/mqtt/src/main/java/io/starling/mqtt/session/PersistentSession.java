@@ -67,7 +67,7 @@ final class PersistentSession {
                 backlogSent.run();
                 dropOrderIfIdle();
               });
-      claim.execute(store -> store.exchanges().afterQueuedHere(attachment, then));
+      claim.execute(store -> store.exchanges().afterBacklog(attachment, then));
     }
     updateRole();
   }

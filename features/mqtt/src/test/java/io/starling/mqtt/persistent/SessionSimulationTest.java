@@ -36,11 +36,21 @@ final class SessionSimulationTest {
 
   @Test
   void losesNothingAcknowledgedAndRepeatsQos2OnlyAfterAPartition() {
+    runSeeds(40, false);
+  }
+
+  /** Before each fault, the cluster is stable for long enough that connections ask stewards. */
+  @Test
+  void keepsTheSameGuaranteesWithClaimsThatGoToStewards() {
+    runSeeds(15, true);
+  }
+
+  private static void runSeeds(int defaultCount, boolean rests) {
     long first = Long.getLong("seed", 1);
-    long count = Long.getLong("seeds", System.getProperty("seed") == null ? 40 : 1);
+    long count = Long.getLong("seeds", System.getProperty("seed") == null ? defaultCount : 1);
     Map<Long, String> failures = new TreeMap<>();
     for (long seed = first; seed < first + count && failures.size() < 10; seed++) {
-      Scenario scenario = new Scenario(seed);
+      Scenario scenario = new Scenario(seed, rests);
       try {
         scenario.run();
       } catch (AssertionError failure) {
@@ -53,7 +63,7 @@ final class SessionSimulationTest {
   /** In this seed, a node with a damaged journal sends a receipt long before its message. */
   @Test
   void repeatsNoQos2MessageThatWasSalvagedFromADamagedJournal() {
-    new Scenario(627).run();
+    new Scenario(627, false).run();
   }
 
   private static final class Scenario {
@@ -65,10 +75,13 @@ final class SessionSimulationTest {
     final List<SimulatedDevice> members = new ArrayList<>();
     final List<SimulatedDevice> all = new ArrayList<>();
     final Map<SimulatedDevice, List<String>> granted = new HashMap<>();
+    final boolean rests;
     boolean isBusy = true;
+    boolean isResting;
     boolean hasStartedWithDamage;
 
-    Scenario(long seed) {
+    Scenario(long seed, boolean rests) {
+      this.rests = rests;
       random = new Random(new SplittableRandom(seed).nextLong());
       minReplicas = 1 + random.nextInt(2);
       cluster = new SimulatedCluster(random, 3, minReplicas);
@@ -87,6 +100,9 @@ final class SessionSimulationTest {
       settle();
       all.forEach(this::act);
       for (int i = 0; i < 3; i++) {
+        if (rests) {
+          rest();
+        }
         cluster.run(random.nextInt(2000));
         fail(Fault.values()[random.nextInt(Fault.values().length)], cluster.anyNode());
         cluster.run(4000);
@@ -96,9 +112,21 @@ final class SessionSimulationTest {
       check();
     }
 
+    void rest() {
+      isResting = true;
+      settle();
+      cluster.runUntilStable();
+      isResting = false;
+      cluster.run(15_000);
+    }
+
     /** Devices act in bursts, so that faults and roaming meet messages in flight. */
     void act(SimulatedDevice device) {
       if (!isBusy) {
+        return;
+      }
+      if (isResting) {
+        cluster.after(1000, () -> act(device));
         return;
       }
       int choice = random.nextInt(10);

@@ -1,6 +1,9 @@
 package io.starling.mqtt.persistent;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.starling.mqtt.TestSettings;
+import io.starling.mqtt.persistent.replica.OlderFormat;
 import io.starling.store.disk.SimulatedDisk;
 import io.starling.store.log.Journal;
 import io.starling.store.log.JournalSettings;
@@ -43,6 +46,7 @@ final class SimulatedCluster {
   private long trafficBytes;
   private long now;
   private long order;
+  private long routerSessions;
   private @Nullable Node isolated;
 
   SimulatedCluster(Random random, int size, int minReplicas) {
@@ -75,6 +79,10 @@ final class SimulatedCluster {
     return nodes.get(random.nextInt(nodes.size()));
   }
 
+  long nextRouterSession() {
+    return ++routerSessions;
+  }
+
   long now() {
     return now;
   }
@@ -91,6 +99,12 @@ final class SimulatedCluster {
       next.action().run();
     }
     now = end;
+  }
+
+  /** Runs until all nodes know each other, and claims go to their stewards. */
+  void runUntilStable() {
+    run(170_000);
+    assertThat(nodes).allMatch(node -> node.store().connections().router().agreement().isUnanimous());
   }
 
   /** Cuts a node off from the other two, or heals the partition with null. */
@@ -141,6 +155,10 @@ final class SimulatedCluster {
       held = new ArrayList<>();
     }
 
+    boolean isHeld() {
+      return held != null;
+    }
+
     void release() {
       List<Runnable> delayed = Objects.requireNonNull(held);
       held = null;
@@ -164,6 +182,7 @@ final class SimulatedCluster {
     private SimulatedDisk disk = new SimulatedDisk(random);
     private @Nullable Process process;
     private boolean isFrozen;
+    private boolean isOlder;
 
     Node(String name) {
       this.name = name;
@@ -247,6 +266,16 @@ final class SimulatedCluster {
     void wipe() {
       kill();
       disk = new SimulatedDisk(random);
+    }
+
+    /** Makes the node look like a version without revisions to the others, from its next start. */
+    void downgrade() {
+      isOlder = true;
+    }
+
+    @Override
+    public String toString() {
+      return name;
     }
 
     /** Stops or continues the process, without the other nodes' failure detection noticing. */
@@ -377,8 +406,9 @@ final class SimulatedCluster {
     }
 
     @Override
-    public void send(String name, byte[] message) {
+    public void send(String name, byte[] bytes) {
       Node to = nodes.stream().filter(each -> each.name.equals(name)).findAny().orElseThrow();
+      byte[] message = node.isOlder || to.isOlder ? OlderFormat.of(bytes) : bytes;
       Process receiver = to.process;
       if (receiver != null && !node.equals(isolated) && !to.equals(isolated)) {
         traffic++;

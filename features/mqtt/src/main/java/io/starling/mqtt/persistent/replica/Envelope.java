@@ -25,9 +25,9 @@ record Envelope(long origin, long round, long counter, long clock, PeerMessage m
 
   /**
    * Numbers the additions to the format, which a node uses only if its peer has reported them.
-   * Revision 1 has partial vectors in a status.
+   * Revision 1 has partial vectors in a status, and revision 2 has {@link ClaimMessage}.
    */
-  static final int REVISION = 1;
+  static final int REVISION = 2;
 
   private static final int FORMAT = 2;
 
@@ -39,6 +39,11 @@ record Envelope(long origin, long round, long counter, long clock, PeerMessage m
   private static final int SETTLE = 6;
   private static final int FETCH = 7;
   private static final int FETCHED = 8;
+  private static final int AGREEMENT = 9;
+  private static final int REGISTER = 10;
+  private static final int REGISTERED = 11;
+  private static final int TAKEOVER = 12;
+  private static final int TAKEN_OVER = 13;
 
   private static final List<PeerMessage.Stage> STAGES = List.of(PeerMessage.Stage.values());
   private static final List<PeerMessage.Verdict> VERDICTS = List.of(PeerMessage.Verdict.values());
@@ -69,11 +74,7 @@ record Envelope(long origin, long round, long counter, long clock, PeerMessage m
           writeList(
               out.writeByte(PROBE).writeLong(probe.number()),
               probe.claims(),
-              (to, claim) ->
-                  to.writeLong(claim.id())
-                      .writeLong(claim.stamp())
-                      .writeLong(claim.routerSession())
-                      .writeBoolean(claim.isWaiting()));
+              Envelope::writeClaim);
       case PeerMessage.Offer offer -> {
         out.writeByte(OFFER).writeLong(offer.group()).writeLong(offer.lease());
         out.writeLong(offer.member()).writeLong(offer.stamp()).writeLong(offer.ageMillis());
@@ -94,7 +95,35 @@ record Envelope(long origin, long round, long counter, long clock, PeerMessage m
               .writeLong(settle.group())
               .writeLong(settle.lease())
               .writeByte(VERDICTS.indexOf(settle.verdict()));
+      case ClaimMessage.Agreement agreement ->
+          out.writeByte(AGREEMENT).writeLong(agreement.members()).writeBoolean(agreement.hasRegistered());
+      case ClaimMessage.Register register -> {
+        writeList(out.writeByte(REGISTER), register.claims(), Envelope::writeClaim);
+        writeList(out, register.released(), Envelope::writeClaim);
+      }
+      case ClaimMessage.Registered registered -> {
+        writeVector(out.writeByte(REGISTERED), registered.position());
+        writeList(out, registered.answers(), Envelope::writeHolders);
+      }
+      case ClaimMessage.Takeover takeover -> {
+          writeList(out.writeByte(TAKEOVER), takeover.claims(), Envelope::writeClaim);
+          out.writeBoolean(takeover.isForAll());
+      }
+      case ClaimMessage.TakenOver takenOver -> {
+        writeVector(out.writeByte(TAKEN_OVER), takenOver.position());
+        writeList(out, takenOver.stamps(), ByteBuf::writeLong);
+      }
     }
+  }
+
+  private static void writeClaim(ByteBuf out, PeerMessage.Claim claim) {
+    out.writeLong(claim.id()).writeLong(claim.stamp());
+    out.writeLong(claim.routerSession()).writeBoolean(claim.isWaiting());
+  }
+
+  private static void writeHolders(ByteBuf out, ClaimMessage.Holders holders) {
+    out.writeLong(holders.stamp()).writeBoolean(holders.isOutdated());
+    writeList(out, holders.nodes(), Fields::writeString);
   }
 
   /** Decodes a message. Bad input causes a runtime exception. */
@@ -119,14 +148,7 @@ record Envelope(long origin, long round, long counter, long clock, PeerMessage m
       case STATUS ->
           new PeerMessage.Status(
               readVector(in), in.readLong(), in.readLong(), in.readLong(), in.readBoolean());
-      case PROBE ->
-          new PeerMessage.Probe(
-              in.readLong(),
-              readList(
-                  in,
-                  from ->
-                      new PeerMessage.Claim(
-                          from.readLong(), from.readLong(), from.readLong(), from.readBoolean())));
+      case PROBE -> new PeerMessage.Probe(in.readLong(), readClaims(in));
       case OFFER ->
           new PeerMessage.Offer(
               in.readLong(),
@@ -141,7 +163,25 @@ record Envelope(long origin, long round, long counter, long clock, PeerMessage m
               in.readLong(), in.readLong(), Fields.readOptional(in, ContentCodec::read));
       case SETTLE ->
           new PeerMessage.Settle(in.readLong(), in.readLong(), VERDICTS.get(in.readByte()));
+      case AGREEMENT -> new ClaimMessage.Agreement(in.readLong(), in.readBoolean());
+      case REGISTER -> new ClaimMessage.Register(readClaims(in), readClaims(in));
+      case REGISTERED ->
+          new ClaimMessage.Registered(readVector(in), readList(in, Envelope::readHolders));
+      case TAKEOVER -> new ClaimMessage.Takeover(readClaims(in), in.readBoolean());
+      case TAKEN_OVER -> new ClaimMessage.TakenOver(readVector(in), readList(in, ByteBuf::readLong));
       default -> throw new IllegalArgumentException("unknown kind of message: " + kind);
     };
+  }
+
+  private static List<PeerMessage.Claim> readClaims(ByteBuf in) {
+    return readList(
+        in,
+        from ->
+            new PeerMessage.Claim(
+                from.readLong(), from.readLong(), from.readLong(), from.readBoolean()));
+  }
+
+  private static ClaimMessage.Holders readHolders(ByteBuf in) {
+    return new ClaimMessage.Holders(in.readLong(), in.readBoolean(), readList(in, Fields::readString));
   }
 }

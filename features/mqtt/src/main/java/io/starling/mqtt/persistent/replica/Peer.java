@@ -149,6 +149,10 @@ final class Peer {
     return round.isIntact;
   }
 
+  boolean readsClaimMessages() {
+    return round.revision >= 2;
+  }
+
   boolean awaitsSnapshot() {
     return round.awaitsSnapshot;
   }
@@ -164,7 +168,7 @@ final class Peer {
     if (message instanceof PeerMessage.Probe probe) {
       round.sentProbe = probe.number();
     }
-    if (!(message instanceof PeerMessage.Status status) || status.isPing()) {
+    if (needsStatus(message)) {
       round.toConfirm = round.sent + 1;
       await();
     }
@@ -172,6 +176,15 @@ final class Peer {
         name,
         new Envelope(environment.origin(), round.number, round.sent++, clock.current(), message)
             .toBytes());
+  }
+
+  private static boolean needsStatus(PeerMessage message) {
+    return switch (message) {
+      case PeerMessage.Status status -> status.isPing();
+      case ClaimMessage.Takeover takeover -> takeover.isForAll();
+      case ClaimMessage claims -> claims instanceof ClaimMessage.Agreement;
+      default -> true;
+    };
   }
 
   /** Returns false unless a message is the next one of the current round. */

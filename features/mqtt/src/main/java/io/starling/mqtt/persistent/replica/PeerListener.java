@@ -13,6 +13,9 @@ public interface PeerListener {
   /** Closes the connections that lose to some claims. The result is true once they are gone. */
   BooleanSupplier enforce(List<PeerMessage.Claim> claims);
 
+  /** Handles a message about the claims that do not go to all nodes. */
+  void received(String node, ClaimMessage message);
+
   /** Another node has a group's message for a client of this node. */
   void offered(String node, PeerMessage.Offer offer);
 

@@ -8,14 +8,14 @@ import org.jspecify.annotations.Nullable;
 
 /** What the session stores of two nodes send to each other. */
 @SuppressWarnings("ArrayRecordComponent") // Never compared.
-public sealed interface PeerMessage {
+public sealed interface PeerMessage permits ClaimMessage, PeerMessage.Request, PeerMessage.Changes, PeerMessage.Status, PeerMessage.Probe, PeerMessage.Offer, PeerMessage.Settle, PeerMessage.Fetch, PeerMessage.Fetched {
 
   /**
    * Asks for a snapshot of everything after a position, and then for the sender's new changes.
    *
    * @param isIntact false if the sender has started with a damaged or empty disk, and has not
    *     copied an intact node since
-   * @param revision the {@link Envelope#REVISION} of the sender; 0 from an earlier version
+   * @param revision the revision of the format that the sender reads; 0 from an earlier version
    */
   record Request(VersionVector position, boolean isIntact, int revision) implements PeerMessage {}
 
@@ -49,9 +49,16 @@ public sealed interface PeerMessage {
   /**
    * A connection's claim to a client id. The higher stamp wins.
    *
+   * @param routerSession 0 if the claim stands for a will, and has no connection
    * @param isWaiting whether the connection is accepted only after the probe is answered
    */
-  record Claim(long id, long stamp, long routerSession, boolean isWaiting) {}
+  record Claim(long id, long stamp, long routerSession, boolean isWaiting) {
+
+    /** Returns false if the claim stands for a will. */
+    public boolean hasConnection() {
+      return routerSession != 0;
+    }
+  }
 
   /** Gives a group's message to the member with a session id and a connection's stamp. */
   record Offer(long group, long lease, long member, long stamp, long ageMillis, MqttMessage message)

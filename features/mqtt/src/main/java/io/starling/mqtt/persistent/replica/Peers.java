@@ -248,6 +248,7 @@ public final class Peers {
         requestOrphanedChanges(peer);
       }
       case PeerMessage.Probe probe -> peer.probed(probe.number(), listener.enforce(probe.claims()));
+      case ClaimMessage claims -> listener.received(peer.name(), claims);
       case PeerMessage.Offer offer -> listener.offered(peer.name(), offer);
       case PeerMessage.Settle settle -> listener.settled(settle);
       case PeerMessage.Fetch fetch -> repair.answer(peer, fetch);
@@ -394,7 +395,7 @@ public final class Peers {
   }
 
   /** Returns whether no member of the cluster is missing. */
-  boolean reachesAll() {
+  public boolean reachesAll() {
     return responsive.size() == all.size()
         && environment.isClusterComplete()
         && turnMillis - incompleteMillis >= VIEW_LAG_MILLIS;
@@ -404,6 +405,30 @@ public final class Peers {
   public boolean isSteward(long id) {
     long own = score(id, environment.origin());
     return origins.stream().allMatch(origin -> score(id, origin) <= own);
+  }
+
+  /** Returns the name of the node for which {@link #isSteward} is true. */
+  public String stewardOf(long id) {
+    String steward = environment.nodeName();
+    long best = score(id, environment.origin());
+    for (Peer peer : responsive) {
+      long score = score(id, peer.origin());
+      if (score > best) {
+        best = score;
+        steward = peer.name();
+      }
+    }
+    return steward;
+  }
+
+  /** Returns a number other than 0 that is equal on the nodes that compute the same stewards. */
+  public long membersHash() {
+    return origins.stream().reduce(environment.origin(), (a, b) -> a ^ b) | Long.MIN_VALUE;
+  }
+
+  /** Returns whether all responsive nodes run a version that has {@link ClaimMessage}. */
+  public boolean allReadClaimMessages() {
+    return responsive.stream().allMatch(Peer::readsClaimMessages);
   }
 
   private static long score(long id, long origin) {

@@ -118,6 +118,11 @@ public final class Replica implements Closeable {
     unsent.add(change);
   }
 
+  /** Returns the position of this node's latest change. */
+  public VersionVector ownPosition() {
+    return VersionVector.EMPTY.with(environment.origin(), sequence);
+  }
+
   /** Adds a message to some queues. */
   public void enqueue(String realm, Content content, long[] targets) {
     StoredMessage message =
@@ -189,8 +194,7 @@ public final class Replica implements Closeable {
   /** Ends a turn, and returns whether another one is needed at once. */
   public boolean endTurn() {
     if (!unsent.isEmpty()) {
-      VersionVector reached = VersionVector.EMPTY.with(environment.origin(), sequence);
-      Batch batch = new Batch(unsent, VersionVector.EMPTY, reached);
+      Batch batch = new Batch(unsent, VersionVector.EMPTY, ownPosition());
       unsent = new ArrayList<>();
       log.add(batch);
       peers.feed(batch);

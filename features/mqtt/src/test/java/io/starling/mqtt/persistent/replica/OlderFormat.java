@@ -1,0 +1,18 @@
+package io.starling.mqtt.persistent.replica;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Arrays;
+
+/** The wire format before its first revision. */
+public final class OlderFormat {
+
+  private OlderFormat() {}
+
+  /** Returns what an older node writes or reads of a message. Fails if it cannot read it. */
+  public static byte[] of(byte[] bytes) {
+    PeerMessage message = Envelope.of(bytes).message();
+    assertThat(message).isNotInstanceOf(ClaimMessage.class);
+    return message instanceof PeerMessage.Request ? Arrays.copyOf(bytes, bytes.length - 1) : bytes;
+  }
+}
