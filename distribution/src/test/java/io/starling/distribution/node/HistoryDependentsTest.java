@@ -109,6 +109,29 @@ class HistoryDependentsTest {
   }
 
   @Test
+  void deletingTheOnlyHistoryForDeadLettersNamesTheConsumer() {
+    addNarrowHistory();
+    admin("history.set", "shop", Map.of("uri", "failed.bills", "durable", true));
+    admin("history.set", "shop", Map.of("uri", "failed.", "match", "prefix", "durable", true));
+    admin(
+        "consumer.create",
+        "shop",
+        Map.of(
+            "name",
+            "billing",
+            "topic",
+            TOPIC,
+            "procedure",
+            "com.bill",
+            "dead_letter",
+            "failed.bills"));
+
+    assertThat(admin("history.delete", "shop", "failed.bills").kwargs()).isEmpty();
+    assertThat(admin("history.delete", "shop", "failed.", "prefix").kwargs().toString())
+        .contains("consumer billing cannot store dead letters until failed.bills");
+  }
+
+  @Test
   void aDeletionThatLosesUnreadEventsNeedsForceAndCountsThem() {
     addNarrowHistory();
     addPausedConsumer();

@@ -9,6 +9,7 @@ import io.starling.router.port.HistorySettings.Full;
 import io.starling.security.directory.Realm;
 import io.starling.security.model.Histories;
 import io.starling.wamp.uri.MatchPolicy;
+import io.starling.wamp.uri.Uri;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -218,6 +219,29 @@ final class HistoryDependents {
                 + " counted as lost");
       }
     }
+  }
+
+  /** Warns of the readers whose dead letters only a deleted history could store. */
+  void warnOfDeadLetters(AdminCall call, HistorySettings deleted) {
+    for (HistoryReader reader : readers) {
+      reader
+          .deadLetterTopic()
+          .filter(topic -> historiesOf(topic).equals(List.of(name(deleted))))
+          .ifPresent(
+              topic ->
+                  call.warn(
+                      reader.label()
+                          + " cannot store dead letters until "
+                          + topic
+                          + " has a durable history again; an event that keeps failing blocks it"));
+    }
+  }
+
+  private List<String> historiesOf(Uri topic) {
+    return durable.stream()
+        .filter(one -> TopicMatch.covers(one.match(), one.uri(), MatchPolicy.EXACT, topic))
+        .map(HistoryDependents::name)
+        .toList();
   }
 
   /**

@@ -110,8 +110,9 @@ final class HistoryProcedures {
   }
 
   private @Nullable Object delete(AdminCall call) {
-    List<Effect> effects =
-        dependents(call).ofDeleting(named(call, call.realm()), call.flagKeyword(FORCE));
+    HistorySettings history = named(call, call.realm());
+    HistoryDependents dependents = dependents(call);
+    List<Effect> effects = dependents.ofDeleting(history, call.flagKeyword(FORCE));
     String end = end(call);
     context
         .changes()
@@ -133,6 +134,7 @@ final class HistoryProcedures {
               effects.forEach(Effect::countWithHistory);
             });
     effects.forEach(effect -> effect.report(call));
+    dependents.warnOfDeadLetters(call, history);
     return null;
   }
 

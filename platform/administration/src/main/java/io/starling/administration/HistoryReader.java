@@ -6,6 +6,7 @@ import io.starling.router.history.api.PlacedEvent;
 import io.starling.router.history.api.Start;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
+import java.util.Optional;
 
 /**
  * A consumer or bridge entry with a saved position in a durable history, as it is at one moment.
@@ -40,6 +41,11 @@ public interface HistoryReader {
 
   /** Returns the topic or pattern that it reads. */
   Uri topic();
+
+  /** Returns the topic to which it moves failed events, if it needs a durable history there. */
+  default Optional<Uri> deadLetterTopic() {
+    return Optional.empty();
+  }
 
   /** Returns where it continues. */
   Start start();

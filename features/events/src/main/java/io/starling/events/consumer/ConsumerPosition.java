@@ -16,6 +16,7 @@ import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,6 +58,11 @@ record ConsumerPosition(Consumers consumers, Definition definition, @Nullable Ac
   @Override
   public Uri topic() {
     return definition.document().topic();
+  }
+
+  @Override
+  public Optional<Uri> deadLetterTopic() {
+    return Optional.ofNullable(definition.document().deadLetter());
   }
 
   @Override
