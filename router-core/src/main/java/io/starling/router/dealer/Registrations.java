@@ -19,6 +19,7 @@ import io.starling.wamp.message.Feature;
 import io.starling.wamp.message.InvocationPolicy;
 import io.starling.wamp.message.MessageType;
 import io.starling.wamp.message.Register;
+import io.starling.wamp.message.RegisterOptions;
 import io.starling.wamp.message.Registered;
 import io.starling.wamp.message.Revocation;
 import io.starling.wamp.message.Role;
@@ -91,14 +92,22 @@ final class Registrations {
           request,
           WampUris.OPTION_DISALLOWED_DISCLOSE_ME,
           "this realm does not allow caller disclosure");
-    } else if (request.options().forceReregister()
-        && !rules.mayReplace(participant.peer, uri, match)) {
-      add(
-          participant,
-          new Register(request.request(), request.options().withForceReregister(false), uri));
     } else {
-      add(participant, request);
+      add(participant, withoutIgnoredOptions(participant, request));
     }
+  }
+
+  /** Clears the options that have no effect for this session or in this realm. */
+  private Register withoutIgnoredOptions(Participant participant, Register request) {
+    RegisterOptions options = request.options();
+    if (options.forceReregister()
+        && !rules.mayReplace(participant.peer, request.procedure(), options.match())) {
+      options = options.withForceReregister(false);
+    }
+    if (options.discloseCaller() && rules.settings().compatibility().ignoresDiscloseCaller()) {
+      options = options.withDiscloseCaller(false);
+    }
+    return new Register(request.request(), options, request.procedure());
   }
 
   private void add(Participant participant, Register request) {

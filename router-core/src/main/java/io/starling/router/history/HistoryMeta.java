@@ -72,8 +72,12 @@ public final class HistoryMeta {
   /** Turns a number of newest events into the keywords, which nodes of every version read. */
   private MetaCall withNewest(MetaCall call) {
     if (!call.has(1)) {
-      long usual = call.hasKeywords() ? 0 : rules.settings().compatibility().newestEvents();
-      return usual == 0 ? call : call.withKeywords(Map.of("limit", usual, "reverse", true));
+      long usual = rules.settings().compatibility().newestEvents();
+      if (usual == 0 || call.hasKeywordsExcept("limit")) {
+        return call;
+      }
+      Object limit = Objects.requireNonNullElse(call.keyword("limit"), usual);
+      return call.withKeywords(Map.of("limit", limit, "reverse", true));
     }
     if (call.keyword("limit") != null
         || call.keyword("reverse") != null

@@ -84,9 +84,9 @@ public final class MetaCall {
     return new MetaCall(caller, procedure, args, all, answers);
   }
 
-  /** Returns whether the call has keyword arguments. */
-  public boolean hasKeywords() {
-    return !kwargs.isEmpty();
+  /** Returns whether the call has any keyword argument other than this one. */
+  public boolean hasKeywordsExcept(String name) {
+    return kwargs.size() > (kwargs.containsKey(name) ? 1 : 0);
   }
 
   /** Returns the same call, answered to somebody else. */

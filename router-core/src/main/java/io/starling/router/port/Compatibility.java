@@ -64,10 +64,15 @@ public enum Compatibility {
 
   /**
    * Returns how many of the newest events {@code wamp.subscription.get_events} returns if it gets
-   * only an id. With 0, it starts at the oldest event.
+   * only an id. A {@code limit} alone replaces that number. With 0, it starts at the oldest event.
    */
   public int newestEvents() {
     return this == CROSSBAR ? CROSSBAR_EVENTS : 0;
+  }
+
+  /** Returns whether a callee's option {@code disclose_caller} has no effect. */
+  public boolean ignoresDiscloseCaller() {
+    return this == CROSSBAR;
   }
 
   /** Returns whether a client gets the error URI and message of a dynamic authenticator. */
