@@ -4,6 +4,7 @@ import io.netty.handler.codec.http.HttpHeaders;
 import io.starling.documents.json.Json;
 import io.starling.kit.endpoint.ApiError;
 import io.starling.kit.endpoint.Body;
+import io.starling.router.port.ValueMemory;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.PublishOptions;
 import io.starling.wamp.message.Receivers;
@@ -57,8 +58,10 @@ record Action(Uri uri, Payload payload, PublishOptions options) {
       if (Json.read(body, memory) instanceof Map<?, ?> request) {
         return request;
       }
+    } catch (ValueMemory.Refusal full) {
+      throw ApiError.ofArgument(full);
     } catch (IllegalArgumentException malformed) {
-      throw ApiError.ofArgument(malformed);
+      throw ApiError.invalid("the body " + malformed.getMessage());
     }
     throw ApiError.invalid("the body must be a JSON object");
   }

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -77,8 +78,18 @@ final class Components {
 
   void readContainer(Section worker) {
     for (Section component : worker.sections("components")) {
-      report(worker, component, component.value("transport"));
+      report(worker, component, transport(component.section("transport")));
     }
+  }
+
+  /** Returns a transport without the keys that Autobahn refuses, or reads in other units. */
+  private static Map<String, @Nullable Object> transport(Section original) {
+    Section options = original.section("options");
+    options.ignoreTuning(options.keys().toArray(String[]::new));
+    Map<String, @Nullable Object> transport = new LinkedHashMap<>();
+    original.keys().forEach(key -> transport.put(key, original.value(key)));
+    transport.keySet().removeAll(Set.of("id", "debug", "options"));
+    return transport;
   }
 
   void readGuest(Section worker) {

@@ -1,7 +1,6 @@
 package io.starling.crossbar.convert;
 
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** A listener that is being built. */
 final class ImportedListener {
@@ -10,7 +9,6 @@ final class ImportedListener {
   private final String type;
   private final Mapping settings;
   private boolean hasDefaultRealm;
-  private @Nullable List<String> origins;
 
   /** Adds a listener to the node. */
   ImportedListener(ImportedNode node, String wantedName, String type) {
@@ -33,14 +31,6 @@ final class ImportedListener {
       settings.with("default-realm", realm);
       hasDefaultRealm = true;
     }
-  }
-
-  /** Admits only these origins. Returns false if they differ from an earlier restriction. */
-  boolean restrictOrigins(List<String> allowed) {
-    List<String> before = origins == null ? allowed : origins;
-    origins = before.stream().filter(allowed::contains).toList();
-    settings.with("origins", origins);
-    return before.containsAll(allowed) && allowed.containsAll(before);
   }
 
   /** Lets dynamic authenticators see all HTTP headers, as they do in Crossbar.io. */

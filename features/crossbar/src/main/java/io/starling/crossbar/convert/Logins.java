@@ -181,7 +181,8 @@ final class Logins {
     cookie.skip("name", "length", "store", "secure", "http_strict", "same_site");
     cookie.note(
         "only max_age is converted. Starling's cookie needs wss: or localhost, and users must log"
-            + " in once more (docs/openid.md)");
+            + " in once more. List pages from other hosts or ports in openid.remember.origins"
+            + " (docs/openid.md)");
     realms.forEach(realm -> realm.addSource("cookie", source("all", "cookie")));
   }
 

@@ -1,6 +1,7 @@
 package io.starling.crossbar.convert;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -130,8 +131,8 @@ final class Transports {
       webSocket.skip("id", "type", "url", "debug");
       webSocket.section("options").ignoreTuning(WEBSOCKET_TUNING);
       node.readMessageSize(webSocket.section("options"));
-      restrictOrigins(webSocket.section("options"), listener);
     }
+    restrictOrigins(webSockets.values(), listener);
     setSerializers(listener, List.copyOf(webSockets.values()));
     Mapping polling = Mapping.of("enabled", false);
     if (longPoll != null) {
@@ -166,12 +167,43 @@ final class Transports {
     }
   }
 
-  private static void restrictOrigins(Section options, ImportedListener listener) {
+  /** A listener has one list of origins, so it gets those that all of its paths allow. */
+  private static void restrictOrigins(Collection<Section> webSockets, ImportedListener listener) {
+    Map<Section, List<String>> restricted = new LinkedHashMap<>();
+    for (Section webSocket : webSockets) {
+      Section options = webSocket.section("options");
+      List<String> origins = allowedOrigins(options, listener);
+      if (origins != null) {
+        restricted.put(options, origins);
+      }
+    }
+    if (restricted.isEmpty()) {
+      return;
+    }
+    List<String> common = new ArrayList<>(restricted.values().iterator().next());
+    restricted.values().forEach(common::retainAll);
+    listener.settings().with("origins", common);
+    if (restricted.size() < webSockets.size()
+        || !restricted.values().stream().allMatch(common::containsAll)) {
+      restricted
+          .keySet()
+          .iterator()
+          .next()
+          .omit(
+              "allowed_origins",
+              "different origins for the paths of one transport",
+              "The listener admits only the origins that all paths allow. Use one transport for"
+                  + " each path.");
+    }
+  }
+
+  /** Returns the origins that a WebSocket path allows, or null if it allows all. */
+  private static @Nullable List<String> allowedOrigins(Section options, ImportedListener listener) {
     List<String> patterns =
         options.has("allowed_origins") ? options.texts("allowed_origins") : List.of("*");
     boolean allowsNull = options.flag("allow_null_origin", true);
     if (patterns.contains("*") && allowsNull) {
-      return;
+      return null;
     }
     List<String> origins = new ArrayList<>(allowsNull ? List.of("null") : List.of());
     for (String pattern : patterns) {
@@ -191,12 +223,6 @@ final class Transports {
                 + ".origins, like https://*.example.com.");
       }
     }
-    if (!listener.restrictOrigins(origins)) {
-      options.omit(
-          "allowed_origins",
-          "different origins for the paths of one transport",
-          "The listener admits only the origins that all paths allow. Use one transport for each"
-              + " path.");
-    }
+    return origins;
   }
 }

@@ -142,7 +142,7 @@ class HttpBridgeTest {
       delimiter = '|',
       textBlock =
           """
-          /call     | {"procedure"                                | 400 | JSON
+          /call     | {"procedure"                                | 400 | the body is not JSON
           /call     | [1]                                         | 400 | a JSON object
           /call     | {"topic": "shop.echo"}                      | 400 | the key procedure
           /call     | {"procedure": "shop.echo", "args": "abc"}   | 400 | args must be an array

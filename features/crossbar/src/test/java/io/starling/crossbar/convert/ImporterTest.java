@@ -227,6 +227,33 @@ class ImporterTest {
   }
 
   @Test
+  void originsOfOnePathThatAlsoRestrictAnotherAreReported() {
+    String paths =
+        "ws: {type: websocket}, admin: {type: websocket, options: {allowed_origins:"
+            + " ['https://example.com:443']}}";
+
+    assertThat(convert(web(paths)).omissions())
+        .singleElement()
+        .asString()
+        .contains("different origins for the paths of one transport");
+  }
+
+  @Test
+  void aComponentsCommandOmitsTheTransportOptionsThatOnlyCrossbarReads() {
+    String container =
+        "- {type: container, components: [{type: class, classname: a.B, realm: shop, transport:"
+            + " {id: t, type: rawsocket, url: 'rs://a:1', options: {max_message_size: 9}}}]}\n";
+
+    Conversion conversion = convert(router("") + container);
+
+    assertThat(conversion.omissions())
+        .singleElement()
+        .asString()
+        .contains("[{\"type\":\"rawsocket\",\"url\":\"rs://a:1\"}]");
+    assertThat(conversion.notes()).singleElement().asString().contains("max_message_size");
+  }
+
+  @Test
   void authoritiesMakeAClientCertificateRequired() {
     Conversion conversion =
         convert(
