@@ -59,11 +59,16 @@ final class BrowserLogins implements CookieLogins {
 
   /** Returns the stored login at a provider that a browser has, whichever page asks. */
   @Nullable BrowserLogin presented(Uri realm, ProviderSettings provider, LoginCookies cookies) {
+    String id = presentedId(realm, provider, cookies);
+    BrowserLogin login = id == null ? null : table.find(realm, id);
+    return login != null && login.isAt(provider.name()) ? login : null;
+  }
+
+  /** Returns the id that a browser's cookie stands for, even if no login has it. */
+  static @Nullable String presentedId(Uri realm, ProviderSettings provider, LoginCookies cookies) {
     Matcher value =
         VALUE.matcher(cookies.presented().getOrDefault(cookieName(realm, provider.cookie()), ""));
-    BrowserLogin login =
-        value.matches() ? table.find(realm, BrowserLogin.idOf(value.group(2))) : null;
-    return login != null && login.isAt(provider.name()) ? login : null;
+    return value.matches() ? BrowserLogin.idOf(value.group(2)) : null;
   }
 
   @Override

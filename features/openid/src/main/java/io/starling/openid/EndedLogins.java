@@ -22,7 +22,9 @@ record EndedLogins(LoginValidity validity) {
 
   /** Removes the logins that a new group, prototype or dynamic authenticator could revive. */
   void follow(Change change, Writing writing) {
-    if ((change instanceof Change.RulesChanged || change instanceof Change.DefinitionChanged)
+    if ((change instanceof Change.RulesChanged
+            || change instanceof Change.DefinitionChanged
+            || change instanceof Change.SourcesChanged)
         && validity.table().all().findAny().isPresent()) {
       Set<Uri> realms =
           Stream.concat(
@@ -43,6 +45,24 @@ record EndedLogins(LoginValidity validity) {
     remove(
         writing,
         login -> login.realm().equals(realm) && login.isAt(before.name()) && hasEnded.test(login));
+  }
+
+  /**
+   * Removes the remembered logins that this node's settings do not allow, because the next edit of
+   * the configuration file could revive them. It waits for the disk.
+   */
+  void removeUnremembered() {
+    OpenIdSettings.Remember remember = validity.remember();
+    LoginTable table = validity.table();
+    table.end(
+        table
+            .all()
+            .filter(login -> login.basis() instanceof BrowserLogin.Remembered)
+            .filter(
+                login ->
+                    !remember.realms().contains(login.realm())
+                        || login.expires().isAfter(login.created().plus(remember.lifetime())))
+            .toList());
   }
 
   private void remove(Writing writing, Predicate<BrowserLogin> which) {

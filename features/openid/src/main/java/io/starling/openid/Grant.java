@@ -13,17 +13,27 @@ import org.jspecify.annotations.Nullable;
  * What a provider currently allows a login. Each refresh replaces it.
  *
  * @param refreshToken null if the provider has issued none
+ * @param idToken the newest ID token; null unless logouts send it to the provider
  * @param claimValues the values of the groups claim that were mapped when it was issued
  * @param expires when the access token expires
  */
 record Grant(
-    @Nullable Secret refreshToken, List<String> claimValues, Instant refreshAt, Instant expires) {
+    @Nullable Secret refreshToken,
+    @Nullable Secret idToken,
+    List<String> claimValues,
+    Instant refreshAt,
+    Instant expires) {
 
   /** Returns a grant that is refreshed after three quarters of its lifetime. */
   static Grant of(
-      @Nullable Secret refreshToken, List<String> claimValues, Instant now, Duration lifetime) {
+      @Nullable Secret refreshToken,
+      @Nullable Secret idToken,
+      List<String> claimValues,
+      Instant now,
+      Duration lifetime) {
     return new Grant(
         refreshToken,
+        idToken,
         claimValues,
         now.plus(lifetime.multipliedBy(3).dividedBy(4)),
         now.plus(lifetime));
@@ -31,21 +41,26 @@ record Grant(
 
   static Grant read(String json) {
     StoredObject stored = StoredObject.parse(json);
-    String token = stored.optionalText("refresh_token");
     return new Grant(
-        token == null ? null : Secret.of(token),
+        secret(stored.optionalText("refresh_token")),
+        secret(stored.optionalText("id_token")),
         stored.texts("claim_values"),
         stored.time("refresh_at"),
         stored.time("expires"));
   }
 
+  private static @Nullable Secret secret(@Nullable String token) {
+    return token == null ? null : Secret.of(token);
+  }
+
   Grant withRefreshToken(Secret other) {
-    return new Grant(other, claimValues, refreshAt, expires);
+    return new Grant(other, idToken, claimValues, refreshAt, expires);
   }
 
   String write() {
     Map<String, @Nullable Object> stored = new LinkedHashMap<>();
     stored.put("refresh_token", refreshToken == null ? null : refreshToken.reveal());
+    stored.put("id_token", idToken == null ? null : idToken.reveal());
     stored.put("claim_values", claimValues);
     stored.put("refresh_at", refreshAt.toEpochMilli());
     stored.put("expires", expires.toEpochMilli());

@@ -1,6 +1,5 @@
 package io.starling.openid;
 
-import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.starling.kit.endpoint.Answer;
 import io.starling.kit.endpoint.ApiError;
@@ -11,11 +10,9 @@ import io.starling.transport.http.HttpExchange;
 import io.starling.transport.http.HttpRoutes;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -32,6 +29,7 @@ import org.slf4j.LoggerFactory;
 record LoginRoutes(
     Providers providers,
     LoginFlow flow,
+    LogoutFlow logoutFlow,
     Logouts logouts,
     Verification verification,
     OwnLogins own) {
@@ -110,54 +108,7 @@ record LoginRoutes(
 
   /** Does not use the provider's pool, so that a provider that hangs cannot prevent a logout. */
   private void logOut(BrowserRequest request) {
-    RunningProvider provider = request.provider();
-    if (!provider.settings().allowsPage(request.cookies().page())
-        || !provider
-            .settings()
-            .allowsPage(request.exchange().headers().get(HttpHeaderNames.ORIGIN))) {
-      throw new ApiError(
-          403, "origin_not_allowed", "the web page's origin is not in the provider's return_urls");
-    }
-    URI returnUrl = request.returnUrl();
-    BrowserLogin login =
-        flow.logins().presented(provider.realm(), provider.settings(), request.cookies());
-    if (login == null) {
-      request.respond(loggedOut(request, returnUrl));
-      return;
-    }
-    Work work =
-        _ -> {
-          logouts.logOut(login);
-          return loggedOut(request, logoutUrl(provider, returnUrl))
-              .with(
-                  "Set-Cookie",
-                  provider
-                      .settings()
-                      .cookie()
-                      .delete(
-                          BrowserLogins.cookieName(
-                              provider.realm(), provider.settings().cookie())));
-        };
-    Thread.startVirtualThread(() -> run(request, work));
-  }
-
-  /** The address has no {@code id_token_hint}, because the page would then see the ID token. */
-  private static URI logoutUrl(RunningProvider provider, URI returnUrl) {
-    if (provider.settings().hasLocalLogout()) {
-      return returnUrl;
-    }
-    try {
-      return Objects.requireNonNullElse(provider.client().get().logoutUrl(returnUrl), returnUrl);
-    } catch (IOException failure) {
-      provider.health().failed(failure);
-      return returnUrl;
-    }
-  }
-
-  private static Answer loggedOut(BrowserRequest request, URI next) {
-    return request.isFromScript()
-        ? new Answer(200, Map.of("location", next.toString()), Map.of())
-        : BrowserRequest.redirect(next);
+    Thread.startVirtualThread(() -> run(request, logoutFlow::logOut));
   }
 
   private void logOutByProvider(BrowserRequest request) {

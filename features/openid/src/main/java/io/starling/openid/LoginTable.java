@@ -4,6 +4,7 @@ import io.starling.documents.json.Json;
 import io.starling.security.token.SecretStore;
 import io.starling.security.token.SecretStore.Entry;
 import io.starling.security.token.SecretStore.Writing;
+import io.starling.settings.Secret;
 import io.starling.wamp.uri.Uri;
 import java.time.Instant;
 import java.util.Collection;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A login has three entries: the {@link BrowserLogin}, its {@link Grant}, and the time of its
  * last use. The first is written once, and only that entry makes a login exist. A refresh or a use
  * on one node therefore cannot undo a concurrent logout on another. All three expire together, and
- * backups leave them out.
+ * backups leave them out. A logout can replace them with a short-lived {@link Hint}.
  *
  * <p>Threads: safe for all. Methods that write wait for the disk.
  */
@@ -35,6 +36,10 @@ final class LoginTable {
   private static final String LOGIN = SecretStore.UNARCHIVED + "login";
   private static final String GRANT = LOGIN + "_grant";
   private static final String USE = LOGIN + "_use";
+  private static final String HINT = LOGIN + "_hint";
+
+  /** The ID token of an ended login, for the browser's visit to the provider's logout page. */
+  record Hint(Secret idToken, Instant expires) {}
 
   private record Key(Uri realm, String name) {
 
@@ -57,6 +62,7 @@ final class LoginTable {
   private final Map<Key, Set<String>> idsByUser = new ConcurrentHashMap<>();
   private final Map<Key, Grant> grants = new ConcurrentHashMap<>();
   private final Map<Key, Instant> uses = new ConcurrentHashMap<>();
+  private final Map<Key, Hint> hints = new ConcurrentHashMap<>();
 
   LoginTable(SecretStore store, int loginsPerUser) {
     this.store = store;
@@ -68,6 +74,7 @@ final class LoginTable {
     store.follow(
         GRANT, changes -> realmsWhere(changes, this::takeGrant).forEach(listener::groupsChanged));
     store.follow(USE, changes -> changes.forEach(this::takeUse));
+    store.follow(HINT, changes -> changes.forEach(this::takeHint));
     store.follow(
         LOGIN, changes -> realmsWhere(changes, this::takeLogin).forEach(listener::loginsEnded));
   }
@@ -102,6 +109,10 @@ final class LoginTable {
     return uses.getOrDefault(Key.of(login), login.created());
   }
 
+  @Nullable Hint hint(Uri realm, String id) {
+    return hints.get(new Key(realm, id));
+  }
+
   /** Adds a login, and ends the user's oldest logins beyond the limit. */
   void add(Writing writing, BrowserLogin login, @Nullable Grant grant) {
     ofUser(login.realm(), login.authid())
@@ -133,6 +144,13 @@ final class LoginTable {
   void saveUse(Collection<BrowserLogin> used, Instant now) {
     String value = Json.write(Map.of("at", now.toEpochMilli()));
     change(writing -> used.forEach(login -> update(writing, login, USE, value)));
+  }
+
+  void saveHint(Uri realm, String id, Hint hint) {
+    String value =
+        Json.write(
+            Map.of("id_token", hint.idToken.reveal(), "expires", hint.expires.toEpochMilli()));
+    change(writing -> writing.put(new Entry(realm, HINT, id, value, hint.expires)));
   }
 
   /** Runs a transaction. It may be run twice. */
@@ -203,6 +221,16 @@ final class LoginTable {
     Grant before = grants.put(keyOf(change), grant);
     return before != null
         && !Set.copyOf(before.claimValues()).equals(Set.copyOf(grant.claimValues()));
+  }
+
+  private void takeHint(SecretStore.Kept change) {
+    Entry after = change.after();
+    if (after == null) {
+      hints.remove(keyOf(change));
+      return;
+    }
+    StoredObject stored = StoredObject.parse(after.value());
+    hints.put(keyOf(change), new Hint(Secret.of(stored.text("id_token")), stored.time("expires")));
   }
 
   private void takeUse(SecretStore.Kept change) {

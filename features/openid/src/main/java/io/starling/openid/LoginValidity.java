@@ -137,7 +137,7 @@ record LoginValidity(
   }
 
   private static boolean acceptsExternal(Realm realm, Remembered remembered) {
-    return realm.authenticator() != null
+    return !realm.authenticators().isEmpty()
         && remembered.roles().stream().allMatch(group -> realm.effectiveGroup(group) != null);
   }
 

@@ -70,8 +70,13 @@ public interface Messages {
    */
   URI loginUrl(Metadata provider, Client client, Binding binding, @Nullable Duration maxAge);
 
-  /** Returns the address at which a browser logs out, or null if the provider has none. */
-  @Nullable URI logoutUrl(Metadata provider, Client client, URI returnUrl);
+  /**
+   * Returns the address at which a browser logs out, or null if the provider has none.
+   *
+   * @param idToken the {@code id_token_hint}, or null
+   */
+  @Nullable URI logoutUrl(Metadata provider, Client client, URI returnUrl, @Nullable Secret idToken)
+      throws IOException;
 
   /** Returns the request that redeems an authorization code. */
   Post redeem(Metadata provider, Client client, String code, Binding binding);

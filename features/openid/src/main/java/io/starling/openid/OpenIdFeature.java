@@ -18,6 +18,7 @@ import io.starling.security.directory.Change;
 import io.starling.security.directory.Realm;
 import io.starling.security.token.SecretStore;
 import io.starling.transport.http.HttpRoutes;
+import io.starling.wamp.text.FailureText;
 import io.starling.wamp.uri.Uri;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -33,6 +34,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Connects browser logins to the node, and administers the provider documents.
@@ -41,6 +44,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class OpenIdFeature implements Feature, DocumentHandler<ProviderSettings> {
 
+  private static final Logger LOG = LoggerFactory.getLogger(OpenIdFeature.class);
   private static final String FAILURES_REPORT = "openid.failures";
   private static final long SWEEP_SECONDS = 5;
 
@@ -81,6 +85,7 @@ final class OpenIdFeature implements Feature, DocumentHandler<ProviderSettings> 
         new LoginRoutes(
             providers,
             new LoginFlow(validity, logins, node.loginSecret()),
+            new LogoutFlow(validity, logins, logouts),
             logouts,
             verification,
             new OwnLogins(verification, validity));
@@ -216,6 +221,7 @@ final class OpenIdFeature implements Feature, DocumentHandler<ProviderSettings> 
 
   @Override
   public void start(Router router) {
+    endUnrememberedLogins();
     sessions.start(router);
     refreshers.start();
     node.followNodes(
@@ -229,6 +235,17 @@ final class OpenIdFeature implements Feature, DocumentHandler<ProviderSettings> 
       isStarted = true;
     }
     scheduleSweeps();
+  }
+
+  /** A full disk must not prevent the start. This node refuses the logins in any case. */
+  private void endUnrememberedLogins() {
+    try {
+      ended.removeUnremembered();
+    } catch (RuntimeException failure) {
+      LOG.atWarn()
+          .addKeyValue("error", FailureText.of(failure))
+          .log("logins that openid.remember no longer allows were not removed");
+    }
   }
 
   private synchronized void scheduleSweeps() {

@@ -73,8 +73,8 @@ final class ProviderClient {
     return messages.loginUrl(metadata(), provider.client(), binding, maxAge);
   }
 
-  @Nullable URI logoutUrl(URI returnUrl) throws IOException {
-    return messages.logoutUrl(metadata(), provider.client(), returnUrl);
+  @Nullable URI logoutUrl(URI returnUrl, @Nullable Secret idToken) throws IOException {
+    return messages.logoutUrl(metadata(), provider.client(), returnUrl, idToken);
   }
 
   /** Returns whether a callback's parameter {@code iss} is as it must be (RFC 9207). */
@@ -101,7 +101,12 @@ final class ProviderClient {
         id.text("sid"),
         Objects.requireNonNullElse(name(claims), subject),
         authenticated(id),
-        Grant.of(tokens.refresh(), claimValues(claims), clock.instant(), lifetime(tokens)));
+        Grant.of(
+            tokens.refresh(),
+            hint(idToken),
+            claimValues(claims),
+            clock.instant(),
+            lifetime(tokens)));
   }
 
   /** Redeems a refresh token. The provider may refuse that token from then on. */
@@ -121,9 +126,15 @@ final class ProviderClient {
     boolean isComplete = id != null || metadata().userInfo() != null || hasRules(claims);
     return Grant.of(
         tokens.refresh() == null ? before.refreshToken() : tokens.refresh(),
+        hint(idToken == null ? before.idToken() : idToken),
         isComplete ? claimValues(claims) : before.claimValues(),
         clock.instant(),
         lifetime(tokens));
+  }
+
+  /** An ID token is stored only if a logout will need it. */
+  private @Nullable Secret hint(@Nullable Secret idToken) {
+    return provider.logout() == ProviderSettings.Logout.WITH_ID_TOKEN ? idToken : null;
   }
 
   void revoke(Secret refreshToken) throws IOException {

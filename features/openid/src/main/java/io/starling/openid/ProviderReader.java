@@ -74,7 +74,7 @@ final class ProviderReader {
                 duration("outage_grace", Duration.ofHours(1), Duration.ofSeconds(10))),
             cookie(client.redirectUri()),
             flag("strict_logout_tokens"),
-            flag("local_logout"),
+            logout(),
             document);
     if (issuer.groups().isEmpty() && defaultGroups.isEmpty()) {
       fault(
@@ -83,6 +83,17 @@ final class ProviderReader {
     }
     refuseOtherKeys();
     return settings;
+  }
+
+  private ProviderSettings.Logout logout() {
+    boolean isLocal = flag("local_logout");
+    if (!flag("id_token_hint")) {
+      return isLocal ? ProviderSettings.Logout.LOCAL : ProviderSettings.Logout.AT_PROVIDER;
+    }
+    if (isLocal) {
+      fault("id_token_hint", "has no effect with local_logout; remove one of the two");
+    }
+    return ProviderSettings.Logout.WITH_ID_TOKEN;
   }
 
   private Messages.Client client() {

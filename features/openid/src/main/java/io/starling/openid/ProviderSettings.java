@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
  * @param returnUrls where browsers can be sent after a login or a logout; at least one
  * @param defaultGroups the groups of everyone who logs in
  * @param hasStrictLogoutTokens whether a logout token must have the type {@code logout+jwt}
- * @param hasLocalLogout whether a logout skips the provider's logout page
  * @param source the document as it was written
  */
 record ProviderSettings(
@@ -32,7 +31,7 @@ record ProviderSettings(
     Lifetimes lifetimes,
     CookieScope cookie,
     boolean hasStrictLogoutTokens,
-    boolean hasLocalLogout,
+    Logout logout,
     Map<String, @Nullable Object> source) {
 
   /**
@@ -43,6 +42,16 @@ record ProviderSettings(
    * @param outageGrace after its access token has expired, while it cannot be refreshed
    */
   record Lifetimes(Duration max, Duration idle, Duration outageGrace) {}
+
+  /** Where a logout sends the browser. */
+  enum Logout {
+    /** Back to the application. */
+    LOCAL,
+    /** To the provider's logout page. */
+    AT_PROVIDER,
+    /** To the provider's logout page, with an {@code id_token_hint}. */
+    WITH_ID_TOKEN
+  }
 
   /** Returns the authid of a subject. It is valid in a URI if the subject is. */
   String authid(String subject) {

@@ -53,6 +53,7 @@ final class FakeProvider implements AutoCloseable {
   volatile ECKey signingKey;
   volatile boolean issuesRefreshTokens = true;
   volatile boolean isDown;
+  volatile String newestIdToken = "";
   volatile String logoutType = "logout+jwt";
   final List<String> issued = new CopyOnWriteArrayList<>();
   final List<String> revoked = new CopyOnWriteArrayList<>();
@@ -174,8 +175,9 @@ final class FakeProvider implements AutoCloseable {
     idClaims.accept(id);
     Map<String, Object> access = withSubject(baseClaims(), code.subject);
     access.putAll(accessClaims);
+    newestIdToken = sign("JWT", id);
     Map<String, Object> tokens =
-        new HashMap<>(Map.of("access_token", sign("at+jwt", access), "id_token", sign("JWT", id)));
+        new HashMap<>(Map.of("access_token", sign("at+jwt", access), "id_token", newestIdToken));
     if (issuesRefreshTokens) {
       String refreshToken = RandomText.next();
       refreshTokens.put(refreshToken, code);

@@ -3,6 +3,7 @@ package io.starling.openid;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.starling.client.auth.Authentication;
 import io.starling.documents.json.Json;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -107,6 +108,64 @@ class RememberedLoginsTest {
     site.advance(Duration.ofDays(7));
 
     assertThat(logIn(browser, "wrong", Map.of())).contains(Site.DENIED);
+  }
+
+  @Test
+  void aLoginSurvivesARestartWithTheSameOrALongerLifetime() throws IOException {
+    Browser browser = remembered(Map.of());
+
+    site.restart();
+    restartWith(Site.remember(Duration.ofDays(8), HOME));
+
+    await().until(() -> welcome(browser).containsKey("authid"));
+  }
+
+  @Test
+  void rememberingARealmAgainRevivesNoLogin() throws IOException {
+    remembered(Map.of());
+
+    restartWith(Site.remember(Duration.ofDays(7)));
+    restartWith(Site.remember(Duration.ofDays(7), HOME));
+
+    assertThat(site.admin("openid.login.list", HOME)).isEqualTo(List.of(List.of()));
+  }
+
+  @Test
+  void restoringALongerLifetimeRevivesNoLogin() throws IOException {
+    remembered(Map.of());
+
+    restartWith(Site.remember(Duration.ofHours(1), HOME));
+    site.advance(Duration.ofHours(2));
+    restartWith(Site.remember(Duration.ofDays(7), HOME));
+
+    assertThat(site.admin("openid.login.list", HOME)).isEqualTo(List.of(List.of()));
+  }
+
+  private void restartWith(OpenIdSettings.Remember remember) {
+    site.remember = remember;
+    site.restart();
+  }
+
+  @Test
+  void aLoginThroughTheAuthenticatorOfASourceLastsAsLongAsThatSource() throws IOException {
+    Map<String, Object> source =
+        Map.of(
+            "usernames", "all",
+            "authmethod", "password",
+            "listener", "http",
+            "authenticator", Map.of("procedure", "com.login"));
+    site.node
+        .join(HOME, Authentication.wampCra("bob", "secret"))
+        .register("com.login", _ -> Map.of("role", "family", "extra", Map.of("floor", "third")))
+        .join();
+    site.admin("source.add", HOME, source);
+
+    Browser browser = remembered(Map.of());
+    assertThat(welcome(browser).get("authextra")).isEqualTo(Map.of("floor", "third"));
+
+    site.admin("source.delete", HOME, "all", "0.0.0.0/0", "password");
+    site.admin("source.add", HOME, source);
+    assertThat(welcome(browser).get("reason")).isEqualTo(Site.DENIED);
   }
 
   @Test

@@ -16,6 +16,7 @@ import io.starling.router.port.Tracer;
 import io.starling.security.authentication.CookieLogins;
 import io.starling.settings.Schema;
 import io.starling.transport.http.HttpRoutes;
+import io.starling.wamp.uri.Uri;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
@@ -52,7 +53,7 @@ final class Site implements BeforeEachCallback, AfterEachCallback {
       """
       outbound: {allow: [127.0.0.0/8]}
       secrets: {client: {file: "%s", realms: [com.shop]}}
-      openid: {logins-per-user: 3, remember: {realms: [com.home]}}
+      openid: {logins-per-user: 3}
       realms:
         - uri: com.shop
           authmethods: [cookie, wampcra]
@@ -63,16 +64,23 @@ final class Site implements BeforeEachCallback, AfterEachCallback {
             - {permissions: [wamp.call], roles: [staff, managers], uri: starling.session.self}
             - {permissions: [wamp.subscribe], roles: [managers], uri: com.shop.salaries}
         - uri: com.home
-          authmethods: [cookie, password]
+          authmethods: [cookie, password, wampcra]
           groups: [{name: family}, {name: parents}]
           users: [{username: bob, password: secret, groups: [family, parents]}]
-          sources: [{usernames: all, authmethod: cookie}, {usernames: all, authmethod: password}]
+          sources:
+            - {usernames: all, authmethod: cookie}
+            - {usernames: all, authmethod: password}
+            - {usernames: all, authmethod: wampcra}
+          grants: [{permissions: [wamp.register], roles: [parents], uri: com.login}]
       """;
 
   FakeProvider provider;
   SmallNode node;
   OpenIdFeature feature;
   Path data;
+
+  /** The section {@code openid.remember} that the next start reads. */
+  OpenIdSettings.Remember remember = remember(Duration.ofDays(7), "com.home");
 
   private volatile NodeAnswers cluster = new NodeAnswers(Map.of(), List.of(), List.of(), List.of());
   private final List<Consumer<LiveNodes>> followers = new CopyOnWriteArrayList<>();
@@ -110,11 +118,18 @@ final class Site implements BeforeEachCallback, AfterEachCallback {
     root = node.joinAsRoot();
   }
 
-  private Feature features(Section written, FeatureContext context) {
+  static OpenIdSettings.Remember remember(Duration lifetime, String... realms) {
+    return new OpenIdSettings.Remember(
+        Stream.of(realms).map(Uri::of).toList(), List.of(), lifetime, List.of());
+  }
 
+  private Feature features(Section written, FeatureContext context) {
+    OpenIdSettings limits = written.section("openid").as(OpenIdSettings.class);
     feature =
         new OpenIdFeature(
-            written.section("openid").as(OpenIdSettings.class), inCluster(context), now::get);
+            new OpenIdSettings(limits.providersPerRealm(), limits.loginsPerUser(), remember),
+            inCluster(context),
+            now::get);
     return new Both(
         feature,
         new GatewayFeature(

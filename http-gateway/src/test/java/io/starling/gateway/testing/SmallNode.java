@@ -226,6 +226,7 @@ public final class SmallNode implements FeatureContext, AutoCloseable {
                 ? loops
                 : 2,
             System.nanoTime());
+    authenticator.callBy(router::call);
     router.setWallClock(System.currentTimeMillis(), System.nanoTime());
     Enforcement enforcement = new Enforcement(directory, router);
     directory.onChange(enforcement);

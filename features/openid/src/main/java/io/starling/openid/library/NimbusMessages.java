@@ -1,5 +1,7 @@
 package io.starling.openid.library;
 
+import com.nimbusds.jwt.JWT;
+import com.nimbusds.jwt.JWTParser;
 import com.nimbusds.oauth2.sdk.AuthorizationCode;
 import com.nimbusds.oauth2.sdk.AuthorizationCodeGrant;
 import com.nimbusds.oauth2.sdk.AuthorizationGrant;
@@ -85,14 +87,22 @@ public final class NimbusMessages implements Messages {
         .toURI();
   }
 
-  /** The request has no {@code id_token_hint}, because that would show a token to the browser. */
   @Override
-  public @Nullable URI logoutUrl(Metadata provider, Client client, URI returnUrl) {
+  public @Nullable URI logoutUrl(
+      Metadata provider, Client client, URI returnUrl, @Nullable Secret idToken)
+      throws IOException {
     URI endpoint = provider.endSession();
-    return endpoint == null
-        ? null
-        : new LogoutRequest(endpoint, null, null, new ClientID(client.id()), returnUrl, null, null)
-            .toURI();
+    if (endpoint == null) {
+      return null;
+    }
+    try {
+      JWT hint = idToken == null ? null : JWTParser.parse(idToken.reveal());
+      return new LogoutRequest(
+              endpoint, hint, null, new ClientID(client.id()), returnUrl, null, null)
+          .toURI();
+    } catch (java.text.ParseException _) {
+      throw new IOException("its ID token is malformed");
+    }
   }
 
   @Override
