@@ -71,7 +71,8 @@ final class Cluster {
     return join(anyHost(), realm, user, listener);
   }
 
-  private WampClient join(Host host, String realm, String user, SessionListener listener) {
+  /** Joins a realm at a node. The client does not reconnect. */
+  WampClient join(Host host, String realm, String user, SessionListener listener) {
     return WampClient.connect(
             ClientConfig.builder(host.url(), realm)
                 .authentication(new Trusted(user))

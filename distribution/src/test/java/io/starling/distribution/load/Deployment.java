@@ -24,7 +24,7 @@ final class Deployment {
   static final String BRIDGE = "centre";
   static final String BRIDGE_USER = "site";
 
-  private static final String PROCEDURE = "com.billing.on_order";
+  static final String PROCEDURE = "com.billing.on_order";
 
   /** The first test key of RFC 8032. */
   private static final String PRIVATE_KEY =
@@ -168,7 +168,7 @@ final class Deployment {
     return Map.of("uri", topic, "durable", true, "time", "3650d");
   }
 
-  private static Map<String, Object> realm(String... users) {
+  static Map<String, Object> realm(String... users) {
     List<Object> accounts = new ArrayList<>();
     List<Object> grants = new ArrayList<>();
     for (String user : users) {

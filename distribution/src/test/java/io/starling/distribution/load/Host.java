@@ -54,7 +54,8 @@ final class Host {
   private static final String CLUSTER =
       """
         cluster: {bind: "127.0.0.1:%d"}
-      cluster: {name: site, secret: simulated-cluster, join: ["127.0.0.1:%d"]}
+      cluster: {name: site, secret: simulated-cluster, join: ["127.0.0.1:%d"],
+        link: {idle-timeout: 5s}}
       """;
 
   private static final int FIRST_CLIENT_PORT = 1000;
@@ -99,6 +100,11 @@ final class Host {
 
   boolean isUp() {
     return isUp;
+  }
+
+  /** Returns how many packets the node has sent and received since its start. */
+  long packets() {
+    return process.packets();
   }
 
   /** Starts the node unless it runs, and returns when it serves clients. */

@@ -91,6 +91,8 @@ final class SimulatedChannel extends AbstractChannel {
       out.progress(bytes.readableBytes());
       out.remove();
     }
+    process.countPacket();
+    peer.process.countPacket();
     send(() -> peer.received.add(packet));
   }
 

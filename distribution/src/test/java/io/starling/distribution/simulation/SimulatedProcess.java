@@ -21,6 +21,7 @@ public final class SimulatedProcess {
   private final List<FileChannel> files = new ArrayList<>();
   private Duration clockSkew = Duration.ZERO;
   private boolean isAlive = true;
+  private long packets;
 
   SimulatedProcess(Simulation simulation, String name) {
     this.simulation = simulation;
@@ -64,6 +65,15 @@ public final class SimulatedProcess {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** Returns how many packets the process has sent and received. A packet is one socket write. */
+  public long packets() {
+    return packets;
+  }
+
+  void countPacket() {
+    packets++;
   }
 
   boolean isAlive() {

@@ -1,5 +1,6 @@
 package io.starling.events;
 
+import io.starling.kit.log.KnownWriters;
 import io.starling.kit.log.LocalLog;
 import io.starling.kit.log.LocalLogs;
 import io.starling.kit.log.ReplicatedLog;
@@ -167,6 +168,12 @@ final class DurableHistory implements NumberedHistory {
     return read(() -> searches.before(before, wanted, topics)).stream()
         .filter(entry -> entry.position() > over)
         .toList();
+  }
+
+  @Override
+  public Writers writers() {
+    KnownWriters known = log.writers();
+    return new Writers(known.names(), known.next());
   }
 
   @Override

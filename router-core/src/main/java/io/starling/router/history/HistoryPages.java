@@ -53,6 +53,7 @@ public final class HistoryPages {
   private final NumberedHistory events;
   private final ReadMemory memory;
   private final Function<Place, @Nullable HistoryPages> owners;
+  private final InvolvedNodes involved;
   private final HistoryWatch watch;
   private final PageReads reads;
 
@@ -75,12 +76,17 @@ public final class HistoryPages {
     this.events = Objects.requireNonNull(history.numbered());
     this.memory = memory;
     this.owners = owners;
-    this.watch = new HistoryWatch(loop, procedures, history);
-    this.reads = new PageReads(loop, procedures, history, memory, watch::doubt);
+    this.involved = new InvolvedNodes(loop, events);
+    this.watch = new HistoryWatch(loop, procedures, history, involved);
+    this.reads = new PageReads(loop, procedures, history, memory, involved, watch::doubt);
   }
 
   public History history() {
     return history;
+  }
+
+  InvolvedNodes involved() {
+    return involved;
   }
 
   HistoryWatch watch() {
@@ -272,7 +278,10 @@ public final class HistoryPages {
         Signature.of(Argument.TEXT, Argument.TEXT, Argument.TEXT, Argument.ID),
         call -> {
           PageRequest request = PageReads.request(call);
-          answer(call, histories, events -> events.part(request));
+          answer(
+              call,
+              histories,
+              events -> Payload.of(events.part(request), events.writers() != null));
         });
     procedures.addPart(
         PLACE,
@@ -283,19 +292,24 @@ public final class HistoryPages {
                 histories,
                 events -> {
                   Place place = events.behind(call.id(2));
-                  return place == null ? null : place.text();
+                  return Payload.of(place == null ? null : place.text());
                 }));
   }
 
   private static void answer(
-      MetaCall call, Histories histories, Function<NumberedHistory, @Nullable Object> search) {
+      MetaCall call, Histories histories, Function<NumberedHistory, Payload> search) {
     MatchPolicy match = Objects.requireNonNull(MatchPolicy.of(call.text(0)));
     History history = histories.find(match, Uri.of(call.text(1)));
     NumberedHistory events = history == null ? null : history.numbered();
     if (events == null) {
       throw noHistory(call.text(1));
     }
-    search(call.loop(), events, () -> search.apply(events), call::result, call::refuse);
+    search(
+        call.loop(),
+        events,
+        () -> search.apply(events),
+        (Payload result) -> call.result(result),
+        call::refuse);
   }
 
   /** Returns what somebody is told whose topic has no durable history. */

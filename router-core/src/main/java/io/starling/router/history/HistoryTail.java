@@ -164,6 +164,8 @@ public final class HistoryTail extends Timer {
   public HistoryTail(Loop loop, HistoryPages pages) {
     this.loop = loop;
     this.pages = pages;
+    // The live event of a new writer can arrive before its announcement.
+    pages.involved().onNewWriter(() -> List.copyOf(followers).forEach(this::wake));
   }
 
   public HistoryPages pages() {

@@ -35,6 +35,7 @@ final class HistoryWatch {
   private final Loop loop;
   private final MetaProcedures procedures;
   private final History history;
+  private final InvolvedNodes involved;
   private final Set<RemoteNode> pending = new HashSet<>();
 
   /** The latest version that each process has reported. */
@@ -47,10 +48,11 @@ final class HistoryWatch {
   /** Starts at the loop's time, so that a recreated history repeats no earlier revision. */
   private long revision;
 
-  HistoryWatch(Loop loop, MetaProcedures procedures, History history) {
+  HistoryWatch(Loop loop, MetaProcedures procedures, History history, InvolvedNodes involved) {
     this.loop = loop;
     this.procedures = procedures;
     this.history = history;
+    this.involved = involved;
     this.revision = loop.now();
   }
 
@@ -122,10 +124,20 @@ final class HistoryWatch {
     pending.remove(node);
     if (version == null || version == WatchRequests.UNKNOWN) {
       versions.remove(node.process());
+      involved.changed(node);
       doubt();
-    } else if (!version.equals(versions.put(node.process(), version))) {
-      doubt();
-      onChange.run();
+      return;
     }
+    Long before = versions.put(node.process(), version);
+    if (version.equals(before)) {
+      return;
+    }
+    if (before == null) {
+      involved.invalidate();
+    } else {
+      involved.changed(node);
+    }
+    doubt();
+    onChange.run();
   }
 }

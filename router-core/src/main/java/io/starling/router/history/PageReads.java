@@ -15,6 +15,7 @@ import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -24,7 +25,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the pages of one durable history from the nodes that have them; see {@link ReplicaMap}.
+ * Collects the pages of one durable history from the nodes that have them; see {@link ReplicaMap}
+ * for a backlog, and {@link InvolvedNodes} for new events.
  *
  * <p>Threads: belongs to one loop.
  */
@@ -47,6 +49,7 @@ final class PageReads {
   private final History history;
   private final NumberedHistory events;
   private final ReadMemory memory;
+  private final InvolvedNodes involved;
   private final Runnable onIncomplete;
   private ReplicaMap replicas = ReplicaMap.UNKNOWN;
 
@@ -56,12 +59,14 @@ final class PageReads {
       MetaProcedures procedures,
       History history,
       ReadMemory memory,
+      InvolvedNodes involved,
       Runnable onIncomplete) {
     this.loop = loop;
     this.procedures = procedures;
     this.history = history;
     this.events = Objects.requireNonNull(history.numbered());
     this.memory = memory;
+    this.involved = involved;
     this.onIncomplete = onIncomplete;
   }
 
@@ -74,8 +79,30 @@ final class PageReads {
     new PageRead(place, topics, then, otherwise).begin();
   }
 
+  /**
+   * What another node has after a position.
+   *
+   * @param announcesEvents whether the node announces its first event; an older release does not
+   */
+  @SuppressWarnings("ArrayRecordComponent") // Parts are never compared.
+  private record Part(byte[] runs, boolean announcesEvents) {
+
+    static Part read(List<@Nullable Object> result) {
+      return new Part(
+          (byte[]) Objects.requireNonNull(result.getFirst()),
+          Boolean.TRUE.equals(result.getLast()));
+    }
+
+    static List<byte[]> runsOf(List<Reply<Part>> replies) {
+      return Reply.results(replies).stream().map(Part::runs).toList();
+    }
+  }
+
   /** A page, and where the following events are if that is worth knowing. */
   private record Answer(EventPage page, @Nullable ReplicaMap replicas) {}
+
+  /** The answer of all nodes, and the names of those that later reads can skip. */
+  private record Survey(Answer answer, Set<String> emptyNodes) {}
 
   /** Reads one page from as few nodes as possible. */
   private final class PageRead {
@@ -106,7 +133,7 @@ final class PageReads {
                   .filter(node -> holders.contains(node.name()))
                   .toList();
       if (holders == null || nodes.size() < holders.size()) {
-        fromAll();
+        fromInvolved();
         return;
       }
       PageRequest request = request(nodes);
@@ -117,7 +144,7 @@ final class PageReads {
               HistoryPages.search(
                   loop,
                   events,
-                  () -> events.next(request, Reply.results(replies), false),
+                  () -> events.next(request, Part.runsOf(replies), false),
                   page -> {
                     EventPage confirmed =
                         Reply.results(replies).size() < nodes.size()
@@ -125,7 +152,7 @@ final class PageReads {
                             : known.confirmed(place, page);
                     if (confirmed == null) {
                       replicas = ReplicaMap.UNKNOWN;
-                      fromAll();
+                      fromInvolved();
                     } else {
                       deliver(confirmed, false);
                     }
@@ -133,40 +160,92 @@ final class PageReads {
                   otherwise));
     }
 
+    private void fromInvolved() {
+      List<RemoteNode> nodes = involved.select(place);
+      if (nodes == null) {
+        fromAll();
+        return;
+      }
+      PageRequest request = request(nodes);
+      ask(
+          nodes,
+          request,
+          replies -> {
+            if (!replies.stream().allMatch(PageReads::hasToldAll)) {
+              involved.invalidate();
+              fromAll();
+              return;
+            }
+            // As if no node were missing, so that a gap shows instead of ending the page.
+            HistoryPages.search(
+                loop, events, () -> answer(request, replies, true), this::confirm, otherwise);
+          });
+    }
+
+    private void confirm(Answer ofInvolved) {
+      EventPage confirmed = InvolvedNodes.confirmed(place, ofInvolved.page);
+      if (confirmed == null) {
+        fromAll();
+      } else {
+        replicas = Objects.requireNonNullElse(ofInvolved.replicas, replicas);
+        deliver(confirmed, false);
+      }
+    }
+
     private void fromAll() {
       List<RemoteNode> nodes = loop.nodes().nodes();
       PageRequest request = request(nodes);
+      long changes = involved.changes();
       ask(
           nodes,
           request,
           replies -> {
             boolean haveAllAnswered = replies.stream().allMatch(PageReads::hasToldAll);
             boolean isWhole = haveAllAnswered && loop.nodes().isWhole();
+            boolean isSurvey = isWhole && InvolvedNodes.isWorthSurveying(nodes);
             HistoryPages.search(
                 loop,
                 events,
-                () -> answer(request, replies, isWhole),
-                answer -> {
-                  replicas = Objects.requireNonNullElse(answer.replicas, replicas);
+                () ->
+                    new Survey(
+                        answer(request, replies, isWhole),
+                        isSurvey ? emptyNodes(replies) : Set.of()),
+                survey -> {
+                  involved.surveyed(nodes, survey.emptyNodes, changes);
+                  replicas = Objects.requireNonNullElse(survey.answer.replicas, replicas);
                   if (!haveAllAnswered) {
                     onIncomplete.run();
                   }
-                  deliver(answer.page, isWhole);
+                  deliver(survey.answer.page, isWhole);
                 },
                 otherwise);
           });
     }
 
+    /** A node without any log has another generation of the history, so it may have events. */
+    private Set<String> emptyNodes(List<Reply<Part>> replies) {
+      Set<String> empty = new HashSet<>();
+      for (Reply<Part> reply : replies) {
+        Part part = reply.result();
+        List<LogExtent> logs =
+            part != null && part.announcesEvents ? events.extents(part.runs) : List.of();
+        if (!logs.isEmpty() && logs.stream().allMatch(log -> log.last() == 0)) {
+          empty.add(reply.node());
+        }
+      }
+      return empty;
+    }
+
     /** Runs where it may wait. A short page is probably the last one, and needs no map. */
-    private Answer answer(PageRequest request, List<Reply<byte[]>> replies, boolean isWhole) {
-      EventPage page = events.next(request, Reply.results(replies), isWhole);
+    private Answer answer(PageRequest request, List<Reply<Part>> replies, boolean isWhole) {
+      EventPage page = events.next(request, Part.runsOf(replies), isWhole);
       if (!isWhole || replies.isEmpty() || page.bytes() < request.bytes()) {
         return new Answer(page, null);
       }
       Map<String, List<LogExtent>> remote = new TreeMap<>();
-      for (Reply<byte[]> reply : replies) {
-        byte[] part = reply.result();
-        remote.put(reply.node(), part == null ? List.of() : events.extents(part));
+      for (Reply<Part> reply : replies) {
+        Part part = reply.result();
+        remote.put(reply.node(), part == null ? List.of() : events.extents(part.runs));
       }
       return new Answer(page, new ReplicaMap(events.extents(), remote));
     }
@@ -177,7 +256,7 @@ final class PageReads {
     }
 
     private void ask(
-        List<RemoteNode> nodes, PageRequest request, Consumer<List<Reply<byte[]>>> answered) {
+        List<RemoteNode> nodes, PageRequest request, Consumer<List<Reply<Part>>> answered) {
       if (nodes.isEmpty()) {
         answered.accept(List.of());
         return;
@@ -200,7 +279,7 @@ final class PageReads {
                       topics.match().wireName(),
                       TOPIC,
                       topics.uri().text())),
-          result -> (byte[]) Objects.requireNonNull(result.getFirst()),
+          Part::read,
           answered);
     }
 

@@ -72,7 +72,7 @@ final class Announcements {
     return turn;
   }
 
-  private static boolean isSmallCluster(Collection<ReplicaProgress> all) {
+  static boolean isSmallCluster(Collection<ReplicaProgress> all) {
     return all.size() <= SMALL_CLUSTER_MAX;
   }
 }

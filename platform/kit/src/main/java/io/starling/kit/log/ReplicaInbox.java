@@ -47,6 +47,9 @@ final class ReplicaInbox {
   /** Has a queue for each sequence that is being written. */
   private final Map<Long, Deque<Arrival>> waiting = new HashMap<>();
 
+  /** Written under the lock. */
+  private volatile KnownWriters writers = KnownWriters.none();
+
   ReplicaInbox(LogContext context, LogUser<?> user, Scrubber scrubber, KnownHolders holders) {
     this.context = context;
     this.user = user;
@@ -54,8 +57,15 @@ final class ReplicaInbox {
     this.holders = holders;
   }
 
+  KnownWriters writers() {
+    return writers;
+  }
+
   /** See {@link ReplicatedLog#receive}. */
   void receive(String sender, long generation, ByteBuffer message, LongConsumer answer) {
+    if (!writers.names().contains(sender) && ReplicationBatch.isFromWriter(message)) {
+      addWriter(sender); // Even if the message is refused.
+    }
     LogHost host = context.host();
     // A node without room still says what it has, or others could not tell what to repair.
     long bytes = ReplicationBatch.isRepairQuestion(message) ? 0 : message.remaining();
@@ -80,6 +90,15 @@ final class ReplicaInbox {
           answer.accept(host.isLeaving() ? LogNetwork.REFUSED : last);
         };
     enqueue(batch.sequence(), new Arrival(batch, generation, finish));
+  }
+
+  private void addWriter(String name) {
+    KnownWriters before;
+    synchronized (this) {
+      before = writers;
+      writers = before.with(name);
+    }
+    before.next().complete(null);
   }
 
   private synchronized void enqueue(long sequence, Arrival arrival) {

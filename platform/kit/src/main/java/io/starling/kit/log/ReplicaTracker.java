@@ -40,6 +40,7 @@ final class ReplicaTracker {
   private final Deque<Batch> unconfirmed = new ArrayDeque<>();
 
   private final List<ReplicaProgress> nodes = new ArrayList<>();
+  private FirstEntryNotice notice = new FirstEntryNotice();
   private long sequence;
 
   /** The number of the origin's last entry, including those that are not synced yet. */
@@ -97,6 +98,7 @@ final class ReplicaTracker {
       needed = 0;
       neededInOtherZone = 0;
       nodes.clear();
+      notice = new FirstEntryNotice();
       // The old sequence has lost entries. Their waiters were told, so nothing waits for them.
       for (int left = unconfirmed.size(); left > 0; left--) {
         Batch batch = unconfirmed.remove();
@@ -111,11 +113,13 @@ final class ReplicaTracker {
     Set<RemoteNode> unmet = new LinkedHashSet<>(reachable);
     nodes.removeIf(known -> !unmet.remove(known.node));
     unmet.forEach(node -> nodes.add(new ReplicaProgress(node)));
+    notice.retain(nodes);
   }
 
   /** Takes a node's answer, and returns whether the node needs no further message. */
   boolean answered(ReplicaProgress node, long reached, boolean hasStored) {
     node.answered(reached, hasStored);
+    notice.answered(node);
     if (node.isInOtherZone() && node.last <= last && nodes.contains(node)) {
       neededInOtherZone = Math.max(neededInOtherZone, node.last + 1);
     }
@@ -172,12 +176,18 @@ final class ReplicaTracker {
     if (quorum.zones() == ZoneRule.ASYNC) {
       bestInOtherZone().ifPresent(chosen::add);
     }
+    if (last > 0) {
+      notice.start(nodes);
+    }
     List<ReplicaProgress> due = new ArrayList<>();
     for (ReplicaProgress node : nodes) {
       boolean lacksEntries = firstFor(node, oldest, quorum) <= last;
       node.isAwaited |= !lacksEntries;
+      boolean getsEntries = lacksEntries && chosen.contains(node);
+      node.isToBeAsked |= notice.isDue(node) && !getsEntries;
       boolean isAsked = node.isToBeAsked || node.claimed > 0;
-      if (node.batchesInFlight == 0 && (isAsked || (lacksEntries && chosen.contains(node)))) {
+      if (node.batchesInFlight == 0 && (isAsked || getsEntries)) {
+        notice.sending(node);
         node.batchesInFlight++;
         node.sent = ReplicaProgress.UNKNOWN;
         due.add(node);
@@ -223,6 +233,9 @@ final class ReplicaTracker {
       needed = Math.max(needed, Math.min(stored, last) + 1);
     }
     long upTo = Math.max(stored, needed - 1); // The rest was on enough nodes, or is evicted.
+    if (!notice.isComplete() && !Announcements.isSmallCluster(nodes)) {
+      upTo = 0; // Readers may still skip this node.
+    }
     List<Batch> confirmed = new ArrayList<>();
     while (!unconfirmed.isEmpty() && unconfirmed.getFirst().last() <= upTo) {
       confirmed.add(unconfirmed.remove());

@@ -150,6 +150,11 @@ public final class ReplicatedLog<T> {
     return local;
   }
 
+  /** Returns the other nodes that are known to have appended entries. */
+  public KnownWriters writers() {
+    return inbox.writers();
+  }
+
   /** Returns why entries cannot be written now, or null. */
   public @Nullable String failure() {
     return writer.failure();

@@ -90,6 +90,15 @@ public record ReplicationBatch(
     return message.remaining() == HEADER && !decode(message.duplicate()).isFromOrigin();
   }
 
+  /** Returns whether a message comes from the origin of a sequence that has entries. */
+  static boolean isFromWriter(ByteBuffer message) {
+    if (message.remaining() < HEADER) {
+      return false;
+    }
+    ReplicationBatch header = decode(message.slice(message.position(), HEADER));
+    return header.isFromOrigin() && (header.latest > 0 || message.remaining() > HEADER);
+  }
+
   static long sequenceOf(byte[] message) {
     return ByteBuffer.wrap(message).getLong();
   }

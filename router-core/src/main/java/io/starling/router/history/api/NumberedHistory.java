@@ -1,6 +1,8 @@
 package io.starling.router.history.api;
 
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,6 +11,21 @@ import org.jspecify.annotations.Nullable;
  * <p>Threads: safe for all. All that it adds may wait for a disk, and is called by {@link #search}.
  */
 public interface NumberedHistory extends EventHistory {
+
+  /**
+   * The other nodes that have announced their first event to this one.
+   *
+   * @param next completes on any thread when there is another writer
+   */
+  record Writers(Set<String> names, CompletableFuture<?> next) {}
+
+  /**
+   * Returns the known writers, without waiting. It returns null unless this node announces its own
+   * first event to all others, in a large cluster before it acknowledges the event.
+   */
+  default @Nullable Writers writers() {
+    return null;
+  }
 
   /**
    * Returns the next events behind a place.
