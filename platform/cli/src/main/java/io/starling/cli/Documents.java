@@ -9,10 +9,16 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.Dump;
 import org.snakeyaml.engine.v2.api.DumpSettings;
 import org.snakeyaml.engine.v2.common.FlowStyle;
+import org.snakeyaml.engine.v2.common.ScalarStyle;
+import org.snakeyaml.engine.v2.nodes.Node;
+import org.snakeyaml.engine.v2.nodes.Tag;
+import org.snakeyaml.engine.v2.representer.StandardRepresenter;
+import org.snakeyaml.engine.v2.schema.CoreSchema;
 
 /** Documents of realms and their objects in files, as YAML or JSON. */
 public final class Documents {
@@ -85,7 +91,30 @@ public final class Documents {
 
   /** Returns a value as YAML, of several lines. */
   public static String yaml(@Nullable Object value) {
-    return new Dump(DumpSettings.builder().setDefaultFlowStyle(FlowStyle.BLOCK).build())
-        .dumpToString(value);
+    DumpSettings settings =
+        DumpSettings.builder()
+            .setSchema(new CoreSchema())
+            .setDefaultFlowStyle(FlowStyle.BLOCK)
+            .build();
+    return new Dump(settings, new QuotingRepresenter(settings)).dumpToString(value);
+  }
+
+  /**
+   * Quotes the strings that common parsers read as dates or numbers, although YAML 1.2 does not.
+   */
+  private static final class QuotingRepresenter extends StandardRepresenter {
+
+    private static final Pattern AMBIGUOUS =
+        Pattern.compile("\\d{4}-\\d\\d?-\\d\\d?(?:[Tt ].*)?|[-+]?0[box]\\p{XDigit}+");
+
+    QuotingRepresenter(DumpSettings settings) {
+      super(settings);
+    }
+
+    @Override
+    protected Node representScalar(Tag tag, String value, ScalarStyle style) {
+      boolean needsQuotes = Tag.STR.equals(tag) && AMBIGUOUS.matcher(value).matches();
+      return super.representScalar(tag, value, needsQuotes ? ScalarStyle.SINGLE_QUOTED : style);
+    }
   }
 }
