@@ -44,7 +44,21 @@ final class PatternReader {
           Pattern.DOTALL);
 
   /** In a class; Java would see more in the characters than JavaScript does. */
-  private static final Pattern ESCAPED_OR_SPECIAL = Pattern.compile("\\\\.|[\\[&]", Pattern.DOTALL);
+  private static final Pattern ESCAPED_OR_SPECIAL =
+      Pattern.compile("\\\\[pP]\\{\\w++}|\\\\.|[\\[&]", Pattern.DOTALL);
+
+  /** The Unicode properties whose names start with "Is" in Java. */
+  private static final Pattern PROPERTY =
+      Pattern.compile(
+          "(\\\\[pP]\\{)((?:Alphabetic|Letter|Lowercase|Uppercase|Punctuation|White_Space"
+              + "|Ideographic|Emoji\\w*|Extended_Pictographic)})");
+
+  /** The escapes that Java lacks, or reads differently. */
+  private static final Map<String, String> CLASSES =
+      Map.of(
+          "\\s", "[\\s\\p{Z}\\x{FEFF}]",
+          "\\S", "[^\\s\\p{Z}\\x{FEFF}]",
+          "\\p{Regional_Indicator}", "[\\x{1F1E6}-\\x{1F1FF}]");
 
   private final String text;
   private final Matcher rest;
@@ -205,9 +219,9 @@ final class PatternReader {
   private Characters characters(String part) {
     boolean isClass = part.length() > 2 && part.startsWith("[");
     boolean isOne = !part.equals(".") && part.codePointCount(0, part.length()) == 1;
+    String ofJava = isClass ? ofJava(part) : translated(part);
     try {
-      return Characters.of(
-          Pattern.compile(isClass ? ofJava(part) : part, flags | (isOne ? Pattern.LITERAL : 0)));
+      return Characters.of(Pattern.compile(ofJava, flags | (isOne ? Pattern.LITERAL : 0)));
     } catch (PatternSyntaxException unread) {
       throw unsound(unread.getDescription());
     }
@@ -217,9 +231,14 @@ final class PatternReader {
     return "["
         + ESCAPED_OR_SPECIAL
             .matcher(ofJavaScript.substring(1))
-            .replaceAll(
-                found ->
-                    Matcher.quoteReplacement(
-                        (found.group().length() == 1 ? "\\" : "") + found.group()));
+            .replaceAll(found -> Matcher.quoteReplacement(inClass(found.group())));
+  }
+
+  private static String inClass(String part) {
+    return part.length() == 1 ? "\\" + part : translated(part);
+  }
+
+  private static String translated(String escape) {
+    return CLASSES.getOrDefault(escape, PROPERTY.matcher(escape).replaceFirst("$1Is$2"));
   }
 }

@@ -98,6 +98,9 @@ class LinearPatternTest {
         "^[\\[\\]]$ ~ ] ~ true",
         "^{a}$ ~ {a} ~ true",
         "^\\p{Lu}..$ ~ Ärö ~ true",
+        "^\\p{Letter}\\P{Letter}$ ~ ä1 ~ true",
+        "^[\\p{Extended_Pictographic}\\p{Regional_Indicator}]+$ ~ 😀🇩🇪 ~ true",
+        "^[\\p{Extended_Pictographic}\\p{Regional_Indicator}]+$ ~ a ~ false",
         "^.$ ~ 😀 ~ true",
         "^\\ud83d\\ude00$ ~ 😀 ~ true",
         "^[😀]$ ~ 😀 ~ true",
@@ -107,6 +110,15 @@ class LinearPatternTest {
       })
   void itMeansWhatItMeansInJavaScript(String pattern, String text, boolean isThere) {
     assertThat(isIn(pattern, text)).isEqualTo(isThere);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {' ', '\t', 0xA0, 0x2003, 0x2028, 0x3000, 0xFEFF})
+  void whitespaceIncludesUnicodeSpaces(int space) {
+    String text = Character.toString(space);
+
+    assertThat(List.of("\\s", "[a\\s]", "[^\\S]", "[\\s-a]")).allMatch(it -> isIn(it, text));
+    assertThat(List.of("\\S", "[a\\S]", "[^a\\s]", "\\\\s")).noneMatch(it -> isIn(it, text));
   }
 
   @Test
