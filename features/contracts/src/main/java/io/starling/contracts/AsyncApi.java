@@ -8,6 +8,7 @@ import io.starling.contracts.model.SharedTypes;
 import io.starling.contracts.model.Subschemas;
 import io.starling.contracts.model.Topic;
 import io.starling.contracts.model.Values;
+import io.starling.kit.schema.JsonPointers;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,16 +23,23 @@ import org.jspecify.annotations.Nullable;
 final class AsyncApi {
 
   private static final String SCHEMAS = "#/components/schemas/";
+  private static final Map<String, String> TUPLE_KEYWORDS =
+      Map.of("prefixItems", "items", "items", "additionalItems");
 
   private final Map<String, Object> channels = new LinkedHashMap<>();
   private final Map<String, Object> operations = new LinkedHashMap<>();
   private final Map<String, Object> schemas = new LinkedHashMap<>();
+  private final Contract contract;
 
-  private AsyncApi() {}
+  private AsyncApi(Contract contract) {
+    this.contract = contract;
+  }
 
   static Map<String, Object> of(Contract contract) {
-    AsyncApi api = new AsyncApi();
-    contract.types().forEach((name, schema) -> api.schemas.put(name, converted(schema, name)));
+    AsyncApi api = new AsyncApi(contract);
+    contract
+        .types()
+        .forEach((name, schema) -> api.schemas.put(name, api.converted(schema, schema, name)));
     contract.procedures().forEach(api::addProcedure);
     contract.topics().forEach(api::addTopic);
     Map<String, Object> info = new LinkedHashMap<>();
@@ -127,7 +135,7 @@ final class AsyncApi {
     Map<String, Object> message = new LinkedHashMap<>();
     if (schema != null) {
       String id = unique(name, schemas);
-      schemas.put(id, converted(schema, id));
+      schemas.put(id, converted(schema, schema, id));
       message.put("payload", reference(SCHEMAS + id));
     }
     // In AsyncAPI 3.0, an example's payload must be an object.
@@ -141,30 +149,54 @@ final class AsyncApi {
   /**
    * AsyncAPI's schemas extend draft 7, where $ref has no siblings and tuples have other keywords.
    */
-  private static Object converted(Object schema, String rootId) {
+  private Object converted(Object schema, Object root, String rootId) {
     if (!(schema instanceof Map)) {
       return schema;
     }
     Map<String, Object> copy =
-        Values.object(Subschemas.map(schema, (_, it) -> converted(it, rootId)));
+        Values.object(Subschemas.map(schema, (_, it) -> converted(it, root, rootId)));
     copy.keySet().removeAll(List.of("$schema", "discriminator"));
     if (copy.remove("prefixItems") instanceof List<?> prefix) {
       put(copy, "additionalItems", copy.put("items", prefix));
+    }
+    put(copy, "dependencies", copy.remove("dependentRequired"));
+    if (copy.get("enum") instanceof List<?> values) {
+      copy.put("enum", values.stream().distinct().toList());
+      if (values.isEmpty()) { // Draft 7 requires at least one value.
+        copy.remove("enum");
+        addCondition(copy, Map.of("not", Map.of()));
+      }
     }
     if (copy.remove("$ref") instanceof String target) {
       Object reference =
           reference(
               target.startsWith(SharedTypes.PREFIX)
-                  ? SCHEMAS + target.substring(SharedTypes.PREFIX.length())
-                  : SCHEMAS + rootId + target.substring(1));
+                  ? SCHEMAS + path(contract.types(), target.substring(SharedTypes.PREFIX.length()))
+                  : SCHEMAS + path(Map.of(rootId, root), rootId + target.substring(1)));
       if (copy.isEmpty()) {
         return reference;
       }
-      List<Object> all = new ArrayList<>(Values.list(copy.get("allOf")));
-      all.add(reference);
-      copy.put("allOf", all);
+      addCondition(copy, reference);
     }
     return copy;
+  }
+
+  private static void addCondition(Map<String, Object> schema, Object condition) {
+    List<Object> all = new ArrayList<>(Values.list(schema.get("allOf")));
+    all.add(condition);
+    schema.put("allOf", all);
+  }
+
+  /** Returns the path to a subschema after the conversion, which renames the keywords of tuples. */
+  private static String path(Map<String, Object> roots, String written) {
+    List<String> segments = new ArrayList<>();
+    Object at = roots;
+    for (String segment : written.split("/", -1)) {
+      boolean isTuple = Values.object(at).get("prefixItems") instanceof List;
+      segments.add(isTuple ? TUPLE_KEYWORDS.getOrDefault(segment, segment) : segment);
+      at = at == null ? null : JsonPointers.resolve(at, "#/" + segment);
+    }
+    return String.join("/", segments);
   }
 
   private static List<?> references(String channel, Stream<String> messages) {
