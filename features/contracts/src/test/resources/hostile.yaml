@@ -6,6 +6,7 @@ types:
   Json: {anyOf: [{type: string}, {type: array, items: {$ref: '#/types/Json'}}, {type: object, additionalProperties: {$ref: '#/types/Json'}}]}
   Pay: {oneOf: [{properties: {kind: {const: card}, n: {type: integer}}, required: [kind]}, {properties: {kind: {const: cash}}, required: [kind], additionalProperties: {type: string}}]}
   Node: {type: object, properties: {child: {allOf: [{$ref: '#/types/Node'}, {properties: {x: {type: string, contentEncoding: base64}}}]}}}
+  Row: {type: array, prefixItems: [{enum: [a, b]}, {properties: {row: {$ref: '#/types/Row'}}}], items: {$ref: '#/types/Row'}}
 procedures:
   hostile.delete: {arguments: {properties: {pay: {$ref: '#/types/Pay'}, o: {$ref: '#/types/list'}}}, result: {$ref: '#/types/List'}, errors: {hostile.error.class: {}}}
   hostile.list: {result: {type: array, items: {type: [string, 'null']}}}

@@ -6,8 +6,8 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -146,22 +146,44 @@ record Conjunction(List<SchemaNode> parts) {
 
   /** Returns the schemas of the properties that have no schema of their own. */
   List<SchemaNode> otherProperties() {
-    return subschemas("additionalProperties", "patternProperties");
-  }
-
-  List<SchemaNode> items() {
-    return subschemas("items", "prefixItems");
-  }
-
-  /** The exception gives some members another schema, so these members can be anything. */
-  private List<SchemaNode> subschemas(String keyword, String exception) {
+    // Patterns give some properties another schema, so the others can be anything.
     return parts.stream()
         .flatMap(
             part ->
-                part.get(exception) != null
+                part.get("patternProperties") != null
                     ? Stream.of(part.at(true))
-                    : Stream.of(part.get(keyword)).filter(Objects::nonNull).map(part::at))
+                    : Stream.ofNullable(part.get("additionalProperties")).map(part::at))
         .toList();
+  }
+
+  /** Returns the index from which all items have the same schemas. */
+  int tupleLength() {
+    return parts.stream().mapToInt(part -> prefixOf(part).size()).max().orElse(0);
+  }
+
+  List<SchemaNode> item(int index) {
+    List<SchemaNode> schemas = new ArrayList<>();
+    for (SchemaNode part : parts) {
+      Object schema = index < prefixOf(part).size() ? prefixOf(part).get(index) : part.get("items");
+      if (schema != null) {
+        schemas.add(part.at(schema));
+      }
+    }
+    return schemas;
+  }
+
+  private static List<?> prefixOf(SchemaNode schema) {
+    return Values.list(schema.get("prefixItems"));
+  }
+
+  /** Returns the values of a keyword such as {@code minItems}. */
+  IntStream limits(String keyword) {
+    return parts.stream()
+        .flatMapToInt(
+            part ->
+                part.get(keyword) instanceof Number limit
+                    ? IntStream.of((int) limit.doubleValue())
+                    : IntStream.empty());
   }
 
   static String description(List<SchemaNode> schemas) {

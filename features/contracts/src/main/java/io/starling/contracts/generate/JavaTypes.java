@@ -60,6 +60,7 @@ final class JavaTypes {
       case Scalar.BYTES -> new JavaType("byte[]");
       case Constant(Object value) -> new JavaType(value.getClass().getSimpleName());
       case Shape.ListOf(Shape item) -> new JavaType("List", of(item), false);
+      case Shape.Tuple tuple -> new JavaType("List", of(tuple.anyItem()), false);
       case Shape.MapOf(Shape value) -> new JavaType("Map", of(value), false);
       case Shape.Union(List<Shape> options) -> common(options);
       case Shape.Named(String name) -> named(name);

@@ -139,6 +139,7 @@ final class PythonWriter {
       options.add(
           switch (option) {
             case Shape.ListOf(Shape item) -> "list[" + evaluated(item) + "]";
+            case Shape.Tuple tuple -> "list[" + evaluated(tuple.anyItem()) + "]";
             case Shape.MapOf(Shape value) -> "dict[str, " + evaluated(value) + "]";
             default -> type(option);
           });
@@ -215,6 +216,7 @@ final class PythonWriter {
     return switch (shape) {
       case Shape.Named(String name) -> defined.contains(name);
       case Shape.ListOf(Shape item) -> isDefined(item);
+      case Shape.Tuple tuple -> isDefined(tuple.anyItem());
       case Shape.MapOf(Shape value) -> isDefined(value);
       case Shape.Union(List<Shape> options) -> options.stream().allMatch(this::isDefined);
       case Scalar _, Constant _ -> true;
@@ -233,6 +235,7 @@ final class PythonWriter {
       case Scalar.BYTES -> "bytes";
       case Constant _ -> typing("Literal") + "[" + constants(List.of(shape)).getFirst() + "]";
       case Shape.ListOf(Shape item) -> "list[" + type(item) + "]";
+      case Shape.Tuple tuple -> "list[" + type(tuple.anyItem()) + "]";
       case Shape.MapOf(Shape value) -> "dict[str, " + type(value) + "]";
       case Shape.Union(List<Shape> options) ->
           options.stream().map(this::type).collect(joining(" | "));

@@ -22,6 +22,15 @@ sealed interface Shape {
 
   record ListOf(Shape item) implements Shape {}
 
+  /**
+   * A list whose first items have their own types.
+   *
+   * @param required how many of the first items must be present
+   * @param rest the type of all further items
+   * @param anyItem the union of all item types, for languages whose lists have one type
+   */
+  record Tuple(List<Shape> first, int required, Shape rest, Shape anyItem) implements Shape {}
+
   record MapOf(Shape value) implements Shape {}
 
   /** At least two distinct options, of which none is a union. */

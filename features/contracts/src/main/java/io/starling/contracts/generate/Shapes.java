@@ -147,7 +147,7 @@ final class Shapes {
             case "integer" -> Scalar.INTEGER;
             case "number" -> Scalar.NUMBER;
             case "string" -> all.isBinary() ? Scalar.BYTES : Scalar.STRING;
-            case "array" -> new Shape.ListOf(convert(all.items(), hint + " item"));
+            case "array" -> array(all, hint + " item");
             case "object" -> object(all, structHint, types.size() == 1 ? ownName : null);
             default -> Scalar.ANY;
           });
@@ -206,6 +206,23 @@ final class Shapes {
       return "";
     }
     return alternative.get("title") instanceof String title ? title : "option " + (index + 1);
+  }
+
+  private Shape array(Conjunction all, String hint) {
+    int length = all.tupleLength();
+    if (length == 0) {
+      return new Shape.ListOf(convert(all.item(0), hint));
+    }
+    int max = all.limits("maxItems").min().orElse(Integer.MAX_VALUE);
+    List<Shape> first = new ArrayList<>();
+    for (int i = 0; i < Math.min(length, max); i++) {
+      first.add(convert(all.item(i), hint + " " + (i + 1)));
+    }
+    Shape rest = max <= length ? Scalar.NEVER : convert(all.item(length), hint);
+    List<Shape> items = new ArrayList<>(first);
+    items.add(rest);
+    int required = Math.min(first.size(), all.limits("minItems").max().orElse(0));
+    return new Shape.Tuple(first, required, rest, union(items, all, hint, null));
   }
 
   private Shape object(Conjunction all, String hint, @Nullable String ownName) {

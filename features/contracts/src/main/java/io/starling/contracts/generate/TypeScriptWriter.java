@@ -155,14 +155,29 @@ final class TypeScriptWriter {
       case Scalar.STRING -> "string";
       case Scalar.BYTES -> "Uint8Array";
       case Shape.Constant(Object value) -> value instanceof String s ? text(s) : value.toString();
-      case Shape.ListOf(Shape.Union union) -> "(" + type(union) + ")[]";
-      case Shape.ListOf(Shape item) -> type(item) + "[]";
+      case Shape.ListOf(Shape item) -> operand(item) + "[]";
+      case Shape.Tuple tuple -> tuple(tuple);
       // Record<string, T> is not allowed in an alias that refers to itself.
       case Shape.MapOf(Shape value) -> "{ [key: string]: " + type(value) + " }";
       case Shape.Union(List<Shape> options) ->
           options.stream().map(TypeScriptWriter::type).distinct().collect(joining(" | "));
       case Shape.Named(String name) -> name;
     };
+  }
+
+  private static String operand(Shape shape) {
+    return shape instanceof Shape.Union ? "(" + type(shape) + ")" : type(shape);
+  }
+
+  private static String tuple(Shape.Tuple tuple) {
+    List<String> items = new ArrayList<>();
+    for (Shape item : tuple.first()) {
+      items.add(items.size() < tuple.required() ? type(item) : operand(item) + "?");
+    }
+    if (tuple.rest() != Scalar.NEVER) {
+      items.add("..." + operand(tuple.rest()) + "[]");
+    }
+    return "[" + String.join(", ", items) + "]";
   }
 
   private static String text(String value) {

@@ -33,6 +33,36 @@ class GeneratedCodeTest {
         .doesNotContain("*/ \"\"\"", "\n# mypy:", Character.toString(0x202E));
   }
 
+  @Test
+  void theItemsOfATupleHaveTypes() {
+    Contract contract =
+        Contract.read(
+            """
+            name: a
+            types:
+              Pair: {prefixItems: [{type: string}, {type: integer}], items: false, minItems: 2}
+              Point: {prefixItems: [{type: number}, {type: number}], minItems: 1, maxItems: 2}
+              Row: {prefixItems: [{type: [string, 'null']}], items: {$ref: '#/types/Row'}}
+              Open: {prefixItems: [{type: string}], minItems: 1}
+            topics:
+              a.moved: {payload: {$ref: '#/types/Point'}}
+            """);
+
+    assertThat(TypeScriptWriter.write(contract, ""))
+        .contains(
+            "Pair = [string, number]\n",
+            "Point = [number, number?]\n",
+            "Row = [(string | null)?, ...Row[]]\n",
+            "Open = [string, ...unknown[]]\n");
+    assertThat(PythonWriter.write(contract, ""))
+        .contains(
+            "Pair: TypeAlias = list[str | int]\n",
+            "Point: TypeAlias = list[float]\n",
+            "Row: TypeAlias = list['str | Row | None']\n",
+            "Open: TypeAlias = list[Any]\n");
+    assertThat(JavaWriter.write(contract, "", "", "A")).contains("TypedTopic<List<Double>>");
+  }
+
   private static List<String> allLanguages(String text) {
     Contract contract = Contract.read(text);
     return List.of(
