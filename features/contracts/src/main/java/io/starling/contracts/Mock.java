@@ -19,7 +19,6 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,7 +88,7 @@ final class Mock {
       return Payload.EMPTY;
     }
     try {
-      return single(SampleValues.of(contract.shared().standalone(schema), new SplittableRandom(1)));
+      return single(SampleValues.typical(contract.shared().standalone(schema)));
     } catch (IllegalArgumentException _) {
       throw new WampException(
           WampUris.RUNTIME_ERROR.text(), "the mock needs an example for " + procedure.uri());
