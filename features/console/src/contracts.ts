@@ -60,10 +60,14 @@ export function receives({ uri, match }: Route, template: string): boolean {
 /** Returns the text of a template before its first parameter. */
 export const stemOf = (template: string) => template.split('{', 1)[0] ?? ''
 
+/** Escapes a value as one URI component. */
+const componentOf = (value: string) =>
+  value.replace(/[.%/+#\p{Z}]/gu, (found) => (found === '.' ? '%2E' : encodeURIComponent(found))) || '%'
+
 /** Returns a topic with the example's value for each parameter, or else the parameter's name. */
 export const topicOf = (template: string, { parameters }: Example) =>
   template.replace(/\{([^}]*)\}/g, (_, name: string) =>
-    parameters && Object.hasOwn(parameters, name) ? String(parameters[name]) : name,
+    parameters && Object.hasOwn(parameters, name) ? componentOf(String(parameters[name])) : name,
   )
 
 /** Returns the positional and keyword arguments of a call with these named arguments. */

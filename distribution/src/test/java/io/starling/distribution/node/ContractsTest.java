@@ -277,6 +277,54 @@ class ContractsTest {
   }
 
   @Test
+  void aTopicThatHidesAnotherContractsTemplateMustAcceptItsEvents() throws IOException {
+    String contract =
+        file("{name: attic, topics: {shop.readings.attic: {payload: {type: array}}}}");
+
+    assertThat(run("contract", "load", REALM, contract))
+        .startsWith("1 ")
+        .contains("shop.readings.attic [compared with the contract shop: payload", "--force");
+    assertThat(run("contract", "load", REALM, contract, "--force")).startsWith("0 ");
+    assertThat(run("contract", "load", REALM, contract)).startsWith("0 ");
+    assertThat(run("contract", "delete", REALM, "attic", "--force")).startsWith("0 ");
+  }
+
+  @Test
+  void aParameterIsValidatedAsTypedClientsSeeIt() throws IOException {
+    String contract = "{name: mail, topics: {'mail.{to}': {parameters: {to: {enum: [a b@c.d]}}}}}";
+    assertThat(run("contract", "load", REALM, file(contract))).startsWith("0 ");
+
+    assertThat(outcome(publish("mail.a%20b@c%2Ed", Map.of()))).isEqualTo("ok");
+    assertThat(outcome(publish("mail.%61%20b@c%2Ed", Map.of()))).contains("{to}: expected");
+    assertThat(run("contract", "delete", REALM, "mail", "--force")).startsWith("0 ");
+  }
+
+  @Test
+  void aRuleThatAppliesToNothingIsReported() {
+    assertThat(run("validation", "set", REALM, "off", "shop.readings.hall"))
+        .contains("has no effect", "write shop.readings.{room}");
+    assertThat(run("validation", "set", REALM, "warn", "shop.ecko"))
+        .contains("has no effect", "did you mean 'shop.echo'?");
+
+    assertThat(run("validation", "status", REALM))
+        .containsPattern("shop.ecko +warn +0")
+        .containsPattern("shop.loose +warn +1");
+    assertThat(run("contract", "status", REALM)).containsPattern("shop +0 +1 +4");
+    assertThat(run("validation", "delete", REALM, "shop.readings.hall")).startsWith("0 ");
+    assertThat(run("validation", "delete", REALM, "shop.ecko")).startsWith("0 ");
+  }
+
+  @Test
+  void commandsThatReadAContractPrintItsWarnings() throws IOException {
+    String contract = file("{name: a, topics: {a.b: {payload: {type: array, minLength: 1}}}}");
+    String warning = "/minLength (line 1): has no effect on the type array; use minItems";
+
+    assertThat(Commands.offline("contract", "check", contract)).contains(warning);
+    assertThat(Commands.offline("contract", "diff", contract, contract)).contains(warning);
+    assertThat(Commands.offline("generate", "python", contract)).contains(warning);
+  }
+
+  @Test
   void aRefusalNamesRecentCallersAndEverySubscriberOfATemplate() throws IOException {
     String contract = "{name: crowd, procedures: {crowd.count: {}}, topics: {'crowd.{n}': {}}}";
     assertThat(run("contract", "load", REALM, file(contract))).startsWith("0 ");

@@ -43,6 +43,11 @@ final class ContractCommand extends DocumentCommand {
     return Map.of("load", "Creates or replaces a contract. A breaking change needs --force.");
   }
 
+  @Override
+  protected List<String> statusColumns() {
+    return List.of("name", "off", "warn", "enforce", "problem");
+  }
+
   @Command(
       name = "diff",
       description =
@@ -175,7 +180,8 @@ final class ContractCommand extends DocumentCommand {
   /** Returns null after printing the file's errors. */
   private @Nullable Contract contract(Path file) {
     try {
-      return Contract.read(Documents.read(file));
+      return Contract.read(
+          Documents.read(file), it -> terminal().complain("warning: " + file + ": " + it));
     } catch (IllegalArgumentException invalid) {
       String.valueOf(invalid.getMessage())
           .lines()

@@ -3,9 +3,12 @@ package io.starling.contracts;
 import io.starling.administration.AdminException;
 import io.starling.contracts.model.Contract;
 import io.starling.contracts.model.ContractSchemas;
+import io.starling.contracts.model.Topic;
 import io.starling.contracts.model.TopicTemplate;
 import io.starling.contracts.schema.ContractDiff;
 import io.starling.contracts.schema.Difference;
+import io.starling.contracts.validation.ValidationRule;
+import io.starling.contracts.validation.ValidationRule.Mode;
 import io.starling.kit.document.Document;
 import io.starling.kit.document.DocumentHandler;
 import io.starling.kit.document.Edit;
@@ -14,10 +17,13 @@ import io.starling.kit.work.WorkRefusal;
 import io.starling.security.token.SecretStore;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -26,11 +32,13 @@ import org.jspecify.annotations.Nullable;
  * Refuses edits of contracts that break clients, or conflict with the realm's other contracts.
  *
  * @param stored returns a realm's contracts
+ * @param rules returns a realm's validation rules
  * @param clients returns a realm's clients; null while the node starts
  */
 record ContractEdits(
     Consumer<List<Change<Contract>>> onChange,
     Function<Uri, List<Document<Contract>>> stored,
+    Function<Uri, List<ValidationRule>> rules,
     Function<Uri, @Nullable RealmClients> clients)
     implements DocumentHandler<Contract> {
 
@@ -46,22 +54,21 @@ record ContractEdits(
 
   @Override
   public void prepare(Edit<Contract> edit) {
-    Document<Contract> before = edit.before();
-    if (before == null || edit.request().isForced()) {
+    if (edit.request().isForced()) {
       return;
     }
     Map<Entry, List<String>> broken = new LinkedHashMap<>();
     if (edit.action() == Edit.Action.DELETE) {
-      entries(before.content()).forEach(entry -> broken.put(entry, List.of()));
+      entries(edit.document().content()).forEach(entry -> broken.put(entry, List.of()));
     } else {
-      for (Difference change : unsafeChanges(before, edit.document().content())) {
+      for (Difference change : unsafeChanges(edit)) {
         boolean isUnknown = change.verdict() == Difference.Verdict.UNKNOWN;
         broken
             .computeIfAbsent(new Entry(change.isTopic(), change.uri()), _ -> new ArrayList<>())
             .add((isUnknown ? "cannot tell: " : "") + change.text());
       }
     }
-    RealmClients connected = clients.apply(before.realm());
+    RealmClients connected = clients.apply(edit.document().realm());
     broken.entrySet().stream()
         .limit(URIS_MAX)
         .forEach(it -> edit.breaks(describe(connected, it.getKey(), it.getValue())));
@@ -70,16 +77,39 @@ record ContractEdits(
     }
   }
 
-  private static List<Difference> unsafeChanges(Document<Contract> before, Contract after) {
+  private List<Difference> unsafeChanges(Edit<Contract> edit) {
     try {
       return RealmWorkers.shared()
-          .call(before.realm(), "the comparison", () -> ContractDiff.of(before.content(), after))
+          .call(edit.document().realm(), "the comparison", () -> changes(edit))
           .stream()
           .filter(change -> !change.isSafe())
           .toList();
     } catch (WorkRefusal refused) {
       throw new AdminException("limit_exceeded", refused.text() + ", or use --force");
     }
+  }
+
+  /** A new topic can also hide a template of another contract. */
+  private List<Difference> changes(Edit<Contract> edit) {
+    Document<Contract> before = edit.before();
+    Contract after = edit.document().content();
+    List<Difference> changes = new ArrayList<>();
+    Set<String> known = new HashSet<>();
+    if (before != null) {
+      changes.addAll(ContractDiff.of(before.content(), after));
+      before.content().topics().forEach(topic -> known.add(topic.uri().wildcard()));
+    }
+    List<Topic> added =
+        after.topics().stream().filter(topic -> !known.contains(topic.uri().wildcard())).toList();
+    for (Document<Contract> other : stored.apply(edit.document().realm())) {
+      if (!other.id().equals(after.name())) {
+        String start = "compared with the contract " + other.id() + ": ";
+        for (Difference it : ContractDiff.ofTakeover(other.content(), after, added)) {
+          changes.add(new Difference(it.verdict(), it.isTopic(), it.uri(), start + it.text()));
+        }
+      }
+    }
+    return changes;
   }
 
   private static String describe(
@@ -108,6 +138,19 @@ record ContractEdits(
     contract.procedures().forEach(procedure -> entries.add(new Entry(false, procedure.uri())));
     contract.topics().forEach(topic -> entries.add(new Entry(true, topic.uri().text())));
     return entries;
+  }
+
+  /** Returns how many of a contract's URIs have each validation mode. */
+  @Override
+  public Map<String, @Nullable Object> status(Document<Contract> document) {
+    List<ValidationRule> ofRealm = rules.apply(document.realm());
+    List<Mode> modes =
+        document.content().uris().map(uri -> ValidationRule.modeOf(uri, ofRealm)).toList();
+    Map<String, @Nullable Object> counts = new LinkedHashMap<>();
+    for (Mode mode : Mode.values()) {
+      counts.put(mode.label(), (long) Collections.frequency(modes, mode));
+    }
+    return counts;
   }
 
   @Override

@@ -71,10 +71,12 @@ final class ContractFeature implements Feature {
         new DocumentStore<>(
             new ContractKind(),
             node.documents(),
-            new ContractEdits(this::changed, this::contractsOf, this::clients));
+            new ContractEdits(this::changed, this::contractsOf, this::rulesOf, this::clients));
     this.rules =
         new DocumentStore<>(
-            new ValidationKind(), node.documents(), new ValidationEdits(this::changed, unchecked));
+            new ValidationKind(),
+            node.documents(),
+            new ValidationEdits(this::changed, realm -> contents(contracts, realm), unchecked));
     documents().forEach(DocumentStore::open);
   }
 
@@ -93,6 +95,10 @@ final class ContractFeature implements Feature {
 
   private List<Document<Contract>> contractsOf(Uri realm) {
     return contracts.in(realm);
+  }
+
+  private List<ValidationRule> rulesOf(Uri realm) {
+    return contents(rules, realm);
   }
 
   private @Nullable RealmClients clients(Uri realm) {

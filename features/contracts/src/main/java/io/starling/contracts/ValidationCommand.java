@@ -26,6 +26,11 @@ final class ValidationCommand extends DocumentCommand {
     return Map.of("delete", "Deletes one rule. The rule for the whole realm is called default.");
   }
 
+  @Override
+  protected List<String> statusColumns() {
+    return List.of("uri", "mode", "matches", "problem");
+  }
+
   @Command(
       name = "set",
       description = "Sets the validation mode for a realm, a URI prefix or one URI.")

@@ -138,9 +138,9 @@ public final class GenerateCommand {
     return ExitCode.DONE;
   }
 
-  private static Contract read(Job job, AdminOptions admin) {
+  private Contract read(Job job, AdminOptions admin) {
     if (job.file != null && job.realm == null) {
-      return Contract.read(Documents.read(job.file));
+      return Contract.read(Documents.read(job.file), it -> terminal.complain("warning: " + it));
     }
     if (job.file != null || job.realm == null) {
       throw job.misuse("give either a contract FILE or --realm");

@@ -4,6 +4,8 @@ import io.starling.documents.DocumentText;
 import io.starling.documents.Findings;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,24 +31,37 @@ public record Contract(
    * @throws IllegalArgumentException with all errors and their lines
    */
   public static Contract read(String text) {
-    return of(DocumentText.read(text), text);
+    return read(text, _ -> {});
   }
 
-  /** Like {@link #read}, for parsed values. */
+  /** Like {@link #read(String)}, and passes on each warning. */
+  public static Contract read(String text, Consumer<String> warnings) {
+    Findings findings = new Findings();
+    Contract contract = of(DocumentText.read(text), text, findings);
+    findings.warnings(text).forEach(warnings);
+    return contract;
+  }
+
+  /** Like {@link #read(String)}, for parsed values. */
   public static Contract of(Map<String, ?> document) {
-    return of(document, "");
+    return of(document, "", new Findings());
   }
 
-  private static Contract of(@Nullable Object document, String text) {
+  private static Contract of(@Nullable Object document, String text, Findings findings) {
     if (!(document instanceof Map<?, ?> keys)) {
       throw new IllegalArgumentException("expected one contract: an object with a name");
     }
-    Findings findings = new Findings();
     Contract contract = ContractReader.validated(keys, findings);
     if (findings.hasFaults()) {
       throw new IllegalArgumentException(String.join("\n", findings.faults(text)));
     }
     return contract;
+  }
+
+  /** Returns the URIs of the procedures and topics, as they are written. */
+  public Stream<String> uris() {
+    return Stream.concat(
+        procedures.stream().map(Procedure::uri), topics.stream().map(topic -> topic.uri().text()));
   }
 
   /** Returns the schemas of the shared types, by name. */

@@ -3,22 +3,15 @@ package io.starling.contracts.model;
 import io.starling.documents.Findings;
 import io.starling.documents.expression.Compiler;
 import io.starling.kit.schema.CheckBudget;
-import io.starling.kit.schema.JsonPointers;
 import io.starling.kit.schema.ValueSchema;
 import io.starling.kit.schema.Violation;
 import io.starling.kit.work.RealmWorkers;
-import java.util.Collections;
-import java.util.HashSet;
 import java.util.IdentityHashMap;
-import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Validates what depends on a contract's schemas: its examples and positional arguments. */
 final class ExampleValidation {
-
-  private static final Pattern COMPONENT = Pattern.compile("[^\\s.#]+");
 
   private final Contract contract;
   private final Findings findings;
@@ -35,6 +28,9 @@ final class ExampleValidation {
     for (Procedure procedure : contract.procedures()) {
       String at = Compiler.pointer("/procedures", procedure.uri());
       checkArguments(procedure, at);
+      for (NamedError error : procedure.errors()) {
+        requireObject(error.details(), Compiler.pointer(at + "/errors", error.uri()) + "/details");
+      }
       for (int i = 0; i < procedure.examples().size(); i++) {
         checkCall(procedure, procedure.examples().get(i), at + "/examples/" + i);
       }
@@ -51,14 +47,9 @@ final class ExampleValidation {
 
   private void checkArguments(Procedure procedure, String at) {
     Object arguments = procedure.arguments();
-    if (!"object".equals(Values.object(arguments).getOrDefault("type", "object"))) {
-      findings.fault(at + "/arguments/type", "expected object, with a property for each argument");
-    }
-    Set<String> declared = new HashSet<>();
-    if (arguments != null && !procedure.positional().isEmpty()) {
-      Object root = contract.shared().standalone(arguments);
-      addProperties(root, root, Collections.newSetFromMap(new IdentityHashMap<>()), declared);
-    }
+    requireObject(arguments, at + "/arguments");
+    Set<String> declared =
+        procedure.positional().isEmpty() ? Set.of() : contract.shared().propertiesOf(arguments);
     for (int i = 0; i < procedure.positional().size(); i++) {
       if (!declared.contains(procedure.positional().get(i))) {
         findings.fault(at + "/positional/" + i, "is not a property of arguments");
@@ -66,19 +57,9 @@ final class ExampleValidation {
     }
   }
 
-  private static void addProperties(
-      @Nullable Object schema, Object root, Set<Object> seen, Set<String> names) {
-    if (schema == null || !seen.add(schema)) {
-      return;
-    }
-    Map<String, Object> keywords = Values.object(schema);
-    names.addAll(Values.object(keywords.get("properties")).keySet());
-    if (keywords.get("$ref") instanceof String reference) {
-      addProperties(JsonPointers.resolve(root, reference), root, seen, names);
-    }
-    for (String combination : Set.of("allOf", "anyOf", "oneOf")) {
-      Values.list(keywords.get(combination))
-          .forEach(part -> addProperties(part, root, seen, names));
+  private void requireObject(@Nullable Object schema, String at) {
+    if (!"object".equals(Values.object(schema).getOrDefault("type", "object"))) {
+      findings.fault(at + "/type", "expected object, with a property for each argument");
     }
   }
 
@@ -108,11 +89,10 @@ final class ExampleValidation {
 
   private void checkEvent(Topic topic, Example example, String at) {
     for (String name : topic.uri().parameters()) {
-      if (example.parameters().get(name) instanceof String value
-          && COMPONENT.matcher(value).matches()) {
+      if (example.parameters().get(name) instanceof String value) {
         check(topic.parameters().get(name), value, at + "/parameters/" + name);
       } else {
-        findings.fault(at, "expected parameters." + name + ": a string without spaces, '.' or '#'");
+        findings.fault(at, "expected parameters." + name + ": a string");
       }
     }
     check(topic.payload(), example.payload(), at + "/payload");

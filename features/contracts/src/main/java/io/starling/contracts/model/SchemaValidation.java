@@ -22,31 +22,15 @@ import org.jspecify.annotations.Nullable;
 final class SchemaValidation {
 
   private static final int DEPTH_MAX = 64;
-  private static final int KEYWORD_MAX = 64;
 
   /** The pointer to a subschema is copied for everything below it. */
   private static final int STEP_MAX = 256;
 
-  private static final String DIALECT = "https://json-schema.org/draft/2020-12/schema";
   private static final Pattern REFERENCE = Pattern.compile("#(?:/[\\w$.~/-]++)?");
-
-  /** These change what a reference means. */
-  private static final Set<String> UNSUPPORTED =
-      Set.of("$id", "$dynamicRef", "$dynamicAnchor", "$recursiveRef", "$recursiveAnchor");
 
   /** The pointers of the subschemas that apply to the same value as their parent. */
   private static final Pattern IN_PLACE =
       Pattern.compile("(?s)/(?:allOf|anyOf|oneOf|not|if|then|else|dependentSchemas)(?:/.*)?");
-
-  private static final List<String> PLAIN_KEYWORDS =
-      List.of(
-          ("type enum const required minimum maximum exclusiveMinimum exclusiveMaximum multipleOf"
-                  + " minLength maxLength pattern minItems maxItems uniqueItems minContains"
-                  + " maxContains minProperties maxProperties dependentRequired title description"
-                  + " default examples example deprecated readOnly writeOnly format"
-                  + " contentEncoding contentMediaType $ref $schema $comment $anchor properties"
-                  + " additionalProperties items prefixItems allOf anyOf oneOf")
-              .split(" ", -1));
 
   private final Contract contract;
   private final Findings findings;
@@ -100,7 +84,7 @@ final class SchemaValidation {
       return;
     }
     schemas.add(schema);
-    Values.object(schema).forEach((keyword, value) -> checkKeyword(keyword, value, at));
+    isValid &= new KeywordValidation(Values.object(schema), at, findings).run();
     if (Values.object(schema).get("$ref") instanceof String text) {
       references.add(new Reference(at + "/$ref", text, schema, root));
     }
@@ -113,33 +97,6 @@ final class SchemaValidation {
             walk(part, at + pointer, root, depth + 1);
           }
         });
-  }
-
-  private void checkKeyword(String keyword, @Nullable Object value, String parent) {
-    if (UNSUPPORTED.contains(keyword)) {
-      fault(parent + "/" + keyword, "is not supported; use $ref with " + SharedTypes.PREFIX);
-    } else if (keyword.equals("$schema") && !DIALECT.equals(value)) {
-      fault(parent + "/$schema", "expected " + DIALECT);
-    } else if (keyword.equals("nullable")) {
-      findings.mistake(parent + "/nullable", "has no effect; add 'null' to the list in type");
-    } else if (keyword.equals("type")
-        && value instanceof List<?> types
-        && types.stream().anyMatch(type -> type == null)) {
-      fault(parent + "/type", "put quotes around 'null'");
-    } else if (List.of("type", "required").contains(keyword) && !Values.areStrings(value)) {
-      fault(
-          parent + "/" + keyword,
-          "expected a list of names" + (keyword.equals("type") ? ", or one name" : ""));
-    } else if (keyword.length() > KEYWORD_MAX) {
-      fault(parent, "has a keyword of more than " + KEYWORD_MAX + " characters");
-    } else if (!PLAIN_KEYWORDS.contains(keyword)
-        && !Subschemas.holdsSchemas(keyword)
-        && !keyword.startsWith("x-")) {
-      findings.warn(
-          Compiler.pointer(parent, keyword),
-          "is not a JSON Schema keyword, and has no effect"
-              + Suggestion.of(keyword, PLAIN_KEYWORDS).map(hint -> "; " + hint).orElse(""));
-    }
   }
 
   private void checkKeywordValues(String at, Object schema) {

@@ -1,5 +1,7 @@
 package io.starling.contracts.model;
 
+import io.starling.wamp.uri.UriEscapes;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,23 +44,30 @@ public record TopicTemplate(List<String> components) {
 
   /** Returns the URI for a wildcard subscription to all matching topics. */
   public String wildcard() {
-    return filled(_ -> "");
-  }
-
-  /** Returns the URI with a value for each parameter. */
-  public String filled(UnaryOperator<String> valueByName) {
     return components.stream()
-        .map(part -> isParameter(part) ? valueByName.apply(nameOf(part)) : part)
+        .map(part -> isParameter(part) ? "" : part)
         .collect(Collectors.joining("."));
   }
 
-  /** Returns the parameters' values in a topic that matches this template. */
+  /** Returns the URI with a value for each parameter, escaped as the clients do. */
+  public String filled(UnaryOperator<String> valueByName) {
+    List<String> parts = new ArrayList<>(components);
+    for (int i = 0; i < parts.size(); i++) {
+      if (isParameter(parts.get(i))) {
+        parts.set(i, UriEscapes.escape(valueByName.apply(nameOf(parts.get(i))), i));
+      }
+    }
+    return String.join(".", parts);
+  }
+
+  /** Returns the parameters' unescaped values in a topic that matches this template. */
   public Map<String, String> valuesIn(String topic) {
     List<String> parts = of(topic).components;
     Map<String, String> values = new LinkedHashMap<>();
     for (int i = 0; i < components.size(); i++) {
       if (isParameter(components.get(i))) {
-        values.put(nameOf(components.get(i)), parts.get(i));
+        String unescaped = UriEscapes.unescape(parts.get(i), i);
+        values.put(nameOf(components.get(i)), unescaped == null ? parts.get(i) : unescaped);
       }
     }
     return values;

@@ -39,6 +39,7 @@ public final class ContractDiff {
 
   private final Contract before;
   private final Contract after;
+  private final List<Topic> oldTemplates;
   private final List<Difference> differences = new ArrayList<>();
   private String uri = "";
   private boolean isTopic;
@@ -46,6 +47,8 @@ public final class ContractDiff {
   private ContractDiff(Contract before, Contract after) {
     this.before = before;
     this.after = after;
+    this.oldTemplates =
+        before.topics().stream().filter(topic -> !topic.uri().parameters().isEmpty()).toList();
   }
 
   /** Returns the differences, with the breaking ones first. */
@@ -54,6 +57,17 @@ public final class ContractDiff {
     diff.compareProcedures();
     diff.compareTopics();
     return diff.differences.stream().sorted(Comparator.comparing(Difference::verdict)).toList();
+  }
+
+  /**
+   * Returns the differences for the events of one contract that new topics of another contract take
+   * over, because their URIs are more specific.
+   */
+  public static List<Difference> ofTakeover(Contract owner, Contract other, List<Topic> added) {
+    ContractDiff diff = new ContractDiff(owner, other);
+    diff.isTopic = true;
+    added.forEach(diff::compareWithHidden);
+    return diff.differences;
   }
 
   private void compareProcedures() {
@@ -75,12 +89,7 @@ public final class ContractDiff {
   }
 
   private void compare(Procedure old, Procedure next) {
-    int kept = Math.min(old.positional().size(), next.positional().size());
-    if (!old.positional().equals(next.positional().subList(0, kept))) {
-      add(
-          Verdict.BREAKING,
-          "positional: changed from " + old.positional() + " to " + next.positional());
-    }
+    comparePositions(old, next);
     if (old.arguments() == null && next.arguments() != null) {
       add(Verdict.UNKNOWN, "arguments: the old version does not describe them");
     } else {
@@ -104,6 +113,22 @@ public final class ContractDiff {
     removed.keySet().forEach(error -> add(Verdict.BREAKING, "error " + error + ": was removed"));
   }
 
+  /** The router does not move arguments, and most callees read a positional one only by index. */
+  private void comparePositions(Procedure old, Procedure next) {
+    List<String> positional = next.positional();
+    int kept = Math.min(old.positional().size(), positional.size());
+    if (!old.positional().equals(positional.subList(0, kept))) {
+      add(Verdict.BREAKING, "positional: changed from " + old.positional() + " to " + positional);
+    } else if (kept < positional.size()) {
+      Set<String> known = before.shared().propertiesOf(old.arguments());
+      for (String name : positional.subList(kept, positional.size())) {
+        if (known.contains(name)) {
+          add(Verdict.BREAKING, "positional: old callers send " + name + " as a keyword argument");
+        }
+      }
+    }
+  }
+
   private void compareTopics() {
     isTopic = true;
     Map<String, Topic> added = new LinkedHashMap<>();
@@ -114,17 +139,25 @@ public final class ContractDiff {
       if (next == null) {
         add(Verdict.BREAKING, "was removed");
       } else {
+        if (!next.uri().equals(old.uri())) {
+          add(Verdict.SAFE, "was renamed to " + next.uri());
+        }
         compare(old, next);
       }
     }
     for (Topic next : added.values()) {
-      RealmWorkers.checkTime();
       uri = next.uri().text();
       add(Verdict.SAFE, "was added");
-      before.topics().stream()
-          .filter(old -> takesOver(next.uri(), old.uri()))
-          .forEach(old -> compare(old, next));
+      compareWithHidden(next);
     }
+  }
+
+  private void compareWithHidden(Topic added) {
+    RealmWorkers.checkTime();
+    uri = added.uri().text();
+    oldTemplates.stream()
+        .filter(old -> takesOver(added.uri(), old.uri()))
+        .forEach(old -> compare(old, added));
   }
 
   /** Returns whether a new template applies to topics that an old one has described. */

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Finds the fields that one schema declares and another does not. Removing an optional field keeps
@@ -56,6 +57,9 @@ final class FieldChanges {
       }
     }
     descend(own, other, shape -> shape.field(null), field + "/*");
+    int tupleLength = own.stream().mapToInt(Shape::prefixLength).max().orElse(0);
+    IntStream.range(0, tupleLength)
+        .forEach(i -> descend(own, other, shape -> shape.item(i), field + "/" + i));
     descend(own, other, shape -> shape.item(Integer.MAX_VALUE), field + "/*");
   }
 

@@ -190,11 +190,19 @@ final class Inclusion {
     Bound given = sent.shape.bound(sent.type, side);
     int order = given == null ? -1 : given.value().compareTo(wanted.value());
     boolean hasEnd = given == null || !given.isExclusive();
-    String limit = wanted.value().multiply(BigDecimal.valueOf(side)).toString();
     require(
         sent,
         order > 0 || (order == 0 && !(hasEnd && wanted.isExclusive())),
-        order == 0 ? limit : "numbers " + (side > 0 ? "below " : "above ") + limit);
+        beyond(Objects.requireNonNullElse(own.bound(ValueType.FRACTION, side), wanted), side));
+  }
+
+  /** Describes the numbers that a bound excludes. */
+  private static String beyond(Bound bound, int side) {
+    String lower = bound.isExclusive() ? "up to " : "below ";
+    String upper = bound.isExclusive() ? "from " : "above ";
+    return "numbers "
+        + (side > 0 ? lower : upper)
+        + bound.value().multiply(BigDecimal.valueOf(side));
   }
 
   private void checkSize(Case sent, Shape own, String suffix, String unit) {

@@ -36,6 +36,7 @@ class ContractDiffTest {
           {properties: {a: {}}}    | {properties: {a: {}, b: {type: string}}} | safe      | safe        | safe
           {properties: {a: {}}}    | {properties: {a: {}}, required: [a]}   | breaking    | safe        | breaking
           {properties: {a: {}}}    | {properties: {b: {}}}                  | breaking    | breaking    | breaking
+          {prefixItems: [{properties: {a: {}}}]} | {prefixItems: [{properties: {b: {}}}]} | breaking | breaking | breaking
           {type: object}           | {type: object, properties: {a: {type: string}}} | breaking | safe  | breaking
           {type: integer, exclusiveMinimum: 0} | {type: integer, minimum: 1} | safe       | safe        | safe
           {type: string, pattern: a} | {type: string, pattern: a+}          | cannot tell | cannot tell | cannot tell
@@ -82,6 +83,31 @@ class ContractDiffTest {
         .singleElement()
         .asString()
         .startsWith("breaking: shop.orders.place positional");
+  }
+
+  @Test
+  void aKeywordArgumentCannotBecomePositional() {
+    assertThat(
+            diff(Shop.TEXT, Shop.with("positional: [customer]", "positional: [customer, items]")))
+        .containsExactly(
+            "breaking: shop.orders.place positional: old callers send items as a keyword argument");
+  }
+
+  @Test
+  void aRenamedParameterIsReported() {
+    assertThat(diff("{name: a, topics: {'a.{id}': {}}}", "{name: a, topics: {'a.{key}': {}}}"))
+        .containsExactly("safe: a.{id} was renamed to a.{key}");
+  }
+
+  @Test
+  void aLimitIsReportedAsItWasWritten() {
+    String template = TEMPLATES.get("arguments");
+
+    assertThat(
+            diff(
+                template.formatted("{type: number, minimum: 0}"),
+                template.formatted("{type: number, exclusiveMinimum: 0}")))
+        .containsExactly("breaking: a.b arguments /x: the new version refuses numbers up to 0");
   }
 
   @Test
