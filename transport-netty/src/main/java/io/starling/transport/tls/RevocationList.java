@@ -41,9 +41,14 @@ record RevocationList(X509CRL crl, X509Certificate signer) {
     }
     BigInteger own = number();
     BigInteger others = other.number();
-    return own == null || others == null || own.equals(others)
-        ? !crl.getThisUpdate().before(other.crl.getThisUpdate())
-        : own.compareTo(others) > 0;
+    if (own != null && others != null && !own.equals(others)) {
+      return own.compareTo(others) > 0;
+    }
+    return !issued().isBefore(other.issued());
+  }
+
+  private Instant issued() {
+    return crl.getThisUpdate().toInstant();
   }
 
   private byte @Nullable [] scope() {
@@ -64,6 +69,6 @@ record RevocationList(X509CRL crl, X509Certificate signer) {
         + " of "
         + issuer()
         + " from "
-        + crl.getThisUpdate().toInstant();
+        + issued();
   }
 }
