@@ -131,6 +131,10 @@ groups:
         expr: starling_alarm{name="certificate_ended"} == 1
         labels: {severity: critical}
         annotations: {summary: "The certificate of {{ $labels.subject }} of {{ $labels.instance }} has ended: clients or nodes refuse it"}
+      - alert: StarlingRevocationListRejected
+        expr: starling_alarm{name="revocation_list_rejected"} == 1
+        labels: {severity: critical}
+        annotations: {summary: "{{ $labels.instance }} rejects the revocation list file of {{ $labels.subject }}, and uses the previous list"}
       - alert: StarlingFileDescriptorsShort
         expr: process_files_open_files / process_files_max_files > 0.9
         for: 1m
