@@ -9,6 +9,7 @@ import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.distribution.config.ConfigurationSources;
 import io.starling.distribution.config.Configurations;
+import io.starling.documents.json.Json;
 import io.starling.gateway.testing.HttpApi;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -50,6 +51,7 @@ class CrossbarImportTest {
           paths:
             /: {type: static, directory: ../web}
             ws: {type: websocket}
+            lp: {type: longpoll}
             call: {type: caller, realm: shop, role: anonymous}
             inside:
               type: websocket
@@ -109,6 +111,24 @@ class CrossbarImportTest {
       assertThat(http.told("GET", "/", "")).isEqualTo("200 home");
       assertThat(http.told("POST", "/call", "{\"procedure\":\"shop.echo\"," + args))
           .isEqualTo("200 {" + args);
+    } finally {
+      node.drain();
+    }
+  }
+
+  @Test
+  void longPollHasItsOwnLoginsNextToWebSockets() throws IOException {
+    Node node = startImported();
+    try {
+      HttpApi http = new HttpApi(Map.of("http", node.listeners().get("web-8080")));
+      String opened = http.send("POST", "/lp/open", "{\"protocols\":[\"wamp.2.json\"]}").body();
+      String transport = "/lp/" + ((Map<?, ?>) Json.read(opened)).get("transport");
+
+      assertThat(http.told("POST", transport + "/send", "[1,\"shop\",{\"roles\":{\"caller\":{}}}]"))
+          .isEqualTo("204");
+      assertThat(http.told("POST", transport + "/receive", ""))
+          .startsWith("200 [2,")
+          .contains("\"authrole\":\"anonymous\"");
     } finally {
       node.drain();
     }

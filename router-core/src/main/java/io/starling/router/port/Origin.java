@@ -32,7 +32,7 @@ public record Origin(
     @Nullable String stranger,
     LoginCookies cookies) {
 
-  /** The entry of {@code headers} that has a WebSocket's URL path, named as in HTTP/2. */
+  /** The entry of {@code headers} that has the {@link #path()}, named as in HTTP/2. */
   public static final String PATH = ":path";
 
   /** The origin of a client without login cookies. */
@@ -94,7 +94,7 @@ public record Origin(
     this(listener, transport, address, realms, secure, certificate, headers, ChannelBindings.NONE);
   }
 
-  /** Returns the URL path of a WebSocket, or null for other transports. */
+  /** Returns the URL path of a WebSocket, the base path of an HTTP transport, or null. */
   public @Nullable String path() {
     return headers.get(PATH);
   }

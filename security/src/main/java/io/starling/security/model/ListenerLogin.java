@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
  * Restricts a source to one listener, and says how clients log in there.
  *
  * @param listener its name in the node's configuration
- * @param path the URL path of a WebSocket; null for every connection of the listener
+ * @param path the URL path of a WebSocket or HTTP transport; null for every connection of the
+ *     listener
  * @param role the group of anonymous clients, of certificates without an account, or of clients to
  *     which the authenticator assigns none
  * @param authid the name of anonymous clients; null for a random one

@@ -62,6 +62,7 @@ abstract class HttpTransports<L extends HttpLink> {
 
   final HttpSettings settings;
   private final Pages pages;
+  private final String basePath;
   private final String prefix;
   private final int transportsMax;
   private final AddressLimit perAddress;
@@ -73,6 +74,7 @@ abstract class HttpTransports<L extends HttpLink> {
       HttpSettings settings, Pages pages, String path, int transportsMax, AddressLimit perAddress) {
     this.settings = settings;
     this.pages = pages;
+    this.basePath = path;
     this.prefix = path + "/";
     this.transportsMax = transportsMax;
     this.perAddress = perAddress;
@@ -225,7 +227,7 @@ abstract class HttpTransports<L extends HttpLink> {
     transports.put(id, new Transport<>(link, exchange.arrival().certificate()));
     link.begin(
         pages.arrived(exchange.headers(), exchange.arrival(), false),
-        WebSocketUpgrade.keptHeaders(exchange.headers(), settings, null));
+        WebSocketUpgrade.keptHeaders(exchange.headers(), settings, basePath));
     caller.respond(
         JsonErrors.json(
             HttpResponseStatus.OK,

@@ -226,10 +226,9 @@ final class WebSocketUpgrade {
   /**
    * Returns the headers that the login can see. HTTP/2 clients send each cookie as its own header.
    *
-   * @param path the URL path of a WebSocket; null for other transports
+   * @param path the URL path of a WebSocket, or the base path of an HTTP transport
    */
-  static Map<String, String> keptHeaders(
-      HttpHeaders headers, HttpSettings settings, @Nullable String path) {
+  static Map<String, String> keptHeaders(HttpHeaders headers, HttpSettings settings, String path) {
     Map<String, String> kept = new TreeMap<>();
     for (String name :
         settings.keptHeaders().contains("*") ? headers.names() : settings.keptHeaders()) {
@@ -239,9 +238,7 @@ final class WebSocketUpgrade {
         kept.put(name.toLowerCase(Locale.ROOT), String.join(isCookie ? "; " : ", ", values));
       }
     }
-    if (path != null) {
-      kept.put(Origin.PATH, path);
-    }
+    kept.put(Origin.PATH, path);
     return Map.copyOf(kept);
   }
 }
