@@ -6,6 +6,7 @@ One publisher sends EVENTS (100,000) JSON orders to one subscriber in each case.
 medians, without the time of the JIT compiler, and their ratios to a realm that validates nothing.
 """
 
+import contextlib
 import json
 import pathlib
 import signal
@@ -33,9 +34,17 @@ CASES = {
 }
 
 
-def cpu_seconds(node: Node) -> float:
-    threads = pathlib.Path(f'/proc/{node.pid}/task').iterdir()
-    return sum(int((each / 'schedstat').read_bytes().split()[0]) for each in threads if b'Compiler' not in (each / 'comm').read_bytes()) / 1e9
+def cpu_by_thread(node: Node) -> dict[str, float]:
+    seconds = {}
+    for thread in pathlib.Path(f'/proc/{node.pid}/task').iterdir():
+        with contextlib.suppress(FileNotFoundError, ProcessLookupError):  # An idle thread can exit at any time.
+            if b'Compiler' not in (thread / 'comm').read_bytes():
+                seconds[thread.name] = int((thread / 'schedstat').read_bytes().split()[0]) / 1e9
+    return seconds
+
+
+def cpu_since(node: Node, before: dict[str, float]) -> float:
+    return sum(seconds - before.get(thread, 0) for thread, seconds in cpu_by_thread(node).items())
 
 
 def join(node: Node, realm: str) -> Any:
@@ -46,11 +55,11 @@ def microseconds(node: Node, realm: str, topic: str, events: int) -> float:
     with join(node, realm) as publisher, join(node, realm) as subscriber:
         subscriber.subscribe(topic)
         connection = publisher.connection
-        before = cpu_seconds(node)
+        before = cpu_by_thread(node)
         for _ in range(events // BURST):
             connection.write(b''.join(connection.encode([PUBLISH, publisher.next(), {}, topic, [VALUE]]) for _ in range(BURST)))
             assert all(subscriber.receive()[0] == EVENT for _ in range(BURST))
-        return (cpu_seconds(node) - before) / (events // BURST * BURST) * 1e6
+        return cpu_since(node, before) / (events // BURST * BURST) * 1e6
 
 
 def main(events: int) -> None:
