@@ -54,7 +54,7 @@ final class DeflateOffers implements WebSocketExtensionFilterProvider {
 
   @Override
   public WebSocketExtensionFilter encoderFilter() {
-    return _ -> isSendingLogin;
+    return frame -> isSendingLogin;
   }
 
   @Override
