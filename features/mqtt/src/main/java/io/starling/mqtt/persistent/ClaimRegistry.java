@@ -10,7 +10,8 @@ import java.util.Objects;
 
 /**
  * The nodes that may have a connection, for each client id that this node is the steward of. A node
- * stays listed until it releases its claim, because the takeover by a later claim can be unfinished.
+ * stays listed until it releases its claim, because the takeover by a later claim can be
+ * unfinished.
  */
 final class ClaimRegistry {
 

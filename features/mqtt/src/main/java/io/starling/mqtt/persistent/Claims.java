@@ -37,7 +37,9 @@ public final class Claims {
   /** Returns whether another connection has replaced a router session. Safe for all threads. */
   public boolean isReplaced(long id, long routerSession) {
     Recent recent = byId.get(id);
-    return recent != null && recent.isAnnounced() && recent.claim().routerSession() != routerSession
+    return recent != null
+        && recent.isAnnounced()
+        && recent.claim().routerSession() != routerSession
         && environment.uptimeMillis() - recent.millis() < VOIDING_MILLIS;
   }
 
@@ -58,7 +60,9 @@ public final class Claims {
   /** Returns the announced claim that has replaced a claim, or null. */
   PeerMessage.@Nullable Claim announcedAfter(PeerMessage.Claim claim) {
     Recent known = byId.get(claim.id());
-    return known != null && known.isAnnounced() && known.claim().stamp() > claim.stamp() ? known.claim() : null;
+    return known != null && known.isAnnounced() && known.claim().stamp() > claim.stamp()
+        ? known.claim()
+        : null;
   }
 
   /** Records a claim that was announced to all nodes. */

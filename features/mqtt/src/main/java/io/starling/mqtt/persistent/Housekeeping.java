@@ -179,7 +179,7 @@ final class Housekeeping {
     return publishingWills.contains(id)
         || (local != null && local.stamp > epoch && !local.isClosed())
         || claims.isClaimed(id, epoch, CLAIM_MILLIS)
- || connections.router().registry().isClaimed(id, epoch, CLAIM_MILLIS);
+        || connections.router().registry().isClaimed(id, epoch, CLAIM_MILLIS);
   }
 
   /** The will is removed after its publication, so a crash can repeat it but not lose it. */

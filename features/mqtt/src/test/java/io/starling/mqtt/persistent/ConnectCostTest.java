@@ -97,7 +97,10 @@ final class ConnectCostTest {
 
     messagesPerConnect(cluster, 30);
 
-    assertThat(cluster.nodes().stream().mapToInt(it -> it.store().connections().router().registry().size()).sum())
+    assertThat(
+            cluster.nodes().stream()
+                .mapToInt(it -> it.store().connections().router().registry().size())
+                .sum())
         .isLessThanOrEqualTo(30);
   }
 

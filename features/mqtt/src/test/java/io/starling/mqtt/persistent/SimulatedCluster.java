@@ -104,7 +104,8 @@ final class SimulatedCluster {
   /** Runs until all nodes know each other, and claims go to their stewards. */
   void runUntilStable() {
     run(170_000);
-    assertThat(nodes).allMatch(node -> node.store().connections().router().agreement().isUnanimous());
+    assertThat(nodes)
+        .allMatch(node -> node.store().connections().router().agreement().isUnanimous());
   }
 
   /** Cuts a node off from the other two, or heals the partition with null. */

@@ -72,9 +72,7 @@ record Envelope(long origin, long round, long counter, long clock, PeerMessage m
       }
       case PeerMessage.Probe probe ->
           writeList(
-              out.writeByte(PROBE).writeLong(probe.number()),
-              probe.claims(),
-              Envelope::writeClaim);
+              out.writeByte(PROBE).writeLong(probe.number()), probe.claims(), Envelope::writeClaim);
       case PeerMessage.Offer offer -> {
         out.writeByte(OFFER).writeLong(offer.group()).writeLong(offer.lease());
         out.writeLong(offer.member()).writeLong(offer.stamp()).writeLong(offer.ageMillis());
@@ -96,7 +94,9 @@ record Envelope(long origin, long round, long counter, long clock, PeerMessage m
               .writeLong(settle.lease())
               .writeByte(VERDICTS.indexOf(settle.verdict()));
       case ClaimMessage.Agreement agreement ->
-          out.writeByte(AGREEMENT).writeLong(agreement.members()).writeBoolean(agreement.hasRegistered());
+          out.writeByte(AGREEMENT)
+              .writeLong(agreement.members())
+              .writeBoolean(agreement.hasRegistered());
       case ClaimMessage.Register register -> {
         writeList(out.writeByte(REGISTER), register.claims(), Envelope::writeClaim);
         writeList(out, register.released(), Envelope::writeClaim);
@@ -106,8 +106,8 @@ record Envelope(long origin, long round, long counter, long clock, PeerMessage m
         writeList(out, registered.answers(), Envelope::writeHolders);
       }
       case ClaimMessage.Takeover takeover -> {
-          writeList(out.writeByte(TAKEOVER), takeover.claims(), Envelope::writeClaim);
-          out.writeBoolean(takeover.isForAll());
+        writeList(out.writeByte(TAKEOVER), takeover.claims(), Envelope::writeClaim);
+        out.writeBoolean(takeover.isForAll());
       }
       case ClaimMessage.TakenOver takenOver -> {
         writeVector(out.writeByte(TAKEN_OVER), takenOver.position());
@@ -168,7 +168,8 @@ record Envelope(long origin, long round, long counter, long clock, PeerMessage m
       case REGISTERED ->
           new ClaimMessage.Registered(readVector(in), readList(in, Envelope::readHolders));
       case TAKEOVER -> new ClaimMessage.Takeover(readClaims(in), in.readBoolean());
-      case TAKEN_OVER -> new ClaimMessage.TakenOver(readVector(in), readList(in, ByteBuf::readLong));
+      case TAKEN_OVER ->
+          new ClaimMessage.TakenOver(readVector(in), readList(in, ByteBuf::readLong));
       default -> throw new IllegalArgumentException("unknown kind of message: " + kind);
     };
   }
@@ -182,6 +183,7 @@ record Envelope(long origin, long round, long counter, long clock, PeerMessage m
   }
 
   private static ClaimMessage.Holders readHolders(ByteBuf in) {
-    return new ClaimMessage.Holders(in.readLong(), in.readBoolean(), readList(in, Fields::readString));
+    return new ClaimMessage.Holders(
+        in.readLong(), in.readBoolean(), readList(in, Fields::readString));
   }
 }

@@ -8,7 +8,16 @@ import org.jspecify.annotations.Nullable;
 
 /** What the session stores of two nodes send to each other. */
 @SuppressWarnings("ArrayRecordComponent") // Never compared.
-public sealed interface PeerMessage permits ClaimMessage, PeerMessage.Request, PeerMessage.Changes, PeerMessage.Status, PeerMessage.Probe, PeerMessage.Offer, PeerMessage.Settle, PeerMessage.Fetch, PeerMessage.Fetched {
+public sealed interface PeerMessage
+    permits ClaimMessage,
+        PeerMessage.Request,
+        PeerMessage.Changes,
+        PeerMessage.Status,
+        PeerMessage.Probe,
+        PeerMessage.Offer,
+        PeerMessage.Settle,
+        PeerMessage.Fetch,
+        PeerMessage.Fetched {
 
   /**
    * Asks for a snapshot of everything after a position, and then for the sender's new changes.
