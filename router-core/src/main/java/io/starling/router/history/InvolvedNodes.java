@@ -67,7 +67,7 @@ final class InvolvedNodes {
       return null;
     }
     empty.removeAll(writers.names());
-    if (!writers.next().equals(awaitedWriter)) {
+    if (writers.next() != awaitedWriter) {
       awaitedWriter = writers.next();
       CompletableFuture<?> _ =
           writers.next().thenRun(() -> Loop.postFromOutside(loop, () -> onNewWriter.run(), 0));
