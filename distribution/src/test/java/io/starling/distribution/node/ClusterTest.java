@@ -21,6 +21,7 @@ import io.starling.distribution.config.ConfigurationSources;
 import io.starling.distribution.config.Configurations;
 import io.starling.distribution.node.host.DataDirectory;
 import io.starling.distribution.node.host.NodeException;
+import io.starling.distribution.testing.CutLine;
 import io.starling.gateway.testing.HttpAdmin;
 import io.starling.gateway.unruly.Relay;
 import io.starling.security.durable.DurableDirectory;

@@ -2,6 +2,7 @@ package io.starling.distribution.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.starling.distribution.testing.TestNode;
 import io.starling.gateway.testing.HttpAdmin;
 import java.io.IOException;
 import java.net.http.HttpResponse;

@@ -9,6 +9,8 @@ import io.starling.client.PublishRequest;
 import io.starling.client.WampClient;
 import io.starling.client.WampException;
 import io.starling.client.auth.Authentication;
+import io.starling.distribution.testing.Commands;
+import io.starling.distribution.testing.TestNode;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.IOException;

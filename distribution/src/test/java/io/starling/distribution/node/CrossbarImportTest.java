@@ -9,6 +9,8 @@ import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.distribution.config.ConfigurationSources;
 import io.starling.distribution.config.Configurations;
+import io.starling.distribution.testing.Commands;
+import io.starling.distribution.testing.TestNode;
 import io.starling.documents.json.Json;
 import io.starling.gateway.testing.HttpApi;
 import java.io.IOException;

@@ -3,6 +3,7 @@ package io.starling.distribution.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.client.CallRequest;
+import io.starling.distribution.testing.RealmPerTest;
 import io.starling.store.Commit;
 import java.util.List;
 import java.util.Map;

@@ -2,6 +2,7 @@ package io.starling.distribution.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.starling.distribution.testing.TestNode;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;

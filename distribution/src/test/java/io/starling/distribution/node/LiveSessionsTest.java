@@ -1,7 +1,7 @@
 package io.starling.distribution.node;
 
-import static io.starling.distribution.node.WatchedClient.DONE;
-import static io.starling.distribution.node.WatchedClient.NOT_AUTHORIZED;
+import static io.starling.distribution.testing.WatchedClient.DONE;
+import static io.starling.distribution.testing.WatchedClient.NOT_AUTHORIZED;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -9,6 +9,8 @@ import static org.awaitility.Awaitility.await;
 import io.starling.client.CallRequest;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
+import io.starling.distribution.testing.TestNode;
+import io.starling.distribution.testing.WatchedClient;
 import io.starling.gateway.testing.HttpAdmin;
 import java.io.IOException;
 import java.nio.file.Files;

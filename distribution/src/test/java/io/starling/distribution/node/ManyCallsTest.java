@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.starling.client.WampClient;
 import io.starling.client.WampException;
 import io.starling.client.auth.Authentication;
+import io.starling.distribution.testing.TestNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.starling.distribution.node;
 
-import static io.starling.distribution.node.TestNode.outcome;
+import static io.starling.distribution.testing.TestNode.outcome;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,6 +8,7 @@ import io.starling.client.Event;
 import io.starling.client.SubscribeRequest;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
+import io.starling.distribution.testing.TestNode;
 import io.starling.wamp.uri.MatchPolicy;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.distribution.HttpGet;
 import io.starling.distribution.feature.FeatureSettings;
+import io.starling.distribution.testing.TestNode;
 import io.starling.kit.FeatureProvider;
 import io.starling.kit.Metric;
 import io.starling.settings.Schema;

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.starling.client.SubscribeRequest;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
+import io.starling.distribution.testing.TestNode;
 import io.starling.wamp.uri.MatchPolicy;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,10 +1,11 @@
 package io.starling.distribution.node;
 
-import static io.starling.distribution.node.TestNode.outcome;
+import static io.starling.distribution.testing.TestNode.outcome;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
+import io.starling.distribution.testing.TestNode;
 import io.starling.gateway.testing.HttpAdmin;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -13,6 +13,7 @@ import io.starling.client.SubscribeRequest;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.distribution.HttpGet;
+import io.starling.distribution.testing.TestNode;
 import io.starling.gateway.unruly.Relay;
 import io.starling.wamp.uri.MatchPolicy;
 import java.io.ByteArrayOutputStream;

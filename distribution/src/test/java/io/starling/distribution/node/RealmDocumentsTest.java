@@ -5,6 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
+import io.starling.distribution.testing.Commands;
+import io.starling.distribution.testing.TestNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

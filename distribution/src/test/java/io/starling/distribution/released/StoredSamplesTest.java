@@ -1,0 +1,238 @@
+package io.starling.distribution.released;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.starling.cli.CommandRun;
+import io.starling.client.CallRequest;
+import io.starling.client.CallResult;
+import io.starling.client.WampClient;
+import io.starling.client.auth.Authentication;
+import io.starling.distribution.testing.TestNode;
+import io.starling.documents.json.Json;
+import io.starling.gateway.testing.HttpApi;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * All that released versions have stored is there in this one, and users log in as before: {@code
+ * dev/scripts/store-sample} has had nodes of them make the samples.
+ */
+@Timeout(120)
+class StoredSamplesTest {
+
+  private static final Path SAMPLES = Path.of("src/test/resources/stored");
+  private static final String OTHER_NODE = "127.0.0.1:17999";
+  private static final String CLIENT = HttpApi.basic("app", "open sesame");
+
+  @TempDir private Path directory;
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "format1/alone",
+        "format1/sealed",
+        "format3/alone",
+        "format3/sealed",
+        "format3/clustered",
+        "events1/alone",
+        "events1/sealed",
+        "events1/clustered",
+        "mqtt2/alone",
+        "mqtt2/sealed",
+        "mqtt2/clustered"
+      })
+  void allOfItIsThere(String name) throws IOException {
+    Path sample = SAMPLES.resolve(name);
+    copy(sample.resolve("data"), directory.resolve("data"));
+    assertHasEverythingOf(sample);
+  }
+
+  @Test
+  void aBackupRestoresAllOfIt() throws IOException {
+    Path sample = SAMPLES.resolve("mqtt2/alone");
+    String backup = sample.resolve("data/backups/sample").toString();
+
+    CommandRun load = CommandRun.of("backup", "load", backup, "--data-dir", directory + "/data");
+
+    assertThat(load.code()).as(load.err()).isZero();
+    assertHasEverythingOf(sample);
+  }
+
+  private void assertHasEverythingOf(Path sample) throws IOException {
+    Map<?, ?> told = (Map<?, ?>) read(Files.readString(sample.resolve("told.json")));
+    try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      String[] settings = settings(told, silent.getLocalPort());
+      moveOtherNode(silent.getLocalPort());
+      String realms = "realms: " + Json.write(told.get("realms"));
+      try (TestNode node = TestNode.start(directory, realms, settings)) {
+        WampClient root =
+            node.join("starling.master", Authentication.wampCra("root", "open sesame"));
+        for (Object question : list(told, "told")) {
+          assertIsAnsweredAsBefore(root, (Map<?, ?>) question);
+        }
+        assertUsersLogInAsBefore(node, told);
+        assertTokensAreAsBefore(node, told);
+        if (told.get("events") instanceof Map<?, ?> events) {
+          new StoredEventsSample(node, root, events).assertAllReadersContinue();
+        }
+        if (told.get("depot") != null) {
+          StoredDepotSample.assertQueuedMessagesArrive(node);
+          StoredDepotSample.assertDeadLetterCanBeReplayed(node, root);
+        }
+      }
+      try (TestNode node = TestNode.start(directory, realms, settings)) {
+        assertUsersLogInAsBefore(node, told);
+      }
+    }
+  }
+
+  private static void copy(Path from, Path to) throws IOException {
+    try (Stream<Path> files = Files.walk(from)) {
+      for (Path file : files.toList()) {
+        Files.copy(file, to.resolve(from.relativize(file).toString()));
+      }
+    }
+  }
+
+  /** The other node of the sample is looked for, and is a socket of this test. */
+  private void moveOtherNode(int port) throws IOException {
+    Path members = directory.resolve("data/cluster-members");
+    if (Files.exists(members)) {
+      String stored = Files.readString(members, ISO_8859_1); // Which keeps all bytes.
+      String moved = stored.replace(OTHER_NODE, "127.0.0.1:%05d".formatted(port));
+      assertThat(moved).isNotEqualTo(stored);
+      Files.writeString(members, moved, ISO_8859_1);
+    }
+  }
+
+  private static @Nullable Object read(String json) {
+    return Json.read(json.strip());
+  }
+
+  private static List<?> list(Map<?, ?> dict, String key) {
+    return dict.get(key) instanceof List<?> list ? list : List.of();
+  }
+
+  private static String[] settings(Map<?, ?> told, int broker) {
+    List<String> settings =
+        new ArrayList<>(
+            List.of(
+                "security.ticket.max-expiry-time=3650d",
+                "kafka.clients.default.brokers=127.0.0.1:" + broker));
+    if (told.get("depot") != null) {
+      settings.addAll(
+          List.of(
+              "listeners.mqtt.bind=127.0.0.1:0",
+              "listeners.mqtt.realm=" + StoredDepotSample.REALM,
+              "mqtt.sessions.min-replicas=1", // The other node of the sample is offline.
+              "outbound.allow=127.0.0.0/8",
+              "rabbitmq.connections.default.urls=amqp://127.0.0.1:" + broker));
+    }
+    if (told.get("keys") != null) {
+      settings.add("store.keys=" + told.get("keys"));
+    }
+    if (told.get("cluster") instanceof Map<?, ?> cluster) {
+      settings.addAll(
+          List.of(
+              "node.name=a",
+              "cluster.name=sample",
+              "cluster.secret=" + cluster.get("secret"),
+              "cluster.wait=1s",
+              "listeners.cluster.bind=127.0.0.1:0"));
+    }
+    return settings.toArray(String[]::new);
+  }
+
+  private static void assertIsAnsweredAsBefore(WampClient root, Map<?, ?> question) {
+    Map<String, Object> kwargs = new HashMap<>();
+    ((Map<?, ?>) Objects.requireNonNull(question.get("kwargs")))
+        .forEach((key, value) -> kwargs.put(String.valueOf(key), value));
+    CallResult answer =
+        root.call(
+                CallRequest.to(String.valueOf(question.get("procedure")))
+                    .withArgs(list(question, "args"))
+                    .withKwargs(kwargs))
+            .join();
+    List<String> differences = new ArrayList<>();
+    Map<?, ?> before = (Map<?, ?>) Objects.requireNonNull(question.get("answer"));
+    compare("", before.get("args"), read(Json.write(answer.args())), differences);
+    assertThat(differences).as("%s%s", question.get("procedure"), question.get("args")).isEmpty();
+  }
+
+  /** Lists what was there and is not as it was; this version may tell more, in another order. */
+  private static void compare(
+      String path, @Nullable Object before, @Nullable Object after, List<String> differences) {
+    if (before instanceof Map<?, ?> dict && after instanceof Map<?, ?> present) {
+      dict.forEach((key, value) -> compare(path + "/" + key, value, present.get(key), differences));
+    } else if (before instanceof List<?> list
+        && after instanceof List<?> present
+        && list.size() <= present.size()) {
+      for (Object each : list) {
+        if (present.stream().noneMatch(other -> isAsBefore(each, other))) {
+          differences.add(path + ": " + each + " is not among " + present);
+        }
+      }
+    } else if (!Objects.equals(before, after)) {
+      differences.add(path + ": " + before + " has become " + after);
+    }
+  }
+
+  private static boolean isAsBefore(@Nullable Object before, @Nullable Object after) {
+    List<String> differences = new ArrayList<>();
+    compare("", before, after, differences);
+    return differences.isEmpty();
+  }
+
+  private static void assertUsersLogInAsBefore(TestNode node, Map<?, ?> told) {
+    for (Object each : list(told, "logins")) {
+      Map<?, ?> login = (Map<?, ?>) each;
+      String user = String.valueOf(login.get("authid"));
+      String secret = String.valueOf(login.get("secret"));
+      Authentication authentication =
+          switch (String.valueOf(login.get("authmethod"))) {
+            case "ticket" -> Authentication.ticket(user, secret);
+            case "cryptosign" -> Authentication.cryptosign(user, secret);
+            default -> Authentication.wampCra(user, secret);
+          };
+      assertThat(node.login(String.valueOf(login.get("realm")), authentication).equals("welcome"))
+          .as("%s", login)
+          .isEqualTo(login.get("welcome"));
+    }
+  }
+
+  /** Of two refresh tokens the second was revoked; each is good once. */
+  private static void assertTokensAreAsBefore(TestNode node, Map<?, ?> told) {
+    List<Integer> statuses = new ArrayList<>();
+    for (Object token : list(told, "refresh")) {
+      HttpResponse<String> answer =
+          new HttpApi(node.node().listeners())
+              .send(
+                  "POST",
+                  "/shop/oauth/token",
+                  "grant_type=refresh_token&refresh_token=" + token,
+                  "Content-Type",
+                  "application/x-www-form-urlencoded",
+                  "Authorization",
+                  CLIENT);
+      statuses.add(answer.statusCode());
+    }
+    assertThat(statuses).isIn(List.of(), List.of(200, 400));
+  }
+}

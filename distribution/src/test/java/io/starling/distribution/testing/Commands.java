@@ -1,0 +1,32 @@
+package io.starling.distribution.testing;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.starling.cli.Terminal;
+import io.starling.cli.launch.CommandLines;
+import io.starling.distribution.cli.AllCommands;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+
+/** Runs {@code starling} in this process. Results are the exit code, a space, and all output. */
+public final class Commands {
+
+  private Commands() {}
+
+  public static String offline(String... line) {
+    ByteArrayOutputStream output = new ByteArrayOutputStream();
+    PrintStream both = new PrintStream(output, true, UTF_8);
+    int code = CommandLines.run(AllCommands.SET, new Terminal(both, both, false), line);
+    return code + " " + output.toString(UTF_8);
+  }
+
+  /** Logs in with the bootstrap token of a node that was started in {@code directory}. */
+  public static String on(TestNode node, Path directory, String... line) {
+    String url = "ws://" + node.node().listeners().get("admin-http").getFirst() + "/ws";
+    Stream<String> login =
+        Stream.of("--url", url, "--data-dir", directory.resolve("data").toString());
+    return offline(Stream.concat(Stream.of(line), login).toArray(String[]::new));
+  }
+}
