@@ -42,8 +42,8 @@ LOGINS_AT_ONCE = 100
 WARM_UP = 100_000
 DEADLINE = 120
 
-Exchange = Callable[[], None]
-"""Sends one call or event, and returns when its result or the event has arrived."""
+Exchange = Callable[[int], None]
+"""Sends a number of calls or events, and returns when their results or the events have arrived."""
 
 Samples = dict[str, list[float]]
 """Latencies in seconds, by the name of the exchange."""
@@ -54,14 +54,19 @@ def starling_exchanges(stack: contextlib.ExitStack, host: Host) -> dict[str, Exc
     receiver.register(URI)
     receiver.subscribe(URI)
 
-    def call() -> None:
-        sender.send(CALL, sender.next(), {}, URI, [PAYLOAD])
-        receiver.send(YIELD, receiver.expect(INVOCATION)[1], {}, [PAYLOAD])
-        sender.expect(RESULT)
+    def call(count: int) -> None:
+        for _ in range(count):
+            sender.send(CALL, sender.next(), {}, URI, [PAYLOAD])
+        for _ in range(count):
+            receiver.send(YIELD, receiver.expect(INVOCATION)[1], {}, [PAYLOAD])
+        for _ in range(count):
+            sender.expect(RESULT)
 
-    def event() -> None:
-        sender.send(PUBLISH, sender.next(), {}, URI, [PAYLOAD])
-        receiver.expect(EVENT)
+    def event(count: int) -> None:
+        for _ in range(count):
+            sender.send(PUBLISH, sender.next(), {}, URI, [PAYLOAD])
+        for _ in range(count):
+            receiver.expect(EVENT)
 
     return {'calls': call, 'events': event}
 
@@ -90,34 +95,39 @@ class NatsClient:
                 self.socket.sendall(b'PONG\r\n')
         raise ConnectionError('nats-server has closed the connection')
 
-    def send_to(self, other: 'NatsClient', subject: str) -> None:
-        self.socket.sendall(durable_nats.request(subject, PAYLOAD))
-        other.skip_to(b'x')
+    def send_to(self, other: 'NatsClient', subject: str, count: int) -> None:
+        for _ in range(count):
+            self.socket.sendall(durable_nats.request(subject, PAYLOAD))
+        for _ in range(count):
+            other.skip_to(b'x')
 
 
 def nats_exchanges(stack: contextlib.ExitStack) -> dict[str, Exchange]:
     port, _ = stack.enter_context(durable_nats.servers(1, {}))
     sender, receiver = NatsClient(stack, port, 'reply'), NatsClient(stack, port, URI)
 
-    def call() -> None:
-        sender.send_to(receiver, URI)
-        receiver.send_to(sender, 'reply')
+    def call(count: int) -> None:
+        sender.send_to(receiver, URI, count)
+        receiver.send_to(sender, 'reply', count)
 
-    return {'calls': call, 'events': lambda: sender.send_to(receiver, URI)}
+    return {'calls': call, 'events': lambda count: sender.send_to(receiver, URI, count)}
 
 
 def probe(exchanges: dict[str, Exchange], rate: int, is_over: Callable[[], bool], samples: Samples) -> None:
-    """Performs the exchanges in turn, at a fixed total rate."""
+    """Performs each exchange at a fixed rate. Messages that become due during a stall are sent together."""
     began = time.perf_counter()
-    for number, (name, exchange) in enumerate(itertools.cycle(exchanges.items())):
-        if is_over():
-            return
-        start = began + number / rate
-        if (early := start - time.perf_counter()) > 0:
-            time.sleep(early)
-            start = time.perf_counter()  # Oversleeping is not the server's latency.
-        exchange()
-        samples[name].append(time.perf_counter() - start)
+    due = {name: began + number / len(exchanges) / rate for number, name in enumerate(exchanges)}
+    while not is_over():
+        name = min(due, key=due.__getitem__)
+        if (late := time.perf_counter() - due[name]) < 0:
+            time.sleep(-late)
+            starts = [time.perf_counter()]  # Oversleeping is not the server's latency.
+        else:
+            starts = [due[name] + number / rate for number in range(1 + int(late * rate))]
+        exchanges[name](len(starts))
+        end = time.perf_counter()
+        samples[name] += [end - start for start in starts]
+        due[name] += len(starts) / rate
 
 
 def after(seconds: float) -> Callable[[], bool]:
@@ -190,7 +200,7 @@ def report(cases: dict[str, Samples]) -> None:
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument('--rate', type=int, default=2_000, help='calls and events per second, together (default: 2000)')
+    parser.add_argument('--rate', type=int, default=1_000, help='calls per second, and as many events (default: 1000)')
     parser.add_argument('--seconds', type=float, default=4, help='the length of an undisturbed measurement (default: 4)')
     parser.add_argument('--rounds', type=int, default=3, help='how often each case runs, after one round of warm-up (default: 3)')
     options = parser.parse_args()
@@ -205,7 +215,7 @@ def main() -> None:
         work = OtherWork(host)
         starling, nats = starling_exchanges(stack, host), nats_exchanges(stack)
         for exchange in itertools.islice(itertools.cycle(starling.values()), WARM_UP):
-            exchange()
+            exchange(1)
         disturbances = {
             'during a replay': [work.replay], 'during a backup': [work.backup], f'during {DEVICES:,} logins': [work.logins],
             'during all three': [work.replay, work.backup, work.logins]}
