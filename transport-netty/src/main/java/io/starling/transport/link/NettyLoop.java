@@ -55,6 +55,9 @@ public final class NettyLoop {
    */
   private static final long BYTES_PER_DRAIN = 2 << 20;
 
+  /** After the mailbox has had this much time, the sockets get a turn. */
+  private static final long DRAIN_NANOS_MAX = 500_000;
+
   private final EventLoop eventLoop;
   private final RouterLoop core;
   private final LongSupplier clock;
@@ -68,12 +71,19 @@ public final class NettyLoop {
   private final VanishedPeers vanishedPeers;
   private final LoopBudget loopBudget = new LoopBudget(this::runBehindIo);
   private final Runnable drain = this::drainMailbox;
+  private final Runnable drainAfterIo = this::drainAfterIo;
   private final Runnable roundEnd = this::endRound;
   private final Runnable nextFlushes = this::flushWaiting;
   private @Nullable Flushable[] dirty = new @Nullable Flushable[64];
   private @Nullable Flushable[] flushing = new @Nullable Flushable[64];
   private int dirtyCount;
   private boolean roundEndAsked;
+
+  /** The time spent on the mailbox since it last paused for I/O. */
+  private long drainNanos;
+
+  private boolean isDraining;
+  private boolean isMailLeft;
 
   /** Links whose flush has to wait, and how many of them have been flushed meanwhile. */
   private @Nullable Flushable[] waiting = NONE;
@@ -187,6 +197,10 @@ public final class NettyLoop {
    * what a drain leaves behind has no other way to the next one.
    */
   private void wakeUp() {
+    if (eventLoop.inEventLoop() && isDraining) {
+      isMailLeft = true;
+      return;
+    }
     try {
       eventLoop.execute(drain);
     } catch (RejectedExecutionException ended) {
@@ -194,10 +208,38 @@ public final class NettyLoop {
     }
   }
 
-  /** When more is left the mailbox has called the wake-up, so I/O and the flush go first. */
+  /**
+   * Handles some mail, and schedules the rest. Netty runs tasks for up to a second before it polls
+   * the sockets, so a busy mailbox pauses until it has done so.
+   */
   private void drainMailbox() {
+    if (isPausedForIo()) {
+      return;
+    }
+    long start = System.nanoTime();
     long bytesMax = counters.get(TransportCounter.BYTES_OUT) + BYTES_PER_DRAIN;
-    core.drain(System.nanoTime(), () -> counters.get(TransportCounter.BYTES_OUT) >= bytesMax);
+    isDraining = true;
+    isMailLeft = false;
+    try {
+      core.drain(start, () -> counters.get(TransportCounter.BYTES_OUT) >= bytesMax);
+    } finally {
+      isDraining = false;
+      drainNanos += System.nanoTime() - start;
+      if (isPausedForIo()) {
+        runBehindIo(drainAfterIo);
+      } else if (isMailLeft) {
+        wakeUp();
+      }
+    }
+  }
+
+  private boolean isPausedForIo() {
+    return drainNanos >= DRAIN_NANOS_MAX && !stopped;
+  }
+
+  private void drainAfterIo() {
+    drainNanos = 0;
+    drainMailbox();
   }
 
   /** Flushes a link when the present round of the event loop has read all it can. */

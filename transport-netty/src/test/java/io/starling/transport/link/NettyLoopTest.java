@@ -8,7 +8,10 @@ import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.DefaultEventLoop;
 import io.netty.channel.EventLoop;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.channel.nio.NioIoHandler;
 import io.starling.router.Router;
 import io.starling.router.RouterLoop;
 import io.starling.router.loop.Timer;
@@ -24,6 +27,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -223,6 +227,40 @@ class NettyLoopTest {
     for (int i = 0; i < 3; i++) {
       publisher.runPendingTasks();
       subscriber.runPendingTasks();
+    }
+  }
+
+  /** A replay keeps the mailbox busy in this way, and the loop's sockets must still be read. */
+  @Test
+  void aMailboxThatNeverEmptiesLeavesTheLoopToIo() throws Exception {
+    EventLoopGroup group = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
+    try {
+      EventLoop eventLoop = group.next();
+      RouterLoop core = router(1).loop(0);
+      start(eventLoop, core);
+      AtomicInteger handled = new AtomicInteger();
+      CompletableFuture<Integer> beforeIo = new CompletableFuture<>();
+      Runnable mail =
+          new Runnable() {
+            @Override
+            public void run() {
+              if (handled.incrementAndGet() == 1) {
+                NettyLoop.runBehindIo(eventLoop, () -> beforeIo.complete(handled.get()));
+              }
+              for (long end = System.nanoTime() + 10_000; System.nanoTime() - end < 0; ) {
+                Thread.onSpinWait();
+              }
+              if (!beforeIo.isDone()) {
+                core.afterDelivery(this);
+              }
+            }
+          };
+
+      eventLoop.execute(() -> core.afterDelivery(mail));
+
+      assertThat(beforeIo.get(1, TimeUnit.MINUTES)).isLessThan(1_000);
+    } finally {
+      group.shutdownGracefully(0, 1, TimeUnit.MINUTES).sync();
     }
   }
 }
