@@ -31,15 +31,15 @@ class MemoryTest {
             router.budget.account(Uri.of("realm1"), MemoryHolder.KAFKA_QUEUES).open()) {
       router.load(RULES.formatted("first"));
       router.load(RULES.formatted("second"));
-      List<String> args = List.of("x".repeat(100_000));
+      List<String> args = List.of("x".repeat(1_200_000));
       long limit = router.budget.limit(MemoryHolder.KAFKA_QUEUES);
 
-      others.resize(limit - 50_000);
+      others.resize(limit - 600_000);
       assertThatThrownBy(() -> router.publish("com.log", args, Map.of()))
           .hasMessageContaining("wamp.error.unavailable");
       assertThat(router.measured("refused")).as("one for each rule").isEqualTo(2);
 
-      others.resize(limit - 150_000);
+      others.resize(limit - 1_800_000);
       router.publish("com.log", args, Map.of());
 
       await().atMost(Duration.ofMinutes(2)).until(() -> router.measured("spooled") == 2);

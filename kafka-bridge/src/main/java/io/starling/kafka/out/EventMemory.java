@@ -18,6 +18,9 @@ final class EventMemory {
   /** The memory of the objects that one rule needs for an event. */
   static final int PER_RULE = 200;
 
+  /** So short a queue may overdraw the budget, so that other holders cannot stop the events. */
+  private static final long OVERDRAFT_MAX = 1 << 20;
+
   private final Reservation reservation;
   private final AtomicInteger rules;
 
@@ -26,12 +29,21 @@ final class EventMemory {
     this.rules = new AtomicInteger(rules);
   }
 
-  /** Charges an event for a number of rules; null if the realm's share is used up. */
-  static @Nullable EventMemory reserve(MemoryBudget budget, Outlet.Outgoing event, int rules) {
+  /**
+   * Charges an event for a number of rules; null if the realm's share is used up.
+   *
+   * @param queued the bytes in the longest queue that the event would join
+   */
+  static @Nullable EventMemory reserve(
+      MemoryBudget budget, Outlet.Outgoing event, int rules, long queued) {
     Reservation reservation = budget.account(event.realm(), MemoryHolder.KAFKA_QUEUES).open();
-    return reservation.tryResize(event.payload().size() + (long) PER_RULE * rules)
-        ? new EventMemory(reservation, rules)
-        : null;
+    long bytes = event.payload().size() + (long) PER_RULE * rules;
+    if (queued + bytes <= OVERDRAFT_MAX) {
+      reservation.resize(bytes);
+    } else if (!reservation.tryResize(bytes)) {
+      return null;
+    }
+    return new EventMemory(reservation, rules);
   }
 
   /** Notes that one rule no longer needs the event. */

@@ -147,13 +147,16 @@ public final class Outgoing implements Outlet {
       return Taken.AT_ONCE;
     }
     boolean hasRoom = true;
+    long queued = 0;
     for (OutgoingRule rule : rules) {
-      hasRoom &= writers.of(rule).admits(rule);
+      Writer writer = writers.of(rule);
+      hasRoom &= writer.admits(rule);
+      queued = Math.max(queued, writer.waitingBytes());
     }
     if (!hasRoom) {
       return Taken.REFUSED;
     }
-    EventMemory memory = EventMemory.reserve(budget, event, rules.size());
+    EventMemory memory = EventMemory.reserve(budget, event, rules.size(), queued);
     if (memory == null) {
       rules.forEach(rule -> traffic.apply(rule.document()).add(Traffic.Count.REFUSED, 1));
       return Taken.REFUSED;
