@@ -14,7 +14,6 @@ import io.starling.router.port.ServiceCall;
 import io.starling.security.directory.Realm;
 import io.starling.security.model.DynamicAuthenticator;
 import io.starling.wamp.message.EncodedValue;
-import io.starling.wamp.message.ProtocolViolation;
 import io.starling.wamp.serializer.ValueCodec;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
@@ -271,12 +270,7 @@ final class TraceProcedures {
   private static void decodePayload(Map<String, @Nullable Object> line) {
     for (String part : List.of("args", "kwargs")) {
       if (line.get(part) instanceof EncodedValue encoded) {
-        ValueCodec codec = new ValueCodec(encoded.payload().format());
-        try {
-          line.put(part, codec.read(codec.write(encoded), _ -> {}));
-        } catch (ProtocolViolation _) {
-          line.put(part, null);
-        }
+        line.put(part, ValueCodec.decode(encoded));
       }
     }
   }

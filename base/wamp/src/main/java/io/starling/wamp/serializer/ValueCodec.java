@@ -3,6 +3,7 @@ package io.starling.wamp.serializer;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.starling.wamp.message.EncodedPayload;
+import io.starling.wamp.message.EncodedValue;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.ProtocolViolation;
 import io.starling.wamp.message.SerializerFormat;
@@ -44,6 +45,21 @@ public final class ValueCodec {
     out.clear();
     writer.value(value);
     return Arrays.copyOf(out.bytes, out.length);
+  }
+
+  /**
+   * Parses received arguments for a writer that is not a WAMP serializer. The caller must have
+   * limited their size.
+   *
+   * @return null if they cannot be parsed
+   */
+  public static @Nullable Object decode(EncodedValue encoded) {
+    ValueCodec codec = new ValueCodec(encoded.payload().format());
+    try {
+      return codec.read(codec.write(encoded), bytes -> {});
+    } catch (ProtocolViolation unreadable) {
+      return null;
+    }
   }
 
   /**
