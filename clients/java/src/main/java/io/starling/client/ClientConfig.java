@@ -292,7 +292,8 @@ public record ClientConfig(
     /** Checks the bounds. */
     public Timing {
       if (drain.isNegative()) {
-        throw new IllegalArgumentException("the drain time must not be negative, found " + drain);
+        throw new IllegalArgumentException(
+            "the drain time must not be negative, found " + DurationText.of(drain));
       }
       if (!connect.isPositive()
           || ping.isNegative()
