@@ -57,6 +57,7 @@ final class InvolvedNodes {
   }
 
   /** Returns the nodes to ask for the events after a position; null for all. */
+  @SuppressWarnings("ReferenceEquality") // Futures have only identity.
   @Nullable List<RemoteNode> select(Place place) {
     if (empty.isEmpty() || !place.scope().isComplete() || !loop.nodes().isWhole()) {
       return null;
