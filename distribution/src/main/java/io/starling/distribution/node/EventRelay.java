@@ -104,10 +104,12 @@ final class EventRelay {
   /** The empty result keeps the call from timing out, and detects a caller that has left. */
   private boolean send(Batch batch) {
     for (Received event : batch.events) {
-      progress.test(List.of(withPayload(event)));
+      boolean _ = progress.test(List.of(withPayload(event)));
     }
     if (batch.skipped > 0) {
-      progress.test(List.of(Map.of("time", System.currentTimeMillis(), "left_out", batch.skipped)));
+      boolean _ =
+          progress.test(
+              List.of(Map.of("time", System.currentTimeMillis(), "left_out", batch.skipped)));
     }
     return progress.test(List.of());
   }
