@@ -112,6 +112,21 @@ def durable(node: Node, batch: int) -> Iterator[None]:
             yield
 
 
+def device_logins(node: Node, secrets: Sequence[str], batch: int) -> Iterator[None]:
+    """Logs in and subscribes one batch of MQTT devices at each step. They stay connected until the last step."""
+    host, _, port = node.ready['listeners']['mqtt'].rpartition(':')
+    with contextlib.ExitStack() as connections:
+        for first in range(0, len(secrets), batch):
+            devices = [connections.enter_context(socket.create_connection((host, port))) for _ in range(batch)]
+            for number, device in enumerate(devices, first):
+                name = f'device{number}'
+                device.sendall(connect(name, name, secrets[number]) + subscribe(f'devices/{name}/set'))
+            for device in devices:
+                if (response := device.recv(len(ACCEPTED_AND_SUBSCRIBED), socket.MSG_WAITALL)) != ACCEPTED_AND_SUBSCRIBED:
+                    raise ConnectionRefusedError(f'a device received {response!r}:\n{node.log()}')
+            yield
+
+
 class Fleet:
     """MQTT devices with their own device secrets, and the data of a node that knows them."""
 
@@ -135,17 +150,7 @@ class Fleet:
         return node
 
     def logins(self, node: Node, batch: int) -> Iterator[None]:
-        host, _, port = node.ready['listeners']['mqtt'].rpartition(':')
-        with contextlib.ExitStack() as connections:
-            for first in range(0, DEVICES, LOGINS_PER_BATCH):
-                devices = [connections.enter_context(socket.create_connection((host, port))) for _ in range(LOGINS_PER_BATCH)]
-                for number, device in enumerate(devices, first):
-                    name = f'device{number}'
-                    device.sendall(connect(name, name, self.secrets[number]) + subscribe(f'devices/{name}/set'))
-                for device in devices:
-                    if (response := device.recv(len(ACCEPTED_AND_SUBSCRIBED), socket.MSG_WAITALL)) != ACCEPTED_AND_SUBSCRIBED:
-                        raise ConnectionRefusedError(f'a device received {response!r}:\n{node.log()}')
-                yield
+        return device_logins(node, self.secrets, LOGINS_PER_BATCH)
 
 
 def compiler_seconds(node: Node) -> float:

@@ -25,12 +25,12 @@ from collections.abc import Callable, Iterator
 sys.path += [str(pathlib.Path(__file__).resolve().parents[1] / folder) for folder in ('e2e/wire', 'e2e/cluster')]
 
 import durable_nats
+from cold_start import device_logins
 from durable import HISTORIES, ORDERS, REALM, publish, read_back
 from durable_load import PAYLOAD_BYTES
-from mqtt_restart import ACCEPTED_AND_SUBSCRIBED, realm
+from mqtt_restart import realm
 
 from load.cluster import Host
-from mqtt_packets import connect, subscribe
 from node import COMMAND
 from wire import CALL, EVENT, INVOCATION, MSGPACK, PUBLISH, RESULT, YIELD, RawSocket, Session
 
@@ -161,16 +161,8 @@ class OtherWork:
         self.administer('backup', 'create', uuid.uuid4().hex, '--events')
 
     def logins(self) -> None:
-        host, _, port = self.host.node.ready['listeners']['mqtt'].rpartition(':')
-        with contextlib.ExitStack() as connections:
-            for first in range(0, DEVICES, LOGINS_AT_ONCE):
-                devices = [connections.enter_context(socket.create_connection((host, port))) for _ in range(LOGINS_AT_ONCE)]
-                for number, device in enumerate(devices, first):
-                    name = f'device{number}'
-                    device.sendall(connect(name, name, self.secrets[number]) + subscribe(f'devices/{name}/set'))
-                for device in devices:
-                    if (response := device.recv(len(ACCEPTED_AND_SUBSCRIBED), socket.MSG_WAITALL)) != ACCEPTED_AND_SUBSCRIBED:
-                        raise ConnectionRefusedError(f'a device received {response!r}')
+        for _ in device_logins(self.host.node, self.secrets, LOGINS_AT_ONCE):
+            pass
 
 
 @contextlib.contextmanager
