@@ -130,7 +130,9 @@ enum FeatureRule {
           .as("threads of the unconfigured feature")
           .isEmpty();
       assertThat(feature.outlet()).as("its outlet").isSameAs(Outlet.NONE);
-      assertThat(feature.tracer()).as("its tracer").isSameAs(Tracer.NONE);
+      assertThat(feature.extensions().get(Tracer.class, Tracer.NONE))
+          .as("its tracer")
+          .isSameAs(Tracer.NONE);
     }
   };
 

@@ -31,12 +31,19 @@ final class ClusterHealth {
   private final NodeReports reports;
   private final Supplier<List<Alarm>> alarms;
   private final Feature features;
+  private final LossReports losses;
 
-  ClusterHealth(String node, NodeReports reports, Supplier<List<Alarm>> alarms, Feature features) {
+  ClusterHealth(
+      String node,
+      NodeReports reports,
+      Supplier<List<Alarm>> alarms,
+      Feature features,
+      LossReports losses) {
     this.node = node;
     this.reports = reports;
     this.alarms = alarms;
     this.features = features;
+    this.losses = losses;
     reports.add(Map.of(REPORT, this::ofThisNode));
   }
 
@@ -146,7 +153,7 @@ final class ClusterHealth {
   /** Returns the totals by subject and cause, the most recent first. They are replicated. */
   private List<Map<String, Object>> lost() {
     Map<List<String>, Long> totals = new LinkedHashMap<>();
-    features.durableLosses().stream()
+    losses.durableLosses().stream()
         .sorted(Comparator.comparingLong(DurableLoss::unixMillis).reversed())
         .forEach(
             loss ->

@@ -1,65 +1,59 @@
 package io.starling.distribution.node;
 
 import io.starling.administration.AdminProcedure;
-import io.starling.administration.DurableLoss;
 import io.starling.administration.Explainer;
 import io.starling.administration.HistoryReader;
-import io.starling.administration.ProtectedProcedures;
 import io.starling.administration.backup.EventArchive;
 import io.starling.kit.Condition;
+import io.starling.kit.Extensions;
 import io.starling.kit.Feature;
 import io.starling.kit.document.DocumentStore;
 import io.starling.kit.report.Status;
 import io.starling.router.Router;
-import io.starling.router.history.api.HistoryStorage;
-import io.starling.router.policy.CallPolicies;
 import io.starling.router.port.Authorizer;
-import io.starling.router.port.Descriptions;
 import io.starling.router.port.Outlet;
 import io.starling.router.port.Services;
-import io.starling.router.port.Tracer;
-import io.starling.security.authentication.CookieLogins;
 import io.starling.transport.http.HttpRoutes;
 import io.starling.transport.link.StreamProtocol;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** All features of a node as one. */
+/**
+ * All features of a node as one.
+ *
+ * <p>Threads: one thread adds features; the other methods are safe for all.
+ */
 final class Features implements Feature {
 
-  private final List<Feature> all;
+  private final List<Feature> all = new CopyOnWriteArrayList<>();
+  private volatile Extensions extensions = Extensions.NONE;
 
   /** Takes the features in the order in which they start. */
-  Features(List<Feature> all) {
-    this.all = all;
+  Features(List<Feature> first) {
+    first.forEach(this::add);
+  }
+
+  /** Adds a feature, which starts after the others. */
+  void add(Feature feature) {
+    all.add(feature);
+    Extensions earlier = extensions;
+    extensions = earlier.and(feature.extensions());
+  }
+
+  @Override
+  public Extensions extensions() {
+    return extensions;
   }
 
   @Override
   public Outlet outlet() {
     return Outlets.of(all.stream().map(Feature::outlet).toList());
-  }
-
-  @Override
-  public Tracer tracer() {
-    return all.stream()
-        .map(Feature::tracer)
-        .filter(tracer -> !tracer.equals(Tracer.NONE))
-        .findFirst()
-        .orElse(Tracer.NONE);
-  }
-
-  @Override
-  public HistoryStorage histories() {
-    return all.stream()
-        .map(Feature::histories)
-        .filter(storage -> !storage.equals(HistoryStorage.NONE))
-        .findFirst()
-        .orElse(HistoryStorage.NONE);
   }
 
   @Override
@@ -91,13 +85,6 @@ final class Features implements Feature {
   }
 
   @Override
-  public ProtectedProcedures protectedProcedures() {
-    return all.stream()
-        .map(Feature::protectedProcedures)
-        .reduce(ProtectedProcedures.NONE, ProtectedProcedures::and);
-  }
-
-  @Override
   public Explainer explainer() {
     return all.stream().map(Feature::explainer).reduce(Explainer.NONE, Explainer::and);
   }
@@ -120,29 +107,6 @@ final class Features implements Feature {
   }
 
   @Override
-  public List<DurableLoss> durableLosses() {
-    return all.stream().flatMap(feature -> feature.durableLosses().stream()).toList();
-  }
-
-  @Override
-  public Descriptions descriptions() {
-    return all.stream()
-        .map(Feature::descriptions)
-        .filter(descriptions -> !descriptions.equals(Descriptions.NONE))
-        .findFirst()
-        .orElse(Descriptions.NONE);
-  }
-
-  @Override
-  public @Nullable CallPolicies callPolicies() {
-    return all.stream()
-        .map(Feature::callPolicies)
-        .filter(Objects::nonNull)
-        .findFirst()
-        .orElse(null);
-  }
-
-  @Override
   public void addTo(HttpRoutes routes) {
     all.forEach(feature -> feature.addTo(routes));
   }
@@ -150,15 +114,6 @@ final class Features implements Feature {
   @Override
   public void addToAdmin(HttpRoutes routes) {
     all.forEach(feature -> feature.addToAdmin(routes));
-  }
-
-  @Override
-  public CookieLogins cookieLogins() {
-    return all.stream()
-        .map(Feature::cookieLogins)
-        .filter(logins -> !logins.equals(CookieLogins.NONE))
-        .findFirst()
-        .orElse(CookieLogins.NONE);
   }
 
   @Override

@@ -62,8 +62,8 @@ record LossReports(Losses losses, InstantSource clock) implements Feature {
     return all;
   }
 
-  @Override
-  public List<DurableLoss> durableLosses() {
+  /** Returns the durable events that were lost, in the whole cluster. */
+  List<DurableLoss> durableLosses() {
     return losses.all().stream().map(LossReports::total).toList();
   }
 

@@ -3,6 +3,7 @@ package io.starling.distribution.node;
 import io.netty.channel.EventLoop;
 import io.starling.administration.AdminProcedure;
 import io.starling.administration.AdminProcedures;
+import io.starling.administration.ProtectedProcedures;
 import io.starling.administration.backup.CombinedArchive;
 import io.starling.cluster.ClusterNode;
 import io.starling.cluster.port.ClusterMember;
@@ -26,20 +27,24 @@ import io.starling.gateway.admin.ConsoleLogins;
 import io.starling.gateway.files.ConsoleFiles;
 import io.starling.gateway.files.ManualFiles;
 import io.starling.kit.Condition;
-import io.starling.kit.Feature;
+import io.starling.kit.Extensions;
 import io.starling.kit.FeatureException;
 import io.starling.kit.http.IssuerClient;
 import io.starling.kit.http.OutboundPolicy;
 import io.starling.kit.work.RealmWorkers;
 import io.starling.router.Router;
+import io.starling.router.history.api.HistoryStorage;
 import io.starling.router.policy.CallPolicies;
 import io.starling.router.port.CallTimes;
+import io.starling.router.port.Descriptions;
 import io.starling.router.port.DisconnectMode;
 import io.starling.router.port.Limits;
 import io.starling.router.port.Origin;
 import io.starling.router.port.Ports;
 import io.starling.router.port.RemoteRoutes;
+import io.starling.router.port.Tracer;
 import io.starling.router.port.ValueMemory;
+import io.starling.security.authentication.CookieLogins;
 import io.starling.security.authentication.LoginServices;
 import io.starling.security.authentication.NodeLogins;
 import io.starling.security.authentication.RealmAuthenticator;
@@ -64,7 +69,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -104,7 +108,7 @@ public final class Node {
   private final NodeLogins logins = new NodeLogins();
   private final StallWatch stalls = new StallWatch();
   private Runnable stopWatchingWorkers = () -> {};
-  private final Feature features;
+  private final Features features;
   private final MemberNews news;
   private final @Nullable ClusterNode cluster;
   private final Router router;
@@ -155,6 +159,9 @@ public final class Node {
             administration.procedures().ofAllNodes(administration::ask),
             this::members);
     OperatorFeed operatorFeed = new OperatorFeed(name);
+    LossReports losses =
+        new LossReports(LossReports.open(name, administration), InstantSource.system());
+    this.features = new Features(List.of(losses));
     NodeContext context =
         new NodeContext(
             configuration,
@@ -168,19 +175,22 @@ public final class Node {
             effective.readSecrets(),
             data.path(),
             version,
-            effective.developmentMode(),
-            LossReports.open(name, administration),
+            losses.losses(),
             reports,
             operatorFeed,
-            stalls,
+            features,
             new HashMap<>());
-    this.features = context.openFeatures();
+    context.openFeatures();
+    Extensions extensions = features.extensions();
+    HistoryStorage histories = extensions.get(HistoryStorage.class, HistoryStorage.NONE);
     administration.procedures().with(features.procedures());
     this.documents = new NodeDocuments(features.documents());
     documents.addTo(administration);
-    administration.procedures().explain(features.protectedProcedures());
+    administration
+        .procedures()
+        .explain(extensions.get(ProtectedProcedures.class, ProtectedProcedures.NONE));
     administration.procedures().explain(features.explainer());
-    administration.procedures().consult(features::historyReaders, features::durableLosses);
+    administration.procedures().consult(features::historyReaders, losses::durableLosses);
     administration.procedures().saveLossesWith(context.losses()::flush);
     administration.procedures().backUp(new CombinedArchive(features.archives()));
     administration.onOtherCredentials(features::credentialsChanged);
@@ -197,10 +207,10 @@ public final class Node {
                 news,
                 version);
     this.router = router(limits, directory);
-    router.keepHistories(features.histories());
+    router.keepHistories(histories);
     router.keepIdsTo(administration.loginSecret().hmac("ids"));
     authenticator.callBy(router::call);
-    authenticator.acceptCookies(features.cookieLogins());
+    authenticator.acceptCookies(extensions.get(CookieLogins.class, CookieLogins.NONE));
     router.tellRefusedLogins(authenticator.refused()::views);
     connect(operatorFeed);
     administration.follow(router);
@@ -227,14 +237,14 @@ public final class Node {
             InstantSource.system(),
             new AlarmNews(router, administration.masterRealm(), configuration.node().name()));
     NodeStatus status = new NodeStatus(configuration, version, router, administration, readiness);
-    ClusterHealth health = new ClusterHealth(name, reports, alarms::now, features);
+    ClusterHealth health = new ClusterHealth(name, reports, alarms::now, features, losses);
     reports.add(features.reports());
     router.reportWith(reports);
     Supplier<Map<String, Object>> view = () -> status.view(listeners(), transport.connections());
     this.lastHour = new LastHour(view, new CallQuantiles(this::showCallTimes));
     administration
         .procedures()
-        .with(new ClusterProcedures(cluster, features.histories()).all())
+        .with(new ClusterProcedures(cluster, histories).all())
         .with(new ListenerProcedures(listeners).all())
         .with(new NodeProcedures(view, lastHour, health, reload).all())
         .with(consoleProcedures(reports, view));
@@ -387,6 +397,7 @@ public final class Node {
   }
 
   private Router router(Limits limits, SecurityDirectory directory) {
+    Extensions extensions = features.extensions();
     int loops = configuration.transport().loops();
     return new Router(
         limits,
@@ -397,10 +408,10 @@ public final class Node {
             administration.procedures().and(features.services()),
             cluster == null ? RemoteRoutes.NONE : cluster.routes(),
             features.outlet(),
-            features.descriptions(),
+            extensions.get(Descriptions.class, Descriptions.NONE),
             values,
-            features.tracer(),
-            Objects.requireNonNullElseGet(features.callPolicies(), CallPolicies::new)),
+            extensions.get(Tracer.class, Tracer.NONE),
+            extensions.get(CallPolicies.class, new CallPolicies())),
         Router.Randomness.secure(),
         loops == 0 ? defaultLoops(Runtime.getRuntime().availableProcessors()) : loops,
         System.nanoTime());

@@ -5,6 +5,7 @@ import io.starling.administration.HistoryReader;
 import io.starling.distribution.config.Configuration;
 import io.starling.distribution.config.ListenerSettings;
 import io.starling.gateway.api.GatewaySettings;
+import io.starling.kit.Extensions;
 import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
 import io.starling.kit.FeatureProvider;
@@ -15,12 +16,9 @@ import io.starling.kit.report.NodeAnswers;
 import io.starling.kit.secret.NamedSecrets;
 import io.starling.kit.session.ActingSession;
 import io.starling.kit.session.Door;
-import io.starling.router.port.Descriptions;
 import io.starling.router.port.OperatorEvents;
 import io.starling.router.port.Origin;
-import io.starling.router.port.Tracer;
 import io.starling.router.port.ValueMemory;
-import io.starling.router.port.Watchdog;
 import io.starling.security.authentication.LoginSecret;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.oauth.OAuthSettings;
@@ -32,8 +30,6 @@ import io.starling.store.log.JournalKeys;
 import io.starling.transport.LocalClient;
 import io.starling.wamp.uri.Uri;
 import java.nio.file.Path;
-import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -52,7 +48,8 @@ import java.util.function.Supplier;
  * @param values the memory for what is in requests and answers
  * @param data the folder for what the node keeps on disk
  * @param version of this software
- * @param opened the features that are open so far, changed only by {@link #openFeatures}
+ * @param features the features that are open so far
+ * @param opened the features by provider, including those that {@link #feature} has opened early
  */
 record NodeContext(
     Configuration configuration,
@@ -66,19 +63,16 @@ record NodeContext(
     NamedSecrets namedSecrets,
     Path data,
     String version,
-    boolean isDevelopment,
     Losses losses,
     NodeReports reports,
     OperatorEvents operatorEvents,
-    Watchdog watchdog,
+    Features features,
     Map<FeatureProvider<?>, Feature> opened)
     implements FeatureContext {
 
-  /** Opens all features, and returns them as one. */
-  Feature openFeatures() {
-    List<Feature> all = new ArrayList<>(List.of(new LossReports(losses, InstantSource.system())));
-    configuration.features().providers().forEach(provider -> all.add(open(provider)));
-    return new Features(all);
+  /** Opens all installed features, and adds them to {@link #features}. */
+  void openFeatures() {
+    configuration.features().providers().forEach(provider -> features.add(open(provider)));
   }
 
   @Override
@@ -109,24 +103,18 @@ record NodeContext(
   }
 
   @Override
-  public Tracer tracer() {
-    return new Features(List.copyOf(opened.values())).tracer();
-  }
-
-  @Override
-  public Descriptions descriptions() {
-    return new Features(List.copyOf(opened.values())).descriptions();
+  public Extensions extensions() {
+    return features.extensions();
   }
 
   @Override
   public List<HistoryReader> historyReaders(Uri realm) {
-    return new Features(List.copyOf(opened.values())).historyReaders(realm);
+    return features.historyReaders(realm);
   }
 
   @Override
   public List<String> callersOf(Uri realm, Set<Uri> procedures) {
-    return List.copyOf(opened.values()).stream()
-        .flatMap(feature -> feature.documents().stream())
+    return features.documents().stream()
         .flatMap(store -> store.callersOf(realm, procedures).stream())
         .sorted()
         .toList();
@@ -134,14 +122,12 @@ record NodeContext(
 
   @Override
   public void calleesChanged(Uri realm, Set<Uri> procedures) {
-    List.copyOf(opened.values()).stream()
-        .flatMap(feature -> feature.documents().stream())
-        .forEach(store -> store.calleesChanged(realm, procedures));
+    features.documents().stream().forEach(store -> store.calleesChanged(realm, procedures));
   }
 
   @Override
   public void historyReadersChanged(Uri realm) {
-    new Features(List.copyOf(opened.values())).historyReadersChanged(realm);
+    features.historyReadersChanged(realm);
   }
 
   /** The gateway's limits on users and logins apply to every HTTP endpoint. */

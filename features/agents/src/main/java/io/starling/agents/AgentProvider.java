@@ -4,6 +4,7 @@ import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
 import io.starling.kit.FeatureProvider;
 import io.starling.kit.Metrics;
+import io.starling.router.port.Descriptions;
 import io.starling.settings.Key;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +29,8 @@ public final class AgentProvider implements FeatureProvider<AgentSettings> {
 
   @Override
   public Feature open(AgentSettings settings, FeatureContext node) {
-    return new AgentFeature(settings, node, node.newDoor(), node.tracer(), node.descriptions());
+    Descriptions descriptions = node.extensions().get(Descriptions.class, Descriptions.NONE);
+    return new AgentFeature(settings, node, node.newDoor(), node.tracer(), descriptions);
   }
 
   @Override

@@ -6,6 +6,7 @@ import io.starling.contracts.ContractSettings;
 import io.starling.gateway.api.GatewaySettings;
 import io.starling.gateway.testing.SmallNode;
 import io.starling.kit.Condition;
+import io.starling.kit.Extensions;
 import io.starling.kit.Feature;
 import io.starling.router.Router;
 import io.starling.router.port.Descriptions;
@@ -32,7 +33,7 @@ public final class AgentNode {
                   node,
                   written.section("gateway").as(GatewaySettings.class).door(node),
                   Tracer.NONE,
-                  contracts.descriptions()),
+                  contracts.extensions().get(Descriptions.class, Descriptions.NONE)),
               contracts);
         });
   }
@@ -41,8 +42,8 @@ public final class AgentNode {
   private record WithContracts(Feature agents, Feature contracts) implements Feature {
 
     @Override
-    public Descriptions descriptions() {
-      return contracts.descriptions();
+    public Extensions extensions() {
+      return contracts.extensions();
     }
 
     @Override

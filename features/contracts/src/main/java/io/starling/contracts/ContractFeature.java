@@ -16,6 +16,7 @@ import io.starling.contracts.validation.ContractValidator;
 import io.starling.contracts.validation.ValidationRule;
 import io.starling.documents.Findings;
 import io.starling.kit.Condition;
+import io.starling.kit.Extensions;
 import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
 import io.starling.kit.Metric;
@@ -117,8 +118,8 @@ final class ContractFeature implements Feature {
   }
 
   @Override
-  public Descriptions descriptions() {
-    return descriptions;
+  public Extensions extensions() {
+    return Extensions.of(Descriptions.class, descriptions);
   }
 
   @Override

@@ -9,6 +9,7 @@ import io.starling.events.erasure.Eraser;
 import io.starling.events.reading.ReadProcedure;
 import io.starling.kit.Condition;
 import io.starling.kit.Condition.Severity;
+import io.starling.kit.Extensions;
 import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
 import io.starling.kit.Metric;
@@ -146,8 +147,8 @@ public final class EventFeature implements Feature {
   }
 
   @Override
-  public HistoryStorage histories() {
-    return storage;
+  public Extensions extensions() {
+    return Extensions.of(HistoryStorage.class, storage);
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.starling.openid;
 import io.netty.handler.codec.http.HttpMethod;
 import io.starling.administration.AdminProcedure;
 import io.starling.kit.Condition;
+import io.starling.kit.Extensions;
 import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
 import io.starling.kit.document.Document;
@@ -114,8 +115,8 @@ final class OpenIdFeature implements Feature, DocumentHandler<ProviderSettings> 
   }
 
   @Override
-  public CookieLogins cookieLogins() {
-    return logins;
+  public Extensions extensions() {
+    return Extensions.of(CookieLogins.class, logins);
   }
 
   @Override

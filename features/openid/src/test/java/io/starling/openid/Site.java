@@ -7,13 +7,13 @@ import io.starling.gateway.api.GatewayFeature;
 import io.starling.gateway.api.GatewaySettings;
 import io.starling.gateway.testing.Section;
 import io.starling.gateway.testing.SmallNode;
+import io.starling.kit.Extensions;
 import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
 import io.starling.kit.assignment.LiveNodes;
 import io.starling.kit.report.NodeAnswers;
 import io.starling.router.Router;
 import io.starling.router.port.Tracer;
-import io.starling.security.authentication.CookieLogins;
 import io.starling.settings.Schema;
 import io.starling.transport.http.HttpRoutes;
 import io.starling.wamp.uri.Uri;
@@ -252,8 +252,8 @@ final class Site implements BeforeEachCallback, AfterEachCallback {
     }
 
     @Override
-    public CookieLogins cookieLogins() {
-      return logins.cookieLogins();
+    public Extensions extensions() {
+      return logins.extensions();
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.starling.administration.AdminCall;
 import io.starling.administration.AdminProcedure;
 import io.starling.administration.Explainer;
 import io.starling.kit.Condition;
+import io.starling.kit.Extensions;
 import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
 import io.starling.kit.document.Document;
@@ -57,8 +58,8 @@ final class PolicyFeature implements Feature, DocumentHandler<CallPolicy> {
   }
 
   @Override
-  public CallPolicies callPolicies() {
-    return policies;
+  public Extensions extensions() {
+    return Extensions.of(CallPolicies.class, policies);
   }
 
   @Override

@@ -68,9 +68,13 @@ class TelemetryTest {
                 variables));
   }
 
+  private static Tracer tracer(Feature telemetry) {
+    return telemetry.extensions().get(Tracer.class, Tracer.NONE);
+  }
+
   private static void record(Feature telemetry, int spans) {
     for (int i = 0; i < spans; i++) {
-      telemetry.tracer().begin(Kind.SERVER, "a", null).end(null);
+      tracer(telemetry).begin(Kind.SERVER, "a", null).end(null);
     }
   }
 
@@ -88,7 +92,7 @@ class TelemetryTest {
   @Test
   void workArrivesWithWhatItBelongsTo() {
     try (Feature telemetry = open(0)) {
-      Span span = telemetry.tracer().begin(Kind.CLIENT, "GET", SAMPLED);
+      Span span = tracer(telemetry).begin(Kind.CLIENT, "GET", SAMPLED);
       TraceContext next = span.next(SAMPLED);
       span.with("http.response.status_code", 500).end("500");
 
@@ -114,11 +118,11 @@ class TelemetryTest {
     try (Feature always = open(1);
         Feature never = open(0)) {
       TraceContext unsampled = TraceContext.of(TRACE, WORK, false, null);
-      assertThat(always.tracer().begin(Kind.SERVER, "a", unsampled)).isSameAs(Span.NONE);
+      assertThat(tracer(always).begin(Kind.SERVER, "a", unsampled)).isSameAs(Span.NONE);
 
-      TraceContext begun = always.tracer().begin(Kind.SERVER, "a", null).next(null);
+      TraceContext begun = tracer(always).begin(Kind.SERVER, "a", null).next(null);
       assertThat(begun.isSampled()).isTrue();
-      TraceContext left = never.tracer().begin(Kind.SERVER, "a", null).next(null);
+      TraceContext left = tracer(never).begin(Kind.SERVER, "a", null).next(null);
       assertThat(left.isSampled()).isFalse();
     }
   }
@@ -127,13 +131,13 @@ class TelemetryTest {
   void whatACollectorDoesNotTakeIsCountedAndTold() {
     collector.answers(400);
     try (Feature telemetry = open(1)) {
-      telemetry.tracer().begin(Kind.SERVER, "a", null).end(null);
+      tracer(telemetry).begin(Kind.SERVER, "a", null).end(null);
 
       await().atMost(Duration.ofMinutes(1)).until(() -> measured(telemetry, "lost") == 1);
       assertThat(telemetry.conditions().getFirst().wrong().get()).containsKey("telemetry.otlp");
 
       collector.answers(200);
-      telemetry.tracer().begin(Kind.SERVER, "a", null).end(null);
+      tracer(telemetry).begin(Kind.SERVER, "a", null).end(null);
       await().until(() -> measured(telemetry, "sent") == 1);
       assertThat(telemetry.conditions().getFirst().wrong().get()).isEmpty();
     }
@@ -144,7 +148,7 @@ class TelemetryTest {
     collector.close();
     try (Feature telemetry = open(1)) {
       for (int i = 0; i < 100_000; i++) {
-        telemetry.tracer().begin(Kind.SERVER, "a", null).end(null);
+        tracer(telemetry).begin(Kind.SERVER, "a", null).end(null);
       }
       assertThat(measured(telemetry, "lost")).isGreaterThan(50_000);
     }
@@ -185,7 +189,7 @@ class TelemetryTest {
   void variablesCanDisableTheExport() {
     for (var off : Map.of("OTEL_SDK_DISABLED", "true", "OTEL_TRACES_EXPORTER", "none").entrySet()) {
       try (Feature telemetry = open(collector.url(), 1, Map.ofEntries(off))) {
-        assertThat(telemetry.tracer()).isSameAs(Tracer.NONE);
+        assertThat(tracer(telemetry)).isSameAs(Tracer.NONE);
       }
     }
   }
@@ -246,7 +250,7 @@ class TelemetryTest {
   void flagsAndStateSurvive() {
     TraceContext random = new TraceContext("00-" + TRACE + "-" + WORK + "-03", "a=1,b=2");
     try (Feature telemetry = open(0)) {
-      Span span = telemetry.tracer().begin(Kind.SERVER, "a", random);
+      Span span = tracer(telemetry).begin(Kind.SERVER, "a", random);
       assertThat(span.next(random).parent()).endsWith("-03");
       span.end(null);
     }
@@ -308,7 +312,7 @@ class TelemetryTest {
   @Test
   void whatIsLeftAtTheEndIsSent() {
     try (Feature telemetry = open(1)) {
-      telemetry.tracer().begin(Kind.SERVER, "a", null).end(null);
+      tracer(telemetry).begin(Kind.SERVER, "a", null).end(null);
     }
     assertThat(collector.received()).hasSize(1);
   }

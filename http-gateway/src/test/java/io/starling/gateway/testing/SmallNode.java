@@ -28,6 +28,7 @@ import io.starling.kit.session.Door;
 import io.starling.router.Router;
 import io.starling.router.port.CallOutcome;
 import io.starling.router.port.Counter;
+import io.starling.router.port.Descriptions;
 import io.starling.router.port.Limits;
 import io.starling.router.port.Origin;
 import io.starling.router.port.Ports;
@@ -38,6 +39,7 @@ import io.starling.router.port.Tracer;
 import io.starling.router.port.ValueLimits;
 import io.starling.router.port.ValueMemory;
 import io.starling.security.authentication.AuthenticationSettings;
+import io.starling.security.authentication.CookieLogins;
 import io.starling.security.authentication.LoginSecret;
 import io.starling.security.authentication.LoginServices;
 import io.starling.security.authentication.NodeLogins;
@@ -207,7 +209,7 @@ public final class SmallNode implements FeatureContext, AutoCloseable {
                 new Issuers(OAuthSettings.DEFAULT),
                 revoked),
             System::nanoTime);
-    authenticator.acceptCookies(feature.cookieLogins());
+    authenticator.acceptCookies(feature.extensions().get(CookieLogins.class, CookieLogins.NONE));
     Limits routing = limits.as(Limits.class);
     this.router =
         new Router(
@@ -219,7 +221,7 @@ public final class SmallNode implements FeatureContext, AutoCloseable {
                 procedures.and(feature.services()),
                 RemoteRoutes.NONE,
                 feature.outlet(),
-                feature.descriptions(),
+                feature.extensions().get(Descriptions.class, Descriptions.NONE),
                 values),
             Router.Randomness.secure(),
             written.section("transport").written().get("loops") instanceof Integer loops
@@ -564,11 +566,6 @@ public final class SmallNode implements FeatureContext, AutoCloseable {
   }
 
   @Override
-  public Tracer tracer() {
-    return Tracer.NONE;
-  }
-
-  @Override
   public Door newDoor() {
     return Schema.defaults(GatewaySettings.class).door(this);
   }
@@ -581,11 +578,6 @@ public final class SmallNode implements FeatureContext, AutoCloseable {
   @Override
   public List<HistoryReader> historyReaders(Uri realm) {
     return feature.historyReaders(realm);
-  }
-
-  @Override
-  public boolean isDevelopment() {
-    return false;
   }
 
   @Override

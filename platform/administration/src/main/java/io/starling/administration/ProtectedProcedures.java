@@ -17,12 +17,4 @@ public interface ProtectedProcedures {
 
   /** Returns what protects a procedure, such as {@code consumer billing}; null if nothing does. */
   @Nullable String protector(Uri realm, Uri procedure);
-
-  /** Returns the procedures that either protects. */
-  default ProtectedProcedures and(ProtectedProcedures other) {
-    return (realm, procedure) -> {
-      String first = protector(realm, procedure);
-      return first == null ? other.protector(realm, procedure) : first;
-    };
-  }
 }

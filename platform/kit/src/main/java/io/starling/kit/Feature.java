@@ -1,7 +1,6 @@
 package io.starling.kit;
 
 import io.starling.administration.AdminProcedure;
-import io.starling.administration.DurableLoss;
 import io.starling.administration.Explainer;
 import io.starling.administration.HistoryReader;
 import io.starling.administration.ProtectedProcedures;
@@ -62,14 +61,22 @@ public interface Feature extends AutoCloseable {
     return Outlet.NONE;
   }
 
-  /** Returns what records traces. */
-  default Tracer tracer() {
-    return Tracer.NONE;
-  }
-
-  /** Returns what keeps the histories of realms that outlive the node. */
-  default HistoryStorage histories() {
-    return HistoryStorage.NONE;
+  /**
+   * Returns what only this feature implements. It is called once, when the feature has been opened.
+   * The node looks up these types:
+   *
+   * <ul>
+   *   <li>{@link Tracer} records traces.
+   *   <li>{@link HistoryStorage} stores histories and retained events.
+   *   <li>{@link Descriptions} describes procedures and topics.
+   *   <li>{@link CallPolicies} holds the policies that the dealer applies.
+   *   <li>{@link CookieLogins} accepts the cookies of browser logins.
+   *   <li>{@link ProtectedProcedures} names the procedures for which {@link #authorizer} demands an
+   *       exact grant.
+   * </ul>
+   */
+  default Extensions extensions() {
+    return Extensions.NONE;
   }
 
   /** Returns the sources of stored messages for backups, by name. See {@link BackupLoad}. */
@@ -101,11 +108,6 @@ public interface Feature extends AutoCloseable {
     return rights;
   }
 
-  /** Returns the procedures for which {@link #authorizer} demands an exact grant. */
-  default ProtectedProcedures protectedProcedures() {
-    return ProtectedProcedures.NONE;
-  }
-
   /** Returns the feature's own checks for {@code starling why}. */
   default Explainer explainer() {
     return Explainer.NONE;
@@ -119,31 +121,11 @@ public interface Feature extends AutoCloseable {
   /** See {@link FeatureContext#historyReadersChanged}. It must not wait for the disk. */
   default void historyReadersChanged(Uri realm) {}
 
-  /** Returns the durable events that were lost, in the whole cluster. */
-  default List<DurableLoss> durableLosses() {
-    return List.of();
-  }
-
-  /** Returns what administrators have written of procedures and topics. */
-  default Descriptions descriptions() {
-    return Descriptions.NONE;
-  }
-
-  /** Returns the call policies that the router applies, or null if the feature has none. */
-  default @Nullable CallPolicies callPolicies() {
-    return null;
-  }
-
   /** Adds what is served over HTTP to the routes of a listener for clients. */
   default void addTo(HttpRoutes routes) {}
 
   /** Adds routes to the admin listeners. */
   default void addToAdmin(HttpRoutes routes) {}
-
-  /** Returns the logins that browsers hold in cookies. */
-  default CookieLogins cookieLogins() {
-    return CookieLogins.NONE;
-  }
 
   /**
    * Returns the protocol for listeners of a type, or null if the feature does not provide that

@@ -9,13 +9,11 @@ import io.starling.kit.report.Losses;
 import io.starling.kit.report.NodeAnswers;
 import io.starling.kit.secret.NamedSecrets;
 import io.starling.kit.session.Door;
-import io.starling.router.port.Descriptions;
 import io.starling.router.port.MemoryBudget;
 import io.starling.router.port.OperatorEvents;
 import io.starling.router.port.Origin;
 import io.starling.router.port.Tracer;
 import io.starling.router.port.ValueMemory;
-import io.starling.router.port.Watchdog;
 import io.starling.security.authentication.LoginSecret;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.oauth.OAuthSettings;
@@ -112,11 +110,6 @@ public interface FeatureContext {
   /** Returns what is known of a procedure; empty for nothing. May wait. */
   Map<?, ?> description(Uri realm, Uri procedure);
 
-  /** Returns the descriptions that administrators have loaded. */
-  default Descriptions descriptions() {
-    return Descriptions.NONE;
-  }
-
   /** Connects a client to the router, once the node has started. */
   LocalClient connect(Origin origin, LocalClient.Receiver receiver);
 
@@ -165,13 +158,18 @@ public interface FeatureContext {
     return OperatorEvents.NONE;
   }
 
-  /** Returns what raises an alarm when a feature's worker thread is stuck. */
-  default Watchdog watchdog() {
-    return Watchdog.NONE;
+  /**
+   * Returns the {@linkplain Feature#extensions extensions} of the features that are open. While a
+   * feature is opened, these include all earlier {@linkplain FeatureProvider.Stage stages}.
+   */
+  default Extensions extensions() {
+    return Extensions.NONE;
   }
 
   /** Returns the tracer that records spans. It records nothing if trace export is off. */
-  Tracer tracer();
+  default Tracer tracer() {
+    return extensions().get(Tracer.class, Tracer.NONE);
+  }
 
   /** Creates a session pool for HTTP requests that act for users. Each endpoint needs its own. */
   Door newDoor();
@@ -183,9 +181,6 @@ public interface FeatureContext {
   default boolean serves(String listenerType) {
     return false;
   }
-
-  /** Returns whether the node runs in development mode. */
-  boolean isDevelopment();
 
   /** Returns the readers of a realm's durable histories in all features, once they are open. */
   List<HistoryReader> historyReaders(Uri realm);

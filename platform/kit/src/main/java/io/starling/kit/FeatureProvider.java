@@ -32,7 +32,7 @@ public interface FeatureProvider<S extends Record> extends SectionProvider<S> {
   enum Stage {
     /** Provides {@link FeatureContext#tracer} to the later stages. */
     TRACING,
-    /** Provides {@link FeatureContext#descriptions} to the later stages. */
+    /** Provides the descriptions of procedures and topics to the later stages. */
     DESCRIPTIONS,
     /** Stores events that the later stages read or publish. */
     STORAGE,

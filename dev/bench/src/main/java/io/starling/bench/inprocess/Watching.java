@@ -14,6 +14,7 @@ import io.starling.router.port.Ports;
 import io.starling.router.port.RealmDirectory;
 import io.starling.router.port.RealmSettings;
 import io.starling.router.port.RemoteRoutes;
+import io.starling.router.port.Tracer;
 import io.starling.router.port.ValueLimits;
 import io.starling.router.port.ValueMemory;
 import io.starling.telemetry.TraceExport;
@@ -226,7 +227,7 @@ public final class Watching {
           Outlet.NONE,
           Descriptions.NONE,
           new ValueMemory(ValueLimits.DEFAULT),
-          telemetry.tracer());
+          telemetry.extensions().get(Tracer.class, Tracer.NONE));
     }
 
     /** Returns the microseconds of a message, with its share of the answers to who looks. */

@@ -11,6 +11,7 @@ import io.starling.events.consumer.running.Consumers;
 import io.starling.events.consumer.running.RouterSource;
 import io.starling.events.consumer.running.Surroundings;
 import io.starling.kit.Condition;
+import io.starling.kit.Extensions;
 import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
 import io.starling.kit.document.DocumentStore;
@@ -71,8 +72,8 @@ public final class ConsumerFeature implements Feature {
   }
 
   @Override
-  public ProtectedProcedures protectedProcedures() {
-    return guard;
+  public Extensions extensions() {
+    return Extensions.of(ProtectedProcedures.class, guard);
   }
 
   @Override

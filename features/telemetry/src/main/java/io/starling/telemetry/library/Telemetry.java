@@ -3,6 +3,7 @@ package io.starling.telemetry.library;
 import io.opentelemetry.api.trace.SpanKind;
 import io.opentelemetry.sdk.trace.IdGenerator;
 import io.starling.kit.Condition;
+import io.starling.kit.Extensions;
 import io.starling.kit.Feature;
 import io.starling.router.port.Span;
 import io.starling.router.port.Tracer;
@@ -44,8 +45,8 @@ final class Telemetry implements Feature, Tracer {
   // ---------------------------------------------------------------------------- recording
 
   @Override
-  public Tracer tracer() {
-    return this;
+  public Extensions extensions() {
+    return Extensions.of(Tracer.class, this);
   }
 
   @Override
