@@ -6,7 +6,12 @@ import io.starling.cluster.port.MemberListener;
 import io.starling.cluster.port.NodeIdentity;
 import io.starling.distribution.config.Configuration;
 import io.starling.distribution.node.host.MemberFile;
+import io.starling.distribution.node.host.NodeException;
+import io.starling.distribution.node.monitoring.ClusterConditions;
+import io.starling.router.Router;
 import io.starling.security.authentication.Lockouts;
+import io.starling.transport.NettyTransport;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -41,5 +46,17 @@ final class ClusterWiring {
             replicator);
     node.keepIdsTo(() -> kept.loginSecret().hmac("ids"));
     return node;
+  }
+
+  /** Opens the cluster listener, and lets administrative changes wait for other nodes. */
+  static void start(
+      ClusterNode node, Router router, NettyTransport transport, Administration administration) {
+    try {
+      node.start(router, transport);
+    } catch (IOException e) {
+      throw new NodeException("listener cluster: " + e.getMessage(), e);
+    }
+    administration.procedures().awaitHolders(node::awaitHolders);
+    administration.procedures().nameAbsentNodes(() -> ClusterConditions.absent(node));
   }
 }
