@@ -42,8 +42,8 @@ def test_a_third_node_carries_the_link(cluster):
     async def case():
         async with cluster.working():
             part(cluster.network, 'a', 'b')
-            await says(a, 'c carries their link')
-            await says(b, 'c carries their link')
+            await says(a, 'c relays their link')
+            await says(b, 'c relays their link')
             await cluster.progress()  # Who has met the break has got over it.
             before = lost(cluster), await events_lost(cluster.hosts)
             await cluster.progress()

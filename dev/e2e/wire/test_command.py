@@ -58,7 +58,7 @@ def test_a_node_finds_the_others_when_their_name_is_known_a_moment_late(tmp_path
         late.environment = {**os.environ, 'STARLING_JAVA_OPTS': f'-Djdk.net.hosts.file={hosts} -Djava.security.properties={forever}'}
         try:
             started = pool.submit(late.start)
-            while not started.done() and not (late.log_file.exists() and 'no address is known' in late.log()):
+            while not started.done() and not (late.log_file.exists() and 'its DNS record' in late.log()):
                 time.sleep(0.05)
             hosts.write_text('127.0.0.1 first.example\n')
             started.result()

@@ -106,7 +106,7 @@ public final class Replicator implements Correspondent, AutoCloseable {
     try {
       input.accept(outbox);
     } catch (RuntimeException bug) {
-      LOG.atError().setCause(bug).log("the replication between nodes failed");
+      LOG.atError().setCause(bug).log("replication failed because of an internal error");
     }
     if (!isPublishQueued) {
       isPublishQueued = true;
@@ -126,7 +126,7 @@ public final class Replicator implements Correspondent, AutoCloseable {
       isCatchingUp = replication.isCatchingUp();
       acknowledgements.settle(); // Last, so that whoever has waited sees the rest as well.
     } catch (RuntimeException bug) {
-      LOG.atError().setCause(bug).log("the replication between nodes failed");
+      LOG.atError().setCause(bug).log("replication failed because of an internal error");
     }
   }
 

@@ -219,7 +219,7 @@ final class ControlLine implements FrameChannel.Owner {
 
   @Override
   public void opened() {
-    throw new IllegalStateException("it is open");
+    throw new IllegalStateException("the control connection is already open");
   }
 
   @Override
@@ -255,7 +255,7 @@ final class ControlLine implements FrameChannel.Owner {
 
     @Override
     public void frame(ByteBuf in, int index, int length) {
-      throw new WireViolation("expected nothing yet, found a frame");
+      throw new WireViolation("expected no frame before the connection is ready, found one");
     }
 
     @Override

@@ -200,7 +200,8 @@ final class DataConnections implements Lane.Owner {
     }
 
     private FrameChannel connection() {
-      return Objects.requireNonNull(greeting.get(number), "a connection that greets");
+      return Objects.requireNonNull(
+          greeting.get(number), "the data connection has no handshake in progress");
     }
 
     @Override

@@ -73,8 +73,8 @@ final class HeartbeatMonitor {
       clockWarning =
           String.format(
               Locale.ROOT,
-              " is %d s %s; it may join, but correct the clocks, because they decide which"
-                  + " concurrent change wins",
+              " is %d s %s; synchronize the clocks, because timestamps decide which of two"
+                  + " concurrent changes wins",
               TimeUnit.MILLISECONDS.toSeconds(off),
               clockOffset > 0 ? "ahead" : "behind");
     }

@@ -67,7 +67,9 @@ final class Heartbeats implements RingMonitor.Link {
   void checkDeadline(long now, Consumer<String> dead) {
     long left = liveness.deadAt() - now;
     if (liveness.isDead(now)) {
-      dead.accept(String.format(Locale.ROOT, "it has sent nothing for %d ms", silentMillis(now)));
+      dead.accept(
+          String.format(
+              Locale.ROOT, "the other node has sent nothing for %d ms", silentMillis(now)));
     } else if (liveness.isSilent(now) && left < Liveness.interval(home.limits().silence())) {
       Future<?> _ =
           home.eventLoop()

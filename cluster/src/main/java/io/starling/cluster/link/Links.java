@@ -197,7 +197,8 @@ final class Links implements NodeLink.Home {
   void laneOpened(LaneOpened lane, FrameChannel connection) {
     NodeLink link = tickets.get(lane.ticket());
     if (link == null) {
-      throw new WireViolation("expected the ticket of a link, found another one");
+      throw new WireViolation(
+          "expected a link's ticket on the data connection, found an unknown ticket");
     }
     link.laneOpened(lane.number(), connection);
   }
@@ -220,7 +221,10 @@ final class Links implements NodeLink.Home {
         links.stream()
             .filter(link -> link.isUp() && link.terms().pass().equals(wanted.pass()))
             .findFirst()
-            .orElseThrow(() -> new WireViolation("expected the pass of a link, found another one"));
+            .orElseThrow(
+                () ->
+                    new WireViolation(
+                        "expected a link's pass in the tunnel request, found an unknown pass"));
     NodeLink to = straightTo(wanted.node());
     if (to == null) {
       connection.close();
@@ -264,7 +268,9 @@ final class Links implements NodeLink.Home {
     relay.tick();
     all().stream()
         .filter(this::isCutInPart)
-        .forEach(link -> link.end("the node that carried a part of it is lost"));
+        .forEach(
+            link ->
+                link.end("the node that relayed some of the link's connections is unreachable"));
     if (place.ids().version() != idsTold) {
       idsTold = place.ids().version();
       tell(place.ids().told());

@@ -451,7 +451,9 @@ public final class Mesh implements AutoCloseable {
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException | TimeoutException late) {
-      LOG.atWarn().addKeyValue("error", FailureText.of(late)).log("links to other nodes were cut");
+      LOG.atWarn()
+          .addKeyValue("error", FailureText.of(late))
+          .log("the links to other nodes did not close in time, and were aborted");
     }
     neighbours.close();
     sockets.close();

@@ -111,7 +111,7 @@ final class NodeLink implements FrameChannel.Owner, Admission.Present {
   }
 
   /** Why a link ends when its node is closed. */
-  static final String STOPS = "this node stops";
+  static final String STOPS = "this node is stopping";
 
   private final Home home;
   private final LinkTerms terms;
@@ -234,7 +234,7 @@ final class NodeLink implements FrameChannel.Owner, Admission.Present {
 
   @Override
   public void opened() {
-    throw new IllegalStateException("it is open");
+    throw new IllegalStateException("the control connection is already open");
   }
 
   @Override
@@ -369,7 +369,7 @@ final class NodeLink implements FrameChannel.Owner, Admission.Present {
     if (!up) {
       if (now - stepBegan > stepLimit) {
         home.handshakeTimeout().expired(stepLimit, now);
-        end("its data connections took too long");
+        end("the data connections did not open in time");
       }
     } else {
       boolean isSilent = heartbeats.liveness().isSilent(now) || control.onDemand().isSlowToOpen();

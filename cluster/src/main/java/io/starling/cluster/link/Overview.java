@@ -79,9 +79,8 @@ final class Overview {
               Kind.LINK_DOWN,
               name,
               name
-                  + " is up, but this node cannot reach it: its callees cannot be called from"
-                  + " here, and events between the two nodes are lost; allow connections between"
-                  + " their cluster.listeners"));
+                  + " is up, but this node cannot reach it, so calls between the two nodes fail and"
+                  + " events are lost; allow connections between their cluster.listeners"));
     }
     return new ClusterStatus(cluster, members, problems);
   }
@@ -106,9 +105,9 @@ final class Overview {
                 Kind.LINK_CARRIED,
                 name,
                 name
-                    + " and this node cannot connect to each other: "
+                    + " and this node cannot connect to each other, so "
                     + link.carrier()
-                    + " carries their link"));
+                    + " relays their link; allow connections between their cluster.listeners"));
       }
       Ids theirs = link.ids();
       if (theirs != null && ids.isAtOddsWith(theirs)) {
@@ -118,7 +117,8 @@ final class Overview {
                 name,
                 "registrations and subscriptions have different ids on "
                     + name
-                    + ", since both nodes had clients before they met; restart one of them"));
+                    + ", because both nodes had clients before they first connected; restart one of"
+                    + " the two nodes"));
       }
     }
     for (String name : discovery.unknown()) {
@@ -126,7 +126,9 @@ final class Overview {
           new Problem(
               Kind.ADDRESS_UNKNOWN,
               name,
-              "no address is known for \"" + name + "\" in cluster.join"));
+              "cannot resolve \""
+                  + name
+                  + "\" in cluster.join; check the name and its DNS record"));
     }
     return problems;
   }

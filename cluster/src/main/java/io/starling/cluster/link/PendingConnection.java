@@ -158,7 +158,7 @@ final class PendingConnection implements FrameChannel.Owner, Handshake.Judge {
 
   FrameChannel connection() {
     if (connection == null) {
-      throw new IllegalStateException("not begun");
+      throw new IllegalStateException("the handshake has not started");
     }
     return connection;
   }

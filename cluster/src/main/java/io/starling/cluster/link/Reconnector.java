@@ -251,7 +251,7 @@ final class Reconnector {
       if (number == DETOUR) {
         detourFailed();
       } else if (isEstablished || cause instanceof ConnectException) {
-        String reason = "it is no longer at its address" + NodeLink.because(cause);
+        String reason = "the other node no longer answers at its address" + NodeLink.because(cause);
         if (terms.side() == Side.DIALER && number == controlNumber()) {
           controlRefused(reason);
         } else {
@@ -266,7 +266,7 @@ final class Reconnector {
     }
 
     private FrameChannel connection() {
-      return Objects.requireNonNull(connection, "a connection that is being dialed");
+      return Objects.requireNonNull(connection, "the connection has not been opened yet");
     }
   }
 }

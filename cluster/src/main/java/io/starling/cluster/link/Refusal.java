@@ -30,8 +30,7 @@ record Refusal(Reason reason, String text) {
         Reason.COPY,
         String.format(
             Locale.ROOT,
-            "the data directory is a copy from node %s, which runs at %s; start with an"
-                + " empty one",
+            "the data directory was copied from node %s, which runs at %s; start with an empty one",
             first.node().name(),
             address));
   }
@@ -48,7 +47,7 @@ record Refusal(Reason reason, String text) {
   }
 
   static Refusal linked() {
-    return new Refusal(Reason.LINKED, "linked already");
+    return new Refusal(Reason.LINKED, "the two nodes are already linked");
   }
 
   static Refusal later() {
@@ -60,7 +59,8 @@ record Refusal(Reason reason, String text) {
         Reason.CLUSTER,
         String.format(
             Locale.ROOT,
-            "%s is in cluster \"%s\", this node in \"%s\"",
+            "%s is in cluster \"%s\", but this node is in \"%s\"; check cluster.name and"
+                + " cluster.join",
             address,
             theirs.cluster(),
             ours.cluster()));
@@ -73,7 +73,7 @@ record Refusal(Reason reason, String text) {
         Reason.VERSION,
         String.format(
             Locale.ROOT,
-            "%s speaks %s of the protocol, this node %s: upgrade %s",
+            "%s speaks %s of the protocol, but this node speaks %s; upgrade %s",
             name,
             theirs.versions(),
             ours.versions().range(),
@@ -88,7 +88,7 @@ record Refusal(Reason reason, String text) {
    */
   static Refusal failed(String where, @Nullable Throwable cause, int port) {
     return switch (cause) {
-      case null -> silent(where + " said nothing", port);
+      case null -> silent(where + " sent nothing", port);
       case NotSslRecordException _ -> foreign(where + " does not speak TLS", port);
       case TimeoutException _, SslHandshakeTimeoutException _ ->
           silent(where + " did not introduce itself in time: it is busy, or is not a node", port);
@@ -101,8 +101,8 @@ record Refusal(Reason reason, String text) {
               Reason.TLS,
               String.format(
                   Locale.ROOT,
-                  "TLS with %s failed: %s; cluster.tls must have the same authority on all nodes,"
-                      + " or none",
+                  "TLS with %s failed: %s; set cluster.tls with the same authority on all nodes, or"
+                      + " omit it on all nodes",
                   where,
                   FailureText.of(tls)));
       default ->
@@ -127,8 +127,8 @@ record Refusal(Reason reason, String text) {
 
   private static String whoBelongsThere(int port) {
     return port == 0
-        ? "; cluster.join must name the cluster's listeners of other nodes"
-        : "; port " + port + " is for nodes, clients have other listeners";
+        ? "; cluster.join must name the cluster ports of other nodes, not their client ports"
+        : "; port " + port + " is only for cluster nodes, and clients must use another port";
   }
 
   /** Returns how the node that was refused reads it. */

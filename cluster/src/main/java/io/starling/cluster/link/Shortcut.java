@@ -143,7 +143,7 @@ final class Shortcut {
     }
 
     private FrameChannel connection() {
-      return Objects.requireNonNull(dialled.get(number), "a connection that is dialled");
+      return Objects.requireNonNull(dialled.get(number), "the connection has not been opened yet");
     }
 
     /** Only the node of this link gets the ticket. */

@@ -104,7 +104,9 @@ final class StartupSync {
       if (isTaught && !members.outOfReach().isEmpty()) {
         LOG.atWarn()
             .addKeyValue("nodes", String.join(", ", members.outOfReach()))
-            .log("starting without the routes of some nodes that are up");
+            .log(
+                "starting without the subscriptions and registrations of nodes that this node"
+                    + " cannot reach");
       }
       if (isTaught || !isLinked) {
         end(isTaught);

@@ -125,7 +125,7 @@ final class Tunnels {
 
     @Override
     public void frame(ByteBuf in, int index, int length) {
-      throw new WireViolation("expected nothing until there is a tunnel, found a frame");
+      throw new WireViolation("expected no frame before the tunnel is open, found one");
     }
 
     @Override

@@ -331,7 +331,7 @@ public final class Membership implements Plane<MemberMessage> {
   private Member own() {
     Member own = table.get(self);
     if (own == null) {
-      throw new IllegalStateException("this node was forgotten");
+      throw new IllegalStateException("this node was removed from the cluster");
     }
     return own;
   }

@@ -224,16 +224,16 @@ public record ClusterSettings(
               min = "100ms",
               max = "10m",
               doc =
-                  "Silence after which another node gets no new calls. After twice this"
-                      + " time, it is considered lost.")
+                  "How long another node can be silent before it gets no new calls. After twice"
+                      + " this time, it is considered lost.")
           Duration silence,
       @Key(
               fallback = "5s",
               min = "10ms",
               max = "10m",
               doc =
-                  "Timeout for each step of opening a link. It doubles, up to eight times this"
-                      + " value, while steps with known nodes time out.")
+                  "Timeout for each step of opening a link. After a timeout with a known node it"
+                      + " doubles, up to eight times this value.")
           Duration handshakeTimeout,
       @Key(
               fallback = "64",
@@ -248,9 +248,9 @@ public record ClusterSettings(
               min = "2",
               max = "4096",
               doc =
-                  "Number of other nodes up to which a node stays connected to all of them. Above"
-                      + " it, a node stays connected to 8 neighbors, and connects to the others on"
-                      + " demand.")
+                  "A node stays connected to all other nodes if there are at most this many. In a"
+                      + " larger cluster, it stays connected to 8 neighbors, and connects to the"
+                      + " others on demand.")
           int ringThreshold,
       @Key(
               fallback = "30s",

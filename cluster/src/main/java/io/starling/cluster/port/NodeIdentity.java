@@ -18,7 +18,8 @@ public record NodeIdentity(String name, UUID id, long start, String version, Str
   /** Checks the name. */
   public NodeIdentity {
     if (name.isBlank() || name.length() > NAME_MAX) {
-      throw new IllegalArgumentException("a node's name has 1 to 64 characters: \"" + name + '"');
+      throw new IllegalArgumentException(
+          "a node's name must have 1 to 64 characters: \"" + name + '"');
     }
   }
 }

@@ -160,7 +160,7 @@ public final class OnDemandLink<M> {
   /** The other node has ended its output on the control connection. */
   public void inputEnded() {
     if (state != (id.isDialer() ? State.CLOSING : State.OPEN)) {
-      transport.fail("the other node closed its control connection out of turn");
+      transport.fail("the other node closed its control connection unexpectedly");
       return;
     }
     enter(State.CLOSED);
@@ -239,7 +239,7 @@ public final class OnDemandLink<M> {
       case ACK -> {}
       case OPEN -> use();
       case IDLE -> drainIfIdle();
-      case RESET -> transport.fail("the other node has ended it");
+      case RESET -> transport.fail("the other node has reset the link");
     }
   }
 
@@ -285,13 +285,13 @@ public final class OnDemandLink<M> {
       case OPEN -> countIdleTime(transport.isNeeded() || isNeighbour);
       case DRAINING, ENDED -> {}
       case CLOSED -> repeatOrOpen();
-      case CLOSING -> checkDeadline("its idle connection did not close in time");
+      case CLOSING -> checkDeadline("the link's idle connection did not close in time");
       case OPENING, RESUMING -> {
         repeatOrOpen();
         if (id.isDialer() || hasLasted(LATE_TICKS) || isStalledFor(LATE_TICKS)) {
           transport.connect();
         }
-        checkDeadline("its connections did not reopen in time");
+        checkDeadline("the link's connections did not reopen in time");
       }
     }
   }

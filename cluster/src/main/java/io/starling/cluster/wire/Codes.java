@@ -26,7 +26,7 @@ final class Codes<E extends Enum<E>> {
     this.constants = constants;
     codes = new int[type.getEnumConstants().length];
     if (!EnumSet.allOf(type).equals(Set.copyOf(constants))) {
-      throw new IllegalArgumentException("not every constant of " + type + " has a number");
+      throw new IllegalArgumentException("the list of wire codes omits a constant of " + type);
     }
     for (int code = 0; code < constants.size(); code++) {
       codes[constants.get(code).ordinal()] = code;
@@ -43,11 +43,11 @@ final class Codes<E extends Enum<E>> {
   E constant(long code) {
     if (code < 0 || code >= constants.size()) {
       throw new WireViolation(
-          "expected one of "
-              + constants.size()
-              + " kinds of "
+          "expected a code from 0 to "
+              + (constants.size() - 1)
+              + " for "
               + type.getSimpleName()
-              + ", found number "
+              + ", found "
               + code);
     }
     return constants.get((int) code);

@@ -109,7 +109,7 @@ public final class ControlCodec {
     int length = out.writerIndex() - start - Integer.BYTES;
     if (length > LENGTH_MAX) {
       out.writerIndex(start);
-      throw new IllegalArgumentException("a control message of " + length + " bytes");
+      throw new IllegalArgumentException("a control message of " + length + " bytes is too large");
     }
     out.setInt(start, length);
   }
@@ -226,7 +226,7 @@ public final class ControlCodec {
       }
     }
     if (node == null) {
-      throw FieldReader.missing("the id of a suspect");
+      throw FieldReader.missing("the id of the suspected node");
     }
     return new Suspicion(node, number);
   }
@@ -282,7 +282,7 @@ public final class ControlCodec {
       }
     }
     if (realm == null) {
-      throw FieldReader.missing("the realm of routes");
+      throw FieldReader.missing("the realm of the routes");
     }
     if (gone.size() + come.size() > Routes.MAX) {
       throw new WireViolation(
@@ -299,7 +299,7 @@ public final class ControlCodec {
       }
     }
     if (realm == null) {
-      throw FieldReader.missing("the realm that is wanted");
+      throw FieldReader.missing("the requested realm");
     }
     return new RealmWanted(realm);
   }
@@ -331,7 +331,7 @@ public final class ControlCodec {
       }
     }
     if (origin == null || key == null) {
-      throw FieldReader.missing("the key of ids and its origin");
+      throw FieldReader.missing("the id generator's key and origin");
     }
     return new Ids(origin, key, keyInUse, tag, tagInUse);
   }
@@ -344,7 +344,7 @@ public final class ControlCodec {
       }
     }
     if (message == null) {
-      throw FieldReader.missing("something about members");
+      throw FieldReader.missing("a membership message");
     }
     return new Members(message);
   }

@@ -47,7 +47,7 @@ public final class FieldReader {
     }
     long head = varint();
     if (head < 0 || head >>> 1 > Integer.MAX_VALUE) {
-      throw new WireViolation("expected the number of a field, found " + (head >>> 1));
+      throw new WireViolation("expected a field number, found " + (head >>> 1));
     }
     number = (int) (head >>> 1);
     kind = (int) head & 1;
@@ -149,7 +149,7 @@ public final class FieldReader {
     long result = 0;
     for (int shift = 0; shift < Long.SIZE; shift += 7) {
       if (at == end) {
-        throw new WireViolation("expected more of a field, found the end");
+        throw new WireViolation("expected the rest of a field, found the end of the message");
       }
       int octet = in.getByte(at++);
       result |= (octet & 0x7FL) << shift;

@@ -81,7 +81,7 @@ public final class FieldWriter {
     // The length is known now; a varint may be longer than it has to be.
     int length = out.writerIndex() - start - LENGTH_OCTETS;
     if (length >>> (7 * LENGTH_OCTETS) != 0) {
-      throw new IllegalArgumentException("a field of " + length + " bytes");
+      throw new IllegalArgumentException("a field of " + length + " bytes is too large");
     }
     for (int i = 0; i < LENGTH_OCTETS; i++) {
       int more = i < LENGTH_OCTETS - 1 ? 0x80 : 0;

@@ -120,7 +120,7 @@ final class FrameReader {
     if (slot < Frames.SLOTS) {
       Uri known = names[slot];
       if (known == null) {
-        throw new WireViolation("expected a name, found slot " + slot + ", which has none");
+        throw new WireViolation("expected a name, found slot " + slot + ", which is empty");
       }
       return known;
     }
@@ -129,7 +129,7 @@ final class FrameReader {
     }
     int given = slot - Frames.SLOT_GIVEN;
     if (given >= Frames.SLOTS) {
-      throw new WireViolation("expected the slot of a name, found " + slot);
+      throw new WireViolation("expected a valid name slot, found " + slot);
     }
     int length = count(1);
     if (length > Frames.SLOT_BYTES_MAX) {
@@ -187,7 +187,7 @@ final class FrameReader {
     }
     SerializerFormat known = SerializerFormat.ofRawSocketId(format);
     if (known == null) {
-      throw new WireViolation("expected the format of a payload, found " + format);
+      throw new WireViolation("expected a known payload format, found " + format);
     }
     int index = at - shift;
     return new EncodedPayload(known, buffer, index, argsLength, index + argsLength, kwargsLength);
@@ -196,7 +196,7 @@ final class FrameReader {
   private void need(int count) {
     if (limit - at < count) {
       if (end - at < count) {
-        throw new WireViolation("expected more of a message, found the end of its frame");
+        throw new WireViolation("expected the rest of a message, found the end of its frame");
       }
       copy(Math.min(end, Math.max(at + count, 2 * limit)));
     }

@@ -160,7 +160,7 @@ final class FrameWriter {
   private void flush(int following, ByteBuf out) {
     long size = (long) length - Integer.BYTES + following;
     if (size > LaneReader.LENGTH_MAX) {
-      throw new IllegalArgumentException("a frame of " + size + " bytes");
+      throw new IllegalArgumentException("a frame of " + size + " bytes is too large");
     }
     INTS.set(bytes, 0, (int) size);
     out.ensureWritable(length + following);

@@ -45,7 +45,11 @@ public final class LaneInflater {
     int size = length < HEAD ? 0 : in.getUnsignedMedium(index + 1);
     if (size == 0 || size > PLAIN_MAX || size > (long) length * RATIO_MAX) {
       throw new WireViolation(
-          "a compressed frame of " + length + " bytes cannot have " + size + " plain bytes");
+          "a compressed frame of "
+              + length
+              + " bytes declares an invalid uncompressed size of "
+              + size
+              + " bytes");
     }
     if (inflater == null) {
       inflater = new Inflater(true);
@@ -55,7 +59,8 @@ public final class LaneInflater {
     try {
       int written = inflater.inflate(plain.nioBuffer(0, size + 1));
       if (written != size || !inflater.needsInput() || inflater.finished()) {
-        throw new WireViolation("a compressed frame does not have its " + size + " plain bytes");
+        throw new WireViolation(
+            "a compressed frame does not expand to its declared size of " + size + " bytes");
       }
       return plain.writerIndex(size).retain();
     } catch (DataFormatException malformed) {

@@ -180,7 +180,7 @@ public final class LaneReader {
   private static void check(int flags, int known) {
     if ((flags & ~known) != 0) {
       throw new WireViolation(
-          "expected no flags but 0x"
+          "expected only the flags 0x"
               + Integer.toHexString(known)
               + ", found 0x"
               + Integer.toHexString(flags));

@@ -112,7 +112,7 @@ public final class MemberFields {
       }
     }
     if (id == null || life == null) {
-      throw FieldReader.missing("the id and life of a member");
+      throw FieldReader.missing("a member's id and incarnation");
     }
     return new Member(id, life, revision, name, address, missing);
   }
@@ -130,7 +130,7 @@ public final class MemberFields {
       }
     }
     if (process == null) {
-      throw FieldReader.missing("the process of a member");
+      throw FieldReader.missing("a member's process id");
     }
     return new Life(number, process, started);
   }

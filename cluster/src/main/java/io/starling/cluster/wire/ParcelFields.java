@@ -78,7 +78,7 @@ final class ParcelFields {
       switch (in.number()) {
         case 1 -> kind = KINDS[in.integer(KINDS.length - 1)];
         case 2 -> link = in.integer();
-        case 3 -> path.add(numbered(nodes, in.integer(), "a node of a path"));
+        case 3 -> path.add(numbered(nodes, in.integer(), "a node in the relay path"));
         case 4 -> sequence = in.integer();
         case 5 -> acknowledged = in.integer();
         case 6 -> content = in.integer();

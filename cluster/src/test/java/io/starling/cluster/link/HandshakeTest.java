@@ -203,9 +203,14 @@ class HandshakeTest {
 
     talk(dialer, acceptor);
 
-    assertThat(dialer.text()).isEqualTo("10.0.0.2:2 is in cluster \"test\", this node in \"prod\"");
+    assertThat(dialer.text())
+        .isEqualTo(
+            "10.0.0.2:2 is in cluster \"test\", but this node is in \"prod\"; check cluster.name"
+                + " and cluster.join");
     assertThat(acceptor.text())
-        .isEqualTo("10.0.0.2:1 is in cluster \"prod\", this node in \"test\"");
+        .isEqualTo(
+            "10.0.0.2:1 is in cluster \"prod\", but this node is in \"test\"; check cluster.name"
+                + " and cluster.join");
   }
 
   @Test
@@ -216,9 +221,12 @@ class HandshakeTest {
     talk(dialer, acceptor);
 
     assertThat(dialer.text())
-        .isEqualTo("b speaks versions 3 to 4 of the protocol, this node 1 to 2: upgrade this node");
+        .isEqualTo(
+            "b speaks versions 3 to 4 of the protocol, but this node speaks 1 to 2; upgrade this"
+                + " node");
     assertThat(acceptor.text())
-        .isEqualTo("a speaks versions 1 to 2 of the protocol, this node 3 to 4: upgrade a");
+        .isEqualTo(
+            "a speaks versions 1 to 2 of the protocol, but this node speaks 3 to 4; upgrade a");
   }
 
   @Test
@@ -242,7 +250,7 @@ class HandshakeTest {
     talk(dialer, acceptor);
     assertThat(acceptor.text())
         .isEqualTo(
-            "the data directory is a copy from node a, which runs at 10.0.0.1:18086; start"
+            "the data directory was copied from node a, which runs at 10.0.0.1:18086; start"
                 + " with an empty one");
     assertThat(acceptor.ended().concernsSelf()).isTrue();
     assertThat(dialer.ended().concernsSelf()).isFalse();

@@ -34,8 +34,8 @@ class HeartbeatMonitorTest {
     String warning = heartbeatMonitor.clockWarning();
     assertThat(warning)
         .isEqualTo(
-            " is 74 s ahead; it may join, but correct the clocks, because they decide which"
-                + " concurrent change wins");
+            " is 74 s ahead; synchronize the clocks, because timestamps decide which of two"
+                + " concurrent changes wins");
 
     heartbeatMonitor.take(new Heartbeat(1, 0, 0, 75_000, 0, false), 0, 0);
     assertThat(heartbeatMonitor.clockWarning()).isEqualTo(warning);

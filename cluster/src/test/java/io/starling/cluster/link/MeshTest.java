@@ -203,7 +203,9 @@ class MeshTest {
 
     assertThat(b.self().refused())
         .isEqualTo(
-            "127.0.0.1:%d is in cluster \"prod\", this node in \"test\"".formatted(a.port()));
+            ("127.0.0.1:%d is in cluster \"prod\", but this node is in \"test\";"
+                    + " check cluster.name and cluster.join")
+                .formatted(a.port()));
     a.awaitState("127.0.0.1:" + b.port(), State.REFUSED);
   }
 
@@ -241,14 +243,14 @@ class MeshTest {
     assertThat(copy.mesh.awaitMembers(news -> {})).isFalse();
     assertThat(copy.self().refused())
         .isEqualTo(
-            ("the data directory is a copy from node b, which runs at 127.0.0.1:%d; start"
+            ("the data directory was copied from node b, which runs at 127.0.0.1:%d; start"
                     + " with an empty one")
                 .formatted(original.port()));
     assertThat(a.node("b").isReachable()).isTrue();
 
     TestNode another = start(TestNode.named("d").id(id).join(original));
     assertThat(another.mesh.awaitMembers(news -> {})).isFalse();
-    assertThat(another.self().refused()).startsWith("the data directory is a copy from node b");
+    assertThat(another.self().refused()).startsWith("the data directory was copied from node b");
   }
 
   @Test

@@ -69,14 +69,16 @@ class TunnelTest {
             () ->
                 assertThat(a.mesh.status().warnings())
                     .containsExactly(
-                        "b and this node cannot connect to each other: c carries their link"));
+                        "b and this node cannot connect to each other, so c relays their link;"
+                            + " allow connections between their cluster.listeners"));
     await()
         .atMost(PATIENCE)
         .untilAsserted(
             () ->
                 assertThat(b.mesh.status().warnings())
                     .containsExactly(
-                        "a and this node cannot connect to each other: c carries their link"));
+                        "a and this node cannot connect to each other, so c relays their link;"
+                            + " allow connections between their cluster.listeners"));
     sendAndAwait(a, b, 2000);
     sendAndAwait(b, a, 2000);
   }

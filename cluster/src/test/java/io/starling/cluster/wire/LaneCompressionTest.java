@@ -44,15 +44,16 @@ class LaneCompressionTest {
 
   @Test
   void aFrameCannotExpandBeyondItsLimits() {
-    assertRefused(zeros(10_000_000, 10_000_000), "cannot have");
-    assertRefused(zeros(60_000, 60_000), "cannot have");
-    assertRefused(zeros(10_000_000, 1000), "does not have");
-    assertRefused(zeros(10, 11), "does not have");
+    assertRefused(zeros(10_000_000, 10_000_000), "invalid uncompressed size");
+    assertRefused(zeros(60_000, 60_000), "invalid uncompressed size");
+    assertRefused(zeros(10_000_000, 1000), "does not expand to");
+    assertRefused(zeros(10, 11), "does not expand to");
   }
 
   @Test
   void malformedFramesAreViolations() {
-    assertRefused(Unpooled.buffer().writeInt(1).writeByte(Frames.COMPRESSED), "cannot have");
+    assertRefused(
+        Unpooled.buffer().writeInt(1).writeByte(Frames.COMPRESSED), "invalid uncompressed size");
     assertRefused(frame(5, new byte[] {-1, -1, -1, -1}), "malformed");
   }
 

@@ -164,16 +164,16 @@ class LaneTest {
   @Test
   void whatIsWrongIsSaid() {
     assertThat(read("05 00 01 00")).isEqualTo(new Accepted(1));
-    assertViolation("", "expected more of a message, found the end of its frame");
-    assertViolation("05 00 01", "expected more of a message, found the end of its frame");
-    assertViolation("05 01 01 00", "expected no flags but 0x0, found 0x1");
+    assertViolation("", "expected the rest of a message, found the end of its frame");
+    assertViolation("05 00 01", "expected the rest of a message, found the end of its frame");
+    assertViolation("05 01 01 00", "expected only the flags 0x0, found 0x1");
     assertViolation("05 00 01 01 01 00 80", "expected no payload, found one");
     assertViolation("05 00 01 00 00", "expected a payload of 1 bytes, found one of 0");
-    assertViolation("07 00 01 04 01 00 80", "expected the format of a payload, found 4");
+    assertViolation("07 00 01 04 01 00 80", "expected a known payload format, found 4");
     assertViolation("07 00 01 01 7f 00 80", "expected a length of at most 2, found 127");
-    assertViolation("06 00 01 07 00", "expected one of 7 kinds of Rejection, found number 7");
-    assertViolation("09 00 01 00 07", "expected a name, found slot 7, which has none");
-    assertViolation("09 00 01 30 00", "expected the slot of a name, found 12288");
+    assertViolation("06 00 01 07 00", "expected a code from 0 to 6 for Rejection, found 7");
+    assertViolation("09 00 01 00 07", "expected a name, found slot 7, which is empty");
+    assertViolation("09 00 01 30 00", "expected a valid name slot, found 12288");
     assertViolation("09 00 01 10 07 01 ff", "expected a name in UTF-8, found other bytes");
   }
 
