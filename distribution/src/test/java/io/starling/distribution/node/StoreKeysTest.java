@@ -103,7 +103,8 @@ class StoreKeysTest {
 
     assertThatThrownBy(this::start)
         .isInstanceOf(NodeException.class)
-        .hasMessageMatching("(?s).*is encrypted with the key [0-9a-f]{8}, which is not among.*");
+        .hasMessageMatching(
+            "(?s).*is encrypted with the key [0-9a-f]{8}, but store.keys has only.*");
     assertThatThrownBy(() -> start(SECOND)).isInstanceOf(NodeException.class);
 
     Node again = start(FIRST);

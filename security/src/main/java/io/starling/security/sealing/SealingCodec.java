@@ -57,7 +57,7 @@ public final class SealingCodec implements ValueCodec {
       cipher.doFinal(ByteBuffer.wrap(value), sealed);
       return sealed.array();
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java has AES/GCM", e);
+      throw new IllegalStateException("this Java runtime does not support AES/GCM", e);
     }
   }
 
@@ -77,17 +77,21 @@ public final class SealingCodec implements ValueCodec {
           key
               + " is encrypted with the key "
               + HexFormat.of().toHexDigits(id)
-              + ", which is not among the keys "
+              + ", but store.keys has only "
               + keys
-              + " of store.keys");
+              + "; add the missing key to store.keys");
     }
     try {
       Cipher cipher = cipher(Cipher.DECRYPT_MODE, secret, nonce, key, field);
       return cipher.doFinal(stored, sealed.position(), sealed.remaining());
     } catch (AEADBadTagException e) {
-      throw new IOException(key + " cannot be decrypted, because it was modified or moved", e);
+      throw new IOException(
+          key
+              + " cannot be decrypted: the stored value is damaged, or was copied from another"
+              + " entry",
+          e);
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java has AES/GCM", e);
+      throw new IllegalStateException("this Java runtime does not support AES/GCM", e);
     }
   }
 

@@ -71,8 +71,8 @@ class JournalSealingTest {
     assertThatThrownBy(() -> open(KeyRing.EMPTY))
         .isInstanceOf(IOException.class)
         .hasMessageMatching(
-            "key: .* is encrypted with the key [0-9a-f]{8}, which is not among the keys"
-                + " \\[] of store.keys");
+            "key: .* is encrypted with the key [0-9a-f]{8}, but store.keys has only \\[]; add the"
+                + " missing key to store.keys");
     try (Journal journal = open(FIRST)) {
       assertReads(journal, "text");
     }

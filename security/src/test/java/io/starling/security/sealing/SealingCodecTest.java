@@ -56,8 +56,8 @@ class SealingCodecTest {
     assertThatThrownBy(() -> codec(SECOND).decode(ADA, "", old))
         .isInstanceOf(IOException.class)
         .hasMessageMatching(
-            "com.shop/user/ada is encrypted with the key [0-9a-f]{8}, which is not among the keys"
-                + " \\[[0-9a-f]{8}] of store.keys");
+            "com.shop/user/ada is encrypted with the key [0-9a-f]{8}, but store.keys has only"
+                + " \\[[0-9a-f]{8}]; add the missing key to store.keys");
   }
 
   @Test
@@ -84,7 +84,7 @@ class SealingCodecTest {
         }) {
       assertThatThrownBy(() -> codec.decode(other, "", sealed))
           .isInstanceOf(IOException.class)
-          .hasMessageContaining("was modified or moved");
+          .hasMessageContaining("is damaged, or was copied from another entry");
     }
     assertThatThrownBy(() -> codec.decode(ADA, "field", sealed)).isInstanceOf(IOException.class);
   }
@@ -97,7 +97,7 @@ class SealingCodecTest {
     assertThat(codec(FIRST).decode(ADA, "", VALUE)).isEqualTo(VALUE);
     assertThatThrownBy(() -> none.decode(ADA, "", codec(FIRST).encode(ADA, "", VALUE)))
         .isInstanceOf(IOException.class)
-        .hasMessageContaining("not among the keys []");
+        .hasMessageContaining("store.keys has only []");
   }
 
   @Test
