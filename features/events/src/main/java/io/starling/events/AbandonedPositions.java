@@ -98,8 +98,8 @@ final class AbandonedPositions {
           .addKeyValue("realm", realm)
           .addKeyValue("error", full.getMessage())
           .log(
-              "cannot save the positions in a removed history; offline nodes may not count its"
-                  + " unread events");
+              "cannot save where consumers and bridges stopped reading a removed history; the count"
+                  + " of lost events may be too low");
     }
   }
 

@@ -287,7 +287,9 @@ final class DurableHistory implements NumberedHistory {
             LOG.atWarn()
                 .addKeyValue("history", name)
                 .addKeyValue("error", unreadable)
-                .log("duplicates of the latest events may not be detected");
+                .log(
+                    "cannot read the latest deduplication ids; a repeated publication may be stored"
+                        + " twice");
           } finally {
             done.complete(null);
           }

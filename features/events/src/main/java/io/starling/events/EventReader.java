@@ -46,7 +46,7 @@ final class EventReader {
     if (form == EventWriter.WITH_WATERMARKS) {
       skipText(in);
     } else if (form != EventWriter.VERSION) {
-      throw new IllegalArgumentException("an event is stored in the unknown format " + form);
+      throw new IllegalArgumentException("an event is stored in an unknown format: " + form);
     }
     int frame = in.position() + Integer.BYTES; // Behind its length.
     Published event =

@@ -274,16 +274,17 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
     Map<String, String> missing =
         those(
             history -> history.log().lacksReplicas(),
-            "its events are on fewer nodes than `copies` requires, or in fewer zones than"
-                + " `zone_replication` requires: too few nodes are reachable, or lost replicas are"
-                + " being rebuilt");
+            "the history has fewer replicas than `copies` or `zone_replication` requires. Either"
+                + " too few nodes are reachable, or lost replicas are being rebuilt");
     open.forEach(
         (name, history) -> {
           long damaged = history.log().damagedEntries();
           if (damaged > 0) {
             missing.put(
                 name.toString(),
-                "damaged events on this node that no other node has replaced yet: " + damaged);
+                "this node has damaged events that have not been repaired from a replica yet ("
+                    + damaged
+                    + " in total)");
           }
         });
     return missing;
@@ -293,7 +294,8 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
   public Map<String, String> full() {
     return those(
         history -> history.log().isFull(),
-        "it is full of events that a consumer has not processed yet: publications are refused");
+        "the history is full of events that a consumer has not processed yet, so publications are"
+            + " refused; let the consumer catch up, or raise the history's limits");
   }
 
   private Map<String, String> those(Predicate<DurableHistory> which, String reason) {

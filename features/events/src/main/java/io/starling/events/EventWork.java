@@ -163,7 +163,7 @@ final class EventWork implements LogScheduler, AutoCloseable {
     try {
       readers.execute(task);
     } catch (RejectedExecutionException _) {
-      LOG.debug("event reading has stopped");
+      LOG.debug("the event storage has stopped");
     }
   }
 
@@ -172,7 +172,7 @@ final class EventWork implements LogScheduler, AutoCloseable {
     try {
       Future<?> _ = timer.schedule(() -> read(task), 1, TimeUnit.SECONDS);
     } catch (RejectedExecutionException _) {
-      LOG.debug("event reading has stopped");
+      LOG.debug("the event storage has stopped");
     }
   }
 

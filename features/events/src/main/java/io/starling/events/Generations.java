@@ -89,7 +89,7 @@ final class Generations {
             LOG.atWarn()
                 .addKeyValue("folder", events.folder())
                 .addKeyValue("error", failure)
-                .log("cannot dispose of a deleted history's events; retrying within an hour");
+                .log("cannot remove a deleted history's events; retrying within an hour");
           }
         });
   }

@@ -95,7 +95,7 @@ record HistoryFolders(Path folder) {
       LOG.atError()
           .addKeyValue("realm", realm)
           .addKeyValue("error", failure)
-          .log("the events of a realm that was removed cannot be deleted");
+          .log("cannot delete the events of a deleted realm");
     }
     return aside;
   }

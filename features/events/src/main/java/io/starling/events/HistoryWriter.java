@@ -142,7 +142,10 @@ final class HistoryWriter implements LogUser<Entry> {
 
   private Failure defer(String reason) {
     return new Failure(
-        DEFERRED, hasEnded ? reason : "subscribers have the event; it is stored later: " + reason);
+        DEFERRED,
+        hasEnded
+            ? reason
+            : "the event was delivered to subscribers, and will be stored later: " + reason);
   }
 
   /** Notes whether a member is missing. Call it once a second. */

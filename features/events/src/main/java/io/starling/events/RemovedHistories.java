@@ -104,7 +104,7 @@ final class RemovedHistories {
       LOG.atWarn()
           .addKeyValue("history", history)
           .addKeyValue("error", failure)
-          .log("the events of a deleted history cannot be deleted yet");
+          .log("cannot remove a deleted history's events yet");
     }
   }
 

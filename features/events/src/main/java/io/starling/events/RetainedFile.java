@@ -168,7 +168,7 @@ final class RetainedFile {
       }
       if (trouble != null) {
         trouble = null;
-        LOG.atInfo().addKeyValue("realm", realm).log("retained events are written to disk again");
+        LOG.atInfo().addKeyValue("realm", realm).log("writing retained events to disk works again");
       }
       return true;
     } catch (IOException | RuntimeException failure) {
@@ -189,7 +189,7 @@ final class RetainedFile {
       LOG.atError()
           .addKeyValue("realm", realm)
           .addKeyValue("error", failure)
-          .log("retained events cannot be written to disk; a restart would lose the latest");
+          .log("retained events cannot be written to disk; a restart would lose the latest ones");
     }
     trouble = String.valueOf(failure.getMessage());
     if (changed.size() > CHANGED_MAX) {
@@ -318,7 +318,9 @@ final class RetainedFile {
         LOG.atWarn()
             .addKeyValue("realm", realm)
             .addKeyValue("error", full)
-            .log("the owner of retained events cannot be recorded");
+            .log(
+                "cannot record which realm the retained events belong to; the next write tries"
+                    + " again");
       }
       return records;
     } finally {
@@ -355,7 +357,7 @@ final class RetainedFile {
       LOG.atWarn()
           .addKeyValue("realm", realm)
           .addKeyValue("error", damage.getMessage())
-          .log("some retained events are lost");
+          .log("the file of retained events is damaged, and some of them are lost");
       if (reader.skip() == 0) {
         throw damage;
       }
@@ -371,7 +373,10 @@ final class RetainedFile {
     try {
       close();
     } catch (IOException failure) {
-      LOG.atWarn().addKeyValue("realm", realm).addKeyValue("error", failure).log("closes badly");
+      LOG.atWarn()
+          .addKeyValue("realm", realm)
+          .addKeyValue("error", failure)
+          .log("cannot close the file of retained events");
     }
   }
 

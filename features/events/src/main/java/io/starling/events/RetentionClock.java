@@ -157,7 +157,7 @@ final class RetentionClock {
     try {
       SmallFile.write(file, state().getBytes(US_ASCII));
     } catch (IOException failure) {
-      LOG.atDebug().addKeyValue("error", failure).log("the retention clock is not saved");
+      LOG.atDebug().addKeyValue("error", failure).log("cannot save the retention clock");
     }
   }
 }

@@ -103,7 +103,8 @@ class ScrubbingTest {
             () ->
                 assertThat(node.storage().copiesMissing().values())
                     .containsExactly(
-                        "damaged events on this node that no other node has replaced yet: 1"));
+                        "this node has damaged events that have not been repaired from a replica"
+                            + " yet (1 in total)"));
   }
 
   @Test

@@ -231,7 +231,8 @@ final class ConsumerEdits implements DocumentHandler<Definition> {
               + rival
               + " also calls "
               + procedure
-              + "; a user's consumer now needs a grant on exactly that URI");
+              + "; unless an administrator created that consumer, its creator now needs a grant of"
+              + " wamp.call on exactly that URI");
     } else if (!saved.protects() && rival == null) {
       edit.warn(
           procedure
@@ -257,7 +258,9 @@ final class ConsumerEdits implements DocumentHandler<Definition> {
       }
       boolean wasProtecting = before != null && before.content().protects();
       if (next.protects() && !wasProtecting && !consumers.rightsOf(next).mayProtect()) {
-        throw AdminException.invalid("procedure: another consumer has just protected it");
+        throw AdminException.invalid(
+            "procedure: another consumer has just started to protect this procedure; you need a"
+                + " grant of wamp.call on exactly its URI");
       }
     }
   }

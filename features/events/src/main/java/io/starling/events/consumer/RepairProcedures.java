@@ -123,7 +123,9 @@ final class RepairProcedures {
     Letters letters = lettersOf(consumer);
     if (letters.replaying().bytes() > Letters.BYTES_MAX) {
       throw new AdminException(
-          "limit_exceeded", "too many dead letters are being replayed; wait until pending drops");
+          "limit_exceeded",
+          "too many dead letters are being replayed; wait until the consumer has fewer pending"
+              + " events");
     }
     EventSet released = new EventSet();
     Set<Long> publications = new HashSet<>();
@@ -150,9 +152,10 @@ final class RepairProcedures {
     conclude(call, selection, scan, released.size() + excluded.get());
     if (excluded.get() > 0) {
       call.warn(
-          "dead letters that were not replayed because their receiver lists exclude the consumer's"
-              + " creator: "
-              + excluded.get());
+          "some dead letters were not replayed, because their receiver lists exclude the consumer's"
+              + " creator ("
+              + excluded.get()
+              + " in total)");
     }
     consumers.decide(
         consumer, own -> own.withLetters(operatorState(consumer, scan.progress(), released)));
@@ -265,7 +268,9 @@ final class RepairProcedures {
       throw AdminException.invalid(
           publication == 0
               ? "no event of " + consumer.label() + " has failed; name a publication"
-              : "publication " + publication + " is processed, or the consumer has not reached it");
+              : "publication "
+                  + publication
+                  + " is already processed, or the consumer has not reached it yet");
     }
     consumers.decide(
         consumer,

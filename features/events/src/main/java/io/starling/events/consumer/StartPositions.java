@@ -125,7 +125,9 @@ final class StartPositions {
           .addKeyValue("realm", consumer.realm())
           .addKeyValue("consumer", consumer.name())
           .addKeyValue("error", unreadable.getMessage())
-          .log("a later consumer of this name from a file can see the discarded dead letters");
+          .log(
+              "cannot record that the dead letters were discarded; they reappear if a file creates"
+                  + " a consumer with this name again");
     }
   }
 

@@ -54,7 +54,7 @@ final class EventView {
   private Map<String, Object> payload(KeptEvent event) {
     int size = event.payload().size();
     if (size > payloadBytesMax) {
-      return omitted(size, "it exceeds your message size");
+      return omitted(size, "it exceeds your connection's message size limit");
     }
     try {
       Map<String, Object> payload = new LinkedHashMap<>();

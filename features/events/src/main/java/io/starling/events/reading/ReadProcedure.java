@@ -72,7 +72,8 @@ public final class ReadProcedure {
     try {
       if (running.merge(realm, 1, Integer::sum) > READS_PER_REALM) {
         throw new AdminException(
-            "limit_exceeded", "a realm can run " + READS_PER_REALM + " reads at a time");
+            "limit_exceeded",
+            "a realm is limited to " + READS_PER_REALM + " concurrent history reads; try again");
       }
       return read(call);
     } finally {

@@ -197,7 +197,8 @@ class ConsumersTest {
     await()
         .until(
             () ->
-                "its creator ann was removed; run consumer create again to take the consumer over"
+                ("its creator ann was removed; run consumer create again as another user, who then"
+                        + " owns the consumer")
                     .equals(
                         ((Map<?, ?>)
                                 root.call("starling.consumer.get", "shop", "billing")

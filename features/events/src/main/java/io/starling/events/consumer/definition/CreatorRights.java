@@ -147,7 +147,9 @@ public final class CreatorRights {
             case ADMINISTRATOR -> new Decision(version, null, "", "", 0);
             case REMOVED ->
                 refused(
-                    version, "was removed; run consumer create again to take the consumer over");
+                    version,
+                    "was removed; run consumer create again as another user, who then owns the"
+                        + " consumer");
             case USER -> decideForUser(version);
           };
       last = known;
@@ -203,8 +205,8 @@ public final class CreatorRights {
     }
     return "needs a grant of wamp.call on exactly "
         + procedure
-        + ", which consumer "
+        + ", because consumer "
         + rival
-        + " protects";
+        + " protects that procedure";
   }
 }

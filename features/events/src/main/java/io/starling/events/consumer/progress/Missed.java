@@ -24,8 +24,9 @@ public final class Missed {
   public static final LossCause HISTORY_RESTORED =
       LossCause.durable(
           "history_restored",
-          "a node was restored from an older copy while the events were waiting in the consumer",
-          "publish the events that followed the copy again; the copy's own events are still"
+          "a node was restored from a backup that lacks events that the consumer had not processed"
+              + " yet",
+          "republish the events that are newer than the backup; the events in the backup are still"
               + " delivered");
 
   public static final LossCause DEAD_LETTER_EXPIRED =

@@ -37,8 +37,7 @@ public final class Traffic {
 
   public static final Metric PENDING =
       gauge("pending", "Events that a consumer has not processed, including delayed ones.");
-  public static final Metric IN_FLIGHT =
-      gauge("in.flight", "Calls of a consumer that are running.");
+  public static final Metric IN_FLIGHT = gauge("in.flight", "Calls that a consumer has in flight.");
   public static final Metric DEAD_LETTERS_PENDING =
       gauge("dead.letters.pending", "Dead letters that were neither replayed nor discarded.");
   public static final Metric OLDEST_PENDING =

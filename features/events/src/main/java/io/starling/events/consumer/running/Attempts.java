@@ -294,7 +294,11 @@ final class Attempts {
   /** Retries an event whose dead letter cannot be stored. */
   private void keep(Delivery delivery, Failure failure, String error, String reason) {
     lastError =
-        error + ": " + reason + ", so the event is retried after " + describe(delivery, failure);
+        error
+            + ": "
+            + reason
+            + ", so the event is retried; it had failed with "
+            + describe(delivery, failure);
     setStuck(delivery, "a dead letter cannot be stored: " + reason);
     retry(delivery, failure);
   }
