@@ -410,7 +410,7 @@ final class KafkaBridge implements BrokerBridge, DocumentHandler<RuleDocument> {
             name,
             "Kafka is unreachable through kafka.clients."
                 + name
-                + ": its events wait in memory or on disk; check the brokers and the network");
+                + ", so events wait in memory or on disk; check the brokers and the network");
       }
     }
     return away;

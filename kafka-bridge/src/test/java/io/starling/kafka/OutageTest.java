@@ -99,7 +99,7 @@ class OutageTest {
       await().atMost(SOON).until(() -> router.measured("spool.bytes") > 5_000_000);
       assertThatThrownBy(() -> router.publish("com.log", List.of(319L, "careful"), Map.of()))
           .hasMessageContaining("starling.error.deferred")
-          .hasMessageContaining("gets the event later");
+          .hasMessageContaining("will be delivered to Kafka later");
       assertThat(router.wrong("kafka_away")).containsOnlyKeys("default");
       broker.start();
       publish(router, 320, 340);

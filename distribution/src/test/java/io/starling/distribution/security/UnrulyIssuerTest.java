@@ -131,7 +131,7 @@ class UnrulyIssuerTest {
     } else {
       assertThatThrownBy(() -> FetchedToken.of(odd))
           .isInstanceOf(IOException.class)
-          .hasMessageContaining("/odd gives no token; ");
+          .hasMessageMatching("(?s).*got no token from \\S+/odd: .*");
     }
 
     assertThat(service.asked()).hasSize(1);

@@ -242,7 +242,9 @@ final class Exchange implements Services.Service, AutoCloseable {
     replies.close();
     for (Open waiting : List.copyOf(open.values())) {
       waiting.answer.complete(
-          () -> waiting.call.error(WampUris.UNAVAILABLE, "the procedure is no longer served"));
+          () ->
+              waiting.call.error(
+                  WampUris.UNAVAILABLE, "the Kafka rule for this procedure has stopped"));
     }
   }
 }

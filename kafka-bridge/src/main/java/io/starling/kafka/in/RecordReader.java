@@ -137,7 +137,7 @@ public final class RecordReader {
     try {
       return UTF_8.newDecoder().decode(ByteBuffer.wrap(encoded)).toString();
     } catch (CharacterCodingException e) {
-      throw new IllegalArgumentException("the value is not text in UTF-8", e);
+      throw new IllegalArgumentException("the record's value is not valid UTF-8", e);
     }
   }
 

@@ -139,7 +139,7 @@ public final class ConsumerThread implements AutoCloseable {
       isAway = isAwayNow;
       LOG.atWarn()
           .addKeyValue("thread", thread.getName())
-          .log(isAwayNow ? "Kafka is unreachable; reading is paused" : "Kafka is back");
+          .log(isAwayNow ? "Kafka is unreachable; reading is paused" : "Kafka is reachable again");
     }
   }
 

@@ -70,7 +70,7 @@ final class SharedProducer implements AutoCloseable {
    */
   synchronized Producer<byte[], byte[]> get() {
     if (isClosed) {
-      throw new KafkaException("the bridge ends");
+      throw new KafkaException("the Kafka bridge is stopping");
     }
     if (isEnding) {
       throw new KafkaException("the connection is being reopened");
@@ -158,7 +158,7 @@ final class SharedProducer implements AutoCloseable {
     try {
       failed.close(Duration.ZERO);
     } catch (KafkaException unclean) {
-      LOG.atWarn().setCause(unclean).log("A Kafka producer did not close cleanly");
+      LOG.atWarn().setCause(unclean).log("a Kafka producer did not close cleanly");
     } finally {
       synchronized (this) {
         present = null;

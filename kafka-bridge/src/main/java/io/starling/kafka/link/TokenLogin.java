@@ -83,7 +83,7 @@ public final class TokenLogin implements AuthenticateCallbackHandler {
       return new Token(
           token.value().reveal(), now + token.lifetime().toMillis(), now, clientId, Set.of());
     } catch (IOException failed) {
-      throw new IOException(endpoint + " gives no token; " + failed.getMessage(), failed);
+      throw new IOException("got no token from " + endpoint + ": " + failed.getMessage(), failed);
     }
   }
 

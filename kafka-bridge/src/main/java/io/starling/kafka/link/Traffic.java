@@ -59,7 +59,7 @@ public final class Traffic {
     UNREADABLE(
         KafkaMetrics.UNREADABLE,
         LossCause.live(
-            "unreadable", "the Kafka record cannot be converted to a message", SEE_STATUS)),
+            "unreadable", "the Kafka record cannot be converted to a WAMP message", SEE_STATUS)),
     CALLS(KafkaMetrics.CALLS),
     CALL_TIMEOUTS(KafkaMetrics.CALL_TIMEOUTS),
     LATE_REPLIES(KafkaMetrics.LATE_REPLIES),

@@ -85,7 +85,7 @@ final class Backlog {
     } catch (IOException e) {
       if (isWritable) {
         isWritable = false;
-        LOG.atError().setCause(e).log("Events for Kafka cannot be written to the spool");
+        LOG.atError().setCause(e).log("events for Kafka cannot be written to the spool");
       }
       return dropsOldest ? Added.DROPPED : Added.REFUSED;
     }
@@ -119,7 +119,7 @@ final class Backlog {
       tidy();
       return true;
     } catch (IOException e) {
-      LOG.atError().setCause(e).log("Events for Kafka cannot be read from the spool");
+      LOG.atError().setCause(e).log("events for Kafka cannot be read from the spool");
       return false;
     }
   }
@@ -138,7 +138,7 @@ final class Backlog {
     try {
       return handover.give(entry);
     } catch (UncheckedIOException unsound) {
-      LOG.atError().setCause(unsound).log("A spooled event for Kafka is lost");
+      LOG.atError().setCause(unsound).log("a spooled event for Kafka is lost");
       spool.confirm(entry);
       pending.remove(RecordForm.documentOf(entry.bytes()));
       traffic.apply(RecordForm.UNKNOWN_DOCUMENT).damaged(1);
@@ -156,7 +156,7 @@ final class Backlog {
       isTidy = spool.bytes() == 0;
     } catch (IOException e) {
       isTidy = true;
-      LOG.atWarn().setCause(e).log("A spool file cannot be removed");
+      LOG.atWarn().setCause(e).log("a spool file cannot be removed");
     }
     hasRoom = dropsOldest || !spool.isFull();
   }
@@ -168,7 +168,7 @@ final class Backlog {
         handover.keep();
       }
     } catch (IOException e) {
-      LOG.atError().setCause(e).log("Spooled events for Kafka may be lost");
+      LOG.atError().setCause(e).log("spooled events for Kafka may be lost");
     }
     handover.abandon();
   }

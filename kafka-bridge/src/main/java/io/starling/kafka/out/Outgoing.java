@@ -188,7 +188,7 @@ public final class Outgoing implements Outlet {
     CompletableFuture<@Nullable Failure> answer = new CompletableFuture<>();
     CompletableFuture<Void> _ = answer.thenAccept(then);
     answer.completeOnTimeout(
-        Waiting.deferred("Kafka has not confirmed it yet"),
+        Waiting.deferred("Kafka has not confirmed the event yet"),
         rule.patience().toMillis(),
         TimeUnit.MILLISECONDS);
     return answer::complete;

@@ -58,13 +58,13 @@ public final class Production {
         .findFirst()
         .ifPresent(
             key -> {
-              throw new IllegalArgumentException("a record has no " + key);
+              throw new IllegalArgumentException("unknown record key " + key);
             });
     Object topic = written.get("topic");
     String client = rights.connection(topic, written.get("client_id"));
     Connection connection = connections.get(client);
     if (connection == null) {
-      throw new IllegalArgumentException("there is no connection " + client);
+      throw new IllegalArgumentException("there is no connection kafka.clients." + client);
     }
     try {
       RecordMetadata place =
@@ -85,7 +85,7 @@ public final class Production {
       throw new IllegalStateException(connection.withoutPassword(String.valueOf(e.getMessage())));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new IllegalStateException("the node stops", e);
+      throw new IllegalStateException("the node is stopping", e);
     }
   }
 

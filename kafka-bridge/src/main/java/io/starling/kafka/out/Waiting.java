@@ -26,7 +26,7 @@ record Waiting(
 
   /** Returns what publishers are told whose events reach Kafka later. */
   static Outlet.Failure deferred(String reason) {
-    return new Outlet.Failure(DEFERRED, reason + "; it gets the event later");
+    return new Outlet.Failure(DEFERRED, reason + "; the event will be delivered to Kafka later");
   }
 
   /** About how much memory it takes. */
@@ -50,7 +50,7 @@ record Waiting(
   /** Tells that it may take hours until Kafka has the event. */
   void tellOfDelay() {
     if (then != null) {
-      then.accept(deferred("Kafka is away"));
+      then.accept(deferred("Kafka is unreachable"));
     }
   }
 }

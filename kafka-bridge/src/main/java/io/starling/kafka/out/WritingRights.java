@@ -35,7 +35,7 @@ public record WritingRights(
       }
       if (allowed.size() > 1) {
         throw new IllegalArgumentException(
-            "client_id has to name a connection: " + String.join(", ", allowed));
+            "set client_id to one of these connections: " + String.join(", ", allowed));
       }
       return allowed.getFirst();
     }

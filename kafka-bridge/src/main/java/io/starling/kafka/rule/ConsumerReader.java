@@ -23,7 +23,7 @@ final class ConsumerReader {
     Fields fields = Fields.of(parts.ofRecords().compile(rule, at), at, findings);
     List<String> topics = fields.texts("topics", List.of());
     if (topics.isEmpty()) {
-      findings.fault(fields.pointer("topics"), "has to name a topic of Kafka");
+      findings.fault(fields.pointer("topics"), "has to list at least one Kafka topic");
     }
     Fields action = fields.section("action");
     parts.choice(

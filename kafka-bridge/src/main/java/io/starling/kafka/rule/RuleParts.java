@@ -71,7 +71,11 @@ final class RuleParts {
           + " or kafka";
     }
     return names.size() > 1 && !known.contains(names.get(1))
-        ? names.getFirst() + "." + names.get(1) + " is not known"
+        ? names.getFirst()
+            + "."
+            + names.get(1)
+            + " is not known; use "
+            + String.join(", ", new TreeSet<>(known))
         : null;
   }
 
@@ -176,7 +180,7 @@ final class RuleParts {
   long number(Fields fields, String name, long usual, long max) {
     long number = fields.number(name, usual);
     if (number < 1 || number > max) {
-      findings.fault(fields.pointer(name), "has to be 1 to " + max);
+      findings.fault(fields.pointer(name), "has to be a number from 1 to " + max);
       return usual;
     }
     return number;
@@ -204,7 +208,7 @@ final class RuleParts {
     String text = fields.text(name, usual);
     T found = meaning.of(text);
     if (found == null) {
-      findings.fault(fields.pointer(name), "cannot be " + text);
+      findings.fault(fields.pointer(name), "'" + text + "' is not a supported value");
       return faulty;
     }
     return found;

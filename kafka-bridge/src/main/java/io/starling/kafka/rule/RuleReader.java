@@ -198,7 +198,9 @@ public final class RuleReader {
             "partition_onwire_limit")) {
       if (options.find(name) != null) {
         findings.warn(
-            options.pointer(name), "has no effect; see kafka.clients.NAME.properties of the node");
+            options.pointer(name),
+            "has no effect; set client properties in kafka.clients.NAME.properties in the node's"
+                + " configuration");
       }
     }
     options.warnOfOthers();

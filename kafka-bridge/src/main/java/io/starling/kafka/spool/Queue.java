@@ -120,7 +120,7 @@ final class Queue implements AutoCloseable {
   /** Adds entries that are under way already, when all others were read. */
   List<Entry> appendRead(List<byte[]> entries) throws IOException {
     if (!isRead()) { // It was opened again, and has what had not arrived.
-      throw new IOException("others are to be read first");
+      throw new IOException("the spool has older events that must be sent first");
     }
     long number = reader.number();
     append(entries);
@@ -161,7 +161,7 @@ final class Queue implements AutoCloseable {
       LOG.atError()
           .addKeyValue("events", lost)
           .setCause(damage)
-          .log("Spooled events for Kafka are lost");
+          .log("spooled events for Kafka are lost");
       damaged.accept(lost);
     }
   }

@@ -89,6 +89,6 @@ class WritingRightsTest {
         """;
     assertThat(connection(SEVERAL, rules, "audit", "bank")).isEqualTo("bank");
     assertThatThrownBy(() -> connection(SEVERAL, rules, "audit", null))
-        .hasMessage("client_id has to name a connection: bank, shop");
+        .hasMessage("set client_id to one of these connections: bank, shop");
   }
 }

@@ -112,13 +112,13 @@ class RuleReaderTest {
     assertThat(String.join("\n", findings.faults("")))
         .contains(
             "there is no realm com.gone",
-            "match: cannot be some",
+            "match: 'some' is not a supported value",
             "headers: has to be an object",
-            "encoding: cannot be bert",
+            "encoding: 'bert' is not a supported value",
             "there is no connection kafka.clients.other",
-            "ack_timeout: has to be 1 to",
-            "topics: has to name a topic",
-            "start: cannot be middle",
+            "ack_timeout: has to be a number from 1 to",
+            "topics: has to list at least one Kafka topic",
+            "start: 'middle' is not a supported value",
             "topic is missing",
             "retain: has to be true or false");
   }

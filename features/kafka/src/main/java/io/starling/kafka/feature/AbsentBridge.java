@@ -33,7 +33,9 @@ final class AbsentBridge implements BrokerBridge {
   }
 
   private static AdminException noKafka() {
-    return new AdminException("no_kafka", "this node has no connection to Kafka: kafka.clients");
+    return new AdminException(
+        "no_kafka",
+        "this node has no connection to Kafka; add one to kafka.clients in its configuration");
   }
 
   @Override

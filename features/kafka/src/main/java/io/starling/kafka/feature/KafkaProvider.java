@@ -29,7 +29,7 @@ public final class KafkaProvider implements FeatureProvider<KafkaSettings> {
   public Map<String, String> exemptions() {
     return Map.of(
         "uses_outbound_policy",
-        "only the configuration names brokers, and they have their own TLS settings",
+        "brokers can be set only in the node's configuration, and have their own TLS settings",
         "backs_off",
         "Kafka's client reconnects by itself, with back-off and jitter");
   }
