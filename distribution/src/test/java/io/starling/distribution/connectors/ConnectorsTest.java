@@ -286,7 +286,7 @@ class ConnectorsTest {
     assertThat(sent.header("Cookie")).isEqualTo("c%5Bowner%5D=boss");
     for (String member : List.of("owner", "Owner[]")) {
       assertThat(error("owned", Map.of("b", Map.of(member, "boss"))).args().toString())
-          .contains("has the name of another parameter");
+          .contains("has the same name as another parameter");
     }
   }
 

@@ -58,7 +58,9 @@ final class ConnectorEdits {
       edit.store(edit.document().with(connector.withKeySalt(keySalt(edit))));
     } else if (edit.action() == Edit.Action.DELETE
         && connector.procedures().stream().anyMatch(Procedure::isWebhook)) {
-      edit.breaks("the consumer of this webhook; starling webhook remove deletes both");
+      edit.breaks(
+          "this webhook's consumer; use starling webhook remove to delete the connector and the"
+              + " consumer together");
     } else if (edit.action() == Edit.Action.DELETE) {
       node.callersOf(edit.document().realm(), connector.uris()).forEach(edit::breaks);
     }

@@ -78,7 +78,7 @@ final class ConnectorReports {
   private static String alarm(Status status, @Nullable WebhookName webhook) {
     String failure = status.subject() + " fail: " + status.detail();
     return webhook == null
-        ? "calls of " + failure
+        ? "calls to " + failure
         : String.join(
             " ",
             "deliveries of " + failure + "; see starling webhook attempts",

@@ -201,7 +201,7 @@ final class WebhookProcedures {
       Uri procedure = connector.document().procedures().getFirst().uri();
       router.join().call(call.realm().uri(), testEvent(procedure, publication), outcome::complete);
       if (outcome.join() instanceof CallOutcome.Failure failure && !attempt.isDone()) {
-        throw AdminException.invalid("the test event has no result: " + failure.text());
+        throw AdminException.invalid("the test event was not sent: " + failure.text());
       }
       return attempt.resultNow().row();
     } finally {

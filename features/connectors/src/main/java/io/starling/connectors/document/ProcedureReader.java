@@ -318,7 +318,8 @@ final class ProcedureReader {
     if (types.size() > 1) {
       used.add(List.of("kwargs", BodyTemplate.CHOICE));
       if (!types.stream().allMatch(BodyTemplate::takesJson)) {
-        section.fault("content_type", "a caller can choose only among JSON and YAML types");
+        section.fault(
+            "content_type", "a list of content types can contain only JSON and YAML types");
       }
     }
     return types.isEmpty() ? List.of("application/json") : types;

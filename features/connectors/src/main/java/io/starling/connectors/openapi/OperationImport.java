@@ -214,7 +214,7 @@ final class OperationImport {
               + style
               + " is not defined for a "
               + in
-              + ", so "
+              + " parameter, so "
               + styles.getFirst()
               + " is used");
       return keys;

@@ -104,7 +104,7 @@ public enum Style {
       for (Object key : members.keySet()) {
         if (others.contains(baseName(key))) {
           throw new IllegalArgumentException(
-              "its field " + baseName(key) + " has the name of another parameter");
+              "its field " + baseName(key) + " has the same name as another parameter");
         }
       }
     }
