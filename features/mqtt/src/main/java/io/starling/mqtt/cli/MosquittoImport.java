@@ -128,7 +128,7 @@ final class MosquittoImport {
   private void beginUser(String name) {
     role = name;
     if (users.putIfAbsent(name, Map.of("username", name)) == null) {
-      warnings.add("the user " + name + " has topics, but no password");
+      warnings.add("the user " + name + " is in the ACL file, but has no password");
     }
   }
 
@@ -144,7 +144,11 @@ final class MosquittoImport {
       throw new IllegalArgumentException("'" + filter + "' is not a topic filter");
     }
     if (filter.contains(Placeholders.AUTHID) || filter.contains(Placeholders.CLIENT_ID)) {
-      throw new IllegalArgumentException("'" + filter + "' would be read as a placeholder");
+      throw new IllegalArgumentException(
+          "'"
+              + filter
+              + "' contains text that Starling would read as a grant placeholder; rename the"
+              + " topic");
     }
     TopicFilter pattern = TopicFilter.of(isPattern ? withPlaceholders(filter) : filter);
     addGrant(who, access, pattern);

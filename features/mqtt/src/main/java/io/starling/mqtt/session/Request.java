@@ -54,7 +54,8 @@ record Request(MqttSession session, MqttMessage message, Topic responseTopic) {
     if (Publications.isReserved(responseTopic)
         || !session.handle().may(Action.PUBLISH, responseTopic.uri())) {
       return request.refuse(
-          WampUris.NOT_AUTHORIZED, "may not publish on the response topic " + responseTopic);
+          WampUris.NOT_AUTHORIZED,
+          "the client may not publish on the response topic " + responseTopic);
     }
     Request open = request.withoutPayload();
     if (!session.handle().reserve(open.memory())) {

@@ -72,7 +72,8 @@ final class ServedProcedures {
       then.accept(new Outcome(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR, "requests need MQTT 5"));
     } else if (pattern == null) {
       then.accept(
-          new Outcome(ReasonCode.TOPIC_FILTER_INVALID, "a procedure cannot have both + and #"));
+          new Outcome(
+              ReasonCode.TOPIC_FILTER_INVALID, "a request filter cannot contain both + and #"));
     } else if (present != null) {
       then.accept(add(wanted, pattern, present));
     } else {

@@ -118,8 +118,8 @@ final class StoredSubscriptions {
         ? null
         : new Outcome(
             ReasonCode.NOT_AUTHORIZED,
-            "the grants allow only part of this filter; a persistent session or a group can use it"
-                + " once all cluster members are known to be upgraded");
+            "the grants allow only part of this filter; persistent sessions and groups cannot use"
+                + " such a filter until all cluster members are upgraded");
   }
 
   private boolean isWide(String filter) {

@@ -26,7 +26,8 @@ class MosquittoImportTest {
         """);
 
     assertThat(converted.errors()).isEmpty();
-    assertThat(converted.warnings()).containsExactly("the user ann has topics, but no password");
+    assertThat(converted.warnings())
+        .containsExactly("the user ann is in the ACL file, but has no password");
     assertThat((List<?>) converted.realm("r", false).get("grants"))
         .map(Object::toString)
         .containsExactly(
