@@ -7,7 +7,7 @@ final class RabbitLosses {
 
   private static final String USE_DURABLE =
       "set durable: true for topics that must not lose events";
-  private static final String FAILED = "an event could not be converted, or no queue took it";
+  private static final String FAILED = "an event could not be converted, or no queue accepted it";
   private static final String SEE_STATUS = "see last_error in starling rabbitmq status";
 
   static final LossCause BUFFER_FULL =
@@ -31,7 +31,7 @@ final class RabbitLosses {
           "rejected",
           "a message could not be published; RabbitMQ keeps it only if its queue has a dead-letter"
               + " exchange",
-          SEE_STATUS + ", and look into the dead-letter queue");
+          SEE_STATUS + ", and check the dead-letter queue");
 
   private RabbitLosses() {}
 }

@@ -49,7 +49,7 @@ public final class RabbitProvider implements FeatureProvider<RabbitSettings> {
   public Map<String, String> exemptions() {
     return Map.of(
         "uses_outbound_policy",
-        "only the configuration names brokers, and they have their own TLS settings");
+        "brokers can be set only in the node's configuration, and have their own TLS settings");
   }
 
   @Override

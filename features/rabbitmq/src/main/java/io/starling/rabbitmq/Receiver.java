@@ -117,7 +117,7 @@ final class Receiver extends Link {
   @Override
   @Nullable String blockage() {
     return refusal == null && inFlight > 0 && System.nanoTime() - batchStart > STALL_NANOS
-        ? "its events have waited for a disk or a subscriber for 30 seconds"
+        ? "a slow disk or subscriber has blocked the queue's messages for 30 seconds"
         : refusal;
   }
 
@@ -174,7 +174,7 @@ final class Receiver extends Link {
       if (!takeBatch(channel, inbox)) {
         long patience = stream == null ? Long.MAX_VALUE : stream.nanosLeft(System.nanoTime());
         if (patience <= 0) {
-          throw rewound("the stream lacks the saved offset");
+          throw rewound("the stream does not contain the saved offset");
         }
         park(patience);
       }
@@ -184,7 +184,7 @@ final class Receiver extends Link {
   /** Moves to the stream's beginning, and returns the failure that makes the entry reconnect. */
   private AmqpException rewound(String reason) {
     progress.moveTo(StreamReading.FIRST);
-    return new AmqpException(reason + ", so it is read from its beginning", false);
+    return new AmqpException(reason + ", so the rule reads the stream from the beginning", false);
   }
 
   private void truncated(long messages) {
@@ -271,7 +271,7 @@ final class Receiver extends Link {
     Long offset = offsetOf(delivery);
     if (stream != null && offset != null && !stream.isNew(offset)) {
       if (stream.isOfAnotherStream(positionAfter(offset, delivery))) {
-        throw rewound("the stream has another message at the saved offset");
+        throw rewound("the stream has a different message at the saved offset");
       }
       return new Pending.Processed(delivery);
     }

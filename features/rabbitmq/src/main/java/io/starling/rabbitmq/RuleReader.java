@@ -74,7 +74,8 @@ final class RuleReader {
   private void checkEntries(Rule rule) {
     int entries = rule.out().size() + rule.in().size();
     if (entries == 0 || entries > ENTRIES_MAX) {
-      findings.fault("", "out and in need 1 to " + ENTRIES_MAX + " entries together");
+      findings.fault(
+          "", "a rule needs 1 to " + ENTRIES_MAX + " entries in total in 'out' and 'in'");
     }
     List<String> queues = rule.in().stream().map(Rule.In::queue).toList();
     for (int i = 0; i < queues.size(); i++) {
@@ -141,7 +142,7 @@ final class RuleReader {
       if (!known.contains(name)) {
         findings.fault(
             Compiler.pointer(fields.pointer("properties"), name),
-            "is not a property; " + Suggestion.of(name, known).orElse("put it into headers"));
+            "is not an AMQP property; " + Suggestion.of(name, known).orElse("put it into headers"));
       }
     }
     return new Rule.Template(

@@ -193,7 +193,7 @@ final class Rules implements DocumentHandler<Rule> {
           "the isolation of the realm "
               + rule.realm()
               + ", which was recreated after the rule was loaded (run 'starling rabbitmq load' to"
-              + " give it the rule)");
+              + " apply the rule to the new realm)");
     }
     String conflict = QueueConflicts.of(rule, documents.all(), settings);
     if (call == null && conflict != null) { // A file must not keep the node from starting.

@@ -140,7 +140,10 @@ final class Sender extends Link {
   void finish() {
     long left = buffer.close();
     if (!entry.isDurable() && left > 0) {
-      rule.lost(RabbitLosses.STOPPED, left, entry.topic() + ": events were waiting at a stop");
+      rule.lost(
+          RabbitLosses.STOPPED,
+          left,
+          entry.topic() + ": events were still waiting when the rule stopped");
     }
   }
 
@@ -294,7 +297,7 @@ final class Sender extends Link {
   // --------------------------------------------------------------------------------- failures
 
   private void refused(Entry<Item> item) throws InterruptedException {
-    String reason = "RabbitMQ has not accepted it; a queue may be full or unavailable";
+    String reason = "RabbitMQ has not accepted the message; a queue may be full or unavailable";
     if (entry.onNack() == Rule.OnNack.FAIL) {
       failed(item, reason);
       return;
