@@ -36,7 +36,8 @@ final class Admission {
     InetAddress address = Cidr.address(origin.address() == null ? "127.0.0.1" : origin.address());
     if (!endpoint.requireIp().isEmpty()
         && endpoint.requireIp().stream().noneMatch(network -> network.contains(address))) {
-      throw ApiError.invalid("the endpoint accepts no requests from " + address.getHostAddress());
+      throw ApiError.invalid(
+          "the endpoint does not accept requests from " + address.getHostAddress());
     }
     if (endpoint.requireTls() && !exchange.scheme().equals("https")) {
       throw ApiError.invalid("the endpoint accepts requests only over HTTPS");

@@ -17,8 +17,9 @@ import org.jspecify.annotations.Nullable;
 public record EndpointSettings(
     @Key(
             doc =
-                "Whether a request calls a procedure, publishes an event that it describes, or"
-                    + " is itself published as an event.")
+                "A `caller` calls the procedure that the request names, and a `publisher` publishes"
+                    + " the event in the request's body. A `webhook` publishes the whole request as"
+                    + " an event.")
         Type type,
     @Key(doc = "URL path, such as `/call`.") String path,
     @Key(doc = "Realm of the calls or events.") String realm,

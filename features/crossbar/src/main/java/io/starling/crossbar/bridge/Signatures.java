@@ -37,7 +37,7 @@ final class Signatures {
     String signed = key + timestamp + integer(query, "seq") + integer(query, "nonce");
     String signature = parameter(query, "signature");
     if (!key.equals(endpoint.key())) {
-      throw denied("the key is not known");
+      throw denied("the request names an unknown signing key");
     }
     byte[] expected = hmac("HmacSHA256", secret, signed, body);
     // Many Base64url encoders omit the padding.

@@ -42,7 +42,8 @@ public final class Importer {
     Report report = new Report(file.toString(), text);
     Section root = Section.root(document, report);
     if (!root.has("workers")) {
-      throw report.invalid("", "has no key workers, so it is not a Crossbar.io node configuration");
+      throw report.invalid(
+          "", "has no 'workers' key, so it is not a Crossbar.io node configuration");
     }
     Path folder = Objects.requireNonNullElse(file.getParent(), Path.of(""));
     ImportedNode node = new ImportedNode(folder, environment);

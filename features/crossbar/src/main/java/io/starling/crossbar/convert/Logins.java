@@ -131,7 +131,8 @@ final class Logins {
       Section principal = principals.section(name);
       if (!ImportedRealm.isUsableName(name)) {
         principal.omit(
-            "the principal " + name + ", whose name is reserved or has a slash", "Rename it.");
+            "the principal " + name + ", because its name is reserved or contains a slash",
+            "Rename it.");
         continue;
       }
       String role = principal.text("role", defaultRole);
@@ -156,7 +157,7 @@ final class Logins {
     ImportedUser merged = present == null ? user : present.merge(user);
     if (merged == null) {
       principal.omit(
-          "a second principal named " + user.name() + ", with another role or secret",
+          "a second principal named " + user.name() + ", with a different role or secret",
           "A user has one role, one password and one set of keys in a realm. Rename the principal,"
               + " or make both the same.");
       return false;

@@ -17,7 +17,10 @@ record Permission(Section source, String uri, MatchPolicy match, Set<String> all
     Set<String> allowed = allowed(entry, version);
     String uri = entry.text("uri");
     if (uri.contains("..") && uri.contains("<")) {
-      throw entry.invalid("uri", "has a named component; replace it with an empty one, as in a..c");
+      throw entry.invalid(
+          "uri",
+          "combines an empty component with a named one such as <id>; use only empty components, as"
+              + " in a..c");
     }
     if (entry.has("match") || !uri.contains("*")) {
       return new Permission(entry, uri, match(entry, MatchPolicy.EXACT), allowed);
@@ -56,7 +59,8 @@ record Permission(Section source, String uri, MatchPolicy match, Set<String> all
     if (entry.has("validate")) {
       entry.omit(
           "validate",
-          "payload validation, so this permission allows no calls or publications",
+          "payload validation. To be safe, the converted permission allows no calls or"
+              + " publications",
           "Describe the payloads in a contract (docs/contracts.md), and then add the grants.");
       allowed.removeAll(Set.of(Rule.CALL, Rule.PUBLISH));
     }

@@ -174,9 +174,9 @@ final class Permissions {
     entry
         .source()
         .note(
-            "Crossbar.io matches no URI with \""
+            "this permission was left out, because \""
                 + entry.uri()
-                + "\", so this permission was left out");
+                + "\" matches no URI in Crossbar.io");
   }
 
   private void add(Set<String> allowed, String uri, MatchPolicy match) {

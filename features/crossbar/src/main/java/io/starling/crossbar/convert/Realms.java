@@ -43,8 +43,9 @@ final class Realms {
     if (!node.addRealm(realm)) {
       section.omit(
           "a second realm named " + realm.name(),
-          "Crossbar.io workers have separate realms, but realm names must be unique in Starling."
-              + " Rename the realm, or move this worker's transports to the first worker.");
+          "Another worker already defines this realm, and Starling needs unique realm names. To"
+              + " keep the two realms separate, rename one. To merge them, move this worker's"
+              + " transports to the other worker.");
       return null;
     }
     section.skip("id");
@@ -72,7 +73,7 @@ final class Realms {
                 && !name.contains(","));
     if (!isUsable) {
       role.omit(
-          "the role " + name + ", whose name is reserved or has a slash or comma",
+          "the role " + name + ", because its name is reserved or contains a slash or a comma",
           "Rename the role.");
       return;
     }
@@ -80,7 +81,7 @@ final class Realms {
       throw role.invalid("authorizer", "cannot be combined with permissions");
     }
     if (!realm.addRole(name, rules(role))) {
-      throw role.invalid("name", "repeats the name of another role");
+      throw role.invalid("name", "is already used by another role");
     }
     if (role.has("authorizer")) {
       realm.addAuthorizer(name, uri(role, "authorizer"));
@@ -115,12 +116,14 @@ final class Realms {
       int limit = Math.min(history.number("limit", usualLimit), 100_000_000);
       Mapping converted = pattern(history, new Mapping());
       if (limit == 0 && !isDurable) {
-        history.note("this history keeps no events, and was left out");
+        history.note("this event history was left out, because its limit is 0");
       } else if (seen.add(converted.toYaml())) {
         realm.addHistory(converted.with("events", limit).with("durable", isDurable ? true : null));
       }
       if (isDurable) {
-        history.note("this durable history starts empty, and keeps events for 7 days");
+        history.note(
+            "Crossbar.io's stored events are not imported. The new durable history starts empty,"
+                + " and keeps events for 7 days");
       }
     }
     readQueues(store, realm);
@@ -131,15 +134,15 @@ final class Realms {
     for (Section queue : store.sections("call-queue")) {
       int limit = queue.number("limit", QUEUE_LIMIT);
       if (!seen.add(pattern(queue, new Mapping()).toYaml())) {
-        throw queue.invalid("uri", "repeats the URI of another call queue");
+        throw queue.invalid("uri", "is already used by another call queue");
       }
       realm.addPolicy(
           pattern(queue, Mapping.of("name", "call-queue-" + seen.size()))
               .with("wait", "1h")
               .with("max_waiting", limit == 0 ? null : Math.min(limit, QUEUE_MAX)));
       queue.note(
-          "queued calls also wait while there is no callee, for up to an hour"
-              + " (docs/call-policies.md)");
+          "this call queue became a call policy. Unlike in Crossbar.io, a call waits for up to an"
+              + " hour even if no callee is registered (docs/call-policies.md)");
     }
   }
 
@@ -147,7 +150,7 @@ final class Realms {
     MatchPolicy match = Permission.match(entry, MatchPolicy.EXACT);
     String uri = entry.text("uri");
     if (!Uri.of(uri).isValid(match.rule(false))) {
-      throw entry.invalid("uri", "is not a valid URI for the match " + match.wireName());
+      throw entry.invalid("uri", "is not a valid URI for match: " + match.wireName());
     }
     return converted.with("uri", uri).with("match", match.wireName());
   }

@@ -192,8 +192,8 @@ final class Transports {
           .omit(
               "allowed_origins",
               "different origins for the paths of one transport",
-              "The listener admits only the origins that all paths allow. Use one transport for"
-                  + " each path.");
+              "The listener admits only the origins that all paths allow. To keep different"
+                  + " origins, use one transport for each path.");
     }
   }
 

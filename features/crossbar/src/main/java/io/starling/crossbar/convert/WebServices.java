@@ -121,18 +121,18 @@ final class WebServices {
       service.omit(
           "the static folder "
               + directory
-              + ", in which the service at "
+              + ", because the service at "
               + covered
-              + " hides a file or folder",
+              + " hides one of its files or folders",
           "Starling would serve the hidden file or folder. Move it out of the folder,"
               + " and import again.");
       return;
     }
     if (Path.of("").toAbsolutePath().startsWith(directory.toAbsolutePath().normalize())) {
       service.note(
-          "the working directory is served at "
+          "anyone can download the working directory's files at "
               + path
-              + ", so save the output in a hidden folder or elsewhere");
+              + "; save the converted configuration outside it, or in a hidden folder");
     }
     Section options = service.section("options");
     options.ignoreTuning("cache_timeout", "mime_types", "allow_cross_origin");
