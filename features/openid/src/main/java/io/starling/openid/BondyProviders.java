@@ -48,7 +48,7 @@ record BondyProviders(List<Map<String, Object>> documents, List<String> notes) {
     document.putIfAbsent("groups_claim", "roles");
     notes.add(
         name
-            + ": only the roles in role_mapping become groups; list the pages that log in as"
+            + ": only the roles in role_mapping become groups. Add your application's pages to"
             + " return_urls");
     documents.add(document);
   }
@@ -70,7 +70,8 @@ record BondyProviders(List<Map<String, Object>> documents, List<String> notes) {
             name
                 + ": "
                 + key
-                + " is now name_claim, because the authid is made of the issuer and sub");
+                + " was converted to name_claim, which sets only the displayed name; Starling"
+                + " derives the authid from the issuer and the sub claim");
       }
       case "ticket_expiry_secs" -> document.put("max_lifetime", value + "s");
       case String _ when ProviderReader.UNSUPPORTED.containsKey(key) ->

@@ -83,7 +83,7 @@ final class BrowserLogins implements CookieLogins {
       BrowserLogin login = table.find(realm, BrowserLogin.idOf(value.group(2)));
       ProviderSettings provider = login == null ? null : validity.providerOf(login);
       if (login == null && isYoung(Long.parseLong(value.group(1)))) {
-        refusal = TokenException.early("this node does not know the cookie's login");
+        refusal = TokenException.early("the login in this cookie is unknown on this node");
       } else if (login != null
           && provider != null
           && provider.cookie().name(name).equals(prefix + name)) {
@@ -104,7 +104,8 @@ final class BrowserLogins implements CookieLogins {
   private boolean admit(Uri realm, String id, Consumer<Login> then) throws TokenException {
     if (!olderNodes.areRuledOut()) {
       olderNodes.ruleOutSoon();
-      throw TokenException.pending("a cluster member may run a version without browser logins");
+      throw TokenException.pending(
+          "browser logins are unavailable until all cluster members are known to support them");
     }
     return sessions.admit(realm, id, then);
   }

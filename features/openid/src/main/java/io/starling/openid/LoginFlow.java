@@ -54,7 +54,7 @@ record LoginFlow(LoginValidity validity, BrowserLogins logins, LoginSecret secre
       throw new ApiError(
           400,
           "invalid_state",
-          "this login has expired, is already complete, or was begun in another browser or at"
+          "this login has expired, is already complete, or was started in another browser or on"
               + " another host name; log in again");
     }
     requireUpgradedCluster();
@@ -160,9 +160,9 @@ record LoginFlow(LoginValidity validity, BrowserLogins logins, LoginSecret secre
 
   private static ApiError notUpgraded() {
     return ApiError.busy(
-        "browser logins are refused until all nodes of the cluster are upgraded and have confirmed"
-            + " it, because an older node would pass the login cookie on to APIs; the router's log"
-            + " names the nodes");
+        "browser logins are refused until all nodes are upgraded and reachable, because an older"
+            + " node would forward the login cookie to APIs. The router's log lists the missing"
+            + " nodes");
   }
 
   /** Fails early, because a page whose sessions are all refused would log in again forever. */

@@ -62,7 +62,8 @@ record LogoutFlow(LoginValidity validity, BrowserLogins logins, Logouts logouts)
           403,
           "origin_not_allowed",
           "null".equals(origin)
-              ? "the web page hides its origin, as a form does with Referrer-Policy: no-referrer"
+              ? "the web page hides its origin; if it submits a form, it must not use"
+                  + " Referrer-Policy: no-referrer"
               : "the web page's origin is not in the provider's return_urls");
     }
   }

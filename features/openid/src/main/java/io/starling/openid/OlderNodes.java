@@ -176,7 +176,9 @@ final class OlderNodes {
           } catch (RuntimeException failure) {
             LOG.atWarn()
                 .addKeyValue("error", FailureText.of(failure))
-                .log("browser logins wait, because the nodes' versions were not checked; retrying");
+                .log(
+                    "cannot check the other nodes' versions, so browser logins are unavailable;"
+                        + " retrying");
           }
         });
   }
@@ -220,7 +222,9 @@ final class OlderNodes {
     if (!unconfirmed.containsAll(now)) {
       LOG.atWarn()
           .addKeyValue("nodes", now)
-          .log("browser logins wait until these nodes are upgraded and up, or leave the cluster");
+          .log(
+              "browser logins are unavailable until these nodes run the current version or are"
+                  + " removed from the cluster");
     }
     unconfirmed = now;
     areRuledOut = now.isEmpty();

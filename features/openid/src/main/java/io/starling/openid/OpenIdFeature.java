@@ -245,7 +245,7 @@ final class OpenIdFeature implements Feature, DocumentHandler<ProviderSettings> 
     } catch (RuntimeException failure) {
       LOG.atWarn()
           .addKeyValue("error", FailureText.of(failure))
-          .log("logins that openid.remember no longer allows were not removed");
+          .log("cannot remove the remembered logins that openid.remember no longer allows");
     }
   }
 

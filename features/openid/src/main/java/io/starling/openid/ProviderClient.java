@@ -175,8 +175,8 @@ final class ProviderClient {
                 URI.create(issuer.replaceFirst("/$", "") + "/.well-known/openid-configuration")));
     if (!found.issuer().equals(issuer)) {
       throw new IOException(
-          "its discovery document names another issuer; the two must be equal, including a final"
-              + " slash");
+          "its discovery document names a different issuer; set issuer to exactly that value,"
+              + " including any trailing slash");
     }
     URI _ = http.checked(found.authorization());
     URI _ = http.checked(found.token());
@@ -253,7 +253,7 @@ final class ProviderClient {
       // Reported like any other unusable response.
     }
     throw new IOException(
-        "its user info endpoint did not describe the user, and responded with status "
+        "its UserInfo endpoint returned no valid claims for the user, with status "
             + response.status());
   }
 

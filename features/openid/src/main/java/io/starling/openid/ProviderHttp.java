@@ -86,7 +86,7 @@ final class ProviderHttp implements AutoCloseable {
   URI checked(URI url) throws IOException {
     if (WebUrls.parse(url.toString()) == null || !(settings.allowHttp() || WebUrls.isSecure(url))) {
       throw new IOException(
-          "one of its addresses is not an https URL; see security.oauth2.allow-http");
+          "one of its endpoints is not an https URL; see security.oauth2.allow-http");
     }
     return url;
   }

@@ -36,7 +36,8 @@ final class ProviderReader {
   static final Map<String, String> UNSUPPORTED =
       Map.of(
           "authid_claim",
-              "the authid is always made of the issuer and sub; name_claim sets the displayed name",
+              "the authid is always derived from the issuer and the sub claim; name_claim sets the"
+                  + " displayed name",
           "auto_provision", "users of a provider are never stored; grant permissions to groups",
           "role_claim_fallback", "name one claim in groups_claim",
           "ticket_expiry_secs", "set max_lifetime instead",
@@ -107,7 +108,9 @@ final class ProviderReader {
     if (!redirect.equals(INVALID_URL) && !redirect.getRawPath().endsWith("/callback")) {
       reading
           .findings()
-          .warn("/redirect_uri", "should lead to /openid/REALM/NAME/callback on a listener");
+          .warn(
+              "/redirect_uri",
+              "should be the URL of /openid/REALM/NAME/callback on one of the router's listeners");
     }
     String prompt = text("prompt");
     if (prompt != null && !PROMPTS.contains(prompt)) {

@@ -39,7 +39,7 @@ record ProviderTokens(ProviderSettings provider, Issuers keys, TokenVerifier ver
     }
     String subject = token.subject();
     if (subject == null || subject.isEmpty() || subject.length() > SUBJECT_MAX) {
-      throw new TokenException("it has no valid sub");
+      throw new TokenException("it has no valid sub claim");
     }
     return token;
   }
@@ -72,7 +72,7 @@ record ProviderTokens(ProviderSettings provider, Issuers keys, TokenVerifier ver
       throw new TokenException("it is not a logout token");
     }
     if (token.subject() == null && token.text("sid") == null) {
-      throw new TokenException("it has neither sub nor sid");
+      throw new TokenException("it has neither a sub nor a sid claim");
     }
     return token;
   }

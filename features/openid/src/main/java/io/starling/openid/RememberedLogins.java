@@ -135,7 +135,7 @@ final class RememberedLogins implements LoginCookieHeaders.Issuer {
       LOG.atWarn()
           .addKeyValue("realm", login.realm())
           .addKeyValue("error", FailureText.of(failure))
-          .log("a login was not remembered");
+          .log("cannot save a login for openid.remember; the user will have to log in again");
     }
   }
 

@@ -198,7 +198,8 @@ class LoginFlowTest {
     site.load(Map.of("issuer", site.provider.issuer() + "/"));
 
     assertThat(site.browser().send("GET", Site.PATH + "login").statusCode()).isEqualTo(502);
-    assertThat(site.admin("openid.status", Site.REALM).toString()).contains("names another issuer");
+    assertThat(site.admin("openid.status", Site.REALM).toString())
+        .contains("names a different issuer");
   }
 
   @Test

@@ -19,7 +19,7 @@ class OlderNodesTest {
 
   private static void assertWaitsForTheUpgrade(HttpResponse<String> response) {
     assertThat(response.statusCode()).isEqualTo(503);
-    assertThat(response.body()).contains("until all nodes of the cluster are upgraded");
+    assertThat(response.body()).contains("until all nodes are upgraded");
     assertThat(response.headers().allValues("Set-Cookie")).isEmpty();
   }
 
