@@ -109,7 +109,8 @@ record PolicyExplainer(CallPolicies policies, SecurityDirectory directory) imple
             .collect(Collectors.toMap(variant -> variant, variant -> weight(split, variant)));
     if (weights.isEmpty()) {
       notes.add(
-          "no callee has a weighted label, so calls go to callees that the policy does not name");
+          "no callee has a label with a weight above 0, so calls go to callees whose labels are not"
+              + " in the policy");
       return Set.of(Split.OTHERS);
     }
     if (split.sticky() == Split.Sticky.USER) {
