@@ -10,9 +10,8 @@ public record ContractSettings(
             min = "1MiB",
             max = "512MiB",
             doc =
-                "Memory for [validating](contracts.md#validate-messages) one message. A"
-                    + " message counts as a violation if it needs more than this, or more than"
-                    + " a 16th of the heap.")
+                "Memory for [validating](contracts.md#validate-messages) one message. It is capped"
+                    + " at a 16th of the heap. A message that needs more counts as a violation.")
         int checkSize) {
 
   /** Returns the bytes that validating one message may take. */

@@ -69,7 +69,7 @@ record ValidationEdits(
     return uris.stream()
         .filter(uri -> TopicTemplate.of(uri).overlaps(TopicTemplate.of(rule.uri())))
         .findFirst()
-        .map(template -> "write " + template + ", as its contract does")
+        .map(template -> "use " + template + ", which is the URI in the contract")
         .or(() -> Suggestion.of(rule.uri(), uris));
   }
 

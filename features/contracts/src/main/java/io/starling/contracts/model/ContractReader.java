@@ -156,9 +156,13 @@ public final class ContractReader {
         (name, schema) -> {
           String pointer = Compiler.pointer(at + "/parameters", name);
           if (!names.contains(name)) {
-            findings.fault(pointer, "the topic's URI has no {" + ValueSchema.brief(name) + "}");
+            findings.fault(
+                pointer, "the topic's URI has no parameter {" + ValueSchema.brief(name) + "}");
           } else if (!"string".equals(Values.object(schema).getOrDefault("type", "string"))) {
-            findings.fault(pointer + "/type", "a URI parameter is always a string; use a pattern");
+            findings.fault(
+                pointer + "/type",
+                "a URI parameter is always a string; restrict its values with the keyword"
+                    + " 'pattern'");
           }
         });
     return new Topic(

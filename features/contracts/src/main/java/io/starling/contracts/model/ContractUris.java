@@ -45,7 +45,8 @@ final class ContractUris {
     if (uri.text().length() > LENGTH_MAX) {
       findings.fault(at, "is longer than " + LENGTH_MAX + " characters");
     } else if (UriPatterns.hasStar(uri.text())) {
-      findings.fault(at, "'*' matches only a literal '*'; in a topic, write a parameter: {name}");
+      findings.fault(
+          at, "'*' matches only a literal '*'; in a topic, use a parameter such as {name}");
     } else if (!uri.components().stream().allMatch(ContractUris::isComponent)) {
       findings.fault(
           at,

@@ -59,7 +59,7 @@ final class ExampleValidation {
 
   private void requireObject(@Nullable Object schema, String at) {
     if (!"object".equals(Values.object(schema).getOrDefault("type", "object"))) {
-      findings.fault(at + "/type", "expected object, with a property for each argument");
+      findings.fault(at + "/type", "must be 'object', with a property for each argument");
     }
   }
 
@@ -83,7 +83,7 @@ final class ExampleValidation {
       check(error.details(), example.details(), at + "/details");
     }
     if (example.document().containsKey("result")) {
-      findings.fault(at + "/result", "an example has either a result or an error");
+      findings.fault(at + "/result", "an example cannot have both a result and an error");
     }
   }
 
@@ -92,7 +92,7 @@ final class ExampleValidation {
       if (example.parameters().get(name) instanceof String value) {
         check(topic.parameters().get(name), value, at + "/parameters/" + name);
       } else {
-        findings.fault(at, "expected parameters." + name + ": a string");
+        findings.fault(at, "the example needs a string in parameters." + name);
       }
     }
     check(topic.payload(), example.payload(), at + "/payload");

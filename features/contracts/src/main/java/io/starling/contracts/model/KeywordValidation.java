@@ -105,7 +105,9 @@ final class KeywordValidation {
         yield Values.areStrings(value) ? null : "expected a list of names";
       }
       case "exclusiveMinimum", "exclusiveMaximum" ->
-          value instanceof Boolean ? "expected the limit itself, as in " + keyword + ": 0" : null;
+          value instanceof Boolean
+              ? "expected a number instead of true or false, as in " + keyword + ": 0"
+              : null;
       case "items" ->
           value instanceof List ? "expected one schema; write a tuple as prefixItems" : null;
       default ->

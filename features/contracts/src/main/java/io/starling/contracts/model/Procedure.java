@@ -33,7 +33,13 @@ public record Procedure(
           positional.isEmpty()
               ? "only keyword arguments"
               : "only the positional arguments " + String.join(", ", positional);
-      return Violation.at("", "expected " + expected + ", found " + args.size() + " positional");
+      return Violation.at(
+          "",
+          "expected "
+              + expected
+              + ", found "
+              + args.size()
+              + (args.size() == 1 ? " positional argument" : " positional arguments"));
     }
     for (String name : positional.subList(0, args.size())) {
       if (kwargs.containsKey(name)) {

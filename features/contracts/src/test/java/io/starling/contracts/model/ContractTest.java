@@ -44,14 +44,14 @@ class ContractTest {
           minLength: 1            | $id: other                | is not supported
           minLength: 1            | minLenght: 1              | did you mean 'minLength'?
           minLength: 1            | required: true            | add the field's name to the list 'required' of its object
-          minimum: 1              | exclusiveMinimum: true    | expected the limit itself
+          minimum: 1              | exclusiveMinimum: true    | expected a number instead of true or false
           items: {$ref: '#/types/Item'} | items: [{type: string}] | write a tuple as prefixItems
-          details: {properties    | details: {type: string, properties | /details/type (line 40): expected object
+          details: {properties    | details: {type: string, properties | /details/type (line 40): must be 'object'
           sku: {type: string}     | sku: string               | expected a JSON Schema
           ^[a-z0-9]+$             | (a)\\1                    | pattern that is not supported
           orders.{customer}:      | orders.*:                 | '*' matches only a literal '*'
           orders.{customer}:      | orders.c{customer}:       | is not the whole component
-          orders.{customer}:      | orders.{client}:          | the topic's URI has no {customer}
+          orders.{customer}:      | orders.{client}:          | the topic's URI has no parameter {customer}
           shop.orders.place:      | shop.{id}.place:          | only topics can have URI parameters
           shop.orders.place:      | wamp.session.get:         | is reserved for the router
           state: open}            | state: lost}              | /state: expected "open" or "paid" or "shipped"
