@@ -20,7 +20,8 @@ public record GraphqlSettings(
     @Key(
             fallback = "[]",
             doc =
-                "Further paths, each as `PATH=REALM` or `PATH=REALM/SCHEMA`, such as `/api=shop`.")
+                "Additional paths, each as `PATH=REALM` or `PATH=REALM/SCHEMA`, such as"
+                    + " `/api=shop`.")
         List<String> aliases,
     @Key(
             fallback = "1MiB",

@@ -174,7 +174,11 @@ final class Calls {
         fields.get(i).value().complete(values.get(i));
       }
     } else {
-      String message = batch.uri() + " must return a list of " + fields.size() + " values";
+      String message =
+          batch.uri()
+              + " must return a list of "
+              + fields.size()
+              + " values, one for each item in the batch";
       fail(batch, Failure.of(WampUris.INVALID_ARGUMENT, message));
     }
   }

@@ -161,7 +161,7 @@ final class Directives {
         case PUBLISH -> publish();
         case EVENTS -> events();
         default -> {
-          reportUnused(_ -> false, "remove it");
+          reportUnused(_ -> false, "remove the argument");
           yield new Binding.Position();
         }
       };

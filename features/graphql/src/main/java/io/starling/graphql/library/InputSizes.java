@@ -60,7 +60,11 @@ final class InputSizes {
     for (InputValueDefinition input : Nodes.all(schema, InputValueDefinition.class)) {
       total += Math.max(sizes.ofOmitted(input), sizes.ofEmptyObject(typeOf(input)));
       if (total > SCHEMA_MAX) {
-        throw error(input, "brings the schema's inputs to more than " + SCHEMA_MAX + " values");
+        throw error(
+            input,
+            "makes the schema's inputs exceed the limit of "
+                + SCHEMA_MAX
+                + " required and default values");
       }
     }
     return largest;
