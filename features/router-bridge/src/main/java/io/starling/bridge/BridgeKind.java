@@ -112,6 +112,8 @@ final class BridgeKind implements DocumentKind<StoredBridge> {
     }
     return stored.content().bridge().isEnabled() || stored.isPaused()
         ? List.of()
-        : List.of("it is running although its document has enabled: false; pause or resume it");
+        : List.of(
+            "the bridge is running, although its document has enabled: false; pause the bridge to"
+                + " stop it, or resume it to clear this warning");
   }
 }

@@ -26,7 +26,7 @@ final class BridgeLosses {
       LossCause.live(
           "unrepresentable",
           "the payload cannot be encoded as MessagePack",
-          "publish only values that MessagePack has");
+          "publish only values that MessagePack can represent");
   static final LossCause HOP_LIMIT =
       LossCause.live(
           "hop_limit", "the event had crossed eight bridges", "shorten the chain of bridges");
@@ -36,27 +36,27 @@ final class BridgeLosses {
           "a durable event cannot be encoded, or had crossed eight bridges",
           "see last_loss in starling bridge status --json, and set dead_letter");
   static final LossCause SKIPPED =
-      LossCause.durable("skipped", "an operator ran bridge skip", "set dead_letter to keep them");
+      LossCause.durable(
+          "skipped", "an operator ran bridge skip", "set dead_letter to keep refused events");
   static final LossCause REALM_DELETED =
       LossCause.durable(
           "realm_deleted",
-          "the realm was deleted with events that had not crossed",
-          "wait until the backlog has crossed before you delete a realm");
+          "the realm was deleted before its events were forwarded",
+          "wait until the bridge's backlog is empty before you delete a realm");
 
   static final LossCause REMOTE_REALM_REPLACED =
       LossCause.durable(
           "remote_realm_replaced",
-          "the remote realm was deleted or rebuilt, with any events that waited there; their number"
-              + " is unknown, so each replacement counts as one",
-          "have the remote side publish the events of the outage again");
+          "the remote realm was deleted or rebuilt, so any events that waited there are lost. Their"
+              + " number is unknown, so this counts as one loss",
+          "on the remote side, republish the events from the time of the outage");
 
   static final LossCause REMOTE_HISTORY_DELETED =
       LossCause.durable(
           "remote_history_deleted",
-          "the remote history was deleted, so events may be lost: any that waited there, and any"
-              + " that were published before it was created again; each deletion counts as at"
-              + " least one",
-          "if the remote side published events in that time, have it publish them again");
+          "the remote history was deleted. Events that waited in it, or were published before it"
+              + " was recreated, are lost. Each deletion counts as at least one loss",
+          "on the remote side, republish any events from that time");
 
   private BridgeLosses() {}
 }

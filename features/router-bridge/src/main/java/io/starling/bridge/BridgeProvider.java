@@ -40,7 +40,8 @@ public final class BridgeProvider implements FeatureProvider<BridgeSettings> {
   public Map<String, String> exemptions() {
     return Map.of(
         "uses_outbound_policy",
-        "only the master realm loads bridges, and each has its own proxy and TLS settings");
+        "only the master realm can load bridges, and each bridge has its own proxy and TLS"
+            + " settings");
   }
 
   @Override

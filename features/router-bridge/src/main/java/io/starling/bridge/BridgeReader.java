@@ -88,7 +88,8 @@ final class BridgeReader {
       findings.fault("", "realms is missing; list the realms to bridge");
     }
     if (realms.stream().map(SpanDocument::realm).distinct().count() < realms.size()) {
-      findings.fault("/realms", "lists a realm twice; use a second bridge for the other one");
+      findings.fault(
+          "/realms", "lists a realm twice; move one of the two entries to a second bridge");
     }
     return findings.hasFaults()
         ? null
@@ -112,7 +113,7 @@ final class BridgeReader {
             .replaceFirst(path -> Matcher.quoteReplacement(Harmless.path(path.group())))
             .replaceFirst("(?s)\\?.+", "?(hidden)");
     if (!url.matches("(ws|wss|rs|rss)://.+")) {
-      findings.fault(at, shown + " is not ws://, wss://, rs:// or rss://");
+      findings.fault(at, shown + " must start with ws://, wss://, rs:// or rss://");
     } else if (!hasHost(url)) {
       findings.fault(at, shown + " is not a valid URL with a host");
     } else if (url.matches("[a-z]+://[^/?#]*@.*")) {
@@ -159,7 +160,7 @@ final class BridgeReader {
     String certificate = tls.text("certificate", "");
     String key = tls.text("key", "");
     if (certificate.isEmpty() != key.isEmpty()) {
-      findings.fault(tls.pointer(), "certificate and key need each other; set both or neither");
+      findings.fault(tls.pointer(), "set both certificate and key, or neither");
     }
     return certificate.isEmpty()
         ? Optional.empty()
@@ -186,7 +187,7 @@ final class BridgeReader {
     List<Share> procedures =
         each(object, "procedures", at, (share, place) -> share(share, place).procedure());
     if (topics.isEmpty() && procedures.isEmpty()) {
-      findings.fault(at, "has neither topics nor procedures, so nothing would cross");
+      findings.fault(at, "has neither topics nor procedures, so nothing would be forwarded");
     }
     return new SpanDocument(
         Uri.of(uri), remote, former, logins, List.copyOf(secrets), runAs, topics, procedures);

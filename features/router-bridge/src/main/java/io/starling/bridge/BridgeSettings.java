@@ -16,8 +16,8 @@ public record BridgeSettings(
             min = "64KiB",
             max = "1GiB",
             doc =
-                "Memory for events that wait for a slow connection, for each entry of a bridge's"
-                    + " `topics`. Further events are lost, unless they are durable.")
+                "Memory for events that wait for a slow connection, per entry in a bridge's"
+                    + " `topics`. When it is full, new events are lost unless they are durable.")
         ByteSize backlog,
     @Key(
             fallback = "10s",
@@ -30,7 +30,7 @@ public record BridgeSettings(
             fallback = "5s",
             min = "100ms",
             max = "1h",
-            doc = "Time without progress after that ping, after which a bridge reconnects.")
+            doc = "How long a bridge waits for any progress after a ping before it reconnects.")
         Duration pingTimeout) {
 
   public BridgeSettings {

@@ -155,7 +155,7 @@ final class EventCrossing implements Crossing, EventHandler {
     }
     if (evicted > 0) {
       LossCause cause = entry.gapCause.apply(outbox.position());
-      gap(cause, event.topic(), evicted, "deleted from the history before they crossed");
+      gap(cause, event.topic(), evicted, "deleted from the history before they were forwarded");
     }
   }
 
@@ -194,7 +194,7 @@ final class EventCrossing implements Crossing, EventHandler {
   @Override
   public void discarded(Event event) {
     if (durability == null && !way.to().hasSeen(event.details().attributes())) {
-      lose(BridgeLosses.DISCONNECTED, event, "still waiting at a disconnect");
+      lose(BridgeLosses.DISCONNECTED, event, "still waiting when the connection closed");
     }
   }
 

@@ -145,8 +145,7 @@ final class InnerConnection implements Connector, Transport, LocalClient.Receive
 
   @Override
   public EncodedMessage encode(Message message) {
-    throw new UnsupportedOperationException(
-        "only for resumable sessions, which this connection does not support");
+    throw new UnsupportedOperationException("this connection does not support resumable sessions");
   }
 
   @Override

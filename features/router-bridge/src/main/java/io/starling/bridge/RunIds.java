@@ -72,7 +72,8 @@ final class RunIds {
       LOG.atWarn()
           .addKeyValue("error", full.getMessage())
           .log(
-              "cannot save the run id, by which bridges tell this cluster from a copy of its disk");
+              "cannot save the run id; bridges may not detect a cluster that was cloned from this"
+                  + " disk");
     }
   }
 

@@ -25,7 +25,9 @@ final class ShareReader {
     Delivery delivery = delivery();
     if (delivery == Delivery.RETAINED && direction == Direction.BOTH) {
       findings.fault(
-          fields.pointer("retain"), "needs one direction, or the sides would overwrite each other");
+          fields.pointer("retain"),
+          "needs direction 'in' or 'out'; with 'both', the two sides would overwrite each other's"
+              + " retained events");
     }
     boolean isLiveByDefault = delivery == Delivery.LIVE && fields.find("durable") == null;
     Optional<String> deadLetter = deadLetter(names, delivery);
@@ -52,12 +54,14 @@ final class ShareReader {
     }
     checkPattern("as", match, as);
     if (match == MatchPolicy.WILDCARD) {
-      findings.fault(fields.pointer("as"), "renames an exact URI or a prefix, but no wildcard");
+      findings.fault(
+          fields.pointer("as"),
+          "cannot be used with match: wildcard; only an exact URI or a prefix can be renamed");
     } else if (match == MatchPolicy.PREFIX && endsAtComponent(uri) != endsAtComponent(as)) {
       String example = uri + (endsAtComponent(uri) ? "x" : ".x");
       findings.warn(
           fields.pointer("as"),
-          example + " becomes " + names.rename(example) + "; end both uri and as with a dot");
+          example + " becomes " + names.rename(example) + "; end both 'uri' and 'as' with a dot");
     }
     return names;
   }
@@ -92,7 +96,8 @@ final class ShareReader {
     if (delivery != Delivery.DURABLE) {
       findings.unusable(at, "has no effect without \"durable\": true");
     } else if (TopicMatch.matches(names.match(), Uri.of(names.from()), Uri.of(uri))) {
-      findings.unusable(at, "matches the entry itself; choose a topic that does not cross");
+      findings.unusable(
+          at, "matches this entry's own uri; choose a topic that the bridge does not forward");
     } else {
       return Optional.of(uri);
     }

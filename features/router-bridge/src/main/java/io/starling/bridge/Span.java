@@ -209,7 +209,9 @@ final class Span {
         all.poll();
         inner.backlog().settle();
         if (memory.mustYield()) {
-          disconnected("no durable event has crossed for long, and other backlogs need the memory");
+          disconnected(
+              "the bridge has forwarded no durable event for a long time, and other backlogs need"
+                  + " its memory");
           return;
         }
         ledger.sampleRate();

@@ -88,7 +88,7 @@ class BridgeAccessTest {
           .contains("/wsx")
           .doesNotContain("s3cret");
       assertThatThrownBy(() -> new BridgeKind().check(document.replace("ws://", "http://")))
-          .hasMessageContaining("is not ws://")
+          .hasMessageContaining("must start with ws://")
           .hasMessageNotContaining("s3cret");
     }
   }

@@ -66,15 +66,15 @@ class BridgeReaderTest {
       textBlock =
           """
           "name": "plant", | `` | name is missing
-          wss://hub.example/ws | http://hub.example | is not ws://
+          wss://hub.example/ws | http://hub.example | must start with ws://
           "password": "secret" | "cryptosign": {"privkey_env_var": "KEY"} | is not supported
           "password": "secret" | "cryptosign": {"privkey": "12"} | expected 64
           "password" | "pasword" | password
           "authid": "plant", | `` | authid is missing
-          , "key": "plant.key" | `` | need each other
+          , "key": "plant.key" | `` | set both certificate and key
           "direction": "both" | "direction": "up" | cannot be up
-          "direction": "both" | "direction": "both", "retain": true | needs one direction
-          "direction": "in" | "as": "org.x.get" | no wildcard
+          "direction": "both" | "direction": "both", "retain": true | needs direction 'in' or 'out'
+          "direction": "in" | "as": "org.x.get" | cannot be used with match: wildcard
           "proxy": "http://proxy.example:3128" | "proxy": "proxy.example" | http://host:port
           hub.example/ws | hub example/ws | not a valid URL
           "realms": [ | "realms": [{"uri": "com.shop", "topics": [{"uri": "com.t"}]}, | a realm twice
@@ -84,7 +84,7 @@ class BridgeReaderTest {
           "as": "org." | "as": "org.*" | /as (line 4)
           "password": "secret" | "password": {"file": "plant.password"} | {"secret": "NAME"}
           "direction": "both" | "dead_letter": "org.dead" | no effect without
-          "direction": "both" | "durable": true, "dead_letter": "com.dead" | matches the entry itself
+          "direction": "both" | "durable": true, "dead_letter": "com.dead" | matches this entry's own uri
           """)
   void faultsAreTold(String written, String wrong, String told) {
     assertThat(SOUND).contains(written);

@@ -425,7 +425,7 @@ class BridgeTest {
     String document = TwoSites.document("'topics': [{'uri': 'com.t'}]").replace("shop", "com.shop");
     String malformed = document.replace("wss://x", "hub/ws?site=open sesame");
     assertThat(SmallNode.outcome(root, "starling.bridge.load", malformed))
-        .contains("is not ws://")
+        .contains("must start with ws://")
         .doesNotContain("sesame");
 
     String unserved = document.replace("wss://x", url(centre) + "/missing" + query);
