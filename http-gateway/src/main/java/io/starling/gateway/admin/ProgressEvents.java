@@ -6,9 +6,7 @@ import io.starling.kit.endpoint.Answer;
 import io.starling.router.port.CallOutcome;
 import io.starling.transport.http.HttpExchange;
 import io.starling.transport.http.SentEvents;
-import io.starling.wamp.message.EncodedValue;
 import io.starling.wamp.serializer.ValueCodec;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +39,11 @@ final class ProgressEvents {
     if (progress.args().isEmpty()) {
       present.keepAlive();
     } else {
-      present.send(null, Json.write(decoded(progress.args().getFirst())));
+      // A relayed event keeps its arguments encoded until it is written.
+      Object value = progress.args().getFirst();
+      present.send(
+          null,
+          Json.write(value instanceof Map<?, ?> fields ? ValueCodec.decodeValues(fields) : value));
     }
   }
 
@@ -66,17 +68,5 @@ final class ProgressEvents {
     }
     present.end();
     return true;
-  }
-
-  /** A relayed event keeps its arguments encoded until it is written. */
-  private static @Nullable Object decoded(@Nullable Object result) {
-    if (!(result instanceof Map<?, ?> fields)) {
-      return result;
-    }
-    Map<Object, @Nullable Object> decoded = new LinkedHashMap<>();
-    fields.forEach(
-        (name, value) ->
-            decoded.put(name, value instanceof EncodedValue it ? ValueCodec.decode(it) : value));
-    return decoded;
   }
 }

@@ -13,7 +13,6 @@ import io.starling.router.port.Reservation;
 import io.starling.router.port.ServiceCall;
 import io.starling.security.directory.Realm;
 import io.starling.security.model.DynamicAuthenticator;
-import io.starling.wamp.message.EncodedValue;
 import io.starling.wamp.serializer.ValueCodec;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
@@ -260,19 +259,10 @@ final class TraceProcedures {
     }
     if (wanted.containsKey("payload")) {
       hideLogins(passages);
-      passages.forEach(TraceProcedures::decodePayload);
+      passages.replaceAll(ValueCodec::decodeValues); // This node's payloads are still encoded.
     }
     passages.sort(Comparator.comparingLong(TraceProcedures::time));
     return passages;
-  }
-
-  /** This node's lines have encoded payloads, which only a WAMP serializer could write. */
-  private static void decodePayload(Map<String, @Nullable Object> line) {
-    for (String part : List.of("args", "kwargs")) {
-      if (line.get(part) instanceof EncodedValue encoded) {
-        line.put(part, ValueCodec.decode(encoded));
-      }
-    }
   }
 
   /** Procedures that decide on logins are told passwords. */

@@ -8,6 +8,8 @@ import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.ProtocolViolation;
 import io.starling.wamp.message.SerializerFormat;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -48,12 +50,18 @@ public final class ValueCodec {
   }
 
   /**
-   * Parses received arguments for a writer that is not a WAMP serializer. The caller must have
-   * limited their size.
-   *
-   * @return null if they cannot be parsed
+   * Returns a copy of a map in which each {@link EncodedValue} is parsed, for a writer that is not
+   * a WAMP serializer. A value that cannot be parsed becomes null. The caller must have limited
+   * their size.
    */
-  public static @Nullable Object decode(EncodedValue encoded) {
+  public static <K> Map<K, @Nullable Object> decodeValues(Map<K, ?> fields) {
+    Map<K, @Nullable Object> decoded = new LinkedHashMap<>();
+    fields.forEach(
+        (name, value) -> decoded.put(name, value instanceof EncodedValue it ? decode(it) : value));
+    return decoded;
+  }
+
+  private static @Nullable Object decode(EncodedValue encoded) {
     ValueCodec codec = new ValueCodec(encoded.payload().format());
     try {
       return codec.read(codec.write(encoded), bytes -> {});
