@@ -22,7 +22,9 @@ public final class ProducerBuffer {
 
   /**
    * Adds {@code buffer.memory} to the properties of a connection, unless they set it. The buffer
-   * always holds the largest request, because the producer would reject such a record for good.
+   * gets room for the largest request, because the producer permanently rejects a record that is
+   * larger than its buffer. It never exceeds the library's default of 32 MiB, so a connection with
+   * larger requests must set {@code buffer.memory} itself.
    *
    * @param bytes what the node can spare for this connection
    */
