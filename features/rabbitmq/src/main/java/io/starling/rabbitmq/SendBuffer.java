@@ -69,9 +69,19 @@ final class SendBuffer {
     readIfRoom();
   }
 
-  /** Removes an event that was confirmed, dead-lettered or counted as lost. */
+  /** Removes an event that was confirmed or dead-lettered. */
   synchronized void done(Outbox.Entry<Item> entry) {
     outbox.done(entry);
+    release(entry);
+  }
+
+  /** Removes an event that is given up, as {@link Outbox#drop} does. */
+  synchronized void drop(Outbox.Entry<Item> entry, Runnable count) {
+    outbox.drop(entry, count);
+    release(entry);
+  }
+
+  private void release(Outbox.Entry<Item> entry) {
     if (entry.message().isDurable()) {
       window.release(entry.message().event().bytes());
       readIfRoom();

@@ -6,6 +6,7 @@ import io.starling.kit.history.DurableHistories;
 import io.starling.kit.outbox.Outbox;
 import io.starling.kit.outbox.Outbox.Entry;
 import io.starling.kit.outbox.Pacing;
+import io.starling.kit.report.LossCause;
 import io.starling.rabbitmq.SendBuffer.Item;
 import io.starling.router.history.api.Place;
 import io.starling.router.history.api.Start;
@@ -323,16 +324,14 @@ final class Sender extends Link {
       }
       rule.counts().deadLetters.increment();
       rule.counts().failed(describe(item, reason));
+      buffer.done(item);
     } else if (entry.onFailure() == Rule.OnFailure.RETRY) {
       retry(item, reason + ". Fix the cause, or set dead_letter in the rule", BACKOFF);
-      return;
     } else {
-      rule.lost(
-          entry.isDurable() ? RabbitLosses.DROPPED : RabbitLosses.UNDELIVERABLE,
-          1,
-          describe(item, reason));
+      LossCause cause = entry.isDurable() ? RabbitLosses.DROPPED : RabbitLosses.UNDELIVERABLE;
+      String detail = describe(item, reason);
+      buffer.drop(item, () -> rule.lost(cause, 1, detail));
     }
-    buffer.done(item);
   }
 
   /** Publishes a dead letter, and returns why that is not possible, or null. */

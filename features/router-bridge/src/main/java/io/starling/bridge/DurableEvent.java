@@ -42,11 +42,14 @@ final class DurableEvent extends OutgoingEvent {
   public boolean retries(Refusal refusal) {
     if (refusal.isPoison() && deadLetters != null && deadLetters.isDurable().getAsBoolean()) {
       poison = poison == null ? refusal : poison;
-    } else if (refusal.kind() == Refusal.Kind.UNREPRESENTABLE) {
-      lose(BridgeLosses.UNDELIVERABLE, "cannot be encoded", refusal.text());
-      return false; // No setting can fix that.
+      return true;
     }
-    return true;
+    return refusal.kind() != Refusal.Kind.UNREPRESENTABLE; // No setting can fix that.
+  }
+
+  @Override
+  public void lost(Refusal refusal) {
+    lose(BridgeLosses.UNDELIVERABLE, "cannot be encoded", refusal.text());
   }
 
   @Override

@@ -37,10 +37,13 @@ final class EventSender {
     /** The receiver has accepted the event. */
     void accepted();
 
-    /** Returns whether to retry after a refusal. If not, the item has accounted for itself. */
+    /** Returns whether to retry after a refusal. */
     boolean retries(Refusal refusal);
 
-    /** An operator has given the event up. */
+    /** Counts the loss of the event after a refusal that is not retried. */
+    void lost(Refusal refusal);
+
+    /** Counts the loss of an event that an operator has given up. */
     void skipped(String refusal);
 
     /** The connection has ended before the event was accepted. */
@@ -120,6 +123,7 @@ final class EventSender {
     isAloneInFlight = false;
     if (failure == null) {
       entry.message().accepted();
+      outbox.done(entry);
       release(entry);
     } else {
       refused(entry, Refusal.of(failure));
@@ -144,12 +148,11 @@ final class EventSender {
       outbox.done(entry);
       abandon(item);
     } else if (entry.equals(skipped)) {
-      item.skipped(refusal.text());
-      release(entry);
+      drop(entry, () -> item.skipped(refusal.text()));
     } else if (item.retries(refusal)) {
       retry(entry, refusal);
     } else {
-      release(entry);
+      drop(entry, () -> item.lost(refusal));
     }
   }
 
@@ -163,8 +166,12 @@ final class EventSender {
     }
   }
 
+  private void drop(Entry<Item> entry, Runnable count) {
+    outbox.drop(entry, count);
+    release(entry);
+  }
+
   private void release(Entry<Item> entry) {
-    outbox.done(entry);
     skipped = entry.equals(skipped) ? null : skipped;
     room.release(weight(entry.message()));
     if (!isClosed) {
@@ -209,8 +216,7 @@ final class EventSender {
     if (entry.isInFlight()) {
       skipped = entry;
     } else {
-      entry.message().skipped(blocker.problem());
-      release(entry);
+      drop(entry, () -> entry.message().skipped(blocker.problem()));
       send();
     }
     return entry.message().describe();

@@ -17,9 +17,11 @@ final class LiveEvent extends OutgoingEvent {
 
   @Override
   public boolean retries(Refusal refusal) {
-    if (refusal.isBackpressure()) {
-      return true;
-    }
+    return refusal.isBackpressure();
+  }
+
+  @Override
+  public void lost(Refusal refusal) {
     LossCause cause =
         switch (refusal.kind()) {
           case TOO_LARGE -> BridgeLosses.TOO_LARGE;
@@ -27,7 +29,6 @@ final class LiveEvent extends OutgoingEvent {
           default -> BridgeLosses.REFUSED;
         };
     way.traffic().lost(cause, event.topic(), 1, refusal.text());
-    return false;
   }
 
   @Override

@@ -9,6 +9,7 @@ import io.starling.kit.outbox.Outbox;
 import io.starling.wamp.message.Subscribe;
 import io.starling.wamp.message.Subscribed;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.BlockingQueue;
@@ -89,45 +90,8 @@ class SilentRouterTest {
 
   /** Sends an event, and returns the future by which the test acknowledges it. */
   private CompletableFuture<?> send() throws InterruptedException {
-    Sent event = new Sent(new CompletableFuture<>());
+    FakeEvent event = new FakeEvent(new CompletableFuture<>(), new ArrayList<>());
     sender.add(event, null);
     return event.answer();
-  }
-
-  private record Sent(CompletableFuture<?> answer) implements EventSender.Item {
-
-    @Override
-    public CompletableFuture<?> publish(long chain) {
-      return answer;
-    }
-
-    @Override
-    public int size() {
-      return 1;
-    }
-
-    @Override
-    public boolean travelsAlone() {
-      return false;
-    }
-
-    @Override
-    public void accepted() {}
-
-    @Override
-    public boolean retries(Refusal refusal) {
-      return true;
-    }
-
-    @Override
-    public void skipped(String refusal) {}
-
-    @Override
-    public void abandoned() {}
-
-    @Override
-    public String describe() {
-      return "an event";
-    }
   }
 }

@@ -2,7 +2,6 @@ package io.starling.kit.outbox;
 
 import io.starling.wamp.retry.Backoff;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -53,14 +52,16 @@ public final class Outbox<M, P> {
     private final M message;
     private final long bytes;
     private final long number;
+    private final boolean isRereadable;
     private volatile State state = State.QUEUED;
     private @Nullable Backoff backoff;
     private int failures;
 
-    private Entry(M message, long bytes, long number) {
+    private Entry(M message, long bytes, long number, boolean isRereadable) {
       this.message = message;
       this.bytes = bytes;
       this.number = number;
+      this.isRereadable = isRereadable;
     }
 
     /** Returns what was added. */
@@ -98,7 +99,7 @@ public final class Outbox<M, P> {
 
   private final Queue<Entry<M>> queued =
       new PriorityQueue<>(Comparator.comparingLong(Entry::number));
-  private final Queue<Gap> gaps = new ArrayDeque<>();
+  private final Queue<Gap> gaps = new PriorityQueue<>(Comparator.comparingLong(Gap::number));
 
   /** The position after everything that was added or passed. */
   private @Nullable P end;
@@ -138,7 +139,7 @@ public final class Outbox<M, P> {
     if (isClosed) {
       return null;
     }
-    Entry<M> entry = new Entry<>(message, size, nextNumber++);
+    Entry<M> entry = new Entry<>(message, size, nextNumber++, after != null);
     open.put(entry, end);
     queued.add(entry);
     bytes += size;
@@ -208,7 +209,7 @@ public final class Outbox<M, P> {
     move(entry, State.IN_FLIGHT);
   }
 
-  /** Removes a message that was confirmed, dead-lettered, stored elsewhere or counted as lost. */
+  /** Removes a message that was confirmed, dead-lettered or stored elsewhere. */
   public synchronized void done(Entry<M> entry) {
     noteAnswer(entry);
     move(entry, State.DONE);
@@ -223,6 +224,21 @@ public final class Outbox<M, P> {
     } else if (!isDraining && !queued.isEmpty() && window < WINDOW_MAX) {
       window++;
     }
+  }
+
+  /**
+   * Removes a message that is given up. If its source can be read again, a restart finds the
+   * message until the position has passed it, so it is counted only then, like a {@link #gap}.
+   *
+   * @param count counts the loss, and must not block
+   */
+  public synchronized void drop(Entry<M> entry, Runnable count) {
+    if (!entry.isRereadable) {
+      count.run();
+    } else if (!isClosed) {
+      gaps.add(new Gap(entry.number, count));
+    }
+    done(entry);
   }
 
   /** Like {@link #retry(Entry, Duration, String)}, with a pause that grows with each refusal. */

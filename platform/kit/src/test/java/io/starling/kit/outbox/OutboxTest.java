@@ -58,6 +58,21 @@ class OutboxTest {
   }
 
   @Test
+  void aDroppedMessageIsCountedWhenThePositionPassesIt() {
+    List<String> counted = new ArrayList<>();
+    add(3);
+    outbox.gap(() -> counted.add("gap"));
+    List<Entry<Integer>> sent = sendAll();
+
+    outbox.drop(sent.get(1), () -> counted.add("second"));
+    assertThat(counted).isEmpty();
+
+    outbox.done(sent.get(0));
+    assertThat(outbox.position()).isEqualTo("@2");
+    assertThat(counted).containsExactly("second");
+  }
+
+  @Test
   void aReaderThatOutlivesTheOutboxDoesNotMoveThePosition() {
     outbox.pass("@0");
     outbox.close();
