@@ -6,7 +6,7 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
-import io.starling.documents.json.Json;
+import io.starling.kit.http.TokenSource;
 import io.starling.kit.http.TokenSource.Token;
 import io.starling.kit.http.Upstream;
 import io.starling.kit.http.Upstreams;
@@ -89,11 +89,8 @@ public record TokenEndpoint(
    * parser removes quotes and non-ASCII characters, so an echoed secret would escape its mask.
    */
   private static String errorIn(Upstreams.Response response) {
-    String body = new String(response.body(), StandardCharsets.UTF_8);
-    if (!(Json.readOrText(body) instanceof Map<?, ?> json)) {
-      return "";
-    }
-    Map<?, ?> error = json.get("error") instanceof Map<?, ?> nested ? nested : json;
+    Map<?, ?> fields = TokenSource.fieldsOf(response);
+    Map<?, ?> error = fields.get("error") instanceof Map<?, ?> nested ? nested : fields;
     return Stream.of("error", "error_description", "message")
         .filter(key -> error.get(key) instanceof String)
         .map(key -> String.valueOf(error.get(key)).replaceAll("\\p{Cc}++", " "))

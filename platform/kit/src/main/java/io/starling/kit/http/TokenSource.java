@@ -8,6 +8,7 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.QueryStringDecoder;
 import io.starling.documents.json.Json;
 import io.starling.settings.Secret;
 import java.io.IOException;
@@ -15,9 +16,11 @@ import java.net.URI;
 import java.net.URLEncoder;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Requests OAuth 2.0 access tokens with a client secret (RFC 6749, section 4.4). Immutable. */
@@ -27,21 +30,18 @@ public final class TokenSource {
   private static final long DEFAULT_LIFETIME_SECONDS = 300;
   private static final long LIFETIME_SECONDS_MAX = Duration.ofDays(365).toSeconds();
 
+  /** A form starts with a field and has no spaces, unlike JSON or an error page. */
+  private static final Pattern FORM = Pattern.compile("\\w++=[!-~]*+");
+
   /** An access token, and how long it is valid from the time of its request. */
   public record Token(Secret value, Duration lifetime) {
 
     /** Returns the token in an issuer's response, or null if it has none. */
     public static @Nullable Token in(Upstreams.Response response) {
-      try {
-        return response.status() / 100 == 2
-                && Json.read(new String(response.body(), UTF_8)) instanceof Map<?, ?> json
-                && json.get("access_token") instanceof String value
-                && value.matches("[!-~]+")
-            ? new Token(Secret.of(value), lifetime(json.get("expires_in")))
-            : null;
-      } catch (IllegalArgumentException malformed) {
-        return null;
-      }
+      Map<?, ?> fields = response.status() / 100 == 2 ? fieldsOf(response) : Map.of();
+      return fields.get("access_token") instanceof String value && value.matches("[!-~]+")
+          ? new Token(Secret.of(value), lifetime(fields.get("expires_in")))
+          : null;
     }
 
     /** Some issuers send the number as a string, or 0 for a token that does not expire. */
@@ -73,6 +73,33 @@ public final class TokenSource {
 
   private static String encoded(String value) {
     return URLEncoder.encode(value, UTF_8);
+  }
+
+  /**
+   * Returns the fields of an issuer's response; empty if it has none. The standard requires JSON,
+   * but some issuers send a form, often as {@code text/plain}.
+   */
+  public static Map<?, ?> fieldsOf(Upstreams.Response response) {
+    String body = new String(response.body(), UTF_8).strip();
+    try {
+      if (FORM.matcher(body).matches()) {
+        return fieldsOfForm(body);
+      }
+      return Json.read(body) instanceof Map<?, ?> json ? json : Map.of();
+    } catch (IllegalArgumentException malformed) {
+      return Map.of();
+    }
+  }
+
+  private static Map<String, String> fieldsOfForm(String form) {
+    Map<String, String> fields = new HashMap<>();
+    QueryStringDecoder.builder()
+        .hasPath(false)
+        .semicolonIsNormalChar(true)
+        .build(form)
+        .parameters()
+        .forEach((name, values) -> fields.put(name, values.getFirst()));
+    return fields;
   }
 
   /** Requests a new token. */
