@@ -3,6 +3,7 @@ package io.starling.wamp.serializer;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
 
 /** UTF-8 as in RFC 3629: checked and made on arrays, eight bytes at a time where they are ASCII. */
 final class Utf8 {
@@ -126,9 +127,13 @@ final class Utf8 {
         && Character.isLowSurrogate(text.charAt(i + 1));
   }
 
-  /** Without a branch in the loop, which the compiler can then turn into a block copy. */
+  /** A long text is copied in blocks, which is worth a temporary array. */
   private static int encodeAscii(String text, byte[] out, int index) {
     int length = text.length();
+    if (length >= BLOCK) {
+      System.arraycopy(text.getBytes(StandardCharsets.ISO_8859_1), 0, out, index, length);
+      return index + length;
+    }
     for (int i = 0; i < length; i++) {
       out[index + i] = (byte) text.charAt(i);
     }
