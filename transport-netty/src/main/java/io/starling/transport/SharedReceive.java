@@ -15,6 +15,11 @@ import org.jspecify.annotations.Nullable;
  * keeps one for each connection, 130 octets that a million idle connections can do without; and
  * those that are busy at the same time tend to be alike.
  *
+ * <p>The estimate is too small for a connection that is busier than the others, such as a publisher
+ * among subscribers that only acknowledge. That connection is read again, until it has supplied 64
+ * KiB. Otherwise its batch would be split over several rounds, and each round would write to every
+ * subscriber.
+ *
  * <p>A connection in the middle of a long frame reads into its {@link FrameRoom}.
  *
  * <p>It fits transports that read within one call, which begins by resetting the estimate's state:
@@ -27,8 +32,11 @@ final class SharedReceive implements RecvByteBufAllocator {
   private static final int INITIAL = 2048;
   private static final int MAX = 64 << 10;
 
+  /** The estimate grows sixteenfold with each read that fills its buffer. */
+  private static final int READS_MAX = 3;
+
   private final RecvByteBufAllocator allocator =
-      new AdaptiveRecvByteBufAllocator(MIN, INITIAL, MAX);
+      new AdaptiveRecvByteBufAllocator(MIN, INITIAL, MAX).maxMessagesPerRead(READS_MAX);
 
   private final FastThreadLocal<Handle> handle =
       new FastThreadLocal<>() {
@@ -47,6 +55,7 @@ final class SharedReceive implements RecvByteBufAllocator {
 
     private final ExtendedHandle estimate;
     private @Nullable ChannelConfig read;
+    private long bytesRead;
 
     Reads(ExtendedHandle estimate) {
       super(estimate);
@@ -56,6 +65,7 @@ final class SharedReceive implements RecvByteBufAllocator {
     @Override
     public void reset(ChannelConfig config) {
       read = config;
+      bytesRead = 0;
       super.reset(config);
     }
 
@@ -67,8 +77,19 @@ final class SharedReceive implements RecvByteBufAllocator {
     }
 
     @Override
+    public void lastBytesRead(int bytes) {
+      bytesRead += bytes;
+      super.lastBytesRead(bytes);
+    }
+
+    @Override
+    public boolean continueReading() {
+      return bytesRead < MAX && super.continueReading();
+    }
+
+    @Override
     public boolean continueReading(UncheckedBooleanSupplier maybeMoreData) {
-      return estimate.continueReading(maybeMoreData);
+      return bytesRead < MAX && estimate.continueReading(maybeMoreData);
     }
   }
 }
