@@ -47,6 +47,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -131,6 +132,16 @@ public final class RouterLoop {
    */
   public void onRoundEnd(Runnable request) {
     loop.onRoundEnd(request);
+  }
+
+  /**
+   * Sets what runs the steps of long work, such as a replay. Without it, they go to the mailbox.
+   *
+   * @param executor runs a step on the loop's thread after it has served its sockets, and passes it
+   *     the time; called on the loop's thread
+   */
+  public void onDeferredWork(Consumer<LongConsumer> executor) {
+    loop.onDeferredWork(executor);
   }
 
   /** Wakes the loops that have got mail in this round. */

@@ -107,13 +107,16 @@ final class FollowingMember extends Follower {
     membership.follow(new FollowingMember(tails, membership, next, rules, subscriptions));
   }
 
-  /** Retained events come first, or one of them could follow a newer event of its topic. */
   private boolean hasRoom() {
     PageGate gate = peer.link().pageGate();
+    return canSend(loop.limits().outboundSoft() / 2) && (gate == null || gate.isOpen());
+  }
+
+  /** Retained events come first, or one of them could follow a newer event of its topic. */
+  private boolean canSend(long queuedBytesMax) {
     return membership.replay() == null
         && peer.link().isAttached()
-        && peer.link().queuedBytes() < loop.limits().outboundSoft() / 2
-        && (gate == null || gate.isOpen());
+        && peer.link().queuedBytes() < queuedBytesMax;
   }
 
   /** Other subscriptions of the client may have filled its queue meanwhile. */
@@ -122,14 +125,31 @@ final class FollowingMember extends Follower {
     if (!hasRoom()) {
       return false;
     }
-    isAllowed =
-        !rules.forbids(peer, Action.SUBSCRIBE, membership.members.uri, membership.members.match);
+    checkPermission();
     if (!isAdmitted(page, peer.link().pageGate())) {
       return false;
     }
     beforeGap = resumePosition();
     gap = gap.plus(page.missed());
     return true;
+  }
+
+  /** A gate leases memory for a whole page, and expects the page in one piece. */
+  @Override
+  protected boolean takesSlices() {
+    return peer.link().pageGate() == null;
+  }
+
+  /** The limit leaves room for one page, which is at most a quarter of the queue. */
+  @Override
+  protected boolean beginSlice() {
+    checkPermission();
+    return canSend(loop.limits().outboundSoft() / 4 * 3);
+  }
+
+  private void checkPermission() {
+    isAllowed =
+        !rules.forbids(peer, Action.SUBSCRIBE, membership.members.uri, membership.members.match);
   }
 
   @Override

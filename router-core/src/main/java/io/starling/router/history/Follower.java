@@ -60,6 +60,16 @@ public abstract class Follower extends Timer {
   /** Begins to take a page; false when it has no room for it, and reads it again later. */
   protected abstract boolean begin(EventPage page);
 
+  /** Returns whether a page may be delivered in slices, with other work between them. */
+  protected boolean takesSlices() {
+    return false;
+  }
+
+  /** Begins to take a further slice; false if it cannot, and reads the rest again later. */
+  protected boolean beginSlice() {
+    return true;
+  }
+
   /** Returns whether a gate admits the follower's events of a page. No gate admits all. */
   protected final boolean isAdmitted(EventPage page, @Nullable PageGate gate) {
     return gate == null

@@ -2,11 +2,11 @@ package io.starling.router.history;
 
 import io.starling.router.history.api.EventPage;
 import io.starling.router.history.api.Place;
-import io.starling.router.history.api.PlacedEvent;
 import io.starling.router.loop.Loop;
 import io.starling.router.loop.Timer;
 import io.starling.router.meta.Refusal;
 import io.starling.router.port.Reservation;
+import io.starling.wamp.message.WampUris;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -14,6 +14,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,12 +36,6 @@ public final class HistoryTail extends Timer {
 
   private static final Logger LOG = LoggerFactory.getLogger(HistoryTail.class);
   private static final long REST_NANOS = Duration.ofSeconds(5).toNanos();
-
-  /**
-   * Places tell when somebody has begun, which counts only for nodes that could not be reached
-   * since. It is rounded down to this, so that those who have caught up are at few places.
-   */
-  private static final long SINCE_MILLIS = Duration.ofMinutes(1).toMillis();
 
   /** Followers that fall behind together keep sharing their reads if they are at least so many. */
   private static final int SHARERS_MIN = 16;
@@ -86,38 +81,34 @@ public final class HistoryTail extends Timer {
 
     private void fetch(Reservation memory) {
       heardBefore = heard;
+      // If read throws, the failure is reported to the other callback.
       pages.next(
           place,
           query.topics,
-          page -> {
-            read(page); // If this throws, the failure is reported to the other callback.
-            pages.memory().release(memory, page.bytes());
-          },
+          page -> read(page, memory),
           ReadMemory.closing(memory, this::failed));
     }
 
-    private void read(EventPage page) {
+    private void read(EventPage page, Reservation memory) {
       hasFailed = false;
       boolean isEnd = page.events().isEmpty() && page.start().equals(place);
       if (isEnd && heard > heardBefore) {
         begin(); // An event has come meanwhile.
+        memory.close();
         return;
       }
       readings.remove(query);
       readers.retainAll(followers);
       if (query.topics == null) {
-        share(page, isEnd);
-        return;
-      }
-      deliver(page, readers); // Those who rest here need the events that were left out.
-      if (isEnd) {
-        rest(readers);
-      } else {
-        readers.forEach(Follower::proceed);
+        share(page, memory, isEnd);
+      } else if (isEnd) {
+        deliver(page, memory, _ -> rest(readers));
+      } else { // Those who rest here need the events that were left out, so they stay.
+        deliver(page, memory, _ -> readers.forEach(Follower::proceed));
       }
     }
 
-    private void share(EventPage page, boolean isEnd) {
+    private void share(EventPage page, Reservation memory, boolean isEnd) {
       // Each follower has to hear of missed events, and to say where a new sequence begins for it.
       boolean isSeamless = page.start().equals(place);
       List<Place> passed = isSeamless ? resting.passedBy(place, page.events()) : List.of();
@@ -127,28 +118,67 @@ public final class HistoryTail extends Timer {
         woken.hasBacklog = !woken.place().numbers().equals(place.numbers());
         (woken.place().equals(place) ? readers : others).add(woken);
       }
-      Place next = deliver(page, readers);
-      boolean haveMoved = false;
-      for (Place group : passed) {
-        haveMoved |= resting.move(group, next);
-      }
-      if (isEnd) {
-        rest(readers);
-      } else if (haveMoved && readers.isEmpty()) {
-        reading(next);
-      } else {
-        if (!haveMoved
-            && readers.size() < SHARERS_MIN
-            && page.bytes() >= pages.memory().pageBytes() / 8) {
-          readers.forEach(reader -> reader.hasBacklog = true);
-        }
-        readers.forEach(Follower::proceed);
-      }
+      Place movedTo = moveResting(passed, page);
+      deliver(
+          page,
+          memory,
+          bytes -> {
+            if (isEnd) {
+              rest(readers);
+            } else {
+              readOn(movedTo, bytes);
+            }
+          });
       others.forEach(Follower::proceed);
     }
 
+    /**
+     * Moves resting followers past a page that has no event for them. This precedes the delivery,
+     * because between two slices others can come to rest at the same positions.
+     *
+     * @return their new position, or null if there are none
+     */
+    private @Nullable Place moveResting(List<Place> groups, EventPage page) {
+      if (resting.isEmpty()) {
+        return null;
+      }
+      Place next = PageDelivery.positionAfter(page);
+      boolean haveMoved = false;
+      for (Place group : groups) {
+        haveMoved |= resting.move(group, next);
+      }
+      return haveMoved ? next : null;
+    }
+
+    private void readOn(@Nullable Place restingMovedTo, long pageBytes) {
+      if (restingMovedTo == null) {
+        if (readers.size() < SHARERS_MIN && pageBytes >= pages.memory().pageBytes() / 8) {
+          readers.forEach(reader -> reader.hasBacklog = true);
+        }
+      } else if (readers.isEmpty()) {
+        reading(restingMovedTo);
+      }
+      readers.forEach(Follower::proceed);
+    }
+
+    /** Delivers a page to the readers, and then passes its size to a callback. */
+    private void deliver(EventPage page, Reservation memory, LongConsumer then) {
+      LongConsumer delivered =
+          bytes -> {
+            readers.retainAll(followers);
+            then.accept(bytes);
+            pages.memory().release(memory, bytes);
+          };
+      Runnable failed =
+          () -> {
+            memory.close();
+            failed(new Refusal(WampUris.INTERNAL_ERROR, "delivering the history failed"));
+          };
+      new PageDelivery(loop, page, followers::contains, delivered, failed).start(readers);
+    }
+
     private void failed(Refusal refusal) {
-      readings.remove(query);
+      readings.remove(query, this);
       readers.retainAll(followers);
       if (!hasFailed) {
         hasFailed = true;
@@ -218,30 +248,6 @@ public final class HistoryTail extends Timer {
       reading.begin();
     }
     return reading;
-  }
-
-  /**
-   * One event after the other, so that what several get is encoded once. Returns the place behind
-   * the page.
-   */
-  private static Place deliver(EventPage page, List<Follower> readers) {
-    List<Follower> willing = readers.stream().filter(reader -> reader.begin(page)).toList();
-    PlaceCursor reached = new PlaceCursor(page.start());
-    for (PlacedEvent event : page.events()) {
-      reached.advance(event);
-      NextEvent next = new NextEvent(event, reached);
-      for (Follower reader : willing) {
-        if (reader.isFor(event)) {
-          reader.take(next);
-        }
-      }
-    }
-    long since = page.start().since();
-    Place place = reached.place().withSince(since - Math.floorMod(since, SINCE_MILLIS));
-    for (Follower reader : willing) {
-      reader.end(place);
-    }
-    return place;
   }
 
   private void rest(List<Follower> readers) {

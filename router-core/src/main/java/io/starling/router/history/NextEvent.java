@@ -1,5 +1,6 @@
 package io.starling.router.history;
 
+import io.starling.router.history.api.PlaceCursor;
 import io.starling.router.history.api.PlacedEvent;
 import io.starling.wamp.message.Event;
 import io.starling.wamp.uri.MatchPolicy;
@@ -42,18 +43,14 @@ public final class NextEvent {
   public Event message(long subscription, MatchPolicy match, Gap gap) {
     if (!gap.isNone()) {
       Map<String, Object> details = gap.fields(DETAIL);
-      details.put(PLACE, place());
+      details.put(PLACE, reached.text());
       return placed.event().with(details, subscription, match);
     }
     Event present = made;
     if (present == null || present.subscription() != subscription) {
-      present = placed.event().with(Map.of(PLACE, place()), subscription, match);
+      present = placed.event().with(Map.of(PLACE, reached.text()), subscription, match);
       made = present;
     }
     return present;
-  }
-
-  private String place() {
-    return reached.place().text();
   }
 }

@@ -3,6 +3,7 @@ package io.starling.router.history;
 import io.starling.router.history.api.EventHistory.Entry;
 import io.starling.router.history.api.EventPage;
 import io.starling.router.history.api.Place;
+import io.starling.router.history.api.PlaceCursor;
 import io.starling.router.history.api.PlacedEvent;
 import io.starling.router.history.api.Start;
 import io.starling.router.meta.MetaCall;

@@ -23,6 +23,8 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -56,6 +58,7 @@ public final class Loop {
   private final List<Mailbox<Mail>> unnoticed = new ArrayList<>();
   private volatile Runnable wakeup = () -> {};
   private Runnable roundEnd = this::wakeOthers;
+  private Consumer<Mail> deferred = mail -> post(this, mail, 0);
   private RoutingShare memory = new RoutingShare(new RoutingMemory(Long.MAX_VALUE / 4, 1));
   private ValueMemory values = new ValueMemory(ValueLimits.DEFAULT);
   private Tracer tracer = Tracer.NONE;
@@ -397,6 +400,25 @@ public final class Loop {
     if (!receiver.mailbox.post(mail, bytes)) {
       mail.discard();
     }
+  }
+
+  /**
+   * Handles a mail on this loop after the messages that wait now, with no order relative to other
+   * mail. Long work is split into such steps, so that it does not delay other sessions.
+   */
+  public void defer(Mail mail) {
+    deferred.accept(mail);
+  }
+
+  /** Sets what runs deferred work, and passes it the time. The default is the mailbox. */
+  public void onDeferredWork(Consumer<LongConsumer> executor) {
+    deferred =
+        mail ->
+            executor.accept(
+                time -> {
+                  setNow(time);
+                  handle(mail);
+                });
   }
 
   /** Says how this loop's thread is made to drain the mailbox soon; from any thread. */

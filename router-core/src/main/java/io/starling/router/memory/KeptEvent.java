@@ -185,6 +185,9 @@ public record KeptEvent(
 
   /** Returns the event for a subscription, with more custom attributes than it came with. */
   public Event with(Map<String, Object> more, long subscription, MatchPolicy match) {
+    if (attributes.isEmpty()) {
+      return event(subscription, match, false, more);
+    }
     Map<String, Object> all = new LinkedHashMap<>(attributes);
     all.putAll(more);
     return event(subscription, match, false, all);

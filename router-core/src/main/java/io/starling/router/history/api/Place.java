@@ -238,7 +238,7 @@ public record Place(
 
   /** Returns the opaque string that clients store. */
   public String text() {
-    return PlaceText.write(this);
+    return PlaceText.write(since, numbers, marks, scope);
   }
 
   /** Parses {@link #text}; returns null if the string is not a position. */

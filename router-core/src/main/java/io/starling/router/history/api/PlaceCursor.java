@@ -1,8 +1,6 @@
-package io.starling.router.history;
+package io.starling.router.history.api;
 
-import io.starling.router.history.api.Place;
 import io.starling.router.history.api.Place.Mark;
-import io.starling.router.history.api.PlacedEvent;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -17,12 +15,14 @@ public final class PlaceCursor {
   private final SortedMap<Long, Long> numbers;
   private final SortedMap<Long, Mark> marks;
 
+  /** Starts at a position. */
   public PlaceCursor(Place start) {
     this.start = start;
     this.numbers = new TreeMap<>(start.numbers());
     this.marks = new TreeMap<>(start.marks());
   }
 
+  /** Moves past an event. */
   public void advance(PlacedEvent event) {
     numbers.put(event.sequence(), event.number());
     marks.put(event.sequence(), Mark.of(event));
@@ -31,5 +31,10 @@ public final class PlaceCursor {
   /** Returns the position after the last event. */
   public Place place() {
     return new Place(start.since(), numbers, marks, start.scope());
+  }
+
+  /** Returns the {@linkplain Place#text text} of {@link #place}, without copying the position. */
+  public String text() {
+    return PlaceText.write(start.since(), numbers, marks, start.scope());
   }
 }

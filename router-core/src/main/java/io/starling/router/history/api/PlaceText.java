@@ -5,7 +5,6 @@ import io.starling.router.history.api.Place.Scope;
 import io.starling.router.port.TopicPattern;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
@@ -36,6 +35,7 @@ final class PlaceText {
   /** No time and no publication id starts with this. */
   private static final String PREFIX = "@";
 
+  private static final Base64.Encoder BASE64 = Base64.getUrlEncoder().withoutPadding();
   private static final byte VERSION = 1;
   private static final int BYTES_OF_HEAD = 1 + Long.BYTES;
   private static final int BYTES_OF_PAIR = 2 * Long.BYTES;
@@ -75,27 +75,28 @@ final class PlaceText {
     return new Scope(named & HISTORY_MASK, generation, (packed & 1) == 1);
   }
 
-  static String write(Place place) {
-    long scope = pack(place.scope());
-    int pairs = place.numbers().size() + 3 * place.marks().size() + (scope == 0 ? 0 : 1);
-    ByteBuffer out = ByteBuffer.allocate(BYTES_OF_HEAD + pairs * BYTES_OF_PAIR);
-    out.put(VERSION).putLong(place.since());
-    place.numbers().forEach((sequence, number) -> out.putLong(sequence).putLong(number));
-    place
-        .marks()
-        .forEach(
-            (sequence, mark) -> {
-              out.putLong(sequence + PUBLICATION).putLong(mark.publication());
-              out.putLong(sequence + TIME).putLong(mark.unixMillis());
-              if (mark.lineage() != 0) {
-                out.putLong(sequence + LINEAGE).putLong(mark.lineage());
-              }
-            });
-    if (scope != 0) {
-      out.putLong(SCOPE).putLong(scope);
+  static String write(
+      long since, SortedMap<Long, Long> numbers, SortedMap<Long, Mark> marks, Scope scope) {
+    long packed = pack(scope);
+    int pairs = numbers.size() + (packed == 0 ? 0 : 1);
+    for (Mark mark : marks.values()) {
+      pairs += mark.lineage() == 0 ? 2 : 3;
     }
-    byte[] written = Arrays.copyOf(out.array(), out.position());
-    return PREFIX + Base64.getUrlEncoder().withoutPadding().encodeToString(written);
+    ByteBuffer out = ByteBuffer.allocate(BYTES_OF_HEAD + pairs * BYTES_OF_PAIR);
+    out.put(VERSION).putLong(since);
+    numbers.forEach((sequence, number) -> out.putLong(sequence).putLong(number));
+    marks.forEach(
+        (sequence, mark) -> {
+          out.putLong(sequence + PUBLICATION).putLong(mark.publication());
+          out.putLong(sequence + TIME).putLong(mark.unixMillis());
+          if (mark.lineage() != 0) {
+            out.putLong(sequence + LINEAGE).putLong(mark.lineage());
+          }
+        });
+    if (packed != 0) {
+      out.putLong(SCOPE).putLong(packed);
+    }
+    return PREFIX + BASE64.encodeToString(out.array());
   }
 
   /** Returns null if the string is not a position. */
