@@ -5,6 +5,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
 import io.netty.util.concurrent.Future;
+import io.starling.transport.link.DeferredWork;
 import io.starling.transport.link.NettyLoop;
 import io.starling.transport.metrics.TransportCounter;
 import io.starling.transport.metrics.TransportCounters;
@@ -38,6 +39,12 @@ final class Acceptor extends ChannelInboundHandlerAdapter {
   private final @Nullable KeepAlive tcp;
   private int turn;
 
+  /** The number of reasons why no connections are accepted now. */
+  private int pauses;
+
+  /** The queue in which connections of the present batch wait, if any do. */
+  private @Nullable DeferredWork congested;
+
   /**
    * Makes a handler for a listening socket.
    *
@@ -65,7 +72,13 @@ final class Acceptor extends ChannelInboundHandlerAdapter {
       return;
     }
     counters.add(TransportCounter.CONNECTIONS_ACCEPTED);
-    accept(child);
+    NettyLoop loop = loops.get(turn);
+    turn = (turn + 1) % loops.size();
+    if (loop.eventLoop().inEventLoop()) {
+      acceptOrDefer(child, loop);
+    } else {
+      accept(child, loop);
+    }
     long pause = gate.delayNanos(System.nanoTime());
     if (pause > 0) {
       counters.add(TransportCounter.ACCEPTS_PAUSED);
@@ -73,9 +86,35 @@ final class Acceptor extends ChannelInboundHandlerAdapter {
     }
   }
 
-  private void accept(Channel child) {
-    NettyLoop loop = loops.get(turn);
-    turn = (turn + 1) % loops.size();
+  /** A single loop accepts its own connections, so a burst of them must not delay its sessions. */
+  private void acceptOrDefer(Channel child, NettyLoop loop) {
+    Runnable accept = () -> accept(child, loop);
+    DeferredWork deferred = loop.deferred();
+    if (!deferred.tryRun(accept)) {
+      deferred.add(accept);
+      congested = deferred;
+    }
+  }
+
+  /**
+   * Leaves the rest of a burst in the kernel's backlog until this batch has had its turn. The queue
+   * stays short, so handshakes do not time out in it, and other listeners are still served.
+   */
+  @Override
+  public void channelReadComplete(ChannelHandlerContext context) {
+    DeferredWork deferred = congested;
+    if (deferred != null) {
+      congested = null;
+      pause(context.channel());
+      deferred.add(() -> resume(context.channel()));
+    }
+  }
+
+  private void accept(Channel child, NettyLoop loop) {
+    if (loop.eventLoop().isShuttingDown()) { // It has closed its channels already.
+      child.unsafe().closeForcibly();
+      return;
+    }
     if (tcp != null) {
       child.config().setOption(ChannelOption.TCP_NODELAY, true);
       tcp.watch(child);
@@ -94,12 +133,18 @@ final class Acceptor extends ChannelInboundHandlerAdapter {
             });
   }
 
-  private static void pause(Channel server, long nanos) {
+  private void pause(Channel server, long nanos) {
+    pause(server);
+    Future<?> _ = server.eventLoop().schedule(() -> resume(server), nanos, TimeUnit.NANOSECONDS);
+  }
+
+  private void pause(Channel server) {
+    pauses++;
     server.config().setAutoRead(false);
-    Future<?> _ =
-        server
-            .eventLoop()
-            .schedule(() -> server.config().setAutoRead(true), nanos, TimeUnit.NANOSECONDS);
+  }
+
+  private void resume(Channel server) {
+    server.config().setAutoRead(--pauses == 0);
   }
 
   @Override
@@ -128,7 +173,7 @@ final class Acceptor extends ChannelInboundHandlerAdapter {
     public void channelRegistered(ChannelHandlerContext context) {
       Channel channel = context.channel();
       entrance.admit(channel, loop, connectionRelease);
-      context.pipeline().remove(this);
+      context.pipeline().remove(this).addFirst(new FirstRead(loop.deferred()));
     }
   }
 }

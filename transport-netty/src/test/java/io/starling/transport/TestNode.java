@@ -45,13 +45,17 @@ final class TestNode implements AutoCloseable {
   }
 
   static TestNode start(Limits limits, TransportSettings settings, Services services) {
+    return start(limits, settings, services, 2);
+  }
+
+  static TestNode start(Limits limits, TransportSettings settings, Services services, int loops) {
     RealmDirectory realms = RealmDirectory.of(List.of(RealmSettings.lenient(Uri.of("realm1"))));
     Router router =
         new Router(
             limits,
             new Ports(realms, new AnonymousAuthenticator(), Authorizer.ALLOW_ALL, services),
             Router.Randomness.secure(),
-            2,
+            loops,
             System.nanoTime());
     return new TestNode(NettyTransport.start(router, limits, settings));
   }

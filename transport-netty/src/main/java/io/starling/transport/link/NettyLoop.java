@@ -70,6 +70,7 @@ public final class NettyLoop {
   private final SlowReceivers slowReceivers;
   private final VanishedPeers vanishedPeers;
   private final LoopBudget loopBudget = new LoopBudget(this::runBehindIo);
+  private final DeferredWork deferred = new DeferredWork(this::runAfterFlush, System::nanoTime);
   private final Runnable drain = this::drainMailbox;
   private final Runnable drainAfterIo = this::drainAfterIo;
   private final Runnable roundEnd = this::endRound;
@@ -126,6 +127,7 @@ public final class NettyLoop {
   public void start() {
     core.bind(this::wakeUp);
     core.onRoundEnd(this::askForRoundEnd);
+    core.onDeferredWork(step -> deferred.add(() -> step.accept(System.nanoTime())));
     Future<?> _ = eventLoop.schedule(tick, TICK_NANOS, TimeUnit.NANOSECONDS);
   }
 
@@ -260,6 +262,9 @@ public final class NettyLoop {
 
   /** The other loops go first: they work while this one writes. */
   private void endRound() {
+    if (!roundEndAsked) {
+      return; // Deferred work has ended the round early.
+    }
     roundEndAsked = false;
     core.endRound();
     flushDirty();
@@ -328,6 +333,15 @@ public final class NettyLoop {
     flush(links, from, to);
   }
 
+  /** Runs work after the next poll of the sockets, once the responses to that input are sent. */
+  private void runAfterFlush(Runnable work) {
+    runBehindIo(
+        () -> {
+          endRound();
+          work.run();
+        });
+  }
+
   private void runBehindIo(Runnable work) {
     runBehindIo(eventLoop, work);
   }
@@ -369,6 +383,11 @@ public final class NettyLoop {
   /** Returns the event loop. */
   public EventLoop eventLoop() {
     return eventLoop;
+  }
+
+  /** Returns the queue for work that must not delay established sessions; on the loop. */
+  public DeferredWork deferred() {
+    return deferred;
   }
 
   /** Returns what has been counted; to be read from any thread. */

@@ -204,6 +204,18 @@ class NettyLoopTest {
     assertThat(eventsByChannel()).hasSize(subscribers).containsOnly("[1][2]");
   }
 
+  @Test
+  void responsesAreSentBeforeDeferredWorkRuns() {
+    settle();
+    textIn(publisher);
+    List<String> sentBefore = new ArrayList<>();
+
+    first.deferred().add(() -> sentBefore.add(textIn(publisher)));
+    send(publisher, "[16,1,{\"acknowledge\":true},\"com.example.topic\"]");
+
+    assertThat(sentBefore).singleElement().asString().contains("[17,1,");
+  }
+
   private static boolean hasOutput(EmbeddedChannel channel) {
     return !channel.outboundMessages().isEmpty();
   }
