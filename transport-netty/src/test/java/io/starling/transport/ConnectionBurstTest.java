@@ -1,6 +1,7 @@
 package io.starling.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.starling.router.port.Limits;
 import io.starling.router.port.Services;
@@ -11,10 +12,12 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Many clients connect at once to a node whose only loop always has other deferred work. */
+/** Many clients connect to or leave a node with one loop, which has other deferred work. */
 class ConnectionBurstTest {
 
   private static final int CLIENTS = 100;
@@ -25,6 +28,8 @@ class ConnectionBurstTest {
   private final TestNode node =
       TestNode.start(Limits.DEFAULT, TransportSettings.DEFAULT, Services.NONE, 1);
   private final NettyLoop loop = node.transport.loops().getFirst();
+  private final SocketAddress address =
+      node.open(Listener.rawTcp("raw", (InetSocketAddress) TestNode.ANY_PORT));
   private final List<TestClient> clients = new ArrayList<>();
   private long acceptedBefore;
   private volatile long mostAcceptedInARow;
@@ -45,7 +50,7 @@ class ConnectionBurstTest {
     }
   }
 
-  private List<TestClient> connectAll(SocketAddress address) throws IOException {
+  private List<TestClient> connectAll() throws IOException {
     loop.eventLoop().execute(this::otherWork);
     for (int i = 0; i < CLIENTS; i++) {
       clients.add(TestClient.plain(address, false, SerializerFormat.JSON));
@@ -55,13 +60,29 @@ class ConnectionBurstTest {
 
   @Test
   void allAreServedAndOnlyOneBatchWaitsInTheQueue() throws Exception {
-    SocketAddress address =
-        node.open(Listener.rawTcp("raw", (InetSocketAddress) TestNode.ANY_PORT));
-
-    for (TestClient client : node.whilePaused(() -> connectAll(address))) {
+    for (TestClient client : node.whilePaused(this::connectAll)) {
       client.shakeHands(15).join();
     }
 
     assertThat(mostAcceptedInARow).isBetween(1L, (long) BATCH);
+  }
+
+  @Test
+  void disconnectsWaitForTheirTurn() throws Exception {
+    for (int i = 0; i < CLIENTS; i++) {
+      clients.add(TestClient.raw(address, SerializerFormat.JSON).join());
+    }
+    CompletableFuture<Long> openAfterNextPoll = new CompletableFuture<>();
+
+    Runnable count = () -> openAfterNextPoll.complete((long) node.transport.connections());
+    Runnable leaveAtOnce =
+        () -> {
+          clients.forEach(TestClient::close);
+          loop.deferred().add(count);
+        };
+    loop.eventLoop().submit(leaveAtOnce).sync();
+
+    assertThat(openAfterNextPoll.get(1, TimeUnit.MINUTES)).isEqualTo(CLIENTS);
+    await().until(() -> node.transport.connections() == 0);
   }
 }

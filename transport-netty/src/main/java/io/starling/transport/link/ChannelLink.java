@@ -7,6 +7,7 @@ import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.RecvByteBufAllocator;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.codec.http2.Http2StreamChannel;
@@ -229,11 +230,15 @@ abstract class ChannelLink extends ChannelInboundHandlerAdapter
   @Override
   public void userEventTriggered(ChannelHandlerContext context, Object event) {
     ReferenceCountUtil.release(event);
+    if (event instanceof ChannelInputShutdownEvent) {
+      Disconnects.close(channel, loop.deferred());
+    }
   }
 
   /** The transport is established: the router learns of the connection. */
   final void establish(Link link, Origin origin) {
     state = State.OPEN;
+    Disconnects.pace(channel);
     connection = loop.core().connect(link, origin, System.nanoTime());
   }
 

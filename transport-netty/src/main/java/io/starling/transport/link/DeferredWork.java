@@ -6,9 +6,9 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Work that arrives in bursts and can wait, such as logins and the slices of a replay. It runs in
- * short turns, and the loop polls its sockets between two turns. So a burst delays the messages of
- * established sessions by one turn, however large it is.
+ * Work that arrives in bursts and can wait, such as logins, disconnects and the slices of a replay.
+ * It runs in short turns, and the loop polls its sockets between two turns. So a burst delays the
+ * messages of established sessions by one turn, however large it is.
  *
  * <p>Tasks run in the order in which they were added. A turn is longer on a loop that has much
  * other work, so that waiting tasks get about a fifth of the loop's time.
