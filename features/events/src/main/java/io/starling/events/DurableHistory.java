@@ -210,7 +210,7 @@ final class DurableHistory implements NumberedHistory {
         .toList();
   }
 
-  private List<DiskRun> runs(PageRequest request) {
+  List<DiskRun> runs(PageRequest request) {
     return read(() -> searches.behind(request));
   }
 

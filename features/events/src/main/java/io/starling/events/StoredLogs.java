@@ -89,7 +89,7 @@ final class StoredLogs implements EventSource, Eraser.Target {
     List<DiskRun> runs = new ArrayList<>();
     try {
       history.log().whenWritten().join();
-      runs.addAll(history.runsIn(history.part(new PageRequest(after, PAGE_BYTES))));
+      runs.addAll(history.runs(new PageRequest(after, PAGE_BYTES)));
     } catch (UncheckedIOException unreadable) {
       throw unreadable.getCause();
     }
