@@ -1,8 +1,10 @@
 """Measures latency percentiles of calls and events at a fixed rate, beside NATS, and while the node has other work.
 
 A message that cannot be sent on time is timed from when it was due, so a stall counts for every message that it delays. The other work
-comes from processes with the lowest priority. The node comes from STARLING_HOME or ./mvnw package, and nats-server from NATS_SERVER or
-the PATH. Use an idle machine.
+comes from processes that run only on an otherwise idle core. It still competes for the cores with the node's own threads, so each case is
+repeated while the probe uses the idle NATS server. That control shows the delay that the machine causes.
+
+The node comes from STARLING_HOME or ./mvnw package, and nats-server from NATS_SERVER or the PATH. Use an idle machine.
 """
 
 import argparse
@@ -41,6 +43,7 @@ DEVICES = 5_000
 LOGINS_AT_ONCE = 100
 WARM_UP = 100_000
 DEADLINE = 120
+UNDISTURBED = 'undisturbed'
 
 Exchange = Callable[[int], None]
 """Sends a number of calls or events, and returns when their results or the events have arrived."""
@@ -130,11 +133,6 @@ def probe(exchanges: dict[str, Exchange], rate: int, is_over: Callable[[], bool]
         due[name] += len(starts) / rate
 
 
-def after(seconds: float) -> Callable[[], bool]:
-    end = time.monotonic() + seconds
-    return lambda: time.monotonic() > end
-
-
 class OtherWork:
     """What other realms and operators do on the node."""
 
@@ -169,7 +167,7 @@ class OtherWork:
 def in_background(*jobs: Callable[[], None]) -> Iterator[Callable[[], bool]]:
     """Runs each job in its own process, and yields a test for the end of all of them."""
     def run(job: Callable[[], None]) -> None:
-        os.nice(19)
+        os.sched_setscheduler(0, os.SCHED_IDLE, os.sched_param(0))
         job()
 
     processes = [multiprocessing.get_context('fork').Process(target=run, args=[job], daemon=True) for job in jobs]
@@ -180,21 +178,27 @@ def in_background(*jobs: Callable[[], None]) -> Iterator[Callable[[], bool]]:
         raise ChildProcessError('the other work has failed')
 
 
-def report(cases: dict[str, Samples]) -> None:
-    print('| case | kind | samples | p50, µs | p99 | p99.9 | p99 / NATS |')
-    print('|---|---|--:|--:|--:|--:|--:|')
-    for case, samples in cases.items():
+def percentiles_ms(latencies: list[float]) -> list[float]:
+    cuts = statistics.quantiles(latencies, n=1000, method='inclusive')
+    return [cuts[thousandths - 1] * 1e3 for thousandths in (500, 990, 999)]
+
+
+def report(ours: dict[str, Samples], control: dict[str, Samples]) -> None:
+    print('| case | kind | p50, ms | p99 | p99.9 | NATS: p50 | p99 | p99.9 | p99 / undisturbed NATS |')
+    print('|---|---|--:|--:|--:|--:|--:|--:|--:|')
+    for case, samples in ours.items():
         for name, latencies in samples.items():
-            cuts, of_nats = (statistics.quantiles(each, n=1000, method='inclusive') for each in (latencies, cases['NATS'][name]))
-            percentiles = ' | '.join(f'{cuts[thousandths - 1] * 1e6:,.0f}' for thousandths in (500, 990, 999))
-            print(f'| {case} | {name} | {len(latencies):,} | {percentiles} | {cuts[989] / of_nats[989]:.2f} |')
+            own, of_nats, undisturbed = map(percentiles_ms, (latencies, control[case][name], control[UNDISTURBED][name]))
+            cells = ' | '.join(f'{figure:.2f}' for figure in own + of_nats)
+            print(f'| {case} | {name} | {cells} | {own[1] / undisturbed[1]:.1f} |')
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument('--rate', type=int, default=1_000, help='calls per second, and as many events (default: 1000)')
-    parser.add_argument('--seconds', type=float, default=4, help='the length of an undisturbed measurement (default: 4)')
-    parser.add_argument('--rounds', type=int, default=3, help='how often each case runs, after one round of warm-up (default: 3)')
+    parser.add_argument('--seconds', type=float, default=3, help='the length of an undisturbed measurement (default: 3)')
+    parser.add_argument('--rounds', type=int, default=3, help='how often each case runs (default: 3)')
+    parser.add_argument('--warm-up', type=int, default=3, help='how often the other work runs before that (default: 3)')
     options = parser.parse_args()
     _, most = resource.getrlimit(resource.RLIMIT_NOFILE)
     resource.setrlimit(resource.RLIMIT_NOFILE, (most, most))
@@ -208,19 +212,19 @@ def main() -> None:
         starling, nats = starling_exchanges(stack, host), nats_exchanges(stack)
         for exchange in itertools.islice(itertools.cycle(starling.values()), WARM_UP):
             exchange(1)
-        disturbances = {
-            'during a replay': [work.replay], 'during a backup': [work.backup], f'during {DEVICES:,} logins': [work.logins],
-            'during all three': [work.replay, work.backup, work.logins]}
-        cases: dict[str, Samples] = collections.defaultdict(lambda: collections.defaultdict(list))
-        for number in range(1 + options.rounds):
-            if number == 1:
-                cases.clear()
-            probe(nats, options.rate, after(options.seconds), cases['NATS'])
-            probe(starling, options.rate, after(options.seconds), cases['Starling'])
-            for title, jobs in disturbances.items():
-                with in_background(*jobs) as is_over:
-                    probe(starling, options.rate, is_over, cases[title])
-        report(cases)
+        cases: dict[str, list[Callable[[], None]]] = {
+            UNDISTURBED: [lambda: time.sleep(options.seconds)], 'during a replay': [work.replay], 'during a backup': [work.backup],
+            f'during {DEVICES:,} logins': [work.logins], 'during all three': [work.replay, work.backup, work.logins]}
+        for _ in range(options.warm_up):
+            with in_background(work.replay, work.backup, work.logins) as is_over:
+                probe(starling, options.rate, is_over, collections.defaultdict(list))
+        ours: dict[str, Samples] = {title: collections.defaultdict(list) for title in cases}
+        control: dict[str, Samples] = {title: collections.defaultdict(list) for title in cases}
+        for _, title in itertools.product(range(options.rounds), cases):
+            for exchanges, samples in (starling, ours), (nats, control):
+                with in_background(*cases[title]) as is_over:
+                    probe(exchanges, options.rate, is_over, samples[title])
+        report(ours, control)
 
 
 if __name__ == '__main__':
