@@ -70,12 +70,16 @@ export const topicOf = (template: string, { parameters }: Example) =>
     parameters && Object.hasOwn(parameters, name) ? componentOf(String(parameters[name])) : name,
   )
 
-/** Returns the positional and keyword arguments of a call with these named arguments. */
+/**
+ * Returns the positional and keyword arguments of a call with these named arguments. After a missing
+ * positional argument, the later ones are sent by keyword, as the typed clients do.
+ */
 export function callOf(positional: string[], named: Record<string, unknown>): Payload {
   const given = new Map(Object.entries(named))
-  const count = positional.findLastIndex((name) => given.has(name)) + 1
+  const missing = positional.findIndex((name) => !given.has(name))
+  const leading = missing < 0 ? positional : positional.slice(0, missing)
   return {
-    args: positional.slice(0, count).map((name) => given.get(name) ?? null),
-    kwargs: Object.fromEntries([...given].filter(([name]) => !positional.includes(name))),
+    args: leading.map((name) => given.get(name)),
+    kwargs: Object.fromEntries([...given].filter(([name]) => !leading.includes(name))),
   }
 }

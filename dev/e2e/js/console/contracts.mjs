@@ -13,8 +13,8 @@ const CONTRACT = {
   procedures: {
     [PLACE]: {
       description: `Creates an order. ${MARKUP}`,
-      arguments: { properties: { item: { type: 'string', description: 'What to order.' }, quantity: { type: 'integer' } }, required: ['item'] },
-      positional: ['item'],
+      arguments: { properties: { item: { type: 'string', description: 'What to order.' }, note: { type: 'string' }, quantity: { type: 'integer' } }, required: ['item'] },
+      positional: ['item', 'note', 'quantity'],
       result: ORDER,
       errors: { 'com.shop.error.sold_out': { description: 'The item is out of stock.' } },
       examples: [{ arguments: { item: 'tea', quantity: 2 }, result: { id: 'o-1' } }],
@@ -46,6 +46,7 @@ export async function readContract(night) {
   await night.fill({ 'As user': 'till' });
   await night.press('Send the call');
   await night.sees('"o-7"');
+  // The example omits the note, so the quantity cannot be sent by position.
   assert.deepEqual(await received.take(1, 60_000), [[['tea'], { quantity: 2 }]]);
 
   await night.fill({ 'Keyword arguments': '{"quantity": "confidential"}' });
