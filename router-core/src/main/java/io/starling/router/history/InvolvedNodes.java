@@ -6,6 +6,7 @@ import io.starling.router.history.api.NumberedHistory.Writers;
 import io.starling.router.history.api.Place;
 import io.starling.router.loop.Loop;
 import io.starling.router.port.RemoteNode;
+import io.starling.router.port.RemoteRoutes;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -24,9 +25,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Threads: belongs to one loop.
  */
 final class InvolvedNodes {
-
-  /** Up to this many other nodes are always connected, and are all asked. */
-  private static final int SMALL_CLUSTER_MAX = 16;
 
   private final Loop loop;
   private final NumberedHistory events;
@@ -53,7 +51,7 @@ final class InvolvedNodes {
 
   /** Returns whether a survey of these nodes would be used. */
   static boolean isWorthSurveying(List<RemoteNode> nodes) {
-    return nodes.size() > SMALL_CLUSTER_MAX;
+    return !RemoteRoutes.isSmallCluster(nodes.size());
   }
 
   /** Returns the nodes to ask for the events after a position; null for all. */

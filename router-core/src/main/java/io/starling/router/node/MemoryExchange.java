@@ -55,10 +55,7 @@ final class MemoryExchange {
   private static final Uri MISSING = Uri.of("starling.nodes.missing");
   private static final Uri NO_REALM = Uri.of("");
 
-  /** The largest number of other nodes that are all asked about a newly opened realm. */
-  private static final int SMALL_CLUSTER_MAX = 16;
-
-  /** How many nodes are asked in a larger cluster. */
+  /** How many nodes of a large cluster are asked about a newly opened realm. */
   private static final int SOURCES = 4;
 
   /** Something to be asked of a node: about one realm, or with null about all. */
@@ -110,7 +107,7 @@ final class MemoryExchange {
     int own = loop.nodes().tag();
     others.stream()
         .sorted(Comparator.comparingInt(node -> Math.floorMod(node.tag() - own, RemoteRoutes.TAGS)))
-        .limit(others.size() <= SMALL_CLUSTER_MAX ? SMALL_CLUSTER_MAX : SOURCES)
+        .limit(RemoteRoutes.isSmallCluster(others.size()) ? others.size() : SOURCES)
         .forEach(node -> add(new Task(node, realm, done -> {})));
   }
 

@@ -52,6 +52,14 @@ public interface RemoteRoutes {
       };
 
   /**
+   * Returns whether a cluster is so small that messages to all nodes are cheap. By default, its
+   * links never close their connections.
+   */
+  static boolean isSmallCluster(int otherNodes) {
+    return otherNodes <= 16;
+  }
+
+  /**
    * Returns this node's number in session ids, from 0 to 4095, the same as long as the node has
    * sessions; -1 when there is no cluster. Two nodes may have the same one for a while.
    */

@@ -1,5 +1,6 @@
 package io.starling.kit.log;
 
+import io.starling.router.port.RemoteRoutes;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -15,9 +16,6 @@ import java.util.Set;
  * <p>Threads: guarded by its {@link Replicator}.
  */
 final class Announcements {
-
-  /** The largest number of other nodes that are all told at once. */
-  private static final int SMALL_CLUSTER_MAX = 16;
 
   private static final int NODES_PER_TURN = 4;
 
@@ -66,13 +64,13 @@ final class Announcements {
   /** Removes the next nodes from the queue, and returns them. */
   List<ReplicaProgress> takeTurn(Collection<ReplicaProgress> all) {
     untold.retainAll(all);
-    int limit = isSmallCluster(all) ? SMALL_CLUSTER_MAX : NODES_PER_TURN;
+    int limit = isSmallCluster(all) ? all.size() : NODES_PER_TURN;
     List<ReplicaProgress> turn = untold.stream().limit(limit).toList();
     turn.forEach(untold::remove);
     return turn;
   }
 
   static boolean isSmallCluster(Collection<ReplicaProgress> all) {
-    return all.size() <= SMALL_CLUSTER_MAX;
+    return RemoteRoutes.isSmallCluster(all.size());
   }
 }

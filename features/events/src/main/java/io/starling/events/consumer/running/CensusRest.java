@@ -16,9 +16,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class CensusRest {
 
-  /** The largest cluster in which a census never rests. */
-  static final int SMALL_CLUSTER_MAX = 17;
-
   private static final Duration REST_PER_NODE = Duration.ofSeconds(30);
 
   private Census.@Nullable Input input;

@@ -5,6 +5,7 @@ import io.starling.events.consumer.progress.Backlog;
 import io.starling.events.consumer.progress.Letters;
 import io.starling.events.consumer.progress.Missed;
 import io.starling.events.consumer.progress.Report;
+import io.starling.router.port.RemoteRoutes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -177,7 +178,7 @@ final class CensusRounds implements AutoCloseable {
 
   private boolean isDue(Census.Input input, CensusRest rest) {
     int nodes = consumers.clusterSize();
-    if (nodes <= CensusRest.SMALL_CLUSTER_MAX) {
+    if (RemoteRoutes.isSmallCluster(nodes - 1)) {
       return true;
     }
     List<OptionalLong> revisions = new ArrayList<>();
