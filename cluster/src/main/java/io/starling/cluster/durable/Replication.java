@@ -12,6 +12,7 @@ import io.starling.cluster.durable.DurableMessage.Written;
 import io.starling.cluster.plane.Effects;
 import io.starling.cluster.plane.Plane;
 import io.starling.cluster.wire.Octets;
+import io.starling.router.port.RemoteRoutes;
 import io.starling.store.Actor;
 import io.starling.store.Clock;
 import io.starling.store.Delta;
@@ -28,6 +29,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +44,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Between the parts of what others have written meanwhile it rests for as long as the last one
  * took: a node that serves clients needs its processors for them. It does not rest over what it has
  * missed while it was away.
+ *
+ * <p>In a large cluster, a node reports a write only to its author, as long as all members are
+ * linked. The other nodes learn its clock from the periodic comparison.
  */
 final class Replication implements Plane<DurableMessage> {
 
@@ -69,8 +74,15 @@ final class Replication implements Plane<DurableMessage> {
     /** What it was told that this node has. */
     private Clock told;
 
+    /** What it had when it was ahead. This node confirms that as soon as it has it too. */
+    private Clock announced = Clock.EMPTY;
+
+    /** What this node had when the link opened, and the other node confirms. */
+    private final Clock offered;
+
     Partner(Clock own) {
       this.told = own;
+      this.offered = own;
     }
   }
 
@@ -157,7 +169,7 @@ final class Replication implements Plane<DurableMessage> {
   }
 
   /** Returns what other nodes had when they were heard of last. */
-  Map<UUID, Clock> clocks() {
+  private Map<UUID, Clock> clocks() {
     Map<UUID, Clock> clocks = new HashMap<>(gone);
     partners.forEach(
         (node, partner) -> {
@@ -166,6 +178,20 @@ final class Replication implements Plane<DurableMessage> {
           }
         });
     return clocks;
+  }
+
+  /** Returns how far other nodes have got. */
+  Map<UUID, Progress> progress() {
+    boolean isLarge = !RemoteRoutes.isSmallCluster(partners.size());
+    Map<UUID, Progress> progress = new HashMap<>();
+    clocks()
+        .forEach(
+            (node, clock) -> {
+              Partner partner = partners.get(node);
+              boolean isPartial = isLarge && partner != null && clock.covers(partner.offered);
+              progress.put(node, new Progress(clock, isPartial ? self : null));
+            });
+    return progress;
   }
 
   /** Returns whether this copy has all that another one had when their nodes were linked. */
@@ -258,6 +284,7 @@ final class Replication implements Plane<DurableMessage> {
     if (present != null && present.from.equals(node)) {
       askAnother(present, now, out);
     }
+    look(now, out); // The lost node's last writes may have reached only this one.
   }
 
   @Override
@@ -278,6 +305,9 @@ final class Replication implements Plane<DurableMessage> {
         Clock theirs = isFirst ? clock : Objects.requireNonNull(partner.clock).join(clock);
         Clock kept = replica.kept();
         partner.clock = theirs.equals(kept) ? kept : theirs; // Equal clocks share their memory.
+        if (isFirst || !kept.covers(clock)) {
+          partner.announced = partner.clock;
+        }
         if (isFirst) {
           partner.first = clock;
           partner.due = clock;
@@ -334,7 +364,7 @@ final class Replication implements Plane<DurableMessage> {
       replica.adopt();
     }
     if (nextLook - now <= 0) {
-      List<UUID> untold = clockTurns.next(partners, partner -> !partner.told.covers(kept));
+      List<UUID> untold = clockTurns.next(partners, needsClock(kept));
       untold.forEach(to -> tell(to, Objects.requireNonNull(partners.get(to)), kept, out));
       catchUp(now, out);
       expectWhatIsKnown(own, now, out);
@@ -352,6 +382,28 @@ final class Replication implements Plane<DurableMessage> {
     }
     scrub.woken(now, out);
     wakeAgain(now, out);
+  }
+
+  /**
+   * Selects the nodes that need this node's clock before the next comparison. While a member is
+   * missing, any node can be the only one that has its last writes. Otherwise each author announces
+   * its writes to the nodes that have not confirmed them. All nodes must also learn who has the
+   * agreed writes, because they accept changes only from {@linkplain #isCurrent those nodes}.
+   */
+  private Predicate<Partner> needsClock(Clock kept) {
+    if (RemoteRoutes.isSmallCluster(partners.size())
+        || !partners.keySet().containsAll(replica.others())) {
+      return partner -> !partner.told.covers(kept);
+    }
+    Clock agreed = kept.meet(replica.agreed());
+    return partner ->
+        !(hasOwnWrites(partner.told, kept) || hasOwnWrites(partner.clock, kept))
+            || !partner.told.covers(agreed)
+            || !partner.told.covers(kept.meet(partner.announced));
+  }
+
+  private boolean hasOwnWrites(@Nullable Clock clock, Clock kept) {
+    return clock != null && clock.head(self) >= kept.head(self);
   }
 
   /** What is due later was perhaps asked for while something else was due before. */

@@ -68,7 +68,7 @@ public final class Replicator implements Correspondent, AutoCloseable {
   private volatile Supplier<Set<UUID>> others = Set::of;
   private volatile Set<UUID> caughtUp = Set.of();
   private volatile boolean isCatchingUp;
-  private volatile Map<UUID, Clock> clocks = Map.of();
+  private volatile Map<UUID, Progress> progress = Map.of();
   private boolean isPublishQueued;
 
   /** Begins to follow a store, which has to know that it {@linkplain Store#isShared shares}. */
@@ -118,7 +118,7 @@ public final class Replicator implements Correspondent, AutoCloseable {
   private void publish() {
     isPublishQueued = false;
     try {
-      clocks = replication.clocks();
+      progress = replication.progress();
       caughtUp =
           lines.keySet().stream()
               .filter(replication::hasCaughtUpWith)
@@ -188,8 +188,8 @@ public final class Replicator implements Correspondent, AutoCloseable {
 
   @Override
   public long behind(UUID node) {
-    Clock theirs = clocks.get(node);
-    return theirs == null ? -1 : theirs.lacking(store.view().sharedClock());
+    Progress theirs = progress.get(node);
+    return theirs == null ? -1 : theirs.behind(store.view().sharedClock());
   }
 
   @Override

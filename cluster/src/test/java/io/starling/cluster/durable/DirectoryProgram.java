@@ -172,7 +172,7 @@ final class DirectoryProgram implements Program, Replica {
   public void settled() {
     if (!hasDeclared
         && replication.linked() > 0
-        && replication.clocks().keySet().stream().allMatch(replication::hasCaughtUpWith)) {
+        && replication.progress().keySet().stream().allMatch(replication::hasCaughtUpWith)) {
       later(_ -> declare());
     }
     tellOthers();
