@@ -28,6 +28,9 @@ final class AddressBook {
   /** Applies while a node is likely to start, so that the order of starting does not matter. */
   private static final Backoff REDIAL_EAGERLY = Backoff.doubling(PAUSE_MIN, Duration.ofSeconds(1));
 
+  /** Applies to a node that was linked, so that even a long network partition heals quickly. */
+  private static final Backoff REDIAL_LOST = Backoff.doubling(PAUSE_MIN, Duration.ofSeconds(2));
+
   /** The count at which the eager delay reaches its maximum. Later delays grow from there. */
   private static final int FAILURES_EAGER = 3;
 
@@ -43,7 +46,7 @@ final class AddressBook {
   private static final long DIAL_TIME = Duration.ofSeconds(1).toNanos();
 
   /**
-   * All nodes dial a lost node. Eager attempts slow down by one step for this many links, so that
+   * All nodes dial a lost node. These attempts slow down by one step for this many links, so that
    * it gets about the same number of them per second in a cluster of any size.
    */
   private static final int LINKS_PER_STEP = 8;
@@ -63,6 +66,7 @@ final class AddressBook {
     private boolean trying;
     private boolean tried;
     private boolean own;
+    private boolean wasLinked;
 
     private boolean isDue(Set<UUID> linked, long now) {
       return !trying && next - now <= 0 && isWanted(linked);
@@ -144,10 +148,16 @@ final class AddressBook {
       place.tried = true;
       boolean isEager = now - place.eagerUntil < 0;
       place.failures = isEager ? Math.min(place.failures + 1, FAILURES_EAGER) : place.failures + 1;
-      long delay = (isEager ? REDIAL_EAGERLY : REDIAL).delay(place.failures, random).toNanos();
-      int steps = isEager ? Math.clamp(linked.size() / LINKS_PER_STEP, 1, STEPS_MAX) : 1;
-      place.next = now + steps * delay;
+      place.next = now + pauseNanos(place, isEager);
     }
+  }
+
+  private long pauseNanos(Place place, boolean isEager) {
+    if (!isEager && !place.wasLinked) {
+      return REDIAL.delay(place.failures, random).toNanos();
+    }
+    int steps = Math.clamp(linked.size() / LINKS_PER_STEP, 1, STEPS_MAX);
+    return steps * (isEager ? REDIAL_EAGERLY : REDIAL_LOST).delay(place.failures, random).toNanos();
   }
 
   /** Called when a node has said who it is. */
@@ -189,6 +199,7 @@ final class AddressBook {
     linked.remove(node);
     for (Place place : places.values()) {
       if (node.equals(place.node)) {
+        place.wasLinked = true;
         place.failures = 0;
         place.next = now + random.nextLong(PAUSE_MIN.toNanos());
         place.eagerUntil = now + EAGER;

@@ -92,6 +92,27 @@ class AddressBookTest {
   }
 
   @Test
+  void aLongPartitionEndsAsQuicklyAsAShortOne() {
+    book.found("join", List.of(ONE), LOWER, 0);
+    book.linked(LOWER);
+    book.unlinked(LOWER, 0);
+    failFor(0, Duration.ofMinutes(10));
+
+    assertThat(failFor(600 * SECOND, Duration.ofMinutes(1)).length).isBetween(29, 61);
+  }
+
+  @Test
+  void aLargeClusterDialsANodeThatStaysLostLessOften() {
+    IntStream.range(0, 999).forEach(i -> book.linked(new UUID(7, i)));
+    book.found("join", List.of(ONE), LOWER, 0);
+    book.linked(LOWER);
+    book.unlinked(LOWER, 0);
+    failFor(0, Duration.ofMinutes(10));
+
+    assertThat(failFor(600 * SECOND, Duration.ofMinutes(10)).length).isBetween(9, 21);
+  }
+
+  @Test
   void ofTwoNodesThatHearOfEachOtherOneLeavesDiallingToTheOther() {
     book.found("told", List.of(ONE), HIGHER, 0);
     book.found("told too", List.of(TWO), LOWER, 0);
