@@ -153,7 +153,9 @@ public final class Membership implements Plane<MemberMessage> {
     patience.remove(node);
     miss(node, false);
     if (!isForgotten()) {
-      out.send(node, new Told(MemberTable.of(List.of(own()), table.forgotten()), false));
+      // A record that still misses the link would make this node look down. A round replaces it.
+      List<Member> current = own().missing().contains(node) ? List.of() : List.of(own());
+      out.send(node, new Told(MemberTable.of(current, table.forgotten()), false));
     }
     if (linked.size() <= TABLE_SOURCES) {
       out.send(node, new Compared(table.hash()));

@@ -24,6 +24,7 @@ class MembershipTest implements Effects<MemberMessage> {
   private final Membership relay =
       new Membership(record(1, 1, 1, 0), MemberTable.EMPTY, new SplittableRandom(1));
   private final List<UUID> informed = new ArrayList<>();
+  private final List<Member> sentToOrigin = new ArrayList<>();
   private long now;
 
   @BeforeEach
@@ -48,6 +49,25 @@ class MembershipTest implements Effects<MemberMessage> {
     assertThat(receive(record(0, 2, 3, 5))).containsExactlyElementsOf(last(5));
   }
 
+  /** The other end would declare this node down again, just after it has seen it return. */
+  @Test
+  void aNewLinkIsNeverReportedAsMissingToItsOtherEnd() {
+    UUID self = id(1);
+    relay.unlinked(ORIGIN, now, this);
+    now += Duration.ofSeconds(1).toNanos();
+    relay.woken(now, this);
+    assertThat(relay.table().get(self).missing()).containsExactly(ORIGIN);
+    sentToOrigin.clear();
+
+    relay.linked(ORIGIN, now, this);
+    relay.woken(now + Duration.ofSeconds(1).toNanos(), this);
+
+    assertThat(sentToOrigin)
+        .filteredOn(record -> record.id().equals(self))
+        .isNotEmpty()
+        .allMatch(record -> record.missing().isEmpty());
+  }
+
   /** Returns the nodes that the record is relayed to. */
   private List<UUID> receive(Member record) {
     informed.clear();
@@ -61,6 +81,9 @@ class MembershipTest implements Effects<MemberMessage> {
   public void send(UUID node, MemberMessage message) {
     if (message instanceof Told(MemberTable table, _) && table.get(ORIGIN) != null) {
       informed.add(node);
+    }
+    if (message instanceof Told(MemberTable table, _) && node.equals(ORIGIN)) {
+      sentToOrigin.addAll(table.members());
     }
   }
 
