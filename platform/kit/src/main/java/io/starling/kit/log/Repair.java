@@ -179,9 +179,20 @@ final class Repair {
   /** Completes when other nodes have all copies of the entries that are stored here. */
   CompletableFuture<?> handOver() {
     List<RemoteNode> others = context.network().reachable();
+    if (context.policy().zones() == ZoneRule.STRICT && isLastOfSecondZone(others)) {
+      return CompletableFuture.failedFuture(
+          new IOException(
+              "zone_replication: strict needs two zones, and only one would remain;"
+                  + " add a node in another zone, or change the setting"));
+    }
     int wanted = Math.min(context.policy().copies(), others.size());
     RepairPass pass = RepairPass.ofHandOver(context, others, holders, wanted);
     return pass.replicate(() -> rangesToHandOver(others)).thenRun(pass::requireComplete);
+  }
+
+  private static boolean isLastOfSecondZone(List<RemoteNode> others) {
+    return others.stream().noneMatch(RemoteNode::isInSameZone)
+        && ReplicaPlacement.countZones(others) == 1;
   }
 
   private List<LogRange> rangesToHandOver(List<RemoteNode> others) throws IOException {

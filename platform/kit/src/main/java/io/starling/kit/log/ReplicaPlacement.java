@@ -32,6 +32,14 @@ final class ReplicaPlacement {
     return ordered.subList(0, Math.min(limit, ordered.size()));
   }
 
+  /** A node without a zone counts as a zone of its own. */
+  static long countZones(List<RemoteNode> nodes) {
+    return nodes.stream()
+        .map(node -> node.zone().isEmpty() ? node : node.zone())
+        .distinct()
+        .count();
+  }
+
   /**
    * Moves the first candidate of each zone to the front, and keeps the order otherwise. A node
    * without a zone counts as a zone of its own.

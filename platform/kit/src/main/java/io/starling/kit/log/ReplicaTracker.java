@@ -77,7 +77,9 @@ final class ReplicaTracker {
 
   boolean lacksReplicas(Quorum quorum) {
     boolean isOtherZoneCurrent = bestInOtherZone().filter(node -> node.isAwaited).isPresent();
-    return (missing > 0 && needed <= last) || (owesOtherZone(quorum) && !isOtherZoneCurrent);
+    return (missing > 0 && needed <= last)
+        || (owesOtherZone(quorum) && !isOtherZoneCurrent)
+        || (quorum.zones() == ZoneRule.STRICT && missing >= 0 && !awaitsOtherZone);
   }
 
   /** Returns whether entries have yet to reach their asynchronous replica. */

@@ -155,9 +155,15 @@ final class Replicator {
           .nodes()
           .forEach(node -> node.isToBeAsked |= node.isInOtherZone() && node.isRefusing());
       resume();
-    } else if (tracker.hasUnconfirmed() || !canConfirm()) {
+    } else if (tracker.hasUnconfirmed() || !canConfirm() || hasLostRequiredZone()) {
       resume();
     }
+  }
+
+  /** An idle log has no failing request that would show it. */
+  private boolean hasLostRequiredZone() {
+    return context.quorum().zones() == ZoneRule.STRICT
+        && context.network().reachable().stream().allMatch(RemoteNode::isInSameZone);
   }
 
   /** Chooses the nodes again, soon. Never waits. */

@@ -85,6 +85,54 @@ class ZoneRuleTest {
   }
 
   @Test
+  void anIdleStrictLogRefusesEntriesWhileTheOtherZoneIsUnreachable() {
+    start(ZoneRule.STRICT, 2, "aab");
+    assertThat(outcomeOf(append())).isEmpty();
+    settle();
+
+    cutOffOtherZone();
+
+    assertThat(origin().hasRoom()).isFalse();
+    assertThat(origin().lacksReplicas()).isTrue();
+
+    connectAll();
+
+    assertThat(origin().lacksReplicas()).isFalse();
+    assertThat(outcomeOf(append())).isEmpty();
+  }
+
+  @Test
+  void anEmptyStrictLogReportsThatItsClusterHasOnlyOneZone() {
+    start(ZoneRule.STRICT, 2, "aa");
+
+    assertThat(origin().hasRoom()).isFalse();
+    assertThat(origin().lacksReplicas()).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "STRICT, aab,  false",
+    "STRICT, ab,   false",
+    "STRICT, abb,  true",
+    "STRICT, abc,  true",
+    "STRICT, aaa,  true",
+    "ASYNC,  aab,  true"
+  })
+  void aNodeStaysIfAStrictLogWouldLoseItsSecondZone(ZoneRule rule, String zones, boolean leaves) {
+    start(rule, 2, zones);
+    SimulatedNode last = nodes.getLast();
+
+    CompletableFuture<?> handOver = last.host().handOver(() -> List.of(last.log()));
+    settle();
+
+    assertThat(handOver).isDone();
+    assertThat(last.host().isLeaving()).isEqualTo(leaves);
+    if (!leaves) {
+      assertThat(handOver.exceptionNow()).hasMessageContaining("needs two zones");
+    }
+  }
+
+  @Test
   void strictNeedsOnlyTheOtherZoneIfMissingCopiesAreAccepted() {
     start(ZoneRule.STRICT, 3, "aab");
     nodes.get(1).cutPower();
