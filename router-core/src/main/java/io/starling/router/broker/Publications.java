@@ -366,7 +366,10 @@ final class Publications implements MetaEvents {
       return "this realm does not allow publisher disclosure";
     }
     return error.equals(WampUris.UNAVAILABLE)
-        ? "a history or queue for " + topic + " is full; 'starling alarm list' shows the cause"
+        ? "a history or queue for "
+            + topic
+            + " is full, or cannot be written or replicated;"
+            + " 'starling alarm list' shows the cause"
         : "may not publish to " + topic;
   }
 

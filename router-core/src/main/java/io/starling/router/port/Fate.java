@@ -119,7 +119,7 @@ public enum Fate {
   UNAVAILABLE(
       "there is no capacity for the message right now",
       "for a call, add callees or raise their concurrency; for an event, `starling alarm list`"
-          + " shows what is full"),
+          + " shows the cause"),
   /** The callee did not announce what the call needs. */
   FEATURE_NOT_SUPPORTED(
       "a client does not support a required feature", "use a newer client library"),
