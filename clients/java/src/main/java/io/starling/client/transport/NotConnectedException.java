@@ -1,6 +1,7 @@
 package io.starling.client.transport;
 
 import io.netty.channel.ConnectTimeoutException;
+import io.netty.handler.codec.CodecException;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.websocketx.WebSocketClientHandshakeException;
@@ -60,6 +61,9 @@ public final class NotConnectedException extends IOException {
                   + " ("
                   + page.response().status()
                   + ("/ws".equals(endpoint.path()) ? ")" : "); routers often have it at /ws");
+          case CodecException invalid
+              when FailureText.of(invalid).contains("WebSocket Extension") ->
+              FailureText.of(invalid) + "; turn compression off for this router";
           case SSLHandshakeException untrusted when FailureText.of(untrusted).contains("PKIX") ->
               "its certificate was not issued by a trusted certificate authority";
           default -> FailureText.of(cause);

@@ -33,6 +33,7 @@ class WebSocketChannelTest {
 
   private final RecordingListener listener = new RecordingListener();
   private EmbeddedChannel channel = new EmbeddedChannel();
+  private boolean offersCompression;
 
   @AfterEach
   void finish() {
@@ -57,7 +58,7 @@ class WebSocketChannelTest {
             Duration.ofSeconds(1),
             Duration.ZERO,
             Duration.ZERO,
-            false,
+            offersCompression,
             relayBytesMax),
         listener);
     channel.pipeline().fireChannelActive();
@@ -140,6 +141,17 @@ class WebSocketChannelTest {
 
     assertThat(listener.heard).containsExactly("closed");
     assertThat(listener.cause).hasMessageContaining(subprotocol);
+  }
+
+  @Test
+  void anInvalidAnswerToTheOfferOfCompressionNamesTheRemedy() throws Exception {
+    offersCompression = true;
+    connect(SerializerFormat.JSON);
+
+    upgrade("wamp.2.json\r\nSec-WebSocket-Extensions: permessage-deflate");
+
+    assertThat(listener.heard).containsExactly("closed");
+    assertThat(listener.cause).hasMessageEndingWith("turn compression off for this router");
   }
 
   @Test
