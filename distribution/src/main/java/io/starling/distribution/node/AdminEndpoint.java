@@ -6,7 +6,6 @@ import io.starling.gateway.admin.AdminApi;
 import io.starling.gateway.admin.ConsoleLogins;
 import io.starling.gateway.files.ConsoleFiles;
 import io.starling.gateway.files.ManualFiles;
-import io.starling.router.history.api.HistoryStorage;
 import io.starling.transport.http.HttpRoutes;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -17,15 +16,14 @@ import java.util.List;
 record AdminEndpoint(NodeParts node, NodeMonitoring monitoring) {
 
   /** Adds the procedures that report on the node and its cluster, or control them. */
-  void addProcedures(
-      NodeReports reports, LossReports losses, Reload reload, HistoryStorage histories) {
+  void addProcedures(NodeReports reports, LossReports losses, Reload reload) {
     ClusterHealth health =
         new ClusterHealth(node.name(), reports, monitoring.alarms()::now, node.features(), losses);
     reports.add(node.features().reports());
     node.router().reportWith(reports);
     node.administration()
         .procedures()
-        .with(new ClusterProcedures(node.cluster(), histories).all())
+        .with(new ClusterProcedures(node.cluster(), node.features()).all())
         .with(new ListenerProcedures(node.listeners()).all())
         .with(new NodeProcedures(monitoring::status, monitoring.lastHour(), health, reload).all())
         .with(consoleProcedures(reports, reload));

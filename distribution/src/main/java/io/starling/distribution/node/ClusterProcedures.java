@@ -9,7 +9,7 @@ import io.starling.administration.AdminException;
 import io.starling.administration.AdminProcedure;
 import io.starling.cluster.ClusterNode;
 import io.starling.cluster.port.ClusterMember;
-import io.starling.router.history.api.HistoryStorage;
+import io.starling.kit.Feature;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,15 +25,15 @@ final class ClusterProcedures {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterProcedures.class);
 
   private final @Nullable ClusterNode cluster;
-  private final HistoryStorage histories;
+  private final Feature features;
 
   /**
    * Makes them.
    *
    * @param cluster null for a node that is alone
    */
-  ClusterProcedures(@Nullable ClusterNode cluster, HistoryStorage histories) {
-    this.histories = histories;
+  ClusterProcedures(@Nullable ClusterNode cluster, Feature features) {
+    this.features = features;
     this.cluster = cluster;
   }
 
@@ -88,9 +88,9 @@ final class ClusterProcedures {
   private Object leave(AdminCall call) {
     ClusterMember self = joined().members().getFirst();
     try {
-      histories.handOver();
+      features.handOver();
     } catch (IOException failure) {
-      String problem = "durable events cannot be moved to other nodes: " + failure.getMessage();
+      String problem = "stored messages cannot be moved to other nodes: " + failure.getMessage();
       if (!call.flagKeyword("force")) {
         throw AdminException.invalid(
             problem

@@ -16,6 +16,7 @@ import io.starling.router.port.Services;
 import io.starling.transport.http.HttpRoutes;
 import io.starling.transport.link.StreamProtocol;
 import io.starling.wamp.uri.Uri;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -165,6 +166,13 @@ final class Features implements Feature {
   @Override
   public void stop() {
     all.reversed().forEach(Feature::stop);
+  }
+
+  @Override
+  public void handOver() throws IOException {
+    for (Feature feature : all) {
+      feature.handOver();
+    }
   }
 
   @Override

@@ -167,7 +167,7 @@ public final class Node {
     this.monitoring = new NodeMonitoring(parts, List.of(reload.condition(), documents.condition()));
     this.shutdown = new Shutdown(parts, monitoring);
     AdminEndpoint admin = new AdminEndpoint(parts, monitoring);
-    admin.addProcedures(reports, losses, reload, histories);
+    admin.addProcedures(reports, losses, reload);
     try {
       openListeners(effective, admin.routes(), needsTime);
     } catch (RuntimeException e) {

@@ -32,6 +32,7 @@ import io.starling.wamp.uri.Uri;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -154,6 +155,11 @@ record NodeContext(
   @Override
   public String name() {
     return configuration.node().name();
+  }
+
+  @Override
+  public String zone() {
+    return Objects.requireNonNullElse(configuration.cluster().zone(), "");
   }
 
   @Override

@@ -233,6 +233,11 @@ public final class EventFeature implements Feature {
   }
 
   @Override
+  public void handOver() throws IOException {
+    storage.handOver();
+  }
+
+  @Override
   public void closeStorage() {
     eraser.close();
     storage.close();

@@ -19,6 +19,7 @@ import io.starling.security.authentication.CookieLogins;
 import io.starling.transport.http.HttpRoutes;
 import io.starling.transport.link.StreamProtocol;
 import io.starling.wamp.uri.Uri;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -170,6 +171,9 @@ public interface Feature extends AutoCloseable {
 
   /** Forgets what belongs to a realm that is gone. */
   default void realmRemoved(Uri realm) {}
+
+  /** Moves this node's replicas to other nodes, before the node leaves its cluster for good. */
+  default void handOver() throws IOException {}
 
   /** Takes up no more work, since the node stops; what has begun goes on. */
   default void stop() {}

@@ -41,6 +41,11 @@ public interface FeatureContext {
   /** Returns the name of the node. */
   String name();
 
+  /** Returns the node's availability zone, or an empty string if it has none. */
+  default String zone() {
+    return "";
+  }
+
   /**
    * Returns the names of the nodes that are up and share the work of features, this one's too: all
    * that reach it agree on them.
