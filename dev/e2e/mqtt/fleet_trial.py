@@ -1,4 +1,4 @@
-"""Three nodes fail one way after another while Paho clients with persistent sessions publish, sleep and roam."""
+"""Nodes fail one way after another while Paho clients with persistent sessions publish, sleep and roam."""
 
 import argparse
 import collections
@@ -25,7 +25,7 @@ from toolchain import SMALL_NODE
 from wire import http_get
 
 FAULTS = ['kill', 'freeze', 'partition', 'wipe', 'kill-all']
-NAMES = ['a', 'b', 'c']
+NAMES = 'abcdefgh'
 MQTT_PORT, ADMIN_PORT = 1883, 18081
 DEADLINE_SECONDS = 180
 LONGEST_FAULT_SECONDS = 5
@@ -34,11 +34,11 @@ LONGEST_FAULT_SECONDS = 5
 class Broker(Node):
     """A node in a network namespace of its own."""
 
-    def __init__(self, switch: Switch, name: str) -> None:
+    def __init__(self, switch: Switch, name: str, names: Sequence[str]) -> None:
         super().__init__(
             realms='[{uri: realm1, security_enabled: false}]', node__name=name, security__pbkdf_iterations=5_000,
             cluster__name='fleet', cluster__secret='for-the-nodes-of-this-trial', cluster__link__silence='2s',
-            cluster__join=f"[{', '.join(map(switch.address, NAMES))}]", listeners__cluster__bind=f'{switch.address(name)}:{CLUSTER_PORT}',
+            cluster__join=f"[{', '.join(map(switch.address, names))}]", listeners__cluster__bind=f'{switch.address(name)}:{CLUSTER_PORT}',
             listeners__mqtt__bind=f'127.0.0.1:{MQTT_PORT}', listeners__mqtt__realm='realm1',
             listeners__admin_http__bind=f'127.0.0.1:{ADMIN_PORT}')
         self.switch, self.name = switch, name
@@ -128,13 +128,13 @@ def start(brokers: Sequence[Broker]) -> None:
 
 
 @contextlib.contextmanager
-def cluster() -> Iterator[list[Broker]]:
+def cluster(names: Sequence[str]) -> Iterator[list[Broker]]:
     with contextlib.ExitStack() as stack:
         switch = Switch('fleet')
         stack.callback(switch.remove)
-        for name in NAMES:
+        for name in names:
             switch.add(name)
-        brokers = [Broker(switch, name) for name in NAMES]
+        brokers = [Broker(switch, name, names) for name in names]
         for broker in brokers:
             stack.callback(broker.remove)
         start(brokers)
@@ -145,7 +145,7 @@ def inflict(fault: str, victim: Broker, brokers: Sequence[Broker], seconds: floa
     if fault == 'freeze':
         victim.send_signal(signal.SIGSTOP)
     elif fault == 'partition':
-        victim.switch.separates([victim.name], [name for name in NAMES if name != victim.name])
+        victim.switch.separates([victim.name], [broker.name for broker in brokers if broker is not victim])
     else:
         for broker in brokers if fault == 'kill-all' else [victim]:
             broker.kill()
@@ -180,11 +180,11 @@ def late_wills(received: Sequence[str]) -> list[str]:
     return late
 
 
-def run(faults: Sequence[str], seed: int) -> None:
+def run(faults: Sequence[str], seed: int, nodes: int) -> None:
     """The seed fixes the victims, the faults' durations and the devices' choices, but not their timing."""
     print(f'seed {seed}', flush=True)
     choices = random.Random(seed)
-    with cluster() as brokers, contextlib.ExitStack() as stack:
+    with cluster(list(NAMES[:nodes])) as brokers, contextlib.ExitStack() as stack:
         readers = [Device(f'reader{number}', '#', brokers, seed) for number in range(3)]
         members = [Device(f'member{number}', '$share/workers/data/#', brokers, seed) for number in range(2)]
         devices = readers + members
@@ -220,6 +220,7 @@ if __name__ == '__main__':
     parser.add_argument('times', nargs='?', type=int, default=20, help='the number of faults')
     parser.add_argument('--faults', nargs='+', choices=FAULTS, default=FAULTS, help='the kinds of faults, which take turns')
     parser.add_argument('--seed', type=int, default=int(time.time()), help='repeats the choices of an earlier run')
+    parser.add_argument('--nodes', type=int, default=3, choices=range(3, len(NAMES) + 1), help='with more than 3, not every node holds every message')
     options = parser.parse_args()
     signal.signal(signal.SIGTERM, signal.default_int_handler)
-    run([options.faults[number % len(options.faults)] for number in range(options.times)], options.seed)
+    run([options.faults[number % len(options.faults)] for number in range(options.times)], options.seed, options.nodes)

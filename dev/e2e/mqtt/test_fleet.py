@@ -11,4 +11,4 @@ from hosts import unavailable
 def test_persistent_sessions_survive_a_partition_and_a_wiped_disk():
     if reason := unavailable():
         (pytest.fail if os.environ.get('CI') == 'true' else pytest.skip)(reason)
-    fleet_trial.run(['partition', 'wipe'], seed=1)
+    fleet_trial.run(['partition', 'wipe'], seed=1, nodes=3)

@@ -24,6 +24,7 @@ import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.token.SecretStore;
 import io.starling.transport.link.StreamProtocol;
 import io.starling.wamp.uri.Uri;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -135,8 +136,13 @@ final class MqttFeature implements Feature {
   }
 
   @Override
-  public void close() {
+  public void handOver() throws IOException {
     sessions.handOver();
+  }
+
+  @Override
+  public void close() {
+    sessions.flush();
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.starling.kit.FeatureContext;
 import io.starling.kit.member.MemberVersions;
 import io.starling.mqtt.persistent.Host;
 import io.starling.mqtt.persistent.Loss;
+import io.starling.mqtt.persistent.replica.Placement;
 import io.starling.mqtt.persistent.state.DelayedWill;
 import io.starling.mqtt.persistent.state.Owner;
 import io.starling.mqtt.session.SessionCounterpart;
@@ -53,7 +54,7 @@ final class NodeHost implements Host {
   private final FeatureContext node;
   private final Executor storeThread;
   private final Path folder;
-  private final long origin = new SecureRandom().nextLong(1, Long.MAX_VALUE);
+  private final long origin;
   private final long startedNanos = System.nanoTime();
   private volatile @Nullable Router router;
   private volatile SessionPeers.@Nullable Services services;
@@ -63,6 +64,7 @@ final class NodeHost implements Host {
 
   NodeHost(FeatureContext node, Executor storeThread) {
     this.node = node;
+    this.origin = Placement.newOrigin(node.name(), new SecureRandom());
     this.losses = new QueueLosses(node);
     this.versions =
         new MemberVersions(
@@ -93,6 +95,11 @@ final class NodeHost implements Host {
   @Override
   public String nodeName() {
     return node.name();
+  }
+
+  @Override
+  public String zone() {
+    return node.zone();
   }
 
   @Override

@@ -54,7 +54,8 @@ record StoreQueries(StoreThread sessions) {
   <T> T ask(Function<SessionStore, T> question) {
     return await(
         CompletableFuture.supplyAsync(
-            () -> question.apply(sessions.store()), task -> sessions.execute(_ -> task.run())));
+            () -> question.apply(sessions.store()),
+            task -> sessions.execute(store -> store.whenCurrent(task))));
   }
 
   static <T> T await(CompletableFuture<T> answer) {

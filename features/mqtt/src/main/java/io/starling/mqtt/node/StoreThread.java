@@ -16,6 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -34,7 +35,8 @@ public final class StoreThread implements StoreExecutor {
 
   private static final long JOURNAL_SLACK_BYTES = 64 << 20;
   private static final int COMMANDS_PER_TURN = 4096;
-  private static final Duration HANDOVER_TIMEOUT = Duration.ofSeconds(2);
+  private static final long HANDOVER_MINUTES = 11;
+  private static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(2);
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
 
   private final SessionSettings settings;
@@ -174,18 +176,30 @@ public final class StoreThread implements StoreExecutor {
     }
   }
 
+  /** Waits until other nodes hold the messages that this node holds. */
+  public void handOver() throws IOException {
+    if (!isRunning()) {
+      return;
+    }
+    CompletableFuture<Boolean> result = new CompletableFuture<>();
+    execute(running -> running.handOver(result::complete));
+    if (!result.completeOnTimeout(false, HANDOVER_MINUTES, TimeUnit.MINUTES).join()) {
+      throw new IOException("the other nodes have not confirmed this node's MQTT messages");
+    }
+  }
+
   /**
    * Waits until the other nodes have what the last connections have left, such as their wills. It
    * must precede the end of the links, because a node that leaves the cluster never sends it later.
    */
-  public void handOver() {
+  public void flush() {
     if (!isRunning() || isStopping || otherNodes.isEmpty()) {
       return;
     }
     CountDownLatch replicated = new CountDownLatch(1);
     execute(running -> running.whenReplicated(replicated::countDown));
     try {
-      if (!replicated.await(HANDOVER_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+      if (!replicated.await(FLUSH_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
         LOG.atInfo().log("not all nodes have confirmed this node's last changes to MQTT sessions");
       }
     } catch (InterruptedException _) {

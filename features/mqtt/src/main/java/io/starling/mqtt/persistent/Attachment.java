@@ -39,9 +39,6 @@ public final class Attachment {
   long stamp;
   long claimedMillis;
 
-  /** Whether the claim went to all nodes, so that this node has what they had queued before. */
-  boolean hasPassedBarrier;
-
   State state = State.CLAIMING;
 
   /** The latest record that this connection wrote. Null for a clean session without groups. */

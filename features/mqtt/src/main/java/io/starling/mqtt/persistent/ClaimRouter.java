@@ -4,6 +4,7 @@ import io.starling.mqtt.persistent.replica.ClaimMessage;
 import io.starling.mqtt.persistent.replica.PeerMessage.Claim;
 import io.starling.mqtt.persistent.replica.Peers;
 import io.starling.mqtt.persistent.replica.Replica;
+import io.starling.mqtt.persistent.state.Mailbox;
 import io.starling.mqtt.persistent.state.VersionVector;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -151,8 +152,10 @@ final class ClaimRouter {
     switch (message) {
       case ClaimMessage.Agreement theirs -> agreement.received(node, theirs);
       case ClaimMessage.Register request -> answer(node, request);
-      case ClaimMessage.Registered reply ->
-          reply.answers().forEach(holders -> lookups.registered(holders, reply.position()));
+      case ClaimMessage.Registered reply -> {
+        peers.pulls().want(reply.position());
+        reply.answers().forEach(holders -> lookups.registered(holders, reply.position()));
+      }
       case ClaimMessage.Takeover request -> giveUp(node, request);
       case ClaimMessage.TakenOver reply ->
           reply.stamps().forEach(stamp -> lookups.takenOver(node, stamp, reply.position()));
@@ -166,15 +169,27 @@ final class ClaimRouter {
     }
     request.released().forEach(claim -> registry.remove(node, claim));
     List<ClaimMessage.Holders> answers = new ArrayList<>();
+    VersionVector position = VersionVector.EMPTY;
     for (Claim claim : request.claims()) {
       ClaimMessage.Holders holders = holdersOf(node, claim);
       if (claim.isWaiting()) {
         answers.add(holders);
+        position = position.max(positionOf(claim));
       }
     }
     if (!answers.isEmpty()) {
-      peers.send(node, new ClaimMessage.Registered(replica.ownPosition(), answers));
+      peers.send(node, new ClaimMessage.Registered(position, answers));
     }
+  }
+
+  /** Returns the position of a session's messages, and of this node's changes to the session. */
+  private VersionVector positionOf(Claim claim) {
+    Mailbox mailbox = replica.table().find(claim.id());
+    if (mailbox == null) {
+      return VersionVector.EMPTY;
+    }
+    VersionVector own = VersionVector.EMPTY.with(host.origin(), mailbox.lastOwnChange());
+    return peers.placement().isPartial() ? mailbox.end().max(own) : own;
   }
 
   /** Registers a claim. Until all nodes have registered theirs, any node can be a holder. */
@@ -262,6 +277,7 @@ final class ClaimRouter {
           }
           return isGone;
         });
+    stamps.keySet().forEach(peers::flush);
     stamps.forEach(
         (node, some) -> peers.send(node, new ClaimMessage.TakenOver(replica.ownPosition(), some)));
   }

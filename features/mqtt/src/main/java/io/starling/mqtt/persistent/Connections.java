@@ -1,6 +1,7 @@
 package io.starling.mqtt.persistent;
 
 import io.starling.mqtt.packet.MessageProperties;
+import io.starling.mqtt.persistent.replica.LogicalClock;
 import io.starling.mqtt.persistent.replica.PeerMessage;
 import io.starling.mqtt.persistent.replica.Replica;
 import io.starling.mqtt.persistent.state.Change;
@@ -87,7 +88,6 @@ public final class Connections {
   private void claim(Attachment attachment, Attachment.Request request) {
     attachment.stamp = replica.clock().next();
     attachment.claimedMillis = host.uptimeMillis();
-    attachment.hasPassedBarrier = false;
     router.claim(attachment, result -> claimed(attachment, request, result));
   }
 
@@ -105,7 +105,6 @@ public final class Connections {
   }
 
   private void claimFromAll(Attachment attachment, Attachment.Request request) {
-    attachment.hasPassedBarrier = true;
     if (!replica.peers().isAlone() || !replica.peers().isComplete()) {
       claims.remember(attachment.claim());
     }
@@ -289,8 +288,21 @@ public final class Connections {
       if (attachment.exchange != null) {
         attachment.exchange.subscriptionsChanged();
       }
-      replica.whenEverywhere(isDone -> then.accept(isDone ? null : Client.Eviction.UNAVAILABLE));
+      Consumer<Boolean> done = isDone -> then.accept(isDone ? null : Client.Eviction.UNAVAILABLE);
+      if (isKnownEverywhere(after.subscriptionSet())) {
+        replica.whenCommitted(done);
+      } else {
+        replica.whenEverywhere(done);
+      }
     }
+  }
+
+  /**
+   * Many clients repeat their subscriptions on each connection, which need not involve all nodes.
+   */
+  private boolean isKnownEverywhere(SubscriptionSet subscriptions) {
+    long ageMillis = host.earliestMillis() - LogicalClock.millisOf(subscriptions.latestStamp());
+    return router.agreement().isUnanimous() && ageMillis >= RECENT_MILLIS;
   }
 
   /** Records that a connected client's user has another role. */

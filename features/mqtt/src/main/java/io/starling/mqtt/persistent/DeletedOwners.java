@@ -76,7 +76,7 @@ public final class DeletedOwners {
   /** Called every second. */
   void tick() {
     findOrphans();
-    if (replica.peers().isCaughtUp() && replica.failure() == null) {
+    if (replica.isCurrent() && replica.failure() == null) {
       List.copyOf(orphans).forEach(this::remove);
     }
     if (needsCheckpoint && host.uptimeMillis() >= nextCheckpointMillis) {

@@ -55,7 +55,7 @@ final class Distributor {
   private final long id;
   private final LongSupplier leaseNumbers;
   private final Offers offers;
-  private final Window<GroupLease> window = new Window<>();
+  private final Window<GroupLease> window;
   private final LongMap<GroupLease> leased = new LongMap<>();
   private final int leasesPerMember;
   private final @Nullable TopicOrder order;
@@ -88,6 +88,7 @@ final class Distributor {
     this.id = id;
     this.leaseNumbers = leaseNumbers;
     this.offers = offers;
+    this.window = new Window<>(replica::isReachable);
     this.leasesPerMember = settings.groupWindow();
     this.order =
         settings.groupOrder() == SessionSettings.GroupOrder.TOPIC ? new TopicOrder() : null;
@@ -206,10 +207,12 @@ final class Distributor {
     save();
   }
 
-  /** Returns false if the message must wait until a member has room, or for its repair. */
+  /** Returns false if the message must wait until a member has room, or for its content. */
   private boolean place(Group group, Mailbox mailbox, GroupLease lease) {
     if (!mailbox.contains(lease.message)) {
       finish(lease, returned);
+    } else if (!replica.isReachable(lease.message)) {
+      deferred.add(lease);
     } else if (!lease.unfit.containsAll(members.values())) {
       return (order == null || lease.topic == null)
           ? offerToIdlest(group, lease)

@@ -37,7 +37,7 @@ final class DuplicateFilter {
             ? publisher.receipts().count() < receipt.number()
                 || publisher.receipts().unreleased().contains(receipt)
             : claims.isClaimed(content.publisher(), receipt.epoch(), Long.MAX_VALUE);
-    return isOpen && !replica.peers().allKnow(message);
+    return isOpen && !replica.peers().pulls().allKnow(message);
   }
 
   /** Returns whether a later copy is delivered instead of this one. */

@@ -12,6 +12,7 @@ import io.starling.mqtt.persistent.state.VersionVector;
 import io.starling.router.loop.LongMap;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
@@ -78,7 +79,7 @@ final class Exchange {
   private final long epoch;
   private final int openMax;
   private final Inbox inbox;
-  private final Window<Sent> window = new Window<>();
+  private final Window<Sent> window;
   private final LongMap<Sent> open = new LongMap<>();
 
   private final PacketIds ids = new PacketIds(open::containsKey);
@@ -105,6 +106,7 @@ final class Exchange {
     this.host = host;
     this.replica = replica;
     this.duplicates = duplicates;
+    this.window = new Window<>(replica::isReachable);
     this.memory = memory;
     this.receiver = attachment.receiver();
     this.mailbox = replica.table().mailbox(attachment.id);
@@ -180,15 +182,18 @@ final class Exchange {
     }
   }
 
-  /** Returns what the next repetition waits for, or null when all are sent. */
+  /** Returns what the next repetition waits for, or null when all reachable ones are sent. */
   private @Nullable Wait repeatUnfinished() {
-    for (Sent sent = unrepeated.peek(); sent != null; sent = unrepeated.peek()) {
+    for (Iterator<Sent> rest = unrepeated.iterator(); rest.hasNext(); ) {
+      Sent sent = rest.next();
       if (sent.step == Progress.Step.PUBCOMP) {
         release(sent);
       } else if (!sent.isDone() && !mailbox.contains(sent.message)) {
         countIfDropped(sent);
         sent.isRepeated = true;
         skip(sent.packetId);
+      } else if (!sent.isDone() && !replica.isReachable(sent.message)) {
+        continue;
       } else if (!sent.isDone()) {
         DeliveryMemory.Lease lease = memory.lease(receiver, mailbox.id(), sent.message.size());
         if (lease == null) {
@@ -201,7 +206,7 @@ final class Exchange {
         keep(lease);
         repeat(sent);
       }
-      unrepeated.remove();
+      rest.remove();
     }
     return null;
   }
@@ -307,14 +312,21 @@ final class Exchange {
     while (wait == null && open.size() < openMax && openBytes < OPEN_BYTES_MAX) {
       wait = takeNext();
     }
-    return wait == null ? Wait.NOTHING : wait;
+    if (wait != null && wait != Wait.NOTHING) {
+      return wait;
+    }
+    return hasUnreachableRepetition() ? Wait.OTHER_NODES : Wait.NOTHING;
+  }
+
+  private boolean hasUnreachableRepetition() {
+    return !unrepeated.isEmpty() && !replica.isReachable(unrepeated.element().message);
   }
 
   /** Returns null if it has taken a message, and otherwise what it waits for. */
   private @Nullable Wait takeNext() {
     StoredMessage message = window.next(mailbox);
     if (message == null) {
-      return Wait.NOTHING;
+      return window.hasMore(mailbox) ? Wait.OTHER_NODES : Wait.NOTHING;
     }
     if (mailbox.countUpTo(window.taken()) >= SPAN_MAX) {
       return isChanged ? Wait.COMMIT : Wait.NOTHING;
@@ -366,7 +378,9 @@ final class Exchange {
 
   /** Returns whether all messages up to a position were sent or given up. */
   boolean hasPassed(VersionVector position) {
-    return isStarted && unrepeated.isEmpty() && window.hasTaken(mailbox, position);
+    return isStarted
+        && unrepeated.stream().noneMatch(sent -> replica.isReachable(sent.message))
+        && window.hasTaken(mailbox, position);
   }
 
   /** Returns null if the message is not to be delivered. */

@@ -80,15 +80,6 @@ public final class Exchanges {
     replica.barrier(_ -> afterQueuedHere(attachment, then));
   }
 
-  /** Like {@link #afterQueued}, for the messages that were queued before the client connected. */
-  public void afterBacklog(Attachment attachment, Runnable then) {
-    if (attachment.hasPassedBarrier) {
-      afterQueuedHere(attachment, then);
-    } else {
-      afterQueued(attachment, then);
-    }
-  }
-
   private void afterQueuedHere(Attachment attachment, Runnable then) {
     if (attachment.exchange != null) {
       marks.put(attachment, new Mark(replica.table().mailbox(attachment.id).end(), then));

@@ -146,7 +146,7 @@ public final class Groups {
   }
 
   void run() {
-    if (due.isEmpty() || !replica.peers().isCaughtUp() || replica.failure() != null) {
+    if (due.isEmpty() || !replica.isCurrent() || replica.failure() != null) {
       return;
     }
     Set<Long> running = due;

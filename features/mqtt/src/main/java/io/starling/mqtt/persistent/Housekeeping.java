@@ -108,9 +108,7 @@ final class Housekeeping {
     } else if (host.uptimeMillis() - completeSinceMillis > PURGE_MILLIS) {
       claims.clearBlindWills();
     }
-    if (dueMillis <= host.earliestMillis()
-        && replica.peers().isCaughtUp()
-        && replica.failure() == null) {
+    if (dueMillis <= host.earliestMillis() && replica.isCurrent() && replica.failure() == null) {
       dueMillis = NEVER;
       visitAll();
     }

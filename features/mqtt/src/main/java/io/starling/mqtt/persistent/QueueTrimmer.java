@@ -53,7 +53,7 @@ final class QueueTrimmer {
 
   /** Trims the queues that have grown too large. It precedes the deliveries of a turn. */
   void run() {
-    if (!overfull.isEmpty() && replica.peers().isCaughtUp() && replica.failure() == null) {
+    if (!overfull.isEmpty() && replica.isCurrent() && replica.failure() == null) {
       overfull.stream().filter(it -> it.bytes() > settings.queueSize()).forEach(this::trim);
       overfull.clear();
     }

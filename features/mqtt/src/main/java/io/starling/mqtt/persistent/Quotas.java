@@ -1,11 +1,12 @@
 package io.starling.mqtt.persistent;
 
+import io.starling.mqtt.persistent.replica.Placement;
 import io.starling.mqtt.persistent.state.Group;
 import io.starling.mqtt.persistent.state.Mailbox;
 import io.starling.mqtt.persistent.state.SessionRecord;
 import io.starling.mqtt.persistent.state.SessionTable;
 import io.starling.mqtt.persistent.state.Usage;
-import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
 /**
@@ -20,20 +21,20 @@ final class Quotas {
   /** Room for the messages that arrive before the {@link QueueTrimmer} has dropped older ones. */
   private static final long UNTRIMMED_BYTES_MIN = 16 << 20;
 
+  private static final long LAG_BYTES_MAX = 1 << 20;
+
   private final SessionSettings settings;
+  private final Host host;
   private final SessionTable table;
   private final long memoryMax;
-  private final BooleanSupplier hasOlderMembers;
+  private final Supplier<Placement> placement;
 
-  Quotas(
-      SessionSettings settings,
-      SessionTable table,
-      long memoryMax,
-      BooleanSupplier hasOlderMembers) {
+  Quotas(SessionSettings settings, Host host, SessionTable table, Supplier<Placement> placement) {
     this.settings = settings;
+    this.host = host;
     this.table = table;
-    this.memoryMax = memoryMax;
-    this.hasOlderMembers = hasOlderMembers;
+    this.memoryMax = host.memoryMax();
+    this.placement = placement;
   }
 
   /** Sessions leave an eighth of the memory to queue indexes, so they never crowd out messages. */
@@ -43,14 +44,52 @@ final class Quotas {
     return isWithinShare(Usage::sessionMemory, realm, bytes, pool);
   }
 
-  /** Returns whether the realm and the node have room for a message. */
+  /** Returns whether the realm and the holders of this node's messages have room for a message. */
   boolean hasRoom(String realm, int size) {
-    Usage total = table.total();
-    boolean isNodeShared = settings.realmSize() < settings.nodeSize();
     return table.realm(realm).usage().bytes() + size <= settings.realmSize()
-        && total.bytes() + size <= settings.nodeSize()
-        && (!isNodeShared || isWithinShare(Usage::bytes, realm, size, settings.nodeSize()))
-        && isWithinShare(Usage::indexMemory, realm, 0, memoryMax - total.sessionMemory());
+        && isWithinShare(Usage::indexMemory, realm, 0, indexMemoryMax())
+        && (fitsNode(Usage::bytes, realm, size) || fitsHolders(realm, size));
+  }
+
+  private long indexMemoryMax() {
+    return memoryMax - table.total().sessionMemory();
+  }
+
+  private boolean fitsHolders(String realm, int size) {
+    Placement current = placement.get();
+    return current.isPartial()
+        && current.holdersOf(host.origin()).stream()
+            .allMatch(node -> fitsNode(usage -> current.bytesOn(node, usage), realm, size));
+  }
+
+  private boolean fitsNode(ToLongFunction<Usage> bytes, String realm, int size) {
+    boolean isNodeShared = settings.realmSize() < settings.nodeSize();
+    return bytes.applyAsLong(table.total()) + size <= settings.nodeSize()
+        && (!isNodeShared || isWithinShare(bytes, realm, size, settings.nodeSize()));
+  }
+
+  /**
+   * Returns the size of the queued and removed messages that this node may keep from another one.
+   * All nodes together stay below a quarter of the lowest limit. Near the limit of a realm or a
+   * node, it also matters which clients are online, so nothing is delayed.
+   */
+  long lagBytesMax() {
+    Placement current = placement.get();
+    Usage total = table.total();
+    boolean isNearLimit =
+        isNear(total.indexMemory(), indexMemoryMax())
+            || table.realms().values().stream()
+                .anyMatch(realm -> isNear(realm.usage().bytes(), settings.realmSize()))
+            || (isNear(total.bytes(), settings.nodeSize())
+                && current.nodes().stream()
+                    .anyMatch(node -> isNear(current.bytesOn(node, total), settings.nodeSize())));
+    long lowest =
+        Math.min(settings.queueSize(), Math.min(settings.realmSize(), settings.nodeSize()));
+    return isNearLimit ? 0 : Math.min(LAG_BYTES_MAX, lowest / 4 / current.nodes().size());
+  }
+
+  private static boolean isNear(long used, long limit) {
+    return used > limit / 3 * 2;
   }
 
   private boolean isWithinShare(ToLongFunction<Usage> used, String realm, long more, long pool) {
@@ -72,7 +111,7 @@ final class Quotas {
   private boolean canTrim(long excess) {
     return settings.overflow() == SessionSettings.Overflow.DROP_OLDEST
         && excess <= Math.max(settings.queueSize() / 4, UNTRIMMED_BYTES_MIN)
-        && !hasOlderMembers.getAsBoolean();
+        && host.olderMembers().isEmpty();
   }
 
   boolean isRead(Mailbox mailbox) {

@@ -51,7 +51,7 @@ final class ReleasedClaims {
       return;
     }
     isReplicating = true;
-    replica.whenEverywhere(
+    replica.whenSpread(
         hasSucceeded -> {
           isReplicating = false;
           if (!hasSucceeded) {

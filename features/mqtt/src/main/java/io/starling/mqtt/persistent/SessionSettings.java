@@ -32,7 +32,7 @@ public record SessionSettings(
             fallback = "2GiB",
             min = "1KiB",
             max = "1024GiB",
-            doc = "Maximum size of the messages queued in all realms.")
+            doc = "Maximum size of the queued messages that one node holds, for all realms.")
         long nodeSize,
     @Key(
             fallback = "drop",
@@ -50,6 +50,12 @@ public record SessionSettings(
                     + " acknowledged. With 1, a node that reaches no other member keeps"
                     + " acknowledging messages for persistent sessions.")
         int minReplicas,
+    @Key(
+            fallback = "3",
+            min = "3",
+            max = "1000",
+            doc = "Number of cluster nodes that hold each queued message.")
+        int replicas,
     @Key(
             fallback = "64",
             min = "1",

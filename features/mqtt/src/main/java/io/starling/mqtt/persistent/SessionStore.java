@@ -40,6 +40,8 @@ public final class SessionStore implements Closeable {
   private final Host host;
   private final SessionTable table = new SessionTable();
   private final Replica replica;
+  private final Quotas quotas;
+  private final Hints hints;
   private final Claims claims;
   private final DeliveryMemory memory;
   private final Connections connections;
@@ -62,11 +64,12 @@ public final class SessionStore implements Closeable {
    */
   public SessionStore(SessionSettings settings, Host host, long slackBytes) {
     this.host = host;
-    Replica.Options options = new Replica.Options(settings.minReplicas() > 1, slackBytes);
+    Replica.Options options =
+        new Replica.Options(settings.minReplicas() > 1, slackBytes, settings.replicas());
     Events events = new Events();
-    Quotas quotas =
-        new Quotas(settings, table, host.memoryMax(), () -> !host.olderMembers().isEmpty());
     this.replica = new Replica(host, table, options, events);
+    this.quotas = new Quotas(settings, host, table, replica.peers()::placement);
+    this.hints = new Hints(host, replica.peers());
     this.claims = new Claims(host);
     this.memory = new DeliveryMemory(host, this::wake);
     this.connections = new Connections(host, replica, quotas, claims, memory);
@@ -112,6 +115,7 @@ public final class SessionStore implements Closeable {
     intake.run();
     if (host.uptimeMillis() - secondMillis >= SECOND_MILLIS) {
       secondMillis = host.uptimeMillis();
+      replica.limitLag(quotas.lagBytesMax());
       claims.expire();
       connections.router().tick();
       memory.obstructing().forEach(this::reportObstruction);
@@ -123,6 +127,7 @@ public final class SessionStore implements Closeable {
     trimmer.run();
     connections.exchanges().run();
     groups.run();
+    hints.run();
     memory.endTurn();
     publishView();
     return replica.endTurn();
@@ -209,6 +214,20 @@ public final class SessionStore implements Closeable {
     replica.whenEverywhere(_ -> then.run());
   }
 
+  /** Runs {@code then} once the table has the changes that other nodes may be delaying. */
+  public void whenCurrent(Runnable then) {
+    if (replica.peers().placement().isPartial()) {
+      replica.barrier(_ -> then.run());
+    } else {
+      then.run();
+    }
+  }
+
+  /** Moves this node's messages to other nodes. {@code then} learns whether that has succeeded. */
+  public void handOver(Consumer<Boolean> then) {
+    replica.handOver(then);
+  }
+
   /** Returns the commands for deleted users. */
   public DeletedOwners deletedOwners() {
     return deletedOwners;
@@ -276,6 +295,7 @@ public final class SessionStore implements Closeable {
           .clock()
           .observe(Math.max(record.version().epoch(), record.subscriptionSet().latestStamp()));
       connections.updated(mailbox);
+      hints.updated(mailbox);
       housekeeping.updated(mailbox, record, before);
       deletedOwners.updated(mailbox.id(), record);
       groups.updated(record);
@@ -287,6 +307,7 @@ public final class SessionStore implements Closeable {
     @Override
     public void enqueued(Mailbox mailbox) {
       trimmer.enqueued(mailbox);
+      hints.enqueued(mailbox);
       Attachment reader = connections.find(mailbox.id());
       if (reader != null) {
         connections.exchanges().wake(reader);
@@ -327,6 +348,11 @@ public final class SessionStore implements Closeable {
     public void interrupted(String node) {
       groups.interrupted(node);
       connections.router().interrupted(node);
+    }
+
+    @Override
+    public void fetched(long queue) {
+      wake(queue);
     }
 
     @Override

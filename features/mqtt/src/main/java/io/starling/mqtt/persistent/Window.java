@@ -5,6 +5,7 @@ import io.starling.mqtt.persistent.state.StoredMessage;
 import io.starling.mqtt.persistent.state.VersionVector;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,12 +23,23 @@ final class Window<E extends Window.Entry> {
     boolean isDone();
   }
 
+  private final Predicate<StoredMessage> isReachable;
   private final List<E> entries = new ArrayList<>();
   private VersionVector taken = VersionVector.EMPTY;
 
+  /** Creates a window that skips an origin while its next message is not reachable. */
+  Window(Predicate<StoredMessage> isReachable) {
+    this.isReachable = isReachable;
+  }
+
   /** Returns the next message to take, or null. */
   @Nullable StoredMessage next(Mailbox mailbox) {
-    return mailbox.firstAfter(taken);
+    return mailbox.firstAfter(taken, isReachable);
+  }
+
+  /** Returns whether any message is left to take, now or when it is reachable again. */
+  boolean hasMore(Mailbox mailbox) {
+    return mailbox.firstAfter(taken) != null;
   }
 
   void add(E entry) {

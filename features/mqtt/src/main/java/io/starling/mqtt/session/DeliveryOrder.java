@@ -101,15 +101,13 @@ final class DeliveryOrder extends Timer {
     }
   }
 
-  /**
-   * Expects the messages that were queued before the router could report them.
-   *
-   * @return what to run on the loop once the store has sent them
-   */
-  Runnable expectBacklog() {
-    isAskingStore = true;
-    long number = expect(BACKLOG_KEY, ANY_TOPIC).number;
-    return () -> stopExpecting(number);
+  /** Expects the messages that were queued before the router could report them. */
+  void expectBacklog() {
+    expect(BACKLOG_KEY, ANY_TOPIC);
+    if (!isAskingStore) {
+      stop();
+      askStore();
+    }
   }
 
   /** This connection has queued a retained message. */
@@ -193,6 +191,10 @@ final class DeliveryOrder extends Timer {
 
   @Override
   public void expired(long nowNanos) {
+    askStore();
+  }
+
+  private void askStore() {
     isAskingStore = true;
     long upTo = lastNumber;
     ClientClaim claim = session.claim();

@@ -38,8 +38,8 @@ final class PersistentSession {
   /** Exists only while messages are on their way through the store. */
   private @Nullable DeliveryOrder order;
 
-  /** Not null until the delivery of an earlier connection's queue starts. */
-  private @Nullable Runnable afterBacklog;
+  /** Whether QoS 0 messages must wait for those that were queued before this connection. */
+  private boolean mayHaveBacklog;
 
   /** The role that the store has. */
   private String role;
@@ -50,7 +50,7 @@ final class PersistentSession {
     this.claim = session.claim();
     this.attachment = claim.attachment();
     welcome.unreleased().forEach(receipt -> inherited.put(receipt.packetId(), receipt.checksum()));
-    afterBacklog = welcome.isPresent() ? order().expectBacklog() : null;
+    mayHaveBacklog = welcome.isPresent();
   }
 
   // Messages to the client.
@@ -58,17 +58,6 @@ final class PersistentSession {
   /** Starts the delivery of the queue. */
   void start() {
     claim.execute(store -> store.exchanges().start(attachment));
-    Runnable backlogSent = afterBacklog;
-    afterBacklog = null;
-    if (backlogSent != null) {
-      Runnable then =
-          claim.onLoop(
-              () -> {
-                backlogSent.run();
-                dropOrderIfIdle();
-              });
-      claim.execute(store -> store.exchanges().afterBacklog(attachment, then));
-    }
     updateRole();
   }
 
@@ -86,6 +75,10 @@ final class PersistentSession {
     MqttMessage message = delivery.message();
     long publication = event.publication();
     if (delivery.qos() == 0) {
+      if (mayHaveBacklog) {
+        mayHaveBacklog = false;
+        order().expectBacklog();
+      }
       if (order == null || order.isIdle() || !session.outbound().fits(delivery)) {
         return session.outbound().send(delivery, frames);
       }

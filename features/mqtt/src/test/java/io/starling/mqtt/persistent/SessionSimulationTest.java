@@ -2,6 +2,7 @@ package io.starling.mqtt.persistent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.starling.mqtt.persistent.replica.Replica;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -13,12 +14,13 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.LongToIntFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Three nodes fail one way after another while devices publish, sleep and roam. {@code -Dseeds=N}
- * runs more seeds, starting at {@code -Dseed=S}.
+ * Nodes fail one way after another while devices publish, sleep and roam. {@code -Dseeds=N} runs
+ * more seeds, starting at {@code -Dseed=S}.
  */
 final class SessionSimulationTest {
 
@@ -31,26 +33,47 @@ final class SessionSimulationTest {
     WIPE,
     PARTITION,
     DAMAGE_WHILE_STOPPED,
-    DAMAGE_WHILE_RUNNING
+    DAMAGE_WHILE_RUNNING,
+
+    // Only with more nodes than replicas.
+    KILL_TWO,
+    WIPE_AND_KILL,
+    LONG_OUTAGE,
+    REPLACE
   }
 
   @Test
   void losesNothingAcknowledgedAndRepeatsQos2OnlyAfterAPartition() {
-    runSeeds(40, false);
+    runSeeds(40, false, _ -> 3);
   }
 
   /** Before each fault, the cluster is stable for long enough that connections ask stewards. */
   @Test
   void keepsTheSameGuaranteesWithClaimsThatGoToStewards() {
-    runSeeds(15, true);
+    runSeeds(15, true, _ -> 3);
   }
 
-  private static void runSeeds(int defaultCount, boolean rests) {
+  /** In these clusters, most nodes hold only the index entry of a message. */
+  @Test
+  void keepsTheSameGuaranteesWithMoreNodesThanReplicas() {
+    runSeeds(20, false, SessionSimulationTest::largerSize);
+  }
+
+  @Test
+  void keepsTheSameGuaranteesWithMoreNodesThanReplicasAndStewards() {
+    runSeeds(10, true, SessionSimulationTest::largerSize);
+  }
+
+  private static int largerSize(long seed) {
+    return 4 + (int) (seed % 5);
+  }
+
+  private static void runSeeds(int defaultCount, boolean rests, LongToIntFunction size) {
     long first = Long.getLong("seed", 1);
     long count = Long.getLong("seeds", System.getProperty("seed") == null ? defaultCount : 1);
     Map<Long, String> failures = new TreeMap<>();
     for (long seed = first; seed < first + count && failures.size() < 10; seed++) {
-      Scenario scenario = new Scenario(seed, rests);
+      Scenario scenario = new Scenario(seed, rests, size.applyAsInt(seed));
       try {
         scenario.run();
       } catch (AssertionError failure) {
@@ -63,7 +86,7 @@ final class SessionSimulationTest {
   /** In this seed, a node with a damaged journal sends a receipt long before its message. */
   @Test
   void repeatsNoQos2MessageThatWasSalvagedFromADamagedJournal() {
-    new Scenario(627, false).run();
+    new Scenario(627, false, 3).run();
   }
 
   private static final class Scenario {
@@ -76,17 +99,24 @@ final class SessionSimulationTest {
     final List<SimulatedDevice> all = new ArrayList<>();
     final Map<SimulatedDevice, List<String>> granted = new HashMap<>();
     final boolean rests;
+    final boolean isLarge;
+
+    /** QoS 2 makes a node send its changes to all nodes at once, so some runs do without it. */
+    final int qosMax;
+
     boolean isBusy = true;
     boolean isResting;
     boolean hasStartedWithDamage;
 
-    Scenario(long seed, boolean rests) {
+    Scenario(long seed, boolean rests, int size) {
       this.rests = rests;
+      isLarge = size > 3;
+      qosMax = isLarge && seed % 3 > 0 ? 1 : 2;
       random = new Random(new SplittableRandom(seed).nextLong());
       minReplicas = 1 + random.nextInt(2);
-      cluster = new SimulatedCluster(random, 3, minReplicas);
+      cluster = new SimulatedCluster(random, size, minReplicas);
       for (int i = 0; i < 3; i++) {
-        readers.add(new SimulatedDevice(cluster, "reader" + i, "t/#", i == 0 ? 1 : 2));
+        readers.add(new SimulatedDevice(cluster, "reader" + i, "t/#", i == 0 ? 1 : qosMax));
       }
       for (int i = 0; i < 2; i++) {
         members.add(new SimulatedDevice(cluster, "member" + i, "$share/g/t/+", 1));
@@ -104,7 +134,8 @@ final class SessionSimulationTest {
           rest();
         }
         cluster.run(random.nextInt(2000));
-        fail(Fault.values()[random.nextInt(Fault.values().length)], cluster.anyNode());
+        int kinds = isLarge ? Fault.values().length : Fault.KILL_TWO.ordinal();
+        fail(Fault.values()[random.nextInt(kinds)], cluster.anyNode());
         cluster.run(4000);
       }
       isBusy = false;
@@ -139,14 +170,14 @@ final class SessionSimulationTest {
         device.subscribe(
             filter, () -> granted.computeIfAbsent(device, _ -> new ArrayList<>()).add(filter));
       } else {
-        device.publish(1 + random.nextInt(2));
+        device.publish(1 + random.nextInt(qosMax));
       }
       cluster.after(random.nextInt(random.nextBoolean() ? 10 : 2500), () -> act(device));
     }
 
     void fail(Fault fault, SimulatedCluster.Node node) {
       faults.add(fault);
-      all.forEach(device -> device.publish(1 + random.nextInt(2)));
+      all.forEach(device -> device.publish(1 + random.nextInt(qosMax)));
       if (fault == Fault.POWER_CUT) {
         node.killWhileWriting();
       }
@@ -162,7 +193,20 @@ final class SessionSimulationTest {
           Damage.values()[random.nextInt(Damage.values().length)].inflict(node.disk(), random);
         }
         case DAMAGE_WHILE_RUNNING -> Damage.FLIPPED_BIT.inflict(node.disk(), random);
-        case PARTITION -> cluster.isolate(node);
+        case KILL_TWO -> {
+          node.kill();
+          cluster.anyNode().kill();
+        }
+        case WIPE_AND_KILL -> {
+          node.wipe();
+          cluster.anyNode().kill();
+        }
+        case LONG_OUTAGE -> {
+          node.kill();
+          cluster.run(40_000);
+        }
+        case REPLACE -> replace(node);
+        case PARTITION -> cluster.partition(sideOf(node));
       }
       cluster.run(random.nextInt(random.nextBoolean() ? 1000 : 12_000));
       if (random.nextBoolean()) {
@@ -184,6 +228,28 @@ final class SessionSimulationTest {
       }
     }
 
+    void replace(SimulatedCluster.Node node) {
+      SimulatedCluster.Process process = node.process();
+      List<Boolean> results = new ArrayList<>();
+      if (process != null) {
+        process.execute(store -> store.handOver(results::add));
+        for (int i = 0; i < 300 && results.isEmpty() && process.isRunning(); i++) {
+          cluster.run(100);
+        }
+        assertThat(results).as("hand-over").containsExactly(true);
+      }
+      cluster.remove(node);
+      cluster.add("after " + node);
+    }
+
+    Set<SimulatedCluster.Node> sideOf(SimulatedCluster.Node node) {
+      Set<SimulatedCluster.Node> side = new HashSet<>(Set.of(node));
+      for (int i = 1; i < cluster.nodes().size() / 2; i++) {
+        side.add(cluster.anyNode());
+      }
+      return side;
+    }
+
     void slowDown(SimulatedCluster.Pipe link) {
       link.hold();
       cluster.after(random.nextInt(2500), link::release);
@@ -192,7 +258,7 @@ final class SessionSimulationTest {
     /** Keeps all devices connected until nothing is queued or unacknowledged. */
     void settle() {
       all.forEach(device -> device.connect(cluster.anyNode()));
-      for (int round = 0; round < 20; round++) {
+      for (int round = 0; round < 20 + lagMillis() / 1500; round++) {
         cluster.run(1500);
         if (all.stream().allMatch(SimulatedDevice::isIdle) && queued() == 0) {
           return;
@@ -202,6 +268,11 @@ final class SessionSimulationTest {
             .forEach(device -> device.connect(cluster.anyNode()));
       }
       throw new AssertionError("the cluster does not settle; " + queued() + " messages are queued");
+    }
+
+    /** Returns how long a node can take to learn of a change that it has no part in. */
+    long lagMillis() {
+      return cluster.nodes().size() > 3 ? Replica.LAG_MILLIS : 0;
     }
 
     long queued() {
@@ -238,7 +309,7 @@ final class SessionSimulationTest {
             .remove(Loss.DAMAGED); // It can have hit changes that were never replicated.
       }
       assertThat(cluster.losses()).isEmpty();
-      cluster.run(5000);
+      cluster.run(5000 + lagMillis());
       long traffic = cluster.traffic();
       cluster.run(3000);
       assertThat(cluster.traffic()).as("idle traffic").isEqualTo(traffic);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.mqtt.TestSettings;
 import io.starling.mqtt.persistent.replica.OlderFormat;
+import io.starling.mqtt.persistent.replica.Placement;
 import io.starling.store.disk.SimulatedDisk;
 import io.starling.store.log.Journal;
 import io.starling.store.log.JournalSettings;
@@ -47,11 +48,15 @@ final class SimulatedCluster {
   private long now;
   private long order;
   private long routerSessions;
-  private @Nullable Node isolated;
+  private Set<Node> minority = Set.of();
 
   SimulatedCluster(Random random, int size, int minReplicas) {
+    this(random, size, Map.of("minReplicas", minReplicas));
+  }
+
+  SimulatedCluster(Random random, int size, Map<String, Object> changedSettings) {
     this.random = random;
-    this.settings = TestSettings.sessions(Map.of("minReplicas", minReplicas));
+    this.settings = TestSettings.sessions(changedSettings);
     IntStream.range(0, size).forEach(i -> nodes.add(new Node(Character.toString('a' + i))));
     nodes.forEach(Node::start);
   }
@@ -108,11 +113,30 @@ final class SimulatedCluster {
         .allMatch(node -> node.store().connections().router().agreement().isUnanimous());
   }
 
-  /** Cuts a node off from the other two, or heals the partition with null. */
+  /** Cuts a node off from the others, or heals the partition with null. */
   void isolate(@Nullable Node node) {
-    isolated = node;
+    partition(node == null ? Set.of() : Set.of(node));
+  }
+
+  /** Cuts some nodes off from the others, or heals the partition with none. */
+  void partition(Set<Node> side) {
+    minority = side;
     nodes.forEach(Node::breakLinks);
     detect();
+  }
+
+  /** Removes a node from the cluster for good, with its disk. */
+  void remove(Node node) {
+    node.wipe();
+    nodes.remove(node);
+  }
+
+  /** Starts a new member with an empty disk. */
+  Node add(String name) {
+    Node node = new Node(name);
+    nodes.add(node);
+    node.start();
+    return node;
   }
 
   /** Lets each node notice, after a while, which nodes it reaches. */
@@ -206,10 +230,11 @@ final class SimulatedCluster {
     }
 
     private boolean reaches(Node other) {
-      return other.process != null
-          && !other.isFrozen
-          && !equals(isolated)
-          && !other.equals(isolated);
+      return other.process != null && !other.isFrozen && isOnSideOf(other);
+    }
+
+    private boolean isOnSideOf(Node other) {
+      return minority.contains(this) == minority.contains(other);
     }
 
     private void notice(Node other, boolean isUp) {
@@ -293,7 +318,7 @@ final class SimulatedCluster {
   /** One start of a node. */
   final class Process extends SimulatedHost {
     private final Node node;
-    private final long origin = random.nextLong(1, Long.MAX_VALUE);
+    private final long origin;
     private final long skewMillis = random.nextInt(-2000, 2000);
     private final Set<String> live = new TreeSet<>();
     private final Queue<Consumer<SessionStore>> commands = new ArrayDeque<>();
@@ -303,6 +328,7 @@ final class SimulatedCluster {
     private Process(Node node) {
       super(node.disk, () -> now);
       this.node = node;
+      this.origin = Placement.newOrigin(node.name, random);
       this.store = new SessionStore(settings, this, 16 << 10);
     }
 
@@ -403,15 +429,18 @@ final class SimulatedCluster {
 
     @Override
     public boolean isClusterComplete() {
-      return live.size() == nodes.size() - 1;
+      return nodes.stream().allMatch(each -> each.equals(node) || live.contains(each.name));
     }
 
     @Override
     public void send(String name, byte[] bytes) {
-      Node to = nodes.stream().filter(each -> each.name.equals(name)).findAny().orElseThrow();
+      Node to = nodes.stream().filter(each -> each.name.equals(name)).findAny().orElse(null);
+      if (to == null) {
+        return;
+      }
       byte[] message = node.isOlder || to.isOlder ? OlderFormat.of(bytes) : bytes;
       Process receiver = to.process;
-      if (receiver != null && !node.equals(isolated) && !to.equals(isolated)) {
+      if (receiver != null && node.isOnSideOf(to)) {
         traffic++;
         trafficBytes += message.length;
         node.linkTo(to).send(() -> receiver.execute(other -> other.received(node.name, message)));

@@ -15,6 +15,7 @@ import io.starling.mqtt.persistent.state.SessionRecord;
 import io.starling.mqtt.persistent.state.Subscription;
 import io.starling.mqtt.topic.Topic;
 import io.starling.wamp.message.Receivers;
+import io.starling.wamp.message.Welcome;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -84,6 +85,15 @@ final class SimulatedDevice {
     return connection != null && connection.isOpen && connection.process.isRunning();
   }
 
+  long routerSession() {
+    return connections;
+  }
+
+  /** Repeats the device's subscription, and runs {@code then} if SUBACK is sent. */
+  void resubscribe(Runnable then) {
+    subscribe(subscription.filter(), then);
+  }
+
   boolean isIdle() {
     return unfinished.isEmpty() && isSubscribed;
   }
@@ -149,6 +159,11 @@ final class SimulatedDevice {
 
   /** Publishes a payload such as {@code q2 pump 17}, with the lowest free packet id. */
   void publish(String topic, int qos) {
+    publish(topic, qos, 0);
+  }
+
+  /** Like {@link #publish(String, int)}, with spaces after the payload. */
+  void publish(String topic, int qos, int padding) {
     if (connection != null && connection.isOpen && unfinished.size() < WINDOW) {
       int packetId =
           IntStream.rangeClosed(1, WINDOW)
@@ -159,14 +174,18 @@ final class SimulatedDevice {
       Unfinished next =
           new Unfinished(
               new MqttMessage(
-                  Topic.of(topic), qos, false, MessageProperties.NONE, payload.getBytes(UTF_8)));
+                  Topic.of(topic),
+                  qos,
+                  false,
+                  MessageProperties.NONE,
+                  (payload + " ".repeat(padding)).getBytes(UTF_8)));
       unfinished.put(packetId, next);
       connection.transmit(packetId, next);
     }
   }
 
   private static String text(MqttMessage message) {
-    return new String(message.payload(), UTF_8);
+    return new String(message.payload(), UTF_8).strip();
   }
 
   @Override

@@ -60,6 +60,11 @@ public class SimulatedHost implements Host {
   }
 
   @Override
+  public String zone() {
+    return "";
+  }
+
+  @Override
   public long origin() {
     return 1;
   }

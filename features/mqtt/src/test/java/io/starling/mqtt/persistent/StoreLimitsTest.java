@@ -3,6 +3,7 @@ package io.starling.mqtt.persistent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.mqtt.packet.Packet;
+import io.starling.mqtt.persistent.replica.Placement;
 import io.starling.mqtt.persistent.state.Change;
 import io.starling.mqtt.persistent.state.Owner;
 import io.starling.mqtt.persistent.state.SessionRecord;
@@ -10,8 +11,10 @@ import io.starling.mqtt.persistent.state.SessionTable;
 import io.starling.mqtt.persistent.state.StoredMessage;
 import io.starling.mqtt.persistent.state.Subscription;
 import io.starling.mqtt.persistent.state.SubscriptionSet;
+import io.starling.store.disk.SimulatedDisk;
 import java.lang.management.ManagementFactory;
 import java.util.List;
+import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -22,8 +25,10 @@ class StoreLimitsTest {
   private static final Packet.SubscriptionOptions QOS_1 =
       new Packet.SubscriptionOptions(1, false, false, Packet.RetainHandling.NEVER, 0);
 
+  private final Host host = new SimulatedHost(new SimulatedDisk(new Random(1)), () -> 0);
   private final SessionTable table = new SessionTable();
-  private final Quotas quotas = new Quotas(SessionSettings.DEFAULT, table, MEMORY, () -> false);
+  private final Quotas quotas =
+      new Quotas(SessionSettings.DEFAULT, host, table, () -> Placement.alone("node"));
   private long sequence;
 
   private SessionRecord session(String realm, String clientId, List<String> filters) {

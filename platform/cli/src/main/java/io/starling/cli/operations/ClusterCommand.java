@@ -76,13 +76,13 @@ public final class ClusterCommand {
   @Command(
       name = "leave",
       description =
-          "Moves the node's durable events to other nodes, removes the node from the cluster and"
-              + " stops it. It can join again with an empty data directory only.")
+          "Moves the node's durable events and MQTT messages to other nodes, removes the node from"
+              + " the cluster and stops it. It can join again with an empty data directory only.")
   int leave(
       @Mixin AdminOptions admin,
       @Option(
               names = "--force",
-              description = "Leaves even if durable events cannot be moved to other nodes.")
+              description = "Leaves even if stored messages cannot be moved to other nodes.")
           boolean force) {
     return admin.run("cluster.leave", List.of(), force ? Map.of("force", true) : Map.of());
   }

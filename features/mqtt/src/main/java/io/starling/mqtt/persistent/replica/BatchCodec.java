@@ -43,6 +43,7 @@ final class BatchCodec {
   private static final int UPDATE = 1;
   private static final int ENQUEUE = 2;
   private static final int ADVANCE = 3;
+  private static final int ENQUEUE_WITHOUT_CONTENT = 4;
 
   private static final List<SessionRecord.State> STATES = List.of(SessionRecord.State.values());
   private static final List<Progress.Step> STEPS = List.of(Progress.Step.values());
@@ -85,7 +86,9 @@ final class BatchCodec {
     switch (change) {
       case Change.Update update ->
           writeRecord(out.writeByte(UPDATE).writeLong(update.id()), update.record());
-      case Change.Enqueue enqueue -> writeEnqueue(out.writeByte(ENQUEUE), enqueue);
+      case Change.Enqueue enqueue ->
+          writeEnqueue(
+              out.writeByte(enqueue.hasContent() ? ENQUEUE : ENQUEUE_WITHOUT_CONTENT), enqueue);
       case Change.Advance advance -> {
         writeVector(out.writeByte(ADVANCE).writeLong(advance.id()), advance.done());
         writeProgress(out, advance.progress());
@@ -98,6 +101,7 @@ final class BatchCodec {
     return switch (kind) {
       case UPDATE -> new Change.Update(in.readLong(), readRecord(in));
       case ENQUEUE -> readEnqueue(in);
+      case ENQUEUE_WITHOUT_CONTENT -> readEnqueue(in).withoutContent();
       case ADVANCE -> new Change.Advance(in.readLong(), readVector(in), readProgress(in));
       default -> throw new IllegalArgumentException("unknown kind of change: " + kind);
     };
@@ -115,7 +119,7 @@ final class BatchCodec {
     }
   }
 
-  private static Change readEnqueue(ByteBuf in) {
+  private static Change.Enqueue readEnqueue(ByteBuf in) {
     StoredMessage message =
         new StoredMessage(
             readString(in).intern(),

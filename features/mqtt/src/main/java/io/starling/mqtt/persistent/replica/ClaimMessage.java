@@ -24,7 +24,10 @@ public sealed interface ClaimMessage extends PeerMessage {
   /** Registers claims with their steward, who answers the waiting ones, and removes ended ones. */
   record Register(List<Claim> claims, List<Claim> released) implements ClaimMessage {}
 
-  /** Answers {@link Register}. The position covers the steward's own changes. */
+  /**
+   * Answers {@link Register}. The position covers the sessions' messages, and the steward's changes
+   * to them.
+   */
   record Registered(VersionVector position, List<Holders> answers) implements ClaimMessage {}
 
   /**

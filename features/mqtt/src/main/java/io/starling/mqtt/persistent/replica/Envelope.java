@@ -25,9 +25,10 @@ record Envelope(long origin, long round, long counter, long clock, PeerMessage m
 
   /**
    * Numbers the additions to the format, which a node uses only if its peer has reported them.
-   * Revision 1 has partial vectors in a status, and revision 2 has {@link ClaimMessage}.
+   * Revision 1 has partial vectors in a status, revision 2 has {@link ClaimMessage}, and revision 3
+   * has {@link PlacementMessage} and batches that omit contents.
    */
-  static final int REVISION = 2;
+  static final int REVISION = 3;
 
   private static final int FORMAT = 2;
 
@@ -44,6 +45,10 @@ record Envelope(long origin, long round, long counter, long clock, PeerMessage m
   private static final int REGISTERED = 11;
   private static final int TAKEOVER = 12;
   private static final int TAKEN_OVER = 13;
+  private static final int PULL = 14;
+  private static final int HINT = 15;
+  private static final int LEAVE = 16;
+  private static final int LEAVE_CONFIRMED = 17;
 
   private static final List<PeerMessage.Stage> STAGES = List.of(PeerMessage.Stage.values());
   private static final List<PeerMessage.Verdict> VERDICTS = List.of(PeerMessage.Verdict.values());
@@ -60,7 +65,7 @@ record Envelope(long origin, long round, long counter, long clock, PeerMessage m
     switch (message) {
       case PeerMessage.Request request -> {
         writeVector(out.writeByte(REQUEST).writeBoolean(request.isIntact()), request.position());
-        out.writeByte(request.revision());
+        Fields.writeString(out.writeByte(request.revision()), request.zone());
       }
       case PeerMessage.Changes changes ->
           writeBytes(
@@ -113,6 +118,10 @@ record Envelope(long origin, long round, long counter, long clock, PeerMessage m
         writeVector(out.writeByte(TAKEN_OVER), takenOver.position());
         writeList(out, takenOver.stamps(), ByteBuf::writeLong);
       }
+      case PlacementMessage.Pull _ -> out.writeByte(PULL);
+      case PlacementMessage.Hint hint -> writeVector(out.writeByte(HINT), hint.position());
+      case PlacementMessage.Leave leave -> out.writeByte(LEAVE).writeBoolean(leave.isLeaving());
+      case PlacementMessage.LeaveConfirmed _ -> out.writeByte(LEAVE_CONFIRMED);
     }
   }
 
@@ -142,7 +151,10 @@ record Envelope(long origin, long round, long counter, long clock, PeerMessage m
       case REQUEST -> {
         boolean isIntact = in.readBoolean();
         yield new PeerMessage.Request(
-            readVector(in), isIntact, in.isReadable() ? in.readByte() : 0);
+            readVector(in),
+            isIntact,
+            in.isReadable() ? in.readByte() : 0,
+            in.isReadable() ? Fields.readString(in) : "");
       }
       case CHANGES -> new PeerMessage.Changes(STAGES.get(in.readByte()), readBytes(in));
       case STATUS ->
@@ -170,6 +182,10 @@ record Envelope(long origin, long round, long counter, long clock, PeerMessage m
       case TAKEOVER -> new ClaimMessage.Takeover(readClaims(in), in.readBoolean());
       case TAKEN_OVER ->
           new ClaimMessage.TakenOver(readVector(in), readList(in, ByteBuf::readLong));
+      case PULL -> new PlacementMessage.Pull();
+      case HINT -> new PlacementMessage.Hint(readVector(in));
+      case LEAVE -> new PlacementMessage.Leave(in.readBoolean());
+      case LEAVE_CONFIRMED -> new PlacementMessage.LeaveConfirmed();
       default -> throw new IllegalArgumentException("unknown kind of message: " + kind);
     };
   }

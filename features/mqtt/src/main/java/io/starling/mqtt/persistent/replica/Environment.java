@@ -9,7 +9,10 @@ public interface Environment {
   /** Returns the node's name. */
   String nodeName();
 
-  /** Returns a positive number that no other process of the cluster has ever had. */
+  /** Returns the node's zone, or an empty string if it has none. */
+  String zone();
+
+  /** Returns a number from {@link Placement#newOrigin}, which no other process has ever had. */
   long origin();
 
   /** Returns milliseconds on a monotonic clock. */

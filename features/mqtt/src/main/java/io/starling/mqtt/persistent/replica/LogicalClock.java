@@ -26,6 +26,11 @@ public final class LogicalClock {
     return last;
   }
 
+  /** Returns the time of day at which a stamp was issued, or a later one. */
+  public static long millisOf(long stamp) {
+    return stamp >> (ORIGIN_BITS + COUNTER_BITS);
+  }
+
   /** Makes later stamps exceed a stamp. */
   public void observe(long stamp) {
     last = Math.max(last, stamp);

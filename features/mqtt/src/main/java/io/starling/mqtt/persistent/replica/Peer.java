@@ -6,6 +6,7 @@ import io.starling.mqtt.persistent.state.VersionVector;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,9 +18,6 @@ import org.jspecify.annotations.Nullable;
 final class Peer {
 
   private static final long UNACKNOWLEDGED_BYTES_MAX = 4 << 20;
-
-  /** A peer that lags by more starts again from a snapshot. */
-  private static final long BACKLOG_BYTES_MAX = 32 << 20;
 
   /** The state of one round. */
   private static final class Round {
@@ -44,14 +42,15 @@ final class Peer {
 
     boolean isFeeding;
     @Nullable Snapshot snapshot;
-    final Queue<byte[]> backlog = new ArrayDeque<>();
-    long backlogBytes;
+    final Feed feed = new Feed();
     long sentBytes;
     long acknowledgedBytes;
 
     boolean isIntact;
     boolean hasSessions;
     boolean awaitsSnapshot;
+    boolean isLeaving;
+    long pulledThrough;
     long receivedBytes;
 
     /** The peer's probes that are not answered yet, and the latest one that is. */
@@ -73,6 +72,12 @@ final class Peer {
   private final LogicalClock clock;
   private Round round = new Round(0);
   private long origin;
+
+  /** What the peer has reported last, in any round. The revision is -1 before its first request. */
+  private int revision = -1;
+
+  private String zone = "";
+
   private long heardMillis;
   private boolean isWaiting;
   private boolean owesStatus;
@@ -153,6 +158,47 @@ final class Peer {
     return round.revision >= 2;
   }
 
+  /** Returns whether the peer has said in this round which revision it reads. */
+  boolean hasIntroducedItself() {
+    return round.isFeeding;
+  }
+
+  /** Returns whether the peer is known to need every content, and every change at once. */
+  boolean isOlder() {
+    return revision >= 0 && revision < 3;
+  }
+
+  /** Returns whether the peer takes part in {@link Dissemination}, and reads its messages. */
+  boolean canDelayChanges() {
+    return round.revision >= 3;
+  }
+
+  Placement.Member asMember() {
+    return new Placement.Member(name, zone, round.isLeaving);
+  }
+
+  boolean isLeaving() {
+    return round.isLeaving;
+  }
+
+  void setLeaving(boolean isLeaving) {
+    round.isLeaving = isLeaving;
+  }
+
+  boolean owesProbeAnswer() {
+    return answeredProbe < round.sentProbe;
+  }
+
+  /** Asks for the peer's changes up to a sequence number. Returns false if it has asked before. */
+  boolean pull(long sequence) {
+    if (sequence <= round.pulledThrough) {
+      return false;
+    }
+    round.pulledThrough = sequence;
+    send(new PlacementMessage.Pull());
+    return true;
+  }
+
   boolean awaitsSnapshot() {
     return round.awaitsSnapshot;
   }
@@ -183,6 +229,7 @@ final class Peer {
       case PeerMessage.Status status -> status.isPing();
       case ClaimMessage.Takeover takeover -> takeover.isForAll();
       case ClaimMessage claims -> claims instanceof ClaimMessage.Agreement;
+      case PlacementMessage.Pull _, PlacementMessage.Hint _ -> false;
       default -> true;
     };
   }
@@ -202,7 +249,7 @@ final class Peer {
 
   void request(VersionVector position, boolean isIntact) {
     round.awaitsSnapshot = true;
-    send(new PeerMessage.Request(position, isIntact, Envelope.REVISION));
+    send(new PeerMessage.Request(position, isIntact, Envelope.REVISION, environment.zone()));
   }
 
   void received(PeerMessage.Changes changes) {
@@ -244,22 +291,24 @@ final class Peer {
 
   // Changes to the peer.
 
-  void received(PeerMessage.Status status) {
+  /** Returns whether this node must now catch up with the peer's {@link #stored} position. */
+  boolean received(PeerMessage.Status status) {
+    boolean isAnswer = false;
     stored = stored.max(status.stored());
     if (round.freshAfter > 0 && status.received() >= round.freshAfter) {
       round.freshAfter = 0;
       round.toCatchUp = stored;
+      isAnswer = true;
     }
     round.acknowledgedBytes = status.receivedBytes();
     if (status.probe() > answeredProbe) {
       answeredProbe = status.probe();
       answers.add(new Answer(answeredProbe, stored));
+      isAnswer = true;
     }
     owesStatus |= status.isPing();
-    isWaiting =
-        status.received() < round.toConfirm
-            || answeredProbe < round.sentProbe
-            || round.awaitsSnapshot;
+    isWaiting = status.received() < round.toConfirm || owesProbeAnswer() || round.awaitsSnapshot;
+    return isAnswer;
   }
 
   /** Returns the latest probe that the peer has answered, and whose changes are in {@code seen}. */
@@ -270,26 +319,28 @@ final class Peer {
     return passedProbe;
   }
 
+  /** Starts to send a snapshot, and then this node's new batches. */
   void feed(Snapshot snapshot, PeerMessage.Request request) {
+    revision = request.revision();
+    zone = request.zone();
     round.isIntact = request.isIntact();
     round.revision = request.revision();
     round.isFeeding = true;
     round.snapshot = snapshot;
-    round.backlog.clear();
-    round.backlogBytes = 0;
+    round.feed.clear();
   }
 
   /** Queues a batch of this node. Returns false if the peer is too far behind. */
-  boolean feed(byte[] batch) {
-    if (round.isFeeding) {
-      round.backlog.add(batch);
-      round.backlogBytes += batch.length;
-    }
-    return round.backlog.size() <= 1 || round.backlogBytes <= BACKLOG_BYTES_MAX;
+  boolean feed(Feed.Entry batch) {
+    return !round.isFeeding || round.feed.add(batch);
   }
 
-  /** Sends what the window allows. */
-  void sendChanges(Snapshot.Loader loader) {
+  Feed feed() {
+    return round.feed;
+  }
+
+  /** Sends what the window allows: the snapshot, and then batches until there is none. */
+  void sendChanges(Snapshot.Loader loader, Supplier<byte @Nullable []> batches) {
     while (round.sentBytes - round.acknowledgedBytes < UNACKNOWLEDGED_BYTES_MAX) {
       Snapshot snapshot = round.snapshot;
       if (snapshot != null) {
@@ -299,11 +350,12 @@ final class Peer {
         }
         round.snapshot = snapshot.isFinished() ? null : snapshot;
         send(stageOf(snapshot), BatchCodec.forNetwork(page));
-      } else if (!round.backlog.isEmpty()) {
-        round.backlogBytes -= round.backlog.element().length;
-        send(PeerMessage.Stage.LIVE, round.backlog.remove());
       } else {
-        return;
+        byte[] batch = batches.get();
+        if (batch == null) {
+          return;
+        }
+        send(PeerMessage.Stage.LIVE, batch);
       }
     }
   }

@@ -28,6 +28,9 @@ public interface PeerListener {
   /** The set of responsive nodes has changed. */
   void membersChanged();
 
+  /** The wait for a content of a queue's message has ended. */
+  void fetched(long queue);
+
   /** Damaged messages or journal entries have no replica. The realm is null if it is unknown. */
   void unrecoverable(@Nullable String realm, long count);
 }

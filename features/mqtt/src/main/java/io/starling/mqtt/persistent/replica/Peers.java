@@ -3,10 +3,10 @@ package io.starling.mqtt.persistent.replica;
 import io.starling.mqtt.persistent.state.Batch;
 import io.starling.mqtt.persistent.state.SessionTable;
 import io.starling.mqtt.persistent.state.Snapshot;
-import io.starling.mqtt.persistent.state.StoredMessage;
 import io.starling.mqtt.persistent.state.VersionVector;
 import io.starling.wamp.text.FailureText;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -49,11 +49,20 @@ public final class Peers {
   private final SessionLog log;
   private final LogicalClock clock;
   private final PeerListener listener;
+  private final int replicas;
   private final Repair repair;
+  private final Contents contents;
+  private final Backfill backfill;
+  private final HandOver handOver;
+  private final Pulls pulls;
   private final Map<String, Peer> all = new TreeMap<>();
   private final List<PeerMessage.Claim> unsentClaims = new ArrayList<>();
   private List<Peer> responsive = List.of();
   private List<Long> origins = List.of();
+  private List<Placement.Member> members = List.of();
+  private Placement placement;
+  private long view;
+  private @Nullable Peer orphanSource;
   private long lastProbe;
   private boolean isProbeDue;
   private long turnMillis;
@@ -67,13 +76,37 @@ public final class Peers {
       SessionTable table,
       SessionLog log,
       LogicalClock clock,
-      PeerListener listener) {
+      PeerListener listener,
+      int replicas) {
     this.environment = environment;
     this.table = table;
     this.log = log;
     this.clock = clock;
     this.listener = listener;
-    this.repair = new Repair(environment, table, log, this, listener);
+    this.replicas = replicas;
+    this.repair = new Repair(table, log, this, listener);
+    this.contents = new Contents(environment, table, log, this, listener);
+    this.backfill = new Backfill(environment, table, log, this, contents);
+    this.handOver = new HandOver(environment, this, backfill);
+    this.pulls = new Pulls(table, this);
+    this.placement = Placement.alone(environment.nodeName());
+  }
+
+  Contents contents() {
+    return contents;
+  }
+
+  Backfill backfill() {
+    return backfill;
+  }
+
+  HandOver handOver() {
+    return handOver;
+  }
+
+  /** Returns the requests for delayed changes. */
+  public Pulls pulls() {
+    return pulls;
   }
 
   Repair repair() {
@@ -91,7 +124,7 @@ public final class Peers {
       if (!names.contains(gone)) {
         all.remove(gone);
         incompleteMillis = turnMillis;
-        listener.interrupted(gone);
+        interrupted(gone);
       }
     }
     for (String name : new TreeSet<>(names)) {
@@ -128,7 +161,8 @@ public final class Peers {
     if (now - pingMillis >= PING_MILLIS) {
       pingMillis = now;
       ping();
-      repair.tick();
+      contents.tick();
+      backfill.tick();
     }
   }
 
@@ -153,9 +187,36 @@ public final class Peers {
     List<Long> current = responsive.stream().map(Peer::origin).toList();
     if (!current.equals(origins)) {
       origins = current;
+      boolean wasPartial = placement.isPartial();
+      place();
+      view += wasPartial || placement.isPartial() ? 1 : 0;
+      contents.membersChanged();
+      backfill.scanSoon();
+      pulls.membersChanged();
       listener.membersChanged();
       comparePositions();
     }
+  }
+
+  /** Updates the placement. While a node of an earlier version is up, all nodes hold everything. */
+  void place() {
+    List<Placement.Member> current = new ArrayList<>(List.of(self()));
+    responsive.forEach(peer -> current.add(peer.asMember()));
+    int count = responsive.stream().anyMatch(Peer::isOlder) ? current.size() : replicas;
+    if (!current.equals(members) || placement.isPartial() != current.size() > count) {
+      members = current;
+      placement = new Placement(current, count);
+      backfill.scanSoon();
+    }
+  }
+
+  private Placement.Member self() {
+    return new Placement.Member(environment.nodeName(), environment.zone(), handOver.isLeaving());
+  }
+
+  private void interrupted(String node) {
+    handOver.interrupted(node);
+    listener.interrupted(node);
   }
 
   /** Finds the changes of vanished origins that this node or another one lacks. */
@@ -171,7 +232,7 @@ public final class Peers {
   /** The claims come first, so that a node that has caught up has also enforced them. */
   private void startRound(Peer peer, long number) {
     peer.startRound(number);
-    listener.interrupted(peer.name());
+    interrupted(peer.name());
     sendProbe(peer, listener.claims());
     peer.request(table.seen(), repair.isIntact());
   }
@@ -231,12 +292,15 @@ public final class Peers {
 
   private void handle(Peer peer, PeerMessage message) {
     switch (message) {
-      case PeerMessage.Request request ->
-          peer.feed(new Snapshot(table, request.position()), request);
+      case PeerMessage.Request request -> {
+        peer.feed(new Snapshot(table, request.position()), request);
+        place();
+      }
       case PeerMessage.Changes changes -> {
         Batch effective = table.apply(BatchCodec.fromNetwork(changes.batch()));
         if (effective != null) {
           log.add(effective);
+          backfill.received(effective);
         }
         peer.received(changes);
         if (changes.stage() == PeerMessage.Stage.WHOLE_SNAPSHOT) {
@@ -244,20 +308,38 @@ public final class Peers {
         }
       }
       case PeerMessage.Status status -> {
-        peer.received(status);
+        if (peer.received(status)) {
+          pulls.want(peer.stored());
+        }
+        if (status.isPing()) {
+          flush(peer);
+        }
         requestOrphanedChanges(peer);
       }
-      case PeerMessage.Probe probe -> peer.probed(probe.number(), listener.enforce(probe.claims()));
+      case PeerMessage.Probe probe -> {
+        peer.probed(probe.number(), listener.enforce(probe.claims()));
+        flush(peer);
+      }
+      case PlacementMessage.Pull _ -> flush(peer);
+      case PlacementMessage.Hint hint -> pulls.want(hint.position());
+      case PlacementMessage.Leave leave -> handOver.received(peer, leave);
+      case PlacementMessage.LeaveConfirmed _ -> handOver.confirmedBy(peer.name());
       case ClaimMessage claims -> listener.received(peer.name(), claims);
       case PeerMessage.Offer offer -> listener.offered(peer.name(), offer);
       case PeerMessage.Settle settle -> listener.settled(settle);
-      case PeerMessage.Fetch fetch -> repair.answer(peer, fetch);
-      case PeerMessage.Fetched fetched -> repair.received(peer, fetched);
+      case PeerMessage.Fetch fetch -> contents.answer(peer, fetch);
+      case PeerMessage.Fetched fetched -> contents.received(peer, fetched);
     }
   }
 
+  /** A snapshot has all sessions, so only one node is asked at a time. */
   private void requestOrphanedChanges(Peer peer) {
-    if (!peer.awaitsSnapshot() && hasOrphanedChanges(peer.stored().beyond(table.seen()))) {
+    Peer source = orphanSource;
+    boolean isAsking = source != null && source.awaitsSnapshot() && responsive.contains(source);
+    if (!isAsking
+        && !peer.awaitsSnapshot()
+        && hasOrphanedChanges(peer.stored().beyond(table.seen()))) {
+      orphanSource = peer;
       peer.request(table.seen(), repair.isIntact());
     }
   }
@@ -309,19 +391,39 @@ public final class Peers {
     }
   }
 
-  void feed(Batch batch) {
-    if (!all.isEmpty()) {
-      byte[] bytes = BatchCodec.forNetwork(batch);
-      for (Peer peer : all.values()) {
-        if (!peer.feed(bytes)) {
-          startRound(peer, clock.next());
-        }
+  void feed(Feed.Entry batch) {
+    for (Peer peer : all.values()) {
+      if (!peer.feed(batch)) {
+        startRound(peer, clock.next());
       }
     }
   }
 
-  void sendChanges() {
-    all.values().forEach(peer -> peer.sendChanges(repair::load));
+  /** Sends a node all of this node's changes so far, as soon as they are committed. */
+  public void flush(String node) {
+    Peer peer = all.get(node);
+    if (peer != null) {
+      flush(peer);
+    }
+  }
+
+  private void flush(Peer peer) {
+    peer.feed().flushThrough(table.seen().get(environment.origin()));
+  }
+
+  void flushAll() {
+    all.values().forEach(this::flush);
+  }
+
+  /** Tells a node that its clients have messages up to a position. */
+  public void hint(String node, VersionVector position) {
+    Peer peer = all.get(node);
+    if (peer != null && peer.canDelayChanges()) {
+      VersionVector news = position.with(peer.origin(), 0).beyond(peer.stored());
+      if (news.size() > 0) {
+        peer.send(new PlacementMessage.Hint(news));
+      }
+    }
   }
 
   void sendStatus() {
@@ -330,6 +432,24 @@ public final class Peers {
 
   // The view of the cluster.
 
+  Collection<Peer> all() {
+    return all.values();
+  }
+
+  @Nullable Peer find(String node) {
+    return all.get(node);
+  }
+
+  /** Returns the holders of contents among the responsive nodes. */
+  public Placement placement() {
+    return placement;
+  }
+
+  /** Returns a number that changes with the stewards, unless all nodes get all changes at once. */
+  long view() {
+    return view;
+  }
+
   List<Peer> responsive() {
     return responsive;
   }
@@ -337,22 +457,6 @@ public final class Peers {
   /** Returns the names of the other responsive nodes. */
   public List<String> names() {
     return responsive.stream().map(Peer::name).toList();
-  }
-
-  /**
-   * Returns whether all responsive nodes have a message, and this node has what they wrote before
-   * they had it. The nodes for which that is unknown are asked within a second.
-   */
-  public boolean allKnow(StoredMessage message) {
-    boolean isKnown = true;
-    for (Peer peer : responsive) {
-      if (peer.stored().get(message.origin()) < message.sequence()
-          || table.seen().get(peer.origin()) < peer.stored().get(peer.origin())) {
-        peer.await();
-        isKnown = false;
-      }
-    }
-    return isKnown;
   }
 
   /** Returns whether no other node is responsive. */

@@ -167,7 +167,8 @@ final class Replay {
 
   private static Batch decode(JournalEntry entry, long number) throws IOException {
     ByteBuf in = Unpooled.wrappedBuffer(entry.bytes());
-    if (in.readByte() != EntryKind.FORMAT) {
+    int format = in.readByte();
+    if (format != EntryKind.FORMAT && format != EntryKind.PARTIAL_FORMAT) {
       throw new IOException("the session journal was written by another version of Starling");
     }
     Batch batch = BatchCodec.read(in);

@@ -4,6 +4,7 @@ import io.starling.mqtt.persistent.state.Batch;
 import io.starling.mqtt.persistent.state.Change;
 import io.starling.mqtt.persistent.state.Content;
 import io.starling.mqtt.persistent.state.SessionTable;
+import io.starling.mqtt.persistent.state.Snapshot;
 import io.starling.mqtt.persistent.state.StoredMessage;
 import io.starling.mqtt.persistent.state.VersionVector;
 import io.starling.wamp.text.FailureText;
@@ -25,6 +26,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class Replica implements Closeable {
 
+  /** The time after which a change is sent even to the nodes that do not act on it. */
+  public static final long LAG_MILLIS = Feed.LAG_MILLIS;
+
   private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
 
   private static final long RETRY_MILLIS = 1000;
@@ -36,8 +40,9 @@ public final class Replica implements Closeable {
    *
    * @param needsPeer whether a change waits for a second node even if none is reachable
    * @param slackBytes how much obsolete data the journal can have, besides as much as live data
+   * @param replicas the number of nodes that store each message's content
    */
-  public record Options(boolean needsPeer, long slackBytes) {}
+  public record Options(boolean needsPeer, long slackBytes, int replicas) {}
 
   private final Environment environment;
   private final SessionTable table;
@@ -46,13 +51,24 @@ public final class Replica implements Closeable {
   private final SessionLog log;
   private final Peers peers;
   private final Repair repair;
+  private final Contents contents;
+  private final Dissemination dissemination;
   private final Waiters commits;
+  private final Waiters spreads;
   private final Waiters broadcasts;
   private final Waiters barriers;
   private List<Change> unsent = new ArrayList<>();
   private long sequence;
   private long synced;
   private long committed;
+
+  /**
+   * The latest {@link Peers#view} for which this node has started a barrier, and has passed one.
+   */
+  private long probedView;
+
+  private long currentView;
+
   private long busyMillis;
   private long retryMillis;
   private long compactionMillis;
@@ -66,9 +82,12 @@ public final class Replica implements Closeable {
     this.options = options;
     this.clock = new LogicalClock(environment);
     this.log = new SessionLog(environment, table, options.slackBytes());
-    this.peers = new Peers(environment, table, log, clock, listener);
+    this.peers = new Peers(environment, table, log, clock, listener, options.replicas());
     this.repair = peers.repair();
+    this.contents = peers.contents();
+    this.dissemination = new Dissemination(environment, table, peers, contents);
     this.commits = new Waiters(environment);
+    this.spreads = new Waiters(environment);
     this.broadcasts = new Waiters(environment);
     this.barriers = new Waiters(environment);
   }
@@ -114,7 +133,7 @@ public final class Replica implements Closeable {
 
   /** Applies a change now, and stores it at the end of the turn. */
   public void write(Change change) {
-    table.apply(change, environment.origin(), ++sequence);
+    dissemination.write(change, ++sequence);
     unsent.add(change);
   }
 
@@ -141,12 +160,46 @@ public final class Replica implements Closeable {
    * Puts the content of a message from a queue in memory, until the end of the turn. The content
    * stays null if it is lost.
    *
-   * @return false if the content is damaged, and another node may still provide it
+   * @return false if the content is absent or damaged, and another node may still provide it
    * @throws UncheckedIOException if the disk fails in another way
    */
   public boolean load(StoredMessage message, long queue) {
     busyMillis = environment.uptimeMillis();
-    return repair.load(message, queue);
+    if (contents.load(message, queue)) {
+      return true;
+    }
+    contents.readAhead(message, table.mailbox(queue));
+    return false;
+  }
+
+  /** Returns false if a message's content is only on nodes that are missing. */
+  public boolean isReachable(StoredMessage message) {
+    return contents.isReachable(message);
+  }
+
+  /** Sets the size of the queued and removed messages that any other node may be unaware of. */
+  public void limitLag(long bytes) {
+    dissemination.limitLag(bytes);
+  }
+
+  /**
+   * Returns whether this node can act as a steward: it has caught up, and also has the changes that
+   * were delayed when the stewards last changed.
+   */
+  public boolean isCurrent() {
+    return peers.isCaughtUp() && currentView == peers.view();
+  }
+
+  /** Moves this node's contents to other nodes, and stops it from being a holder. */
+  public void handOver(Consumer<Boolean> then) {
+    whenEverywhere(
+        hasSucceeded -> {
+          if (hasSucceeded) {
+            peers.handOver().start(then);
+          } else {
+            then.accept(false);
+          }
+        });
   }
 
   /** Returns whether a message was published here, and no other node has confirmed it yet. */
@@ -156,12 +209,19 @@ public final class Replica implements Closeable {
 
   /** Waits until all changes so far are on this node's disk and on another node's. */
   public void whenCommitted(Consumer<Boolean> then) {
+    dissemination.expedite(sequence);
     commits.add(sequence, then);
   }
 
   /** Waits until all changes so far are committed, and all responsive nodes have them. */
   public void whenEverywhere(Consumer<Boolean> then) {
+    peers.flushAll();
     broadcasts.add(sequence, then);
+  }
+
+  /** Like {@link #whenEverywhere}, but lets the changes take up to {@link #LAG_MILLIS}. */
+  public void whenSpread(Consumer<Boolean> then) {
+    spreads.add(sequence, then);
   }
 
   /**
@@ -197,11 +257,16 @@ public final class Replica implements Closeable {
       Batch batch = new Batch(unsent, VersionVector.EMPTY, ownPosition());
       unsent = new ArrayList<>();
       log.add(batch);
-      peers.feed(batch);
+      dissemination.add(batch);
       busyMillis = environment.uptimeMillis();
+    }
+    if (probedView != peers.view()) {
+      catchUpWith(peers.view());
     }
     if (failure == null) {
       peers.sendProbes();
+      peers.pulls().send();
+      peers.backfill().run();
     } else {
       peers.discardProbe();
     }
@@ -209,16 +274,30 @@ public final class Replica implements Closeable {
     return completeWaiters() || isCompacting || peers.isProbeDue();
   }
 
+  private void catchUpWith(long view) {
+    probedView = view;
+    barrier(
+        hasPassed -> {
+          if (hasPassed) {
+            currentView = view;
+          } else {
+            probedView = -1;
+          }
+        });
+  }
+
   /** Returns whether a checkpoint is in progress. */
   private boolean store() {
     try {
       if (failure == null) {
-        peers.sendChanges();
+        updateCommitted();
+        dissemination.send(committed);
       }
       log.sync();
       synced = sequence;
       recovered();
       peers.sendStatus();
+      peers.handOver().run();
       if (environment.uptimeMillis() - busyMillis > CACHE_IDLE_MILLIS) {
         busyMillis = environment.uptimeMillis();
         log.clearCache();
@@ -239,7 +318,7 @@ public final class Replica implements Closeable {
       return false;
     }
     try {
-      return log.compact(repair::load);
+      return log.compact(new CheckpointContents());
     } catch (IOException | UncheckedIOException trouble) {
       LOG.atWarn().addKeyValue("error", FailureText.of(trouble)).log("an MQTT checkpoint failed");
       compactionMillis = environment.uptimeMillis() + COMPACTION_RETRY_MILLIS;
@@ -255,27 +334,51 @@ public final class Replica implements Closeable {
     }
   }
 
-  private boolean completeWaiters() {
+  /** A peer gets a message without its content only once it is committed. */
+  private void updateCommitted() {
     long somewhere = 0;
-    long everywhere = Long.MAX_VALUE;
-    long probe = Long.MAX_VALUE;
     for (Peer peer : peers.responsive()) {
-      long stored = peer.stored().get(environment.origin());
-      somewhere = Math.max(somewhere, stored);
-      everywhere = Math.min(everywhere, stored);
-      probe = Math.min(probe, peer.passedProbe(table.seen()));
+      somewhere = Math.max(somewhere, peer.stored().get(environment.origin()));
     }
     if (peers.isAlone() && peers.isCaughtUp() && (!options.needsPeer() || peers.isComplete())) {
       somewhere = Long.MAX_VALUE;
     }
     committed = Math.max(committed, Math.min(synced, somewhere));
+  }
+
+  private boolean completeWaiters() {
+    updateCommitted();
+    long everywhere = committed;
+    long probe = Long.MAX_VALUE;
+    for (Peer peer : peers.responsive()) {
+      everywhere = Math.min(everywhere, peer.stored().get(environment.origin()));
+      probe = Math.min(probe, peer.passedProbe(table.seen()));
+    }
     boolean hasCommitted = commits.complete(committed);
-    boolean hasBroadcast = broadcasts.complete(Math.min(committed, everywhere));
-    return barriers.complete(peers.isCaughtUp() ? probe : -1) || hasCommitted || hasBroadcast;
+    boolean hasBroadcast = broadcasts.complete(everywhere);
+    boolean hasSpread = spreads.complete(everywhere);
+    return barriers.complete(peers.isCaughtUp() ? probe : -1)
+        || hasCommitted
+        || hasBroadcast
+        || hasSpread;
   }
 
   @Override
   public void close() throws IOException {
     log.close();
+  }
+
+  /** A checkpoint has the contents that the journal has. */
+  private final class CheckpointContents implements Snapshot.Loader {
+
+    @Override
+    public boolean needsContent(StoredMessage message) {
+      return !message.isAbsent();
+    }
+
+    @Override
+    public boolean load(StoredMessage message, long queue) {
+      return contents.load(message, queue);
+    }
   }
 }

@@ -5,6 +5,7 @@ import io.starling.mqtt.persistent.state.Change;
 import io.starling.mqtt.persistent.state.Owner;
 import io.starling.mqtt.persistent.state.SessionRecord;
 import io.starling.mqtt.persistent.state.Snapshot;
+import io.starling.mqtt.persistent.state.StoredMessage;
 import io.starling.mqtt.persistent.state.Subscription;
 import io.starling.mqtt.persistent.state.VersionVector;
 import java.nio.ByteBuffer;
@@ -54,9 +55,9 @@ public final class SessionBackup {
     return messages;
   }
 
-  /** Returns the next chunk, or null while a damaged message is being fetched. */
+  /** Returns the next chunk, or null while a content is being fetched from another node. */
   public byte @Nullable [] next() {
-    Batch page = snapshot.next(replica::load);
+    Batch page = snapshot.next(new ReachableContents());
     if (page == null) {
       return null;
     }
@@ -87,9 +88,23 @@ public final class SessionBackup {
 
   private void addMessage(Change.Enqueue enqueue, List<Change> to) {
     long[] targets = Arrays.stream(enqueue.targets()).filter(queues::contains).toArray();
-    if (targets.length > 0) {
+    if (targets.length > 0 && enqueue.hasContent()) {
       messages++;
       to.add(new Change.Enqueue(enqueue.message(), targets));
+    }
+  }
+
+  /** A backup omits the messages that are only on missing nodes. */
+  private final class ReachableContents implements Snapshot.Loader {
+
+    @Override
+    public boolean needsContent(StoredMessage message) {
+      return replica.isReachable(message);
+    }
+
+    @Override
+    public boolean load(StoredMessage message, long queue) {
+      return replica.load(message, queue);
     }
   }
 }

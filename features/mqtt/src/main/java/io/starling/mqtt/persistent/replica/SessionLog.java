@@ -5,6 +5,7 @@ import io.netty.buffer.Unpooled;
 import io.starling.mqtt.persistent.state.Batch;
 import io.starling.mqtt.persistent.state.Change;
 import io.starling.mqtt.persistent.state.Content;
+import io.starling.mqtt.persistent.state.Mailbox;
 import io.starling.mqtt.persistent.state.SessionTable;
 import io.starling.mqtt.persistent.state.Snapshot;
 import io.starling.mqtt.persistent.state.StoredMessage;
@@ -76,14 +77,30 @@ final class SessionLog {
     unwritten.add(batch);
   }
 
-  /** Queues a replica's copy of a damaged content. */
-  void restore(StoredMessage message, Content content) {
+  /**
+   * Queues another node's copy of a content that is damaged or absent here.
+   *
+   * @param queue the id of a mailbox that probably contains the message
+   */
+  void restore(StoredMessage message, Content content, long queue) {
+    Mailbox mailbox =
+        message.isAbsent() && message.isQueued()
+            ? table.findQueue(queue, message.origin(), message.sequence())
+            : null;
+    long[] targets = mailbox == null ? new long[0] : new long[] {mailbox.id()};
     message.setContent(content);
+    table.markPresent(message);
     add(
         new Batch(
-            List.of(new Change.Enqueue(message, new long[0])),
+            List.of(new Change.Enqueue(message, targets)),
             VersionVector.EMPTY,
             VersionVector.EMPTY));
+  }
+
+  /** Keeps an absent content in memory, at least until the next {@link #sync}. */
+  void cache(StoredMessage message, Content content) {
+    message.setContent(content);
+    keepInCache(message);
   }
 
   /** Writes the queued batches with one sync. After an exception, they are still queued. */
@@ -112,8 +129,9 @@ final class SessionLog {
             new JournalEntry(
                 id, millis, Fields.encode(scratch, out -> ContentCodec.write(out, content))));
       }
+      int format = batch.omitsContents() ? EntryKind.PARTIAL_FORMAT : EntryKind.FORMAT;
       byte[] changes =
-          Fields.encode(scratch, out -> BatchCodec.write(out.writeByte(EntryKind.FORMAT), batch));
+          Fields.encode(scratch, out -> BatchCodec.write(out.writeByte(format), batch));
       entries.add(new JournalEntry(kind.idOf(first + entries.size()), millis, changes));
     }
     to.append(entries);
@@ -132,7 +150,7 @@ final class SessionLog {
     if (open == null) {
       return false;
     }
-    long live = table.total().bytes() + table.total().memory();
+    long live = table.total().bytes() - table.absentBytes() + table.total().memory();
     boolean isLarge = open.last() > checkpointEnd && open.bytes() > 2 * live + slackBytes;
     if (checkpoint == null && (isLarge || trimmedTo <= obsoleteThrough)) {
       open.roll();

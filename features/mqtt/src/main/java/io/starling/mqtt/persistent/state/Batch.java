@@ -11,14 +11,19 @@ import java.util.List;
  */
 public record Batch(List<Change> changes, VersionVector floor, VersionVector reached) {
 
-  /** Returns the messages that the batch adds, in order. */
+  /** Returns the messages whose contents are part of the batch, in order. */
   public List<StoredMessage> messages() {
     List<StoredMessage> messages = new ArrayList<>();
     for (Change change : changes) {
-      if (change instanceof Change.Enqueue enqueue) {
+      if (change instanceof Change.Enqueue enqueue && enqueue.hasContent()) {
         messages.add(enqueue.message());
       }
     }
     return messages;
+  }
+
+  /** Returns whether the batch adds a message without its content. */
+  public boolean omitsContents() {
+    return changes.stream().anyMatch(it -> it instanceof Change.Enqueue add && !add.hasContent());
   }
 }

@@ -2,7 +2,11 @@ package io.starling.mqtt.persistent.state;
 
 import io.starling.router.port.Principal;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +23,7 @@ public final class Mailbox {
   private Progress progress = Progress.NONE;
   private Lane[] lanes = NO_LANES;
   private long bytes;
+  private long lastOwnChange;
 
   /** Messages that were delivered on another node, and have not arrived on this one. */
   private VersionVector doneAhead = VersionVector.EMPTY;
@@ -52,6 +57,15 @@ public final class Mailbox {
     return progress;
   }
 
+  /** Returns the sequence number of this process's last change to the record or the progress. */
+  public long lastOwnChange() {
+    return lastOwnChange;
+  }
+
+  void setLastOwnChange(long sequence) {
+    lastOwnChange = sequence;
+  }
+
   /** Returns the number of queued messages. */
   public int size() {
     int size = 0;
@@ -68,14 +82,43 @@ public final class Mailbox {
 
   /** Returns the oldest queued message that a position does not cover, or null. */
   public @Nullable StoredMessage firstAfter(VersionVector position) {
+    return firstAfter(position, _ -> true);
+  }
+
+  /** Like {@link #firstAfter}, but skips each origin whose next message is not accepted. */
+  public @Nullable StoredMessage firstAfter(
+      VersionVector position, Predicate<StoredMessage> isAccepted) {
     StoredMessage oldest = null;
     for (Lane lane : lanes) {
       int index = lane.indexAfter(position.get(lane.origin()));
-      if (index < lane.size() && (oldest == null || lane.get(index).stamp() < oldest.stamp())) {
+      if (index < lane.size()
+          && (oldest == null || lane.get(index).stamp() < oldest.stamp())
+          && isAccepted.test(lane.get(index))) {
         oldest = lane.get(index);
       }
     }
     return oldest;
+  }
+
+  /** Returns up to {@code count} messages that follow a message of the same origin. */
+  public List<StoredMessage> following(StoredMessage message, int count) {
+    Lane lane = lane(message.origin());
+    if (lane == null) {
+      return List.of();
+    }
+    int first = lane.indexAfter(message.sequence());
+    return IntStream.range(first, Math.min(lane.size(), first + count))
+        .mapToObj(lane::get)
+        .toList();
+  }
+
+  /** Passes the queued messages of some origins. */
+  public void forEachOf(LongPredicate origins, Consumer<StoredMessage> action) {
+    for (Lane lane : lanes) {
+      if (origins.test(lane.origin())) {
+        IntStream.range(0, lane.size()).mapToObj(lane::get).forEach(action);
+      }
+    }
   }
 
   /** Returns a queued message, or null. */

@@ -45,6 +45,11 @@ public record Progress(
     return sent;
   }
 
+  /** Returns whether a QoS 2 exchange in either direction is unfinished. */
+  public boolean hasQos2State() {
+    return !receipts.unreleased().isEmpty() || !qos2Ids().isEmpty();
+  }
+
   /**
    * Returns the newer of two states, with what it must keep of the older one.
    *

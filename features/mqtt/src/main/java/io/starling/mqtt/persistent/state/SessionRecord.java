@@ -161,6 +161,20 @@ public record SessionRecord(
         : winner;
   }
 
+  /**
+   * Returns whether a publisher's node decides differently with this record than with the earlier
+   * one, apart from receiver lists with session ids.
+   */
+  public boolean changesMatching(@Nullable SessionRecord earlier) {
+    if (earlier == null) {
+      return !subscriptions().isEmpty();
+    }
+    return state == State.ENDED
+        || !owner.equals(earlier.owner)
+        || !subscriptions().equals(earlier.subscriptions())
+        || subscriptions().stream().anyMatch(Subscription::isShared);
+  }
+
   /** Returns whether this is the tombstone of a session whose expiry interval had passed. */
   public boolean hasExpired() {
     return state == State.ENDED && expirySeconds == 0;

@@ -44,6 +44,7 @@ public final class SessionTable {
   private final LongMap<Group> groups = new LongMap<>();
   private final Map<String, RealmSessions> realms = new ConcurrentHashMap<>();
   private final Usage total = new Usage(null);
+  private long absentBytes;
   private VersionVector seen = VersionVector.EMPTY;
   private Listener listener = Listener.NONE;
 
@@ -109,6 +110,23 @@ public final class SessionTable {
     return total;
   }
 
+  /** Returns the size of the queued messages whose contents this node does not store. */
+  public long absentBytes() {
+    return absentBytes;
+  }
+
+  /** Returns a mailbox that contains a message, or null. It is probably the one with {@code id}. */
+  public @Nullable Mailbox findQueue(long id, long origin, long sequence) {
+    Mailbox likely = find(id);
+    if (likely != null && likely.find(origin, sequence) != null) {
+      return likely;
+    }
+    return mailboxes().stream()
+        .filter(mailbox -> mailbox.find(origin, sequence) != null)
+        .findAny()
+        .orElse(null);
+  }
+
   /** Applies a batch. Returns the part that had an effect, or null if nothing had one. */
   public @Nullable Batch apply(Batch batch) {
     List<Change> effective = new ArrayList<>();
@@ -145,12 +163,17 @@ public final class SessionTable {
   public void apply(Change change, long origin, long sequence) {
     apply(change, VersionVector.EMPTY);
     seen = seen.with(origin, sequence);
+    switch (change) {
+      case Change.Update update -> mailbox(update.id()).setLastOwnChange(sequence);
+      case Change.Advance advance -> mailbox(advance.id()).setLastOwnChange(sequence);
+      case Change.Enqueue _ -> {}
+    }
   }
 
   private boolean apply(Change change, VersionVector floor) {
     return switch (change) {
       case Change.Update update -> update(mailbox(update.id()), update.record());
-      case Change.Enqueue enqueue -> enqueue(enqueue.message(), enqueue.targets());
+      case Change.Enqueue enqueue -> enqueue(enqueue);
       case Change.Advance advance -> {
         Mailbox mailbox = mailbox(advance.id());
         boolean hasMoved = mailbox.advance(floor.withAll(advance.done()), seen, this::dequeued);
@@ -159,9 +182,17 @@ public final class SessionTable {
     };
   }
 
-  private boolean enqueue(StoredMessage message, long[] targets) {
+  private boolean enqueue(Change.Enqueue change) {
+    StoredMessage message = change.message();
+    long[] targets = change.targets();
+    if (message.isWritten() && targets.length > 0 && adoptEntry(message, targets[0])) {
+      return false;
+    }
     if (message.sequence() <= seen.get(message.origin())) {
       return false;
+    }
+    if (!change.hasContent()) {
+      message.setAbsent(true);
     }
     seen = seen.with(message.origin(), message.sequence());
     for (long target : targets) {
@@ -174,15 +205,36 @@ public final class SessionTable {
     return true;
   }
 
+  /** Returns whether a message from the journal is the content of one that was absent. */
+  private boolean adoptEntry(StoredMessage written, long queue) {
+    Mailbox mailbox = absentBytes == 0 ? null : find(queue);
+    StoredMessage known =
+        mailbox == null ? null : mailbox.find(written.origin(), written.sequence());
+    if (known == null || !known.isAbsent()) {
+      return false;
+    }
+    known.setEntry(written.entry());
+    markPresent(known);
+    return true;
+  }
+
+  /** Records that this node now stores a message's content. */
+  public void markPresent(StoredMessage message) {
+    absentBytes -= message.isAbsent() && message.isQueued() ? message.size() : 0;
+    message.setAbsent(false);
+  }
+
   private void dequeued(StoredMessage message) {
     count(message, -1, message.addQueues(-1) == 0);
   }
 
   private void count(StoredMessage message, int sign, boolean isOnlyEntry) {
+    absentBytes += isOnlyEntry && message.isAbsent() ? (long) sign * message.size() : 0;
     realm(message.realm())
         .usage()
         .count(
             sign,
+            message.origin(),
             isOnlyEntry ? message.size() : 0,
             QUEUE_ENTRY_BYTES + (isOnlyEntry ? MESSAGE_BYTES : 0));
   }

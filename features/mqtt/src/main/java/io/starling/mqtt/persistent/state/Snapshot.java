@@ -19,6 +19,7 @@ public final class Snapshot {
 
   private static final int PAGE_BYTES = 512 << 10;
   private static final int FLIGHT_BYTES = 24;
+  private static final int INDEX_BYTES = 48;
 
   /** Provides the contents of messages. */
   @FunctionalInterface
@@ -31,6 +32,11 @@ public final class Snapshot {
      * @return false if the content is not available yet
      */
     boolean load(StoredMessage message, long queue);
+
+    /** Returns false if the snapshot has only a message's index entry. */
+    default boolean needsContent(StoredMessage message) {
+      return true;
+    }
   }
 
   private final SessionTable table;
@@ -103,18 +109,34 @@ public final class Snapshot {
     for (long bytes = 0; bytes < PAGE_BYTES && !messages.isEmpty(); ) {
       StoredMessage message = messages.element();
       long[] ids = Objects.requireNonNull(targets.get(message));
-      if (message.isQueued() && !loader.load(message, ids[1])) {
+      boolean hasContent = loader.needsContent(message);
+      if (message.isQueued() && hasContent && !loader.load(message, ids[1])) {
+        readAhead(loader);
         break;
       }
       targets.remove(messages.remove());
       if (message.isQueued() && !message.isLost()) {
-        changes.add(new Change.Enqueue(message, Arrays.copyOfRange(ids, 1, 1 + (int) ids[0])));
-        bytes += message.size() + Long.BYTES * ids[0];
+        changes.add(
+            new Change.Enqueue(message, Arrays.copyOfRange(ids, 1, 1 + (int) ids[0]), hasContent));
+        bytes += (hasContent ? message.size() : INDEX_BYTES) + Long.BYTES * ids[0];
       }
     }
     isFinished = messages.isEmpty();
     return changes.isEmpty() && !isFinished
         ? null
         : new Batch(changes, VersionVector.EMPTY, isFinished ? reached : VersionVector.EMPTY);
+  }
+
+  /** Asks for the next page's contents together, so that they share a round trip. */
+  private void readAhead(Loader loader) {
+    long bytes = 0;
+    for (Iterator<StoredMessage> next = messages.iterator();
+        next.hasNext() && bytes < PAGE_BYTES; ) {
+      StoredMessage message = next.next();
+      bytes += message.size();
+      if (message.isQueued() && message.isAbsent() && loader.needsContent(message)) {
+        loader.load(message, Objects.requireNonNull(targets.get(message))[1]);
+      }
+    }
   }
 }

@@ -15,6 +15,7 @@ public final class StoredMessage {
   private final int size;
   private int queues;
   private long entry;
+  private boolean isAbsent;
   private @Nullable Content content;
 
   /**
@@ -83,6 +84,20 @@ public final class StoredMessage {
   /** Sets the number of the journal entry with the content. */
   public void setEntry(long number) {
     entry = number;
+  }
+
+  /** Returns whether the content has been written to this node's journal. */
+  public boolean isWritten() {
+    return entry > 0;
+  }
+
+  /** Returns whether this node stores only the index entry. It can still cache the content. */
+  public boolean isAbsent() {
+    return isAbsent;
+  }
+
+  void setAbsent(boolean absent) {
+    isAbsent = absent;
   }
 
   /** Returns whether the content is damaged, and no other node has it. */

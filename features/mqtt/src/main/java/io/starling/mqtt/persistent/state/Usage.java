@@ -1,6 +1,9 @@
 package io.starling.mqtt.persistent.state;
 
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +20,9 @@ public final class Usage {
   private final AtomicLong bytes = new AtomicLong();
   private final AtomicLong memory = new AtomicLong();
   private final AtomicLong indexMemory = new AtomicLong();
+
+  /** The size of each origin's queued messages. Only the writing thread reads it. */
+  private final Map<Long, Long> bytesByOrigin = new HashMap<>();
 
   Usage(@Nullable Usage total) {
     this.total = total;
@@ -40,6 +46,15 @@ public final class Usage {
   /** Returns the size of the queued messages. A message in several queues counts once. */
   public long bytes() {
     return bytes.get();
+  }
+
+  /** Returns the part of {@link #bytes} that some origins have queued. For the writing thread. */
+  public long bytesOf(LongPredicate origins) {
+    long sum = 0;
+    for (Map.Entry<Long, Long> origin : bytesByOrigin.entrySet()) {
+      sum += origins.test(origin.getKey()) ? origin.getValue() : 0;
+    }
+    return sum;
   }
 
   /** Returns the approximate heap for sessions and queue indexes. */
@@ -68,13 +83,16 @@ public final class Usage {
   }
 
   /** Adds a queue entry with the sign 1, or removes it with -1. */
-  void count(int sign, long size, long heap) {
+  void count(int sign, long origin, long size, long heap) {
+    if (size > 0) {
+      bytesByOrigin.merge(origin, sign * size, (a, b) -> a + b == 0 ? null : a + b);
+    }
     messages.addAndGet(sign);
     bytes.addAndGet(sign * size);
     memory.addAndGet(sign * heap);
     indexMemory.addAndGet(sign * heap);
     if (total != null) {
-      total.count(sign, size, heap);
+      total.count(sign, origin, size, heap);
     }
   }
 }

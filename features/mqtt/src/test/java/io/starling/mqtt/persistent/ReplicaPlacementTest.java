@@ -1,0 +1,335 @@
+package io.starling.mqtt.persistent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.starling.mqtt.packet.MessageProperties;
+import io.starling.mqtt.packet.MqttMessage;
+import io.starling.mqtt.persistent.SimulatedCluster.Node;
+import io.starling.mqtt.persistent.replica.SessionBackup;
+import io.starling.mqtt.persistent.state.SessionTable;
+import io.starling.mqtt.topic.Topic;
+import io.starling.wamp.message.Receivers;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+
+/** A cluster of eight nodes, of which three hold each message. */
+final class ReplicaPlacementTest {
+
+  private static final int MESSAGES = 40;
+
+  /** Is far below the time after which a node sends its changes unasked. */
+  private static final long PROMPT_MILLIS = 1500;
+
+  private SimulatedCluster cluster;
+  private SimulatedDevice reader;
+  private SimulatedDevice publisher;
+  private Node source;
+
+  private void start(Map<String, Object> settings) {
+    cluster = new SimulatedCluster(new Random(1), 8, settings);
+    cluster.runUntilStable();
+    source = cluster.nodes().getFirst();
+    reader = connected("reader", "t/#", cluster.nodes().getLast());
+    publisher = connected("publisher", "none", source);
+    reader.sleep(true);
+    cluster.run(40_000);
+  }
+
+  /** Starts a cluster in which the offline reader has messages, and all nodes know that. */
+  private void startWithBacklog() {
+    start(Map.of());
+    publish(publisher, MESSAGES, 0);
+    cluster.run(20_000);
+  }
+
+  private SimulatedDevice connected(String clientId, String filter, Node node) {
+    SimulatedDevice device = new SimulatedDevice(cluster, clientId, filter, 1);
+    device.connect(node);
+    cluster.run(PROMPT_MILLIS);
+    return device;
+  }
+
+  private void publish(SimulatedDevice device, int count, int padding) {
+    for (int i = 0; i < count; i++) {
+      device.publish("t/1", 1, padding);
+      do {
+        cluster.run(10);
+      } while (!device.isIdle() && device.isOnline());
+    }
+  }
+
+  private static long heldBytes(Node node) {
+    SessionTable table = node.store().table();
+    return table.total().bytes() - table.absentBytes();
+  }
+
+  private List<Node> holders() {
+    return cluster.nodes().stream()
+        .filter(it -> it.process() != null && heldBytes(it) > 0)
+        .toList();
+  }
+
+  private List<Node> others() {
+    return cluster.nodes().stream()
+        .filter(it -> it.process() != null && heldBytes(it) == 0)
+        .toList();
+  }
+
+  private void assertReaderGetsAllOn(Node node) {
+    reader.connect(node);
+    cluster.run(8000);
+    assertThat(reader.received()).isNotEmpty().isEqualTo(publisher.acknowledged());
+    assertThat(cluster.losses()).isEmpty();
+  }
+
+  @Test
+  void threeNodesHoldAMessageAndAnyNodeDeliversIt() {
+    startWithBacklog();
+
+    assertThat(holders()).hasSize(3).contains(source);
+    assertThat(cluster.nodes()).allMatch(it -> it.store().table().total().messages() == MESSAGES);
+    assertReaderGetsAllOn(others().getFirst());
+  }
+
+  @Test
+  void settingChangesTheNumberOfHolders() {
+    start(Map.of("replicas", 5));
+    publish(publisher, 1, 0);
+
+    cluster.run(20_000);
+
+    assertThat(holders()).hasSize(5);
+  }
+
+  @Test
+  void returningClientDoesNotWaitForDelayedChanges() {
+    start(Map.of());
+
+    for (Node node : cluster.nodes()) {
+      publish(publisher, 1, 0);
+      reader.connect(node);
+      cluster.run(PROMPT_MILLIS / 2);
+      assertThat(reader.received()).as("on %s", node).isEqualTo(publisher.acknowledged());
+      reader.sleep(true);
+    }
+  }
+
+  @Test
+  void newConnectionGetsMessagesFromANodeThatDoesNotKnowIt() {
+    start(Map.of());
+
+    for (Node node : cluster.nodes()) {
+      reader.connect(node);
+      cluster.run(500);
+      publish(publisher, 1, 0);
+      cluster.run(PROMPT_MILLIS / 2);
+      assertThat(reader.received()).as("on %s", node).isEqualTo(publisher.acknowledged());
+    }
+  }
+
+  @Test
+  void receiverListCanNameANewConnection() {
+    start(Map.of());
+    var message = new MqttMessage(Topic.of("t/1"), 1, false, MessageProperties.NONE, new byte[0]);
+
+    for (Node node : cluster.nodes()) {
+      reader.connect(node);
+      cluster.run(500);
+      var only = new Receivers(null, null, null, Set.of(reader.routerSession()), null, null);
+      var publication = new Publication("realm", 0, message, only, 0, false, null);
+      source.process().execute(store -> store.intake().publish(publication, _ -> {}));
+      cluster.run(PROMPT_MILLIS);
+    }
+
+    assertThat(reader.received()).hasSameSizeAs(cluster.nodes());
+  }
+
+  @Test
+  void frozenNodeDelaysNoMessageBetweenOtherNodes() {
+    start(Map.of());
+    Node destination = cluster.nodes().getLast();
+    reader.connect(destination);
+    cluster.run(40_000);
+
+    for (Node frozen : cluster.nodes().subList(1, 7)) {
+      frozen.stall(true);
+      publisher.publish(1);
+      cluster.run(PROMPT_MILLIS);
+      assertThat(reader.received()).as("without %s", frozen).isEqualTo(publisher.acknowledged());
+      frozen.stall(false);
+      cluster.run(PROMPT_MILLIS);
+    }
+
+    assertThat(reader.received()).hasSize(6);
+  }
+
+  @Test
+  void capacityGrowsWithTheCluster() {
+    long nodeSize = 200_000;
+    start(Map.of("nodeSize", nodeSize, "realmSize", 100 * nodeSize));
+    List<SimulatedDevice> publishers =
+        cluster.nodes().stream().map(node -> connected("on " + node, "none", node)).toList();
+
+    for (int round = 0; round < 10; round++) {
+      publishers.forEach(device -> publish(device, 1, 10_000));
+      cluster.run(1000);
+    }
+
+    assertThat(source.store().table().total().bytes()).isGreaterThan(2 * nodeSize);
+    assertThat(cluster.nodes()).allMatch(node -> heldBytes(node) <= nodeSize);
+    assertThat(cluster.losses()).containsOnlyKeys(Loss.QUEUE_FULL);
+  }
+
+  @Test
+  void readerThatKeepsUpNeverFindsItsQueueFull() {
+    start(Map.of("queueSize", 64_000L));
+    reader.connect(others().get(4));
+    cluster.run(40_000);
+
+    for (int i = 0; i < 300; i++) {
+      publish(publisher, 1, 1000);
+      cluster.run(20);
+    }
+    cluster.run(PROMPT_MILLIS);
+
+    assertThat(reader.received()).hasSize(300);
+  }
+
+  @Test
+  void messagesSurviveTheLossOfAllTheirHoldersInTurn() {
+    startWithBacklog();
+
+    for (Node holder : holders()) {
+      holder.wipe();
+      cluster.run(45_000);
+      assertThat(holders()).hasSize(3);
+    }
+
+    assertReaderGetsAllOn(others().getFirst());
+  }
+
+  @Test
+  void copiedMessagesSurviveARestart() {
+    startWithBacklog();
+    List<Node> first = holders();
+    first.subList(0, 2).forEach(cluster::remove);
+    cluster.run(15_000);
+
+    cluster.remove(first.getLast());
+    cluster.nodes().forEach(Node::kill);
+    cluster.nodes().forEach(Node::start);
+    cluster.run(10_000);
+
+    assertReaderGetsAllOn(cluster.anyNode());
+  }
+
+  @Test
+  void restartOfAHolderMovesNothing() {
+    startWithBacklog();
+    List<Node> before = holders();
+
+    for (Node holder : before) {
+      holder.kill();
+      cluster.run(15_000);
+      holder.start();
+      cluster.run(45_000);
+    }
+
+    assertThat(holders()).isEqualTo(before);
+  }
+
+  @Test
+  void allHoldersCanLeaveAtOnce() {
+    startWithBacklog();
+
+    for (Node holder : holders()) {
+      Consumer<Boolean> leave =
+          hasMoved -> {
+            assertThat(hasMoved).isTrue();
+            cluster.after(0, () -> cluster.remove(holder));
+          };
+      holder.process().execute(store -> store.handOver(leave));
+    }
+    cluster.run(30_000);
+
+    assertThat(cluster.nodes()).hasSize(5);
+    assertReaderGetsAllOn(cluster.anyNode());
+  }
+
+  @Test
+  void sideWithoutHoldersDeliversItsOwnMessagesFirst() {
+    startWithBacklog();
+    List<Node> side = others();
+    cluster.partition(Set.copyOf(side));
+    cluster.run(10_000);
+    SimulatedDevice local = connected("local", "none", side.getFirst());
+    publish(local, 3, 0);
+
+    reader.connect(side.getLast());
+    cluster.run(5000);
+    assertThat(reader.received()).hasSize(3).isEqualTo(local.acknowledged());
+
+    cluster.partition(Set.of());
+    cluster.run(10_000);
+    reader.connect(side.getLast());
+    cluster.run(5000);
+    assertThat(reader.received()).containsSubsequence(publisher.acknowledged());
+    assertThat(cluster.losses()).isEmpty();
+  }
+
+  @Test
+  void lossOfAllHoldersAtOnceIsCounted() {
+    startWithBacklog();
+    holders().forEach(cluster::remove);
+    cluster.run(10_000);
+
+    reader.connect(cluster.anyNode());
+    cluster.run(15_000);
+
+    assertThat(cluster.losses()).isEqualTo(Map.of(Loss.DAMAGED, (long) MESSAGES));
+    publish(connected("later", "none", cluster.anyNode()), 1, 0);
+    cluster.run(PROMPT_MILLIS);
+    assertThat(reader.received()).containsExactly("q1 later 1");
+  }
+
+  @Test
+  void olderNodeMakesAllNodesHoldEverything() {
+    startWithBacklog();
+    Node older = others().getFirst();
+    older.wipe();
+    cluster.run(6000);
+
+    older.downgrade();
+    older.start();
+    cluster.run(10_000);
+    publish(publisher, 1, 0);
+    cluster.run(PROMPT_MILLIS);
+
+    assertThat(cluster.nodes()).allMatch(node -> node.store().table().absentBytes() == 0);
+    assertReaderGetsAllOn(older);
+  }
+
+  @Test
+  void backupOnAnyNodeHasAllMessagesAndStoresNone() {
+    start(Map.of());
+    publish(publisher, MESSAGES, 0);
+    Node node = others().getFirst();
+    List<SessionBackup> started = new ArrayList<>();
+    node.process().execute(store -> store.backUp(_ -> true, started::add));
+    cluster.run(PROMPT_MILLIS);
+
+    SessionBackup backup = started.getFirst();
+    for (int i = 0; i < 5 && !backup.isFinished(); i++) {
+      node.process().execute(_ -> backup.next());
+      cluster.run(500);
+    }
+
+    assertThat(backup.messages()).isEqualTo(MESSAGES);
+    assertThat(heldBytes(node)).isZero();
+  }
+}
