@@ -1,6 +1,6 @@
 package io.starling.mqtt.persistent;
 
-import io.starling.mqtt.persistent.replica.ClaimMessage.Holders;
+import io.starling.mqtt.persistent.replica.ClaimMessage.Claimants;
 import io.starling.mqtt.persistent.replica.Environment;
 import io.starling.mqtt.persistent.replica.PeerMessage.Claim;
 import io.starling.router.loop.LongMap;
@@ -15,40 +15,40 @@ import java.util.Objects;
  */
 final class ClaimRegistry {
 
-  private record Holder(String node, long stamp, long sinceMillis) {}
+  private record Claimant(String node, long stamp, long sinceMillis) {}
 
   private final Environment environment;
-  private final LongMap<List<Holder>> byId = new LongMap<>();
+  private final LongMap<List<Claimant>> byId = new LongMap<>();
 
   ClaimRegistry(Environment environment) {
     this.environment = environment;
   }
 
-  /** Adds a node's claim, and returns the other holders of its id. */
-  Holders add(String node, Claim claim) {
-    List<Holder> holders = new ArrayList<>();
+  /** Adds a node's claim, and returns the other claimants of its id. */
+  Claimants add(String node, Claim claim) {
+    List<Claimant> claimants = new ArrayList<>();
     List<String> others = new ArrayList<>();
-    Holder own = new Holder(node, claim.stamp(), environment.uptimeMillis());
+    Claimant own = new Claimant(node, claim.stamp(), environment.uptimeMillis());
     boolean isOutdated = false;
-    for (Holder holder : holdersOf(claim.id())) {
-      if (!holder.node().equals(node)) {
-        holders.add(holder);
-        others.add(holder.node());
-        isOutdated |= holder.stamp() > claim.stamp();
-      } else if (holder.stamp() > own.stamp()) {
-        own = holder;
+    for (Claimant claimant : claimantsOf(claim.id())) {
+      if (!claimant.node().equals(node)) {
+        claimants.add(claimant);
+        others.add(claimant.node());
+        isOutdated |= claimant.stamp() > claim.stamp();
+      } else if (claimant.stamp() > own.stamp()) {
+        own = claimant;
       }
     }
-    holders.add(own);
-    byId.put(claim.id(), List.copyOf(holders));
-    return new Holders(claim.stamp(), isOutdated, others);
+    claimants.add(own);
+    byId.put(claim.id(), List.copyOf(claimants));
+    return new Claimants(claim.stamp(), isOutdated, others);
   }
 
   /** Removes a node's claim, unless that node has made a later one. */
   void remove(String node, Claim claim) {
-    List<Holder> rest =
-        holdersOf(claim.id()).stream()
-            .filter(holder -> !holder.node().equals(node) || holder.stamp() > claim.stamp())
+    List<Claimant> rest =
+        claimantsOf(claim.id()).stream()
+            .filter(claimant -> !claimant.node().equals(node) || claimant.stamp() > claim.stamp())
             .toList();
     if (rest.isEmpty()) {
       byId.remove(claim.id());
@@ -60,10 +60,10 @@ final class ClaimRegistry {
   /** Returns whether a connection newer than an epoch has claimed an id within some time. */
   boolean isClaimed(long id, long epoch, long withinMillis) {
     long oldest = environment.uptimeMillis() - withinMillis;
-    return holdersOf(id).stream().anyMatch(it -> it.stamp() > epoch && it.sinceMillis() > oldest);
+    return claimantsOf(id).stream().anyMatch(it -> it.stamp() > epoch && it.sinceMillis() > oldest);
   }
 
-  private List<Holder> holdersOf(long id) {
+  private List<Claimant> claimantsOf(long id) {
     return Objects.requireNonNullElse(byId.get(id), List.of());
   }
 

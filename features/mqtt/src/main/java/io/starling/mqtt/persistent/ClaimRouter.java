@@ -14,12 +14,12 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * Claims a client id from its steward and its previous holders only, and answers such claims of
+ * Claims a client id from its steward and its previous claimants only, and answers such claims of
  * other nodes. That needs a {@link MemberAgreement}. Without one, a claim goes to all nodes.
  *
  * <pre>
- *   new node --Register--> steward --Registered(holders)--> new node
- *   new node --Takeover--> each holder --TakenOver--> new node
+ *   new node --Register--> steward --Registered(claimants)--> new node
+ *   new node --Takeover--> each claimant --TakenOver--> new node
  * </pre>
  */
 final class ClaimRouter {
@@ -112,20 +112,20 @@ final class ClaimRouter {
   private void register(Claim claim) {
     String steward = stewardOf(claim.id());
     if (steward.equals(host.nodeName())) {
-      lookups.registered(holdersOf(steward, claim), VersionVector.EMPTY);
+      lookups.registered(claimantsOf(steward, claim), VersionVector.EMPTY);
     } else {
       add(registrations, steward, claim);
     }
   }
 
-  private List<String> takeOver(Claim claim, List<String> holders) {
+  private List<String> takeOver(Claim claim, List<String> claimants) {
     if (claims.followsAnnounced(claim)) {
       claims.forgetBefore(claim);
       takeoversForAll.add(claim);
       return peers.names();
     }
-    holders.forEach(node -> add(takeovers, node, claim));
-    return holders;
+    claimants.forEach(node -> add(takeovers, node, claim));
+    return claimants;
   }
 
   /** A connection is gone, and its will has reached all nodes. */
@@ -154,7 +154,7 @@ final class ClaimRouter {
       case ClaimMessage.Register request -> answer(node, request);
       case ClaimMessage.Registered reply -> {
         peers.pulls().want(reply.position());
-        reply.answers().forEach(holders -> lookups.registered(holders, reply.position()));
+        reply.answers().forEach(claimants -> lookups.registered(claimants, reply.position()));
       }
       case ClaimMessage.Takeover request -> giveUp(node, request);
       case ClaimMessage.TakenOver reply ->
@@ -168,12 +168,12 @@ final class ClaimRouter {
       return;
     }
     request.released().forEach(claim -> registry.remove(node, claim));
-    List<ClaimMessage.Holders> answers = new ArrayList<>();
+    List<ClaimMessage.Claimants> answers = new ArrayList<>();
     VersionVector position = VersionVector.EMPTY;
     for (Claim claim : request.claims()) {
-      ClaimMessage.Holders holders = holdersOf(node, claim);
+      ClaimMessage.Claimants claimants = claimantsOf(node, claim);
       if (claim.isWaiting()) {
-        answers.add(holders);
+        answers.add(claimants);
         position = position.max(positionOf(claim));
       }
     }
@@ -192,16 +192,16 @@ final class ClaimRouter {
     return peers.placement().isPartial() ? mailbox.end().max(own) : own;
   }
 
-  /** Registers a claim. Until all nodes have registered theirs, any node can be a holder. */
-  private ClaimMessage.Holders holdersOf(String node, Claim claim) {
-    ClaimMessage.Holders known = registry.add(node, claim);
+  /** Registers a claim. Until all nodes have registered theirs, any node can be a claimant. */
+  private ClaimMessage.Claimants claimantsOf(String node, Claim claim) {
+    ClaimMessage.Claimants known = registry.add(node, claim);
     if (agreement.isUnanimous()) {
       return known;
     }
     List<String> all = new ArrayList<>(peers.names());
     all.add(host.nodeName());
     all.remove(node);
-    return new ClaimMessage.Holders(known.stamp(), known.isOutdated(), all);
+    return new ClaimMessage.Claimants(known.stamp(), known.isOutdated(), all);
   }
 
   private void giveUp(String node, ClaimMessage.Takeover request) {

@@ -234,7 +234,7 @@ public final class Connections {
       Attachment attachment, Attachment.Request request, SubscriptionSet subscriptions) {
     return new SessionRecord(
         request.owner(),
-        firstVersion(attachment).byHolder(),
+        firstVersion(attachment).byClaimant(),
         SessionRecord.State.ONLINE,
         host.nodeName(),
         attachment.routerSession,
@@ -272,7 +272,7 @@ public final class Connections {
                 attachment,
                 new Attachment.Request(owner, true, 0, 0, null),
                 SubscriptionSet.startingAt(attachment.stamp).with(all, stamp))
-            : before.with(before.version().byHolder(), before.subscriptionSet().with(all, stamp));
+            : before.with(before.version().byClaimant(), before.subscriptionSet().with(all, stamp));
     long growth = after.memory() - (before == null ? 0 : before.memory());
     if (attachment.isClosed() || replica.failure() != null) {
       then.accept(Client.Eviction.UNAVAILABLE);
@@ -309,7 +309,7 @@ public final class Connections {
   public void changeRole(Attachment attachment, String role) {
     SessionRecord record = attachment.record;
     if (record != null && !attachment.isClosed() && !isOverwritten(attachment)) {
-      write(attachment, record.withRole(record.version().byHolder(), role));
+      write(attachment, record.withRole(record.version().byClaimant(), role));
     }
   }
 
@@ -338,7 +338,7 @@ public final class Connections {
     if (record == null || isOverwritten(attachment)) {
       return;
     }
-    SessionRecord.Version next = record.version().byHolder();
+    SessionRecord.Version next = record.version().byClaimant();
     long expiry =
         expirySeconds == MessageProperties.ABSENT ? record.expirySeconds() : expirySeconds;
     SessionRecord offline = record.offline(next, host.latestMillis(), expiry);
@@ -518,7 +518,7 @@ public final class Connections {
     }
     if (current.version().epoch() == own.version().epoch()
         && (current.state() == SessionRecord.State.OFFLINE || current.hasExpired())) {
-      SessionRecord.Version next = own.version().byHolder();
+      SessionRecord.Version next = own.version().byClaimant();
       SessionRecord offline = own.offline(next, host.latestMillis(), own.expirySeconds());
       replica.write(
           new Change.Update(

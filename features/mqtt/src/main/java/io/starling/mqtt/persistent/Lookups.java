@@ -15,8 +15,8 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
 /**
- * This node's claims that wait for their steward, and then for the holders that the steward names.
- * A claim succeeds once all have answered, and this node has their changes.
+ * This node's claims that wait for their steward, and then for the claimants that the steward
+ * names. A claim succeeds once all have answered, and this node has their changes.
  */
 final class Lookups {
 
@@ -49,7 +49,7 @@ final class Lookups {
   /**
    * Creates an instance.
    *
-   * @param takeOver sends a claim to its holders, and returns the nodes that will answer
+   * @param takeOver sends a claim to its claimants, and returns the nodes that will answer
    */
   Lookups(Replica replica, Claims claims, BiFunction<Claim, List<String>, List<String>> takeOver) {
     this.replica = replica;
@@ -62,20 +62,20 @@ final class Lookups {
   }
 
   /** Handles the steward's answer. */
-  void registered(ClaimMessage.Holders holders, VersionVector position) {
-    Lookup lookup = byStamp.get(holders.stamp());
+  void registered(ClaimMessage.Claimants claimants, VersionVector position) {
+    Lookup lookup = byStamp.get(claimants.stamp());
     if (lookup == null) {
       return;
     }
-    if (holders.isOutdated()) {
+    if (claimants.isOutdated()) {
       finish(lookup, ClaimRouter.Result.OUTDATED);
       return;
     }
-    lookup.awaited.addAll(takeOver.apply(lookup.claim, holders.nodes()));
+    lookup.awaited.addAll(takeOver.apply(lookup.claim, claimants.nodes()));
     received(lookup, position);
   }
 
-  /** Handles a holder's answer. */
+  /** Handles a claimant's answer. */
   void takenOver(String node, long stamp, VersionVector position) {
     Lookup lookup = byStamp.get(stamp);
     if (lookup != null && lookup.awaited.remove(node)) {

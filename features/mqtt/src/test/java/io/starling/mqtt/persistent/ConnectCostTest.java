@@ -40,7 +40,7 @@ final class ConnectCostTest {
   }
 
   @Test
-  void stalledNodeDelaysOnlyTheClientsThatItIsTheStewardOrHolderOf() {
+  void stalledNodeDelaysOnlyTheClientsThatItIsTheStewardOrClaimantOf() {
     SimulatedCluster cluster = stable(5);
     SimulatedCluster.Node stalled = cluster.nodes().getFirst();
     SimulatedCluster.Node healthy = cluster.nodes().getLast();

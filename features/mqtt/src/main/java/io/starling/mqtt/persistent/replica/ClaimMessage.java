@@ -28,14 +28,14 @@ public sealed interface ClaimMessage extends PeerMessage {
    * Answers {@link Register}. The position covers the sessions' messages, and the steward's changes
    * to them.
    */
-  record Registered(VersionVector position, List<Holders> answers) implements ClaimMessage {}
+  record Registered(VersionVector position, List<Claimants> answers) implements ClaimMessage {}
 
   /**
    * The other nodes that may have a connection with the id of the claim {@code stamp}.
    *
    * @param isOutdated whether one of them has a higher stamp
    */
-  record Holders(long stamp, boolean isOutdated, List<String> nodes) {}
+  record Claimants(long stamp, boolean isOutdated, List<String> nodes) {}
 
   /**
    * Asks a node to close the connections that lose to some claims.

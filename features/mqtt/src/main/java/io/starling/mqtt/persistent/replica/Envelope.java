@@ -108,7 +108,7 @@ record Envelope(long origin, long round, long counter, long clock, PeerMessage m
       }
       case ClaimMessage.Registered registered -> {
         writeVector(out.writeByte(REGISTERED), registered.position());
-        writeList(out, registered.answers(), Envelope::writeHolders);
+        writeList(out, registered.answers(), Envelope::writeClaimants);
       }
       case ClaimMessage.Takeover takeover -> {
         writeList(out.writeByte(TAKEOVER), takeover.claims(), Envelope::writeClaim);
@@ -130,9 +130,9 @@ record Envelope(long origin, long round, long counter, long clock, PeerMessage m
     out.writeLong(claim.routerSession()).writeBoolean(claim.isWaiting());
   }
 
-  private static void writeHolders(ByteBuf out, ClaimMessage.Holders holders) {
-    out.writeLong(holders.stamp()).writeBoolean(holders.isOutdated());
-    writeList(out, holders.nodes(), Fields::writeString);
+  private static void writeClaimants(ByteBuf out, ClaimMessage.Claimants claimants) {
+    out.writeLong(claimants.stamp()).writeBoolean(claimants.isOutdated());
+    writeList(out, claimants.nodes(), Fields::writeString);
   }
 
   /** Decodes a message. Bad input causes a runtime exception. */
@@ -178,7 +178,7 @@ record Envelope(long origin, long round, long counter, long clock, PeerMessage m
       case AGREEMENT -> new ClaimMessage.Agreement(in.readLong(), in.readBoolean());
       case REGISTER -> new ClaimMessage.Register(readClaims(in), readClaims(in));
       case REGISTERED ->
-          new ClaimMessage.Registered(readVector(in), readList(in, Envelope::readHolders));
+          new ClaimMessage.Registered(readVector(in), readList(in, Envelope::readClaimants));
       case TAKEOVER -> new ClaimMessage.Takeover(readClaims(in), in.readBoolean());
       case TAKEN_OVER ->
           new ClaimMessage.TakenOver(readVector(in), readList(in, ByteBuf::readLong));
@@ -198,8 +198,8 @@ record Envelope(long origin, long round, long counter, long clock, PeerMessage m
                 from.readLong(), from.readLong(), from.readLong(), from.readBoolean()));
   }
 
-  private static ClaimMessage.Holders readHolders(ByteBuf in) {
-    return new ClaimMessage.Holders(
+  private static ClaimMessage.Claimants readClaimants(ByteBuf in) {
+    return new ClaimMessage.Claimants(
         in.readLong(), in.readBoolean(), readList(in, Fields::readString));
   }
 }

@@ -44,11 +44,11 @@ public record SessionRecord(
   public record Version(long epoch, long revision, long writer) {
 
     /** Is above all revisions that other nodes can add while they take a session for offline. */
-    private static final int HOLDER_STEP = 16;
+    private static final int CLAIMANT_STEP = 16;
 
     /** Returns the version of a change by the node that has the connection. */
-    public Version byHolder() {
-      return new Version(epoch, revision + HOLDER_STEP, writer);
+    public Version byClaimant() {
+      return new Version(epoch, revision + CLAIMANT_STEP, writer);
     }
 
     /** Returns the version of a change by any other origin. */
