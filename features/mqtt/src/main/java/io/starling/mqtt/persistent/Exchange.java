@@ -34,7 +34,10 @@ final class Exchange {
   enum Wait {
     NOTHING,
     COMMIT,
-    OTHER_NODES
+    OTHER_NODES,
+
+    /** The next contents are only on nodes that are missing. */
+    MISSING_NODES
   }
 
   /**
@@ -315,7 +318,7 @@ final class Exchange {
     if (wait != null && wait != Wait.NOTHING) {
       return wait;
     }
-    return hasUnreachableRepetition() ? Wait.OTHER_NODES : Wait.NOTHING;
+    return hasUnreachableRepetition() ? Wait.MISSING_NODES : Wait.NOTHING;
   }
 
   private boolean hasUnreachableRepetition() {
@@ -326,7 +329,7 @@ final class Exchange {
   private @Nullable Wait takeNext() {
     StoredMessage message = window.next(mailbox);
     if (message == null) {
-      return window.hasMore(mailbox) ? Wait.OTHER_NODES : Wait.NOTHING;
+      return window.hasMore(mailbox) ? Wait.MISSING_NODES : Wait.NOTHING;
     }
     if (mailbox.countUpTo(window.taken()) >= SPAN_MAX) {
       return isChanged ? Wait.COMMIT : Wait.NOTHING;

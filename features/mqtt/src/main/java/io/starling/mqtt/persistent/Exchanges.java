@@ -26,6 +26,7 @@ public final class Exchanges {
   private final Consumer<Attachment> failed;
   private final List<Runnable> saving = new ArrayList<>();
   private final Map<Attachment, Mark> marks = new HashMap<>();
+  private final Set<Attachment> blocked = new LinkedHashSet<>();
   private Set<Attachment> due = new LinkedHashSet<>();
 
   Exchanges(Replica replica, Consumer<Attachment> failed) {
@@ -112,6 +113,12 @@ public final class Exchanges {
     }
   }
 
+  /** Retries the exchanges that wait for missing nodes. Called every second. */
+  void tick() {
+    blocked.forEach(this::wake);
+    blocked.clear();
+  }
+
   /** Runs the exchanges that are due. Their changes join the batch of this turn. */
   void run() {
     Set<Attachment> running = due;
@@ -144,6 +151,8 @@ public final class Exchanges {
       whenCommitted(attachment, () -> wake(attachment));
     } else if (wait == Exchange.Wait.OTHER_NODES) {
       wake(attachment);
+    } else if (wait == Exchange.Wait.MISSING_NODES) {
+      blocked.add(attachment);
     }
   }
 

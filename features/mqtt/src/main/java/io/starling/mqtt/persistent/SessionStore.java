@@ -119,6 +119,7 @@ public final class SessionStore implements Closeable {
       claims.expire();
       connections.router().tick();
       memory.obstructing().forEach(this::reportObstruction);
+      connections.exchanges().tick();
       groups.tick();
       deletedOwners.tick();
       housekeeping.tick();

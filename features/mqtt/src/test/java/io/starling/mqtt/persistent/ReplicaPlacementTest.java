@@ -276,8 +276,6 @@ final class ReplicaPlacementTest {
 
     cluster.partition(Set.of());
     cluster.run(10_000);
-    reader.connect(side.getLast());
-    cluster.run(5000);
     assertThat(reader.received()).containsSubsequence(publisher.acknowledged());
     assertThat(cluster.losses()).isEmpty();
   }

@@ -208,7 +208,7 @@ final class Contents {
   }
 
   private void ask(Wanted content) {
-    Peer peer = sourceOf(content);
+    Peer peer = content.message.isQueued() ? sourceOf(content) : null;
     setAsked(content, peer);
     if (peer == null) {
       giveUp(content);

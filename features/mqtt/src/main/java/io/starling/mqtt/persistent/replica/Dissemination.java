@@ -25,6 +25,9 @@ final class Dissemination {
   /** A reader that lags by more fetches the contents when it is ready for them. */
   private static final long PUSHED_QUEUE_BYTES_MAX = 1 << 20;
 
+  /** A node whose readers are not among a message's first queues fetches the content. */
+  private static final int SAMPLED_QUEUES_MAX = 256;
+
   private final Environment environment;
   private final SessionTable table;
   private final Peers peers;
@@ -167,7 +170,8 @@ final class Dissemination {
   }
 
   private boolean isReadBy(Peer peer, Change.Enqueue enqueue) {
-    for (long queue : enqueue.targets()) {
+    for (int i = 0; i < Math.min(enqueue.targets().length, SAMPLED_QUEUES_MAX); i++) {
+      long queue = enqueue.targets()[i];
       Mailbox mailbox = table.find(queue);
       if (mailbox != null
           && mailbox.bytes() - enqueue.message().size() <= PUSHED_QUEUE_BYTES_MAX
