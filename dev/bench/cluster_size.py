@@ -4,7 +4,8 @@
     dev/run cluster-size [NODES...]      10 and 40 by default
 
 Each size gets a new cluster with a durable history, a consumer and a retained event. Each node has 192 MiB of heap, and publishes one
-durable event. The cold start starts four nodes at a time. The join adds one more node, which the partition then cuts off.
+durable event. The cold start starts four nodes at a time. The join adds one more node, which the partition then cuts off. Before
+the stressed restart, one event goes to all nodes, and 2,000 subscriptions are made and dropped.
 
 The script runs in its own network namespace, so traffic is everything that crosses the loopback interface, with all headers. Clients use
 Unix sockets. The cost of an operation excludes idling, except for the cold start. The partition needs root and iptables.
@@ -28,7 +29,7 @@ from local_cluster import LocalCluster, cpu_seconds, print_table
 
 from load.cluster import MASTER_REALM, ROLES, expect
 from node import Node
-from wire import HELLO, INVOCATION, RESULT, WELCOME, YIELD, RawSocket, Session
+from wire import EVENT, HELLO, INVOCATION, RESULT, WELCOME, YIELD, RawSocket, Session
 
 CAN_PARTITION = 'STARLING_BENCH_CAN_PARTITION'
 """Is set inside the namespace, where every user appears to be root."""
@@ -44,6 +45,7 @@ UNUSED_LINK_SECONDS = 33
 
 CHANGES = 50
 CHANGES_PER_SECOND = 50
+BURST_SUBSCRIPTIONS = 2000
 POLL_SECONDS = 0.25
 DEADLINE_SECONDS = 600
 ESTABLISHED = '01'
@@ -181,6 +183,20 @@ def restart(node: Node) -> float:
     return start(node)
 
 
+def burst(nodes: list[Node]) -> None:
+    """Opens all links of the first node, and leaves the cluster busy with route changes."""
+    with contextlib.ExitStack() as stack:
+        publisher, *subscribers = (stack.enter_context(client(node)) for node in nodes)
+        for subscriber in subscribers:
+            subscriber.subscribe('bench.all')
+        time.sleep(SETTLE_SECONDS)  # The subscriptions reach the publisher's node.
+        publisher.publish('bench.all')
+        for subscriber in subscribers:
+            expect(subscriber, EVENT)
+        for number in range(BURST_SUBSCRIPTIONS):
+            publisher.subscribe(f'bench.burst{number}')
+
+
 def heal_partition(nodes: list[Node], isolated: IsolableNode, root: Any) -> Cost:
     """Measures from the end of a partition until both sides agree. The isolated node has missed one change."""
     with administrator(isolated) as isolated_root:
@@ -207,6 +223,13 @@ def column(cluster: LocalCluster, size: int) -> dict[str, str]:
         cells[f'{operation}: traffic per node, kB'] = f'{cost.traffic / times / size / 1e3:.2f}'
         cells[f'{operation}: CPU per node, ms'] = f'{cost.cpu / times * 1e3:.2f}'
 
+    def record_restart(operation: str) -> None:
+        ready: list[float] = []
+        restarted = measure(nodes[:-1], lambda: ready.append(restart(last))).beyond(idle)
+        record(operation, restarted)
+        cells[f'{operation}: total traffic, MB'] = f'{restarted.traffic / 1e6:.2f}'
+        cells[f'{operation}: seconds until the node is ready'] = f'{ready[0]:.1f}'
+
     cold = cold_start(cluster, size)
     nodes = list(cluster.nodes)
     first, *_, last = nodes
@@ -223,11 +246,7 @@ def column(cluster: LocalCluster, size: int) -> dict[str, str]:
         changed = measure(nodes, lambda: repeat(lambda name: administer(root, 'user.add', REALM, {'username': name})))
         record('an administrative change', changed.beyond(idle), CHANGES)
 
-        ready: list[float] = []
-        restarted = measure(nodes[:-1], lambda: ready.append(restart(last))).beyond(idle)
-        record('a restart', restarted)
-        cells['a restart: total traffic, MB'] = f'{restarted.traffic / 1e6:.2f}'
-        cells['a restart: seconds until the node is ready'] = f'{ready[0]:.1f}'
+        record_restart('a restart')
 
         newcomer = cluster.add(IsolableNode if os.environ[CAN_PARTITION] else Node)
         record('a join', measure(nodes, lambda: start(newcomer)).beyond(idle))
@@ -235,6 +254,9 @@ def column(cluster: LocalCluster, size: int) -> dict[str, str]:
             healed = heal_partition(cluster.nodes, newcomer, root)
             record('a healed partition', healed.beyond(idle))
             cells['a healed partition: seconds until both sides agree'] = f'{healed.seconds - SETTLE_SECONDS:.1f}'
+
+        burst(nodes)
+        record_restart('a stressed restart')
     record('a cold start', cold)
     cells['a cold start: seconds'] = f'{cold.seconds:.0f}'
     return cells
