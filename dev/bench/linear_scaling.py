@@ -40,10 +40,10 @@ class Pair(threading.Thread):
 
     procedures = itertools.count()
 
-    def __init__(self, caller: Node, callee: Node) -> None:
+    def __init__(self, caller: Node, callee: Node, listener: str = 'raw-tcp') -> None:
         super().__init__(daemon=True)
         self.procedure = f'bench.p{next(self.procedures)}'
-        self.caller, self.callee = (Session(RawSocket(node.address('raw-tcp'))) for node in (caller, callee))
+        self.caller, self.callee = (Session(RawSocket(node.address(listener))) for node in (caller, callee))
         self.callee.register(self.procedure)
         self.calls = 0
         self.stopping = threading.Event()

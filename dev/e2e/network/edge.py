@@ -40,7 +40,7 @@ class Plant:
     @contextlib.contextmanager
     def running(cls):
         with sites(plant=2, centre=2) as (network, plant, centre):
-            line = Line(network, plant.names, ROUND_TRIP, LOSS)
+            line = Line(network, [plant.names, centre.names], [[0, ROUND_TRIP / 2], [ROUND_TRIP / 2, 0]], LOSS)
             try:
                 yield cls(plant, centre, line)
             finally:

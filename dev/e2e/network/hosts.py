@@ -67,12 +67,12 @@ class Network:
         self._ip(host, 'address', 'add', f'{self._hosts[host]}/24', 'dev', 'eth0')
         self._ip(host, 'link', 'set', 'eth0', 'up')
 
-    def moves_behind(self, near_end, far_end, hosts):
-        """These hosts get a switch of their own, and reach the others only by the line that has these two devices."""
-        self._ip('switch', 'link', 'add', 'name', 'far', 'up', 'type', 'bridge')
-        for port in (far_end, *(f'to-{host}' for host in hosts)):
-            self._ip('switch', 'link', 'set', 'dev', port, 'master', 'far', 'up')
-        self._ip('switch', 'link', 'set', 'dev', near_end, 'master', 'bridge', 'up')
+    def moves_behind(self, device, hosts):
+        """Gives these hosts a switch of their own, so that they reach the others only through this device."""
+        switch = f'at-{device}'
+        self._ip('switch', 'link', 'add', 'name', switch, 'up', 'type', 'bridge')
+        for port in (device, *(f'to-{host}' for host in hosts)):
+            self._ip('switch', 'link', 'set', 'dev', port, 'master', switch, 'up')
 
     def address(self, host):
         return self._hosts[host]

@@ -1,8 +1,10 @@
-"""A long line between some hosts and the others. Not all kernels can delay packets, so a process carries each one from end to end."""
+"""A long line between sites. Not all kernels can delay packets, so a process carries each one from end to end."""
 
-import collections
 import errno
 import fcntl
+import heapq
+import itertools
+import json
 import os
 import random
 import select
@@ -10,74 +12,107 @@ import struct
 import subprocess
 import sys
 import time
+from collections.abc import Sequence
+from typing import TYPE_CHECKING
+
+if TYPE_CHECKING:
+    from hosts import Network
 
 TUNSETIFF, IFF_TAP, IFF_NO_PI = 0x400454CA, 0x0002, 0x1000
-ENDS = 'near-end', 'far-end'
+
+Delays = Sequence[Sequence[float]]
+"""The seconds that a packet takes from each site to each other site."""
 
 
 class Line:
-    """``round_trip`` is in seconds, and ``loss`` the share of packets that do not arrive, in each direction."""
+    """Each site is a list of hosts. `loss` is the share of packets that are dropped, and `jitter` the most that a delay grows, as a share."""
 
-    def __init__(self, network, far_hosts, round_trip, loss):
+    def __init__(self, network: 'Network', sites: Sequence[Sequence[str]], delays: Delays, loss: float, jitter: float = 0) -> None:
         self._loss = loss
         self._carrier = subprocess.Popen(
-            [*network.inside('switch'), sys.executable, __file__, str(round_trip / 2)], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
+            [*network.inside('switch'), sys.executable, __file__, json.dumps([delays, jitter])], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
         self.mend()
-        network.moves_behind(*ENDS, far_hosts)
+        for number, hosts in enumerate(sites):
+            network.moves_behind(_end(number), hosts)
 
-    def _loses(self, share):
+    def _loses(self, share: float) -> tuple[int, int]:
         """Returns how many packets were carried and lost so far."""
+        assert self._carrier.stdout
         print(share, file=self._carrier.stdin, flush=True)
-        return tuple(map(int, self._carrier.stdout.readline().split()))
+        carried, lost = map(int, self._carrier.stdout.readline().split())
+        return carried, lost
 
-    def cut(self):
-        """Nobody is told: packets just do not arrive. Returns how many were carried and lost before."""
+    def cut(self) -> tuple[int, int]:
+        """Drops all packets silently. Returns how many were carried and lost before."""
         return self._loses(1)
 
-    def mend(self):
+    def mend(self) -> None:
         self._loses(self._loss)
 
-    def remove(self):
+    def remove(self) -> None:
         self._carrier.communicate()
 
 
-def _tap(name):
+def _end(site: int) -> str:
+    return f'end{site}'
+
+
+def _tap(name: str) -> int:
     device = os.open('/dev/net/tun', os.O_RDWR)
     fcntl.ioctl(device, TUNSETIFF, struct.pack('16sH', name.encode(), IFF_TAP | IFF_NO_PI))
     return device
 
 
-def _deliver(end, packet):
-    try:
-        os.write(end, packet)
-    except OSError as error:
-        if error.errno != errno.EIO:  # The two ends are brought up one after the other, and an end that is down refuses packets.
-            raise
+class _Carrier:
+    """An Ethernet switch with one port per site. Jitter does not reorder the packets between two sites."""
 
+    def __init__(self, delays: Delays, jitter: float) -> None:
+        self._delays, self._jitter = delays, jitter
+        self._ends = [_tap(_end(site)) for site in range(len(delays))]
+        self._site_by_address: dict[bytes, int] = {}
+        self._last_arrival: dict[tuple[int, int], float] = {}
+        self._under_way: list[tuple[float, int, int, bytes]] = []
+        self._numbers = itertools.count()
+        self._loss = 0.0
+        self._carried = self._lost = 0
 
-def carry(delay):
-    """Each line of the standard input is the share to lose from then on; ends with it."""
-    near, far = map(_tap, ENDS)
-    under_way = collections.deque()
-    loss = carried = lost = 0
-    while True:
-        wait = max(0, under_way[0][0] - time.monotonic()) if under_way else None
-        for ready in select.select([near, far, sys.stdin], [], [], wait)[0]:
-            if ready is not sys.stdin:
-                under_way.append((time.monotonic() + delay, far if ready == near else near, os.read(ready, 65536)))
-            elif order := sys.stdin.readline():
-                loss = float(order)
-                print(carried, lost, flush=True)
-            else:
-                return
-        while under_way and under_way[0][0] <= time.monotonic():
-            _, end, packet = under_way.popleft()
-            if random.random() < loss:
-                lost += 1
-            else:
-                carried += 1
-                _deliver(end, packet)
+    def run(self) -> None:
+        """Each line of the standard input is the share of packets to drop from then on. Returns at the end of the input."""
+        orders = sys.stdin.fileno()
+        while True:
+            wait = max(0, self._under_way[0][0] - time.monotonic()) if self._under_way else None
+            for ready in select.select([*self._ends, orders], [], [], wait)[0]:
+                if ready != orders:
+                    self._accept(self._ends.index(ready), os.read(ready, 65536))
+                elif order := sys.stdin.readline():
+                    self._loss = float(order)
+                    print(self._carried, self._lost, flush=True)
+                else:
+                    return
+            while self._under_way and self._under_way[0][0] <= time.monotonic():
+                _, _, site, packet = heapq.heappop(self._under_way)
+                self._deliver(site, packet)
+
+    def _accept(self, source: int, packet: bytes) -> None:
+        self._site_by_address[packet[6:12]] = source
+        known = self._site_by_address.get(packet[:6])
+        for target in range(len(self._ends)) if known is None else [known]:
+            if target != source:
+                due = time.monotonic() + self._delays[source][target] * random.uniform(1, 1 + self._jitter)
+                arrival = self._last_arrival[source, target] = max(due, self._last_arrival.get((source, target), 0))
+                heapq.heappush(self._under_way, (arrival, next(self._numbers), target, packet))
+
+    def _deliver(self, site: int, packet: bytes) -> None:
+        if random.random() < self._loss:
+            self._lost += 1
+            return
+        self._carried += 1
+        try:
+            os.write(self._ends[site], packet)
+        except OSError as error:
+            if error.errno != errno.EIO:  # The ends are brought up one after the other, and an end that is down refuses packets.
+                raise
 
 
 if __name__ == '__main__':
-    carry(float(sys.argv[1]))
+    _Carrier(*json.loads(sys.argv[1])).run()
