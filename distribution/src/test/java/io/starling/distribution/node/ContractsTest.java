@@ -304,7 +304,7 @@ class ContractsTest {
   @Test
   void aRuleThatAppliesToNothingIsReported() {
     assertThat(run("validation", "set", REALM, "off", "shop.readings.hall"))
-        .contains("has no effect", "write shop.readings.{room}");
+        .contains("has no effect", "use shop.readings.{room}");
     assertThat(run("validation", "set", REALM, "warn", "shop.ecko"))
         .contains("has no effect", "did you mean 'shop.echo'?");
 
