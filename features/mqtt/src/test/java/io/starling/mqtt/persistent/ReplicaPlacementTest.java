@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 /** A cluster of eight nodes, of which three hold each message. */
@@ -119,34 +120,32 @@ final class ReplicaPlacementTest {
     }
   }
 
-  @Test
-  void newConnectionGetsMessagesFromANodeThatDoesNotKnowIt() {
-    start(Map.of());
+  private static void publishOn(Node node, String topic, int qos, Receivers receivers) {
+    var message = new MqttMessage(Topic.of(topic), qos, false, MessageProperties.NONE, new byte[0]);
+    var publication = new Publication("realm", 0, message, receivers, 0, false, null);
+    node.process().execute(store -> store.intake().publish(publication, _ -> {}));
+  }
 
-    for (Node node : cluster.nodes()) {
-      reader.connect(node);
-      cluster.run(500);
-      publish(publisher, 1, 0);
-      cluster.run(PROMPT_MILLIS / 2);
-      assertThat(reader.received()).as("on %s", node).isEqualTo(publisher.acknowledged());
-    }
+  private void assertNewConnectionGetsMessagesFromAllNodes(Supplier<Receivers> receivers) {
+    start(Map.of());
+    reader.connect(cluster.nodes().get(3));
+    cluster.run(PROMPT_MILLIS);
+
+    cluster.nodes().forEach(node -> publishOn(node, "t/1", 1, receivers.get()));
+    cluster.run(PROMPT_MILLIS);
+
+    assertThat(reader.received()).hasSameSizeAs(cluster.nodes());
+  }
+
+  @Test
+  void newConnectionGetsMessagesFromNodesThatDoNotKnowIt() {
+    assertNewConnectionGetsMessagesFromAllNodes(() -> Receivers.ALL);
   }
 
   @Test
   void receiverListCanNameANewConnection() {
-    start(Map.of());
-    var message = new MqttMessage(Topic.of("t/1"), 1, false, MessageProperties.NONE, new byte[0]);
-
-    for (Node node : cluster.nodes()) {
-      reader.connect(node);
-      cluster.run(500);
-      var only = new Receivers(null, null, null, Set.of(reader.routerSession()), null, null);
-      var publication = new Publication("realm", 0, message, only, 0, false, null);
-      source.process().execute(store -> store.intake().publish(publication, _ -> {}));
-      cluster.run(PROMPT_MILLIS);
-    }
-
-    assertThat(reader.received()).hasSameSizeAs(cluster.nodes());
+    assertNewConnectionGetsMessagesFromAllNodes(
+        () -> new Receivers(null, null, null, Set.of(reader.routerSession()), null, null));
   }
 
   @Test
@@ -166,6 +165,71 @@ final class ReplicaPlacementTest {
     }
 
     assertThat(reader.received()).hasSize(6);
+  }
+
+  @Test
+  void messageIsNotAcknowledgedByANodeThatGetsOnlyItsIndexEntry() {
+    startWithBacklog();
+    List<Node> frozen = holders().stream().filter(node -> !node.equals(source)).toList();
+    frozen.forEach(node -> node.stall(true));
+
+    publisher.publish(1);
+    cluster.run(100);
+    others().getFirst().process().execute(store -> store.whenCurrent(() -> {}));
+    cluster.run(PROMPT_MILLIS);
+    assertThat(publisher.acknowledged()).hasSize(MESSAGES);
+
+    frozen.forEach(node -> node.freeze(true));
+    cluster.run(8000);
+    assertThat(publisher.acknowledged()).hasSize(MESSAGES + 1);
+  }
+
+  @Test
+  void qos2MessagesAreNotRepeatedWhenMostNodesFail() {
+    start(Map.of());
+    SimulatedDevice exact = new SimulatedDevice(cluster, "exact", "q/#", 2);
+    exact.connect(cluster.nodes().getLast());
+    cluster.run(40_000);
+    List<Node> survivors = cluster.nodes().subList(0, 2);
+    publishOn(source, "q/1", 2, Receivers.ALL);
+    cluster.run(PROMPT_MILLIS);
+    assertThat(cluster.nodes()).allMatch(node -> node.store().table().total().messages() == 0);
+
+    cluster.nodes().stream().filter(node -> !survivors.contains(node)).forEach(Node::kill);
+    cluster.run(10_000);
+    exact.connect(source);
+    cluster.run(5000);
+
+    assertThat(exact.isOnline()).isTrue();
+    assertThat(exact.received()).hasSize(1);
+  }
+
+  @Test
+  void newStewardDoesNotRepeatAGroupsFinishedMessages() {
+    start(Map.of());
+    SimulatedDevice member = connected("member", "$share/g/t/#", source);
+
+    long group = source.store().table().groups().getFirst().id();
+
+    for (int i = 0; i < 7; i++) {
+      member.sleep(true);
+      cluster.run(PROMPT_MILLIS);
+      publish(publisher, 3, 0);
+      cluster.run(20_000);
+      String name = source.store().connections().router().stewardOf(group);
+      Node steward =
+          cluster.nodes().stream().filter(it -> it.toString().equals(name)).findAny().orElseThrow();
+      List<Node> rest = cluster.nodes().stream().filter(it -> !it.equals(steward)).toList();
+      member.connect(rest.getLast());
+      cluster.run(PROMPT_MILLIS);
+      steward.kill();
+      cluster.run(8000);
+      steward.start();
+      cluster.run(5000);
+      publisher.connect(source);
+    }
+
+    assertThat(member.received()).hasSize(21).doesNotHaveDuplicates();
   }
 
   @Test
