@@ -28,22 +28,14 @@ import org.jspecify.annotations.Nullable;
 /** Adds publications to the queues of the sessions and groups that they match. */
 public final class Intake {
 
-  private static final class Waiting {
-    final Publication publication;
-    final Consumer<Publication.Result> then;
-    boolean isAtBarrier;
-
-    Waiting(Publication publication, Consumer<Publication.Result> then) {
-      this.publication = publication;
-      this.then = then;
-    }
-  }
+  private record Waiting(Publication publication, Consumer<Publication.Result> then) {}
 
   private final SessionSettings settings;
   private final Host host;
   private final Replica replica;
   private final Quotas quotas;
   private final Connections connections;
+  private final SessionListGate gate;
 
   /** Publications wait while this node may not know all subscriptions. */
   private final Queue<Waiting> waiting = new ArrayDeque<>();
@@ -59,23 +51,17 @@ public final class Intake {
     this.replica = replica;
     this.quotas = quotas;
     this.connections = connections;
+    this.gate = new SessionListGate(replica);
   }
 
   /** Queues a publication, and reports the result once. */
   public void publish(Publication publication, Consumer<Publication.Result> then) {
-    Waiting entry = new Waiting(publication, then);
-    waiting.add(entry);
-    if (replica.peers().placement().isPartial() && namesSessions(publication.receivers())) {
-      // Not all nodes learn of a new connection at once, so its session id may be unknown here.
-      entry.isAtBarrier = true;
-      replica.barrier(_ -> entry.isAtBarrier = false);
-    }
-    run();
-  }
-
-  private static boolean namesSessions(Receivers lists) {
-    return (lists.eligible() != null && !lists.eligible().isEmpty())
-        || (lists.exclude() != null && !lists.exclude().isEmpty());
+    gate.pass(
+        publication,
+        () -> {
+          waiting.add(new Waiting(publication, then));
+          run();
+        });
   }
 
   /** Returns the ids of the queues that a publication matches, and whether each has room for it. */
@@ -92,9 +78,9 @@ public final class Intake {
   }
 
   void run() {
-    while (!waiting.isEmpty() && !waiting.element().isAtBarrier && replica.peers().isCaughtUp()) {
+    while (!waiting.isEmpty() && replica.peers().isCaughtUp()) {
       Waiting next = waiting.remove();
-      store(next.publication, next.then);
+      store(next.publication(), next.then());
     }
   }
 
