@@ -82,7 +82,7 @@ public final class SessionArchive implements EventArchive {
         List.of(
             new Count("mqtt_sessions", backup.sessions()),
             new Count("mqtt_messages", backup.messages())),
-        sessions.host().isClusterComplete()
+        sessions.host().isClusterComplete() && !backup.isIncomplete()
             ? List.of()
             : List.of("the backup omits MQTT messages that are stored only on unreachable nodes"));
   }

@@ -47,6 +47,7 @@ public final class Connections {
   private final DuplicateFilter duplicates;
   private final Exchanges exchanges;
   private final ClaimRouter router;
+  private final AbandonedGroups abandonedGroups;
   private final LongMap<Attachment> attached = new LongMap<>();
   private final Queue<Attachment> overwritten = new ArrayDeque<>();
 
@@ -57,6 +58,7 @@ public final class Connections {
     this.quotas = quotas;
     this.claims = claims;
     this.duplicates = new DuplicateFilter(replica, claims);
+    this.abandonedGroups = new AbandonedGroups(host, replica);
     this.router = new ClaimRouter(host, replica, claims, new Held());
     this.exchanges =
         new Exchanges(replica, attachment -> evict(attachment, Client.Eviction.UNAVAILABLE));
@@ -64,6 +66,10 @@ public final class Connections {
 
   Exchanges exchanges() {
     return exchanges;
+  }
+
+  AbandonedGroups abandonedGroups() {
+    return abandonedGroups;
   }
 
   ClaimRouter router() {
@@ -176,7 +182,7 @@ public final class Connections {
             earlier.owner().realm(), earlier.owner().clientId(), Loss.SESSION_ENDED, discarded);
       }
       if (!request.isCleanStart() || host.isUserDeleted(earlier.owner())) {
-        clearAbandonedGroups(earlier);
+        abandonedGroups.clear(earlier);
       }
     }
     if (request.expirySeconds() > 0) {
@@ -282,18 +288,20 @@ public final class Connections {
       if (before == null || !before.subscriptions().equals(all)) {
         write(attachment, after);
       }
-      if (before != null) {
-        clearAbandonedGroups(before);
-      }
       if (attachment.exchange != null) {
         attachment.exchange.subscriptionsChanged();
       }
-      Consumer<Boolean> done = isDone -> then.accept(isDone ? null : Client.Eviction.UNAVAILABLE);
-      if (isKnownEverywhere(after.subscriptionSet())) {
-        replica.whenCommitted(done);
-      } else {
-        replica.whenEverywhere(done);
-      }
+      abandonedGroups.clear(
+          before == null ? after : before, () -> confirm(after.subscriptionSet(), then));
+    }
+  }
+
+  private void confirm(SubscriptionSet subscriptions, Consumer<Client.@Nullable Eviction> then) {
+    Consumer<Boolean> done = isDone -> then.accept(isDone ? null : Client.Eviction.UNAVAILABLE);
+    if (isKnownEverywhere(subscriptions)) {
+      replica.whenCommitted(done);
+    } else {
+      replica.whenEverywhere(done);
     }
   }
 
@@ -345,7 +353,7 @@ public final class Connections {
     if (expiry == 0 && (!keepsWill || record.will() == null)) {
       end(attachment.id, record, next);
       if (host.isUserDeleted(record.owner())) {
-        clearAbandonedGroups(record);
+        abandonedGroups.clear(record);
       }
     } else {
       write(attachment, keepsWill ? offline : offline.withoutWill(next));
@@ -390,25 +398,6 @@ public final class Connections {
     replica.write(new Change.Update(id, record.ended(version, host.latestMillis())));
     clear(mailbox, version.epoch());
     return discarded;
-  }
-
-  /**
-   * Discards the queues of the groups that a session has left for good as their last member, so
-   * that a new group of the same name starts empty. A missing node may still have members.
-   */
-  void clearAbandonedGroups(SessionRecord former) {
-    Owner owner = former.owner();
-    if (!replica.peers().isComplete()) {
-      return;
-    }
-    for (Subscription subscription : former.subscriptions()) {
-      Mailbox queue =
-          subscription.isShared() ? replica.table().find(owner.groupId(subscription)) : null;
-      if (queue != null && queue.size() > 0 && !replica.table().isInUse(queue)) {
-        host.lost(owner.realm(), subscription.filter(), Loss.SESSION_ENDED, queue.size());
-        replica.write(new Change.Advance(queue.id(), queue.end(), Progress.NONE));
-      }
-    }
   }
 
   /** The numbers of receipts continue, and repeats still apply to other sessions' queues. */

@@ -1,12 +1,9 @@
 package io.starling.mqtt.persistent;
 
 import io.starling.mqtt.persistent.replica.Replica;
-import io.starling.mqtt.persistent.state.Change;
 import io.starling.mqtt.persistent.state.Mailbox;
 import io.starling.mqtt.persistent.state.Owner;
-import io.starling.mqtt.persistent.state.Progress;
 import io.starling.mqtt.persistent.state.SessionRecord;
-import io.starling.mqtt.persistent.state.Subscription;
 import io.starling.security.directory.SecurityDirectory;
 import java.time.Duration;
 import java.util.HashMap;
@@ -34,6 +31,7 @@ public final class DeletedOwners {
   private final Set<Long> orphans = new HashSet<>();
 
   private boolean needsCheckpoint;
+  private long removedMillis;
   private long nextCheckpointMillis;
 
   DeletedOwners(Host host, Replica replica, Connections connections) {
@@ -80,7 +78,10 @@ public final class DeletedOwners {
       List.copyOf(orphans).forEach(this::remove);
     }
     if (needsCheckpoint && host.uptimeMillis() >= nextCheckpointMillis) {
-      needsCheckpoint = false;
+      // A group's queue is cleared only after a barrier, which this checkpoint may precede.
+      needsCheckpoint =
+          replica.peers().placement().isPartial()
+              && host.uptimeMillis() - removedMillis < Replica.LAG_MILLIS;
       nextCheckpointMillis = host.uptimeMillis() + CHECKPOINT_INTERVAL_MILLIS;
       replica.checkpointSoon();
     }
@@ -120,23 +121,18 @@ public final class DeletedOwners {
     }
     orphans.remove(id);
     needsCheckpoint = true;
+    removedMillis = host.uptimeMillis();
   }
 
   /** The losses of a deleted realm are not counted, because a new realm would inherit them. */
   private void end(long id, SessionRecord record) {
     Owner owner = record.owner();
     long discarded = connections.end(id, record, record.version().by(host.origin()));
-    if (!isRealmDeleted(owner)) {
+    if (isRealmDeleted(owner)) {
+      connections.abandonedGroups().clearUncounted(record);
+    } else {
       host.lost(owner.realm(), owner.clientId(), Loss.SESSION_ENDED, discarded);
-      connections.clearAbandonedGroups(record);
-      return;
-    }
-    for (Subscription subscription : record.subscriptions()) {
-      Mailbox group =
-          subscription.isShared() ? replica.table().find(owner.groupId(subscription)) : null;
-      if (group != null && group.size() > 0) {
-        replica.write(new Change.Advance(group.id(), group.end(), Progress.NONE));
-      }
+      connections.abandonedGroups().clear(record);
     }
   }
 }

@@ -197,6 +197,7 @@ final class Distributor {
     }
     save();
     members.values().forEach(member -> member.lacksMemory = false);
+    window.beginPass();
     while (!deferred.isEmpty()) {
       returned.addFirst(deferred.removeLast());
     }
@@ -211,7 +212,7 @@ final class Distributor {
   private boolean place(Group group, Mailbox mailbox, GroupLease lease) {
     if (!mailbox.contains(lease.message)) {
       finish(lease, returned);
-    } else if (!replica.isReachable(lease.message)) {
+    } else if (window.skips(lease)) {
       deferred.add(lease);
     } else if (!lease.unfit.containsAll(members.values())) {
       return (order == null || lease.topic == null)

@@ -195,7 +195,7 @@ final class Exchange {
         countIfDropped(sent);
         sent.isRepeated = true;
         skip(sent.packetId);
-      } else if (!sent.isDone() && !replica.isReachable(sent.message)) {
+      } else if (!sent.isDone() && window.skips(sent)) {
         continue;
       } else if (!sent.isDone()) {
         DeliveryMemory.Lease lease = memory.lease(receiver, mailbox.id(), sent.message.size());
@@ -311,6 +311,7 @@ final class Exchange {
       ids.stale().forEach(this::sendRelease);
       unrepeated.addAll(window.entries());
     }
+    window.beginPass();
     Wait wait = repeatUnfinished();
     while (wait == null && open.size() < openMax && openBytes < OPEN_BYTES_MAX) {
       wait = takeNext();
@@ -318,11 +319,7 @@ final class Exchange {
     if (wait != null && wait != Wait.NOTHING) {
       return wait;
     }
-    return hasUnreachableRepetition() ? Wait.MISSING_NODES : Wait.NOTHING;
-  }
-
-  private boolean hasUnreachableRepetition() {
-    return !unrepeated.isEmpty() && !replica.isReachable(unrepeated.element().message);
+    return window.hasSkipped() ? Wait.MISSING_NODES : Wait.NOTHING;
   }
 
   /** Returns null if it has taken a message, and otherwise what it waits for. */
@@ -382,7 +379,7 @@ final class Exchange {
   /** Returns whether all messages up to a position were sent or given up. */
   boolean hasPassed(VersionVector position) {
     return isStarted
-        && unrepeated.stream().noneMatch(sent -> replica.isReachable(sent.message))
+        && (unrepeated.isEmpty() || window.hasSkipped())
         && window.hasTaken(mailbox, position);
   }
 

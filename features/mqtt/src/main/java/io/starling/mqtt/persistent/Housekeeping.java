@@ -155,7 +155,7 @@ final class Housekeeping {
             Loss.SESSION_ENDED,
             connections.end(id, record, next));
         if (record.expirySeconds() > 0) {
-          connections.clearAbandonedGroups(record);
+          connections.abandonedGroups().clear(record);
         }
       }
     }

@@ -204,7 +204,7 @@ public final class SessionStore implements Closeable {
           connections.end(
               id, record, new SessionRecord.Version(replica.clock().next(), 0, host.origin()));
       host.lost(record.owner().realm(), record.owner().clientId(), Loss.SESSION_ENDED, discarded);
-      connections.clearAbandonedGroups(record);
+      connections.abandonedGroups().clear(record);
     }
     replica.whenEverywhere(then);
     return discarded;
@@ -217,11 +217,7 @@ public final class SessionStore implements Closeable {
 
   /** Runs {@code then} once the table has the changes that other nodes may be delaying. */
   public void whenCurrent(Runnable then) {
-    if (replica.peers().placement().isPartial()) {
-      replica.barrier(_ -> then.run());
-    } else {
-      then.run();
-    }
+    replica.whenCurrent(then);
   }
 
   /** Moves this node's messages to other nodes. {@code then} learns whether that has succeeded. */

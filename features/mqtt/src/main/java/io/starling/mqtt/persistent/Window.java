@@ -4,7 +4,9 @@ import io.starling.mqtt.persistent.state.Mailbox;
 import io.starling.mqtt.persistent.state.StoredMessage;
 import io.starling.mqtt.persistent.state.VersionVector;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -23,18 +25,41 @@ final class Window<E extends Window.Entry> {
     boolean isDone();
   }
 
-  private final Predicate<StoredMessage> isReachable;
+  private final Predicate<StoredMessage> isAvailable;
   private final List<E> entries = new ArrayList<>();
+  private Set<Long> skipped = Set.of();
   private VersionVector taken = VersionVector.EMPTY;
 
   /** Creates a window that skips an origin while its next message is not reachable. */
   Window(Predicate<StoredMessage> isReachable) {
-    this.isReachable = isReachable;
+    this.isAvailable =
+        message ->
+            isReachable.test(message) && (skipped.isEmpty() || !skipped.contains(message.origin()));
   }
 
   /** Returns the next message to take, or null. */
   @Nullable StoredMessage next(Mailbox mailbox) {
-    return mailbox.firstAfter(taken, isReachable);
+    return mailbox.firstAfter(taken, isAvailable);
+  }
+
+  /** Starts a pass over the entries, in which no origin has been skipped yet. */
+  void beginPass() {
+    skipped = Set.of();
+  }
+
+  /** Returns whether an entry must wait in this pass, and then also its origin's later messages. */
+  boolean skips(E entry) {
+    if (isAvailable.test(entry.message())) {
+      return false;
+    }
+    skipped = skipped.isEmpty() ? new HashSet<>() : skipped;
+    skipped.add(entry.message().origin());
+    return true;
+  }
+
+  /** Returns whether this pass has skipped an entry. */
+  boolean hasSkipped() {
+    return !skipped.isEmpty();
   }
 
   /** Returns whether any message is left to take, now or when it is reachable again. */

@@ -233,6 +233,72 @@ final class ReplicaPlacementTest {
   }
 
   @Test
+  void groupsQueueIsDeletedAtOnceOnAnyNode() {
+    start(Map.of());
+    String filter = "$share/g/jobs";
+
+    for (Node node : cluster.nodes()) {
+      SimulatedDevice member = connected("member on " + node, "none", node);
+      member.subscribe(filter, () -> {});
+      cluster.run(PROMPT_MILLIS);
+      member.sleep(true);
+      cluster.run(PROMPT_MILLIS);
+      publishOn(source, "jobs", 1, Receivers.ALL);
+      cluster.run(PROMPT_MILLIS);
+      node.process().execute(store -> store.delete(member.id(), _ -> {}));
+      cluster.run(PROMPT_MILLIS);
+      assertThat(source.store().table().total().messages()).as("on %s", node).isZero();
+    }
+
+    assertThat(cluster.losses()).isEqualTo(Map.of(Loss.SESSION_ENDED, 8L));
+  }
+
+  @Test
+  void crashSendsOnlyTheRecentlyChangedSessions() {
+    start(Map.of());
+    for (int i = 0; i < 2000; i++) {
+      new SimulatedDevice(cluster, "idle" + i, "none/" + i, 1).connect(cluster.nodes().get(1));
+    }
+    cluster.run(30_000);
+    publish(publisher, 1, 0);
+    cluster.run(PROMPT_MILLIS);
+    long before = cluster.trafficBytes();
+
+    source.kill();
+    cluster.run(8000);
+
+    assertThat(cluster.trafficBytes() - before).isLessThan(100_000);
+    assertThat(holders()).hasSize(2);
+    assertThat(others()).allMatch(node -> node.store().table().total().messages() == 1);
+  }
+
+  @Test
+  void laterMessageDoesNotOvertakeAnUnreachableOneOfItsNode() {
+    start(Map.of());
+    publish(publisher, 1, 0);
+    cluster.run(20_000);
+    List<Node> side = others();
+    Node node = side.getFirst();
+    reader.withholdNextAcknowledgement();
+    reader.connect(node);
+    cluster.run(20_000);
+    reader.withholdNextAcknowledgement();
+    publish(publisher, 1, 0);
+    cluster.run(20_000);
+    reader.sleep(true);
+    cluster.partition(Set.copyOf(side));
+    cluster.run(10_000);
+
+    reader.connect(node);
+    cluster.run(5000);
+    cluster.partition(Set.of());
+    cluster.run(10_000);
+
+    assertThat(reader.received())
+        .containsExactly("q1 publisher 1", "q1 publisher 2", "q1 publisher 1", "q1 publisher 2");
+  }
+
+  @Test
   void capacityGrowsWithTheCluster() {
     long nodeSize = 200_000;
     start(Map.of("nodeSize", nodeSize, "realmSize", 100 * nodeSize));

@@ -85,6 +85,10 @@ final class SimulatedDevice {
     return connection != null && connection.isOpen && connection.process.isRunning();
   }
 
+  long id() {
+    return owner.id();
+  }
+
   long routerSession() {
     return connections;
   }

@@ -28,7 +28,7 @@ final class Contents {
   private static final long ANSWER_MILLIS = 1000;
 
   /** How long the messages of an unreachable origin are skipped before the next attempt. */
-  private static final long UNREACHABLE_MILLIS = 10_000;
+  private static final long UNREACHABLE_MILLIS = 60_000;
 
   private static final long REQUESTED_BYTES_MAX = 4 << 20;
 
@@ -243,7 +243,8 @@ final class Contents {
     if (!content.isAwaited || !message.isQueued()) {
       finish(content);
     } else if (!peers.reachesAll()) {
-      if (message.isAbsent()) {
+      boolean mayBeDelivered = now - content.sinceMillis < ANSWER_MILLIS;
+      if (message.isAbsent() && !mayBeDelivered && !peers.isLive(message.origin())) {
         unreachable.put(message.origin(), now);
         finish(content);
       }

@@ -161,6 +161,7 @@ public final class Peers {
     if (now - pingMillis >= PING_MILLIS) {
       pingMillis = now;
       ping();
+      table.history().advance(table.seen());
       contents.tick();
       backfill.tick();
     }
@@ -293,7 +294,10 @@ public final class Peers {
   private void handle(Peer peer, PeerMessage message) {
     switch (message) {
       case PeerMessage.Request request -> {
-        peer.feed(new Snapshot(table, request.position()), request);
+        // A round's first snapshot is complete. A later one supplies a vanished origin's changes.
+        int period =
+            peer.hasIntroducedItself() ? table.history().firstPeriodAfter(request.position()) : 0;
+        peer.feed(new Snapshot(table, request.position(), period), request);
         place();
       }
       case PeerMessage.Changes changes -> {
@@ -332,7 +336,7 @@ public final class Peers {
     }
   }
 
-  /** A snapshot has all sessions, so only one node is asked at a time. */
+  /** A snapshot can be large, so only one node is asked at a time. */
   private void requestOrphanedChanges(Peer peer) {
     Peer source = orphanSource;
     boolean isAsking = source != null && source.awaitsSnapshot() && responsive.contains(source);

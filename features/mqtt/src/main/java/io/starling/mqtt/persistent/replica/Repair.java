@@ -63,6 +63,7 @@ final class Repair {
     if (isRestored) {
       LOG.atInfo().log("the damaged MQTT sessions are restored from other nodes");
     } else {
+      table.history().clear();
       listener.unrecoverable(null, open.messages());
       table.apply(new Batch(List.of(), VersionVector.EMPTY, open.salvaged()));
     }

@@ -232,6 +232,15 @@ public final class Replica implements Closeable {
     barriers.add(peers.nextProbe(), then);
   }
 
+  /** Runs {@code then} once the table has the changes that other nodes may be delaying. */
+  public void whenCurrent(Runnable then) {
+    if (peers.placement().isPartial()) {
+      barrier(_ -> then.run());
+    } else {
+      then.run();
+    }
+  }
+
   /** Requests a checkpoint, which removes all obsolete data from the journal. */
   public void checkpointSoon() {
     log.checkpointSoon();

@@ -32,6 +32,7 @@ public final class SessionBackup {
   private final Set<Long> queues = new HashSet<>();
   private long sessions;
   private long messages;
+  private boolean isIncomplete;
 
   /** Starts a backup of what a replica has now. */
   public SessionBackup(Replica replica, Predicate<Owner> isWanted) {
@@ -53,6 +54,11 @@ public final class SessionBackup {
   /** Returns the number of messages in the chunks so far. */
   public long messages() {
     return messages;
+  }
+
+  /** Returns whether the chunks so far omit a message because its holders were unreachable. */
+  public boolean isIncomplete() {
+    return isIncomplete;
   }
 
   /** Returns the next chunk, or null while a content is being fetched from another node. */
@@ -88,7 +94,9 @@ public final class SessionBackup {
 
   private void addMessage(Change.Enqueue enqueue, List<Change> to) {
     long[] targets = Arrays.stream(enqueue.targets()).filter(queues::contains).toArray();
-    if (targets.length > 0 && enqueue.hasContent()) {
+    if (targets.length > 0 && !enqueue.hasContent()) {
+      isIncomplete = true;
+    } else if (targets.length > 0) {
       messages++;
       to.add(new Change.Enqueue(enqueue.message(), targets));
     }

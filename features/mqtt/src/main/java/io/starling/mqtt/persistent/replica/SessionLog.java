@@ -110,7 +110,8 @@ final class SessionLog {
       unwritten.forEach(batch -> batch.messages().forEach(this::keepInCache));
       unwritten.clear();
     }
-    while (cachedBytes > CACHE_BYTES) {
+    // A backup takes a fetched content in a later turn, however large that content is.
+    while (cachedBytes > CACHE_BYTES && (cached.size() > 1 || !cached.element().isAbsent())) {
       evict();
     }
   }

@@ -25,6 +25,9 @@ public final class Mailbox {
   private long bytes;
   private long lastOwnChange;
 
+  /** The period of the {@link ChangeHistory} in which a change last named this mailbox. */
+  int touchedPeriod;
+
   /** Messages that were delivered on another node, and have not arrived on this one. */
   private VersionVector doneAhead = VersionVector.EMPTY;
 

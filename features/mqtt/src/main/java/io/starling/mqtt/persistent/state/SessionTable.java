@@ -44,6 +44,7 @@ public final class SessionTable {
   private final LongMap<Group> groups = new LongMap<>();
   private final Map<String, RealmSessions> realms = new ConcurrentHashMap<>();
   private final Usage total = new Usage(null);
+  private final ChangeHistory history = new ChangeHistory();
   private long absentBytes;
   private VersionVector seen = VersionVector.EMPTY;
   private Listener listener = Listener.NONE;
@@ -103,6 +104,11 @@ public final class SessionTable {
   /** Returns a realm's routes and usage, and creates them if necessary. */
   public RealmSessions realm(String uri) {
     return realms.computeIfAbsent(uri, _ -> new RealmSessions(new Routes(), new Usage(total)));
+  }
+
+  /** Returns the table's recent past. */
+  public ChangeHistory history() {
+    return history;
   }
 
   /** Returns the usage of all realms. Safe for all threads. */
@@ -172,14 +178,21 @@ public final class SessionTable {
 
   private boolean apply(Change change, VersionVector floor) {
     return switch (change) {
-      case Change.Update update -> update(mailbox(update.id()), update.record());
+      case Change.Update update -> update(touch(update.id()), update.record());
       case Change.Enqueue enqueue -> enqueue(enqueue);
       case Change.Advance advance -> {
-        Mailbox mailbox = mailbox(advance.id());
+        Mailbox mailbox = touch(advance.id());
         boolean hasMoved = mailbox.advance(floor.withAll(advance.done()), seen, this::dequeued);
         yield mailbox.merge(advance.progress(), floor.size() == 0) || hasMoved;
       }
     };
+  }
+
+  /** A change without effect counts too, because a snapshot can have brought it ahead of time. */
+  private Mailbox touch(long id) {
+    Mailbox mailbox = mailbox(id);
+    mailbox.touchedPeriod = history.period();
+    return mailbox;
   }
 
   private boolean enqueue(Change.Enqueue change) {
@@ -196,7 +209,7 @@ public final class SessionTable {
     }
     seen = seen.with(message.origin(), message.sequence());
     for (long target : targets) {
-      Mailbox mailbox = mailbox(target);
+      Mailbox mailbox = touch(target);
       if (mailbox.add(message)) {
         count(message, 1, message.addQueues(1) == 1);
         listener.enqueued(mailbox);

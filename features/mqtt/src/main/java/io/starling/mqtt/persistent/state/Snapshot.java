@@ -48,9 +48,17 @@ public final class Snapshot {
 
   /** Starts a snapshot for a reader that has seen everything up to a position. */
   public Snapshot(SessionTable table, VersionVector position) {
+    this(table, position, 0);
+  }
+
+  /** Starts a snapshot of the mailboxes that were touched since a {@link ChangeHistory} period. */
+  public Snapshot(SessionTable table, VersionVector position, int period) {
     this.table = table;
     this.reached = table.seen();
-    List<Mailbox> all = position.covers(reached) ? List.of() : table.mailboxes();
+    List<Mailbox> all =
+        position.covers(reached)
+            ? List.of()
+            : table.mailboxes().stream().filter(it -> it.touchedPeriod >= period).toList();
     for (Mailbox mailbox : all) {
       mailbox.forEachAfter(position, message -> addTarget(message, mailbox.id()));
     }
