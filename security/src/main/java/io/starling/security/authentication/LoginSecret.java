@@ -106,7 +106,7 @@ public final class LoginSecret {
       mac.init(key);
       return mac.doFinal(text.getBytes(UTF_8));
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java has " + HMAC, e);
+      throw new IllegalStateException("this Java runtime does not support " + HMAC, e);
     }
   }
 }

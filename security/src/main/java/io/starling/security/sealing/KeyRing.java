@@ -82,7 +82,7 @@ public final class KeyRing {
       byte[] hash = MessageDigest.getInstance("SHA-256").digest(secret);
       return ByteBuffer.wrap(hash).getInt();
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
+      throw new IllegalStateException("this Java runtime does not support SHA-256", e);
     }
   }
 

@@ -49,7 +49,7 @@ public final class SigningKey {
               .generate();
       return new SigningKey(key, created, null);
     } catch (JOSEException e) {
-      throw new IllegalStateException("every Java has elliptic curves", e);
+      throw new IllegalStateException("this Java runtime does not support elliptic curves", e);
     }
   }
 

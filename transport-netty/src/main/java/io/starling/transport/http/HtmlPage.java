@@ -67,7 +67,7 @@ public final class HtmlPage {
           .encodeToString(
               MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)));
     } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException("every Java has SHA-256", impossible);
+      throw new IllegalStateException("this Java runtime does not support SHA-256", impossible);
     }
   }
 }

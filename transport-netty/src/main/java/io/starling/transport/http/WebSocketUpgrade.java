@@ -191,7 +191,7 @@ final class WebSocketUpgrade {
               .digest((key + GUID).getBytes(StandardCharsets.US_ASCII));
       return Base64.getEncoder().encodeToString(digest);
     } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException("every Java has SHA-1", impossible);
+      throw new IllegalStateException("this Java runtime does not support SHA-1", impossible);
     }
   }
 

@@ -131,7 +131,7 @@ final class Sealing {
           cipher(Cipher.ENCRYPT_MODE, by.key, count, number, entry.id(), entry.millis());
       cipher.doFinal(ByteBuffer.wrap(entry.bytes()), sealed);
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java has AES/GCM", e);
+      throw new IllegalStateException("this Java runtime does not support AES/GCM", e);
     }
     return sealed.array();
   }
@@ -157,7 +157,7 @@ final class Sealing {
     } catch (BufferUnderflowException | AEADBadTagException changed) {
       return null;
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java has AES/GCM", e);
+      throw new IllegalStateException("this Java runtime does not support AES/GCM", e);
     }
   }
 
@@ -173,7 +173,7 @@ final class Sealing {
                       .addSalt(salt)
                       .thenExpand(null, KEY_BYTES)));
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java has HKDF", e);
+      throw new IllegalStateException("this Java runtime does not support HKDF", e);
     }
   }
 

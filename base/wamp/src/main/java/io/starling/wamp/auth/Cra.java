@@ -38,7 +38,7 @@ public final class Cra {
       mac.init(new SecretKeySpec(key, HMAC));
       return Base64.getEncoder().encodeToString(mac.doFinal(challenge.getBytes(UTF_8)));
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java has " + HMAC, e);
+      throw new IllegalStateException("this Java runtime does not support " + HMAC, e);
     }
   }
 }

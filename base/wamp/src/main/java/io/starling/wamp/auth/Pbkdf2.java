@@ -25,7 +25,7 @@ public final class Pbkdf2 {
     try {
       return SecretKeyFactory.getInstance(NAME).generateSecret(spec).getEncoded();
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java has " + NAME, e);
+      throw new IllegalStateException("this Java runtime does not support " + NAME, e);
     } finally {
       spec.clearPassword();
     }

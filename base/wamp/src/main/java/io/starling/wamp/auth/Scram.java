@@ -75,7 +75,7 @@ public final class Scram {
     try {
       return MessageDigest.getInstance("SHA-256").digest(clientKey);
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
+      throw new IllegalStateException("this Java runtime does not support SHA-256", e);
     }
   }
 
@@ -126,7 +126,7 @@ public final class Scram {
       mac.init(new SecretKeySpec(key, HMAC));
       return mac.doFinal(text.getBytes(UTF_8));
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java has " + HMAC, e);
+      throw new IllegalStateException("this Java runtime does not support " + HMAC, e);
     }
   }
 }

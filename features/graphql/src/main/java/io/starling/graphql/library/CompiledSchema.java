@@ -197,9 +197,8 @@ final class CompiledSchema implements Schema {
             "fields",
             String.format(
                 Locale.ROOT,
-                "all operations and fragments together expand to more than %d times %d fields",
-                OPERATIONS_AT_LIMIT,
-                limits.fields()));
+                "all operations and fragments together expand to more than %d fields",
+                (long) OPERATIONS_AT_LIMIT * limits.fields()));
       }
     }
 

@@ -164,7 +164,7 @@ final class AuditFiles {
       sha256.update(before.getBytes(StandardCharsets.US_ASCII));
       return HexFormat.of().formatHex(sha256.digest(Dicts.write(SerializerFormat.JSON, said)));
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
+      throw new IllegalStateException("this Java runtime does not support SHA-256", e);
     }
   }
 }
