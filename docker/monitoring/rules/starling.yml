@@ -232,7 +232,7 @@ groups:
         expr: starling_alarm{name="mqtt_replica_missing"} == 1
         for: 1m
         labels: {severity: critical}
-        annotations: {summary: "{{ $labels.instance }} has no second node for persistent MQTT sessions: start one, or forget the lost members"}
+        annotations: {summary: "{{ $labels.instance }} lacks a replica for persistent MQTT sessions: start the missing nodes, and read the alarm before you forget one"}
       - alert: StarlingMqttExpiryDelayed
         expr: starling_alarm{name="mqtt_expiry_delayed"} == 1
         for: 15m

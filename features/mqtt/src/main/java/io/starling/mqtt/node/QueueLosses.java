@@ -112,7 +112,10 @@ final class QueueLosses {
                   + " be delivered",
               "see 'starling alarm list', start a second node, and publish the message again");
       case DAMAGED ->
-          LossCause.durable("damaged", "the session journal is damaged", "replace the disk");
+          LossCause.durable(
+              "damaged",
+              "the session journal is damaged, or all nodes that held a message were forgotten",
+              "replace a damaged disk; remove running nodes with 'starling cluster leave'");
       case MESSAGE_EXPIRED ->
           LossCause.live(
               "message_expired",

@@ -58,6 +58,10 @@ public final class SessionAlarms {
               : "no second node is reachable, so MQTT messages are stored on only one disk")
           + REMEDY;
     }
+    if (sessions.store().hasUnreachableMessages()) {
+      return "MQTT clients wait for queued messages that only missing nodes hold; start these"
+                 + " nodes, because 'starling cluster forget' discards the messages";
+    }
     return sessions.hasOnlyLegacyPeers() && hasSessions()
         ? "the other nodes are too old to store MQTT sessions, so messages are stored"
             + " on only one disk; upgrade a second node"

@@ -56,6 +56,7 @@ public final class SessionStore implements Closeable {
   private volatile boolean isCaughtUp = true;
   private volatile boolean isAlone = true;
   private volatile boolean isIsolated;
+  private volatile boolean hasUnreachableMessages;
 
   /**
    * Creates an empty store.
@@ -156,6 +157,7 @@ public final class SessionStore implements Closeable {
     hasCopiedSessions |= knowsAll && !replica.peers().isAlone();
     isCopyingSessions = !hasCopiedSessions && !replica.peers().isAlone();
     isCaughtUp = knowsAll;
+    hasUnreachableMessages = replica.hasUnreachableMessages();
     isAlone = replica.peers().isAlone() && replica.peers().isComplete();
     isIsolated = isCaughtUp && replica.peers().isAlone() && !isAlone;
   }
@@ -265,6 +267,11 @@ public final class SessionStore implements Closeable {
   /** Returns whether members are missing, and no other node is responsive. Safe for all threads. */
   public boolean isIsolated() {
     return isIsolated;
+  }
+
+  /** Returns whether a queue waits for messages on missing nodes. Safe for all threads. */
+  public boolean hasUnreachableMessages() {
+    return hasUnreachableMessages;
   }
 
   /** Returns whether a member has been missing for a minute or more. Safe for all threads. */

@@ -403,10 +403,12 @@ final class ReplicaPlacementTest {
     reader.connect(side.getLast());
     cluster.run(5000);
     assertThat(reader.received()).hasSize(3).isEqualTo(local.acknowledged());
+    assertThat(side.getLast().store().hasUnreachableMessages()).isTrue();
 
     cluster.partition(Set.of());
     cluster.run(10_000);
     assertThat(reader.received()).containsSubsequence(publisher.acknowledged());
+    assertThat(side.getLast().store().hasUnreachableMessages()).isFalse();
     assertThat(cluster.losses()).isEmpty();
   }
 

@@ -148,6 +148,11 @@ final class Contents {
         || !unreachable.containsKey(message.origin());
   }
 
+  /** Returns whether a queue has recently waited for missing nodes. */
+  boolean hasUnreachable() {
+    return !unreachable.isEmpty();
+  }
+
   boolean hasSpareCapacity() {
     return requestedBytes < SPARE_BYTES && unrequested.isEmpty();
   }

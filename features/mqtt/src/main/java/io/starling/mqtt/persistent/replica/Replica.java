@@ -177,6 +177,11 @@ public final class Replica implements Closeable {
     return contents.isReachable(message);
   }
 
+  /** Returns whether a queue has recently waited for a message that only missing nodes hold. */
+  public boolean hasUnreachableMessages() {
+    return contents.hasUnreachable();
+  }
+
   /** Sets the size of the queued and removed messages that any other node may be unaware of. */
   public void limitLag(long bytes) {
     dissemination.limitLag(bytes);
