@@ -29,6 +29,6 @@ public interface TraceExport {
       OutboundPolicy outbound,
       Map<String, String> variables) {}
 
-  /** Makes the feature, whose {@link Feature#tracer} records what happens. */
+  /** Makes the feature, which supplies the tracer as an extension. */
   Feature open(Collector collector);
 }
