@@ -91,6 +91,7 @@
     <dependency>
       <groupId>io.starling</groupId>
       <artifactId>starling-router-bridge</artifactId>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>io.starling</groupId>
@@ -99,6 +100,7 @@
     <dependency>
       <groupId>io.starling</groupId>
       <artifactId>starling-kafka</artifactId>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>io.starling</groupId>

@@ -44,8 +44,16 @@
       <artifactId>starling-kit</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.starling</groupId>
+      <artifactId>starling-cli</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
     </dependency>
     <dependency>
       <groupId>io.starling</groupId>

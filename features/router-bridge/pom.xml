@@ -90,6 +90,14 @@
     </dependency>
     <dependency>
       <groupId>io.starling</groupId>
+      <artifactId>starling-cli</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.starling</groupId>
       <artifactId>starling-store</artifactId>
       <type>test-jar</type>
       <scope>test</scope>

@@ -13,6 +13,8 @@ module io.starling.kafka.feature {
   requires transitive io.starling.settings;
   requires transitive io.starling.store;
   requires transitive io.starling.wamp;
+  requires info.picocli;
+  requires io.starling.cli;
 
   exports io.starling.kafka.feature;
 }

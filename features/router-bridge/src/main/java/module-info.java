@@ -9,7 +9,9 @@ module io.starling.bridge {
   requires transitive io.starling.kit;
   requires transitive io.starling.router;
   requires transitive io.starling.settings;
+  requires info.picocli;
   requires io.netty.transport;
+  requires io.starling.cli;
   requires io.starling.client;
   requires io.starling.documents;
   requires io.starling.security;

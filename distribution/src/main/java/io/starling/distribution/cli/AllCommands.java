@@ -16,7 +16,6 @@ public final class AllCommands {
           .insertBefore("status", StartCommand.class)
           .insertBefore("call", HealthCommand.class, ConfigCommand.class)
           .insertBefore("session", ApiCommand.class)
-          .insertBefore("session", KafkaCommand.class, BridgeCommand.class)
           .insertBefore("session", ofFeatures())
           .insertBefore("bench", BackupCommand.class, CacheCommand.class)
           .reporting(NodeException.class)

@@ -32,6 +32,11 @@ public final class BridgeProvider implements FeatureProvider<BridgeSettings> {
   }
 
   @Override
+  public List<Class<?>> commands() {
+    return List.of(BridgeCommand.class);
+  }
+
+  @Override
   public List<DocumentKind<?>> kinds() {
     return List.of(new BridgeKind());
   }

@@ -45,6 +45,11 @@ public final class KafkaProvider implements FeatureProvider<KafkaSettings> {
   }
 
   @Override
+  public List<Class<?>> commands() {
+    return List.of(KafkaCommand.class);
+  }
+
+  @Override
   public List<DocumentKind<?>> kinds() {
     return List.of(new RuleKind<>(KafkaProvider::parse));
   }

@@ -1,6 +1,5 @@
-package io.starling.distribution.cli;
+package io.starling.bridge;
 
-import io.starling.bridge.BridgeProvider;
 import io.starling.cli.AdminOptions;
 import io.starling.cli.DocumentCommand;
 import io.starling.cli.Terminal;
@@ -15,7 +14,7 @@ import picocli.CommandLine.Parameters;
 final class BridgeCommand extends DocumentCommand {
 
   BridgeCommand(Terminal terminal) {
-    super(terminal, new BridgeProvider().kinds().getFirst());
+    super(terminal, new BridgeKind());
   }
 
   @Override

@@ -1,10 +1,9 @@
-package io.starling.distribution.cli;
+package io.starling.kafka.feature;
 
 import io.starling.cli.AdminOptions;
 import io.starling.cli.DocumentCommand;
 import io.starling.cli.PayloadOptions;
 import io.starling.cli.Terminal;
-import io.starling.kafka.feature.KafkaProvider;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
