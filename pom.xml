@@ -51,6 +51,7 @@
     <module>features/telemetry</module>
     <module>clients/java-testkit</module>
     <module>platform/cli</module>
+    <module>platform/node</module>
     <module>distribution</module>
     <module>dev/bench</module>
     <module>dev/example</module>
@@ -331,6 +332,25 @@
         <groupId>io.starling</groupId>
         <artifactId>starling-cli</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.starling</groupId>
+        <artifactId>starling-cli</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.starling</groupId>
+        <artifactId>starling-node</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.starling</groupId>
+        <artifactId>starling-node</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
       </dependency>
       <dependency>
         <groupId>io.starling</groupId>

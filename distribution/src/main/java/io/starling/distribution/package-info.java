@@ -1,4 +1,4 @@
-/** The {@code starling} command: node, command line, configuration and metrics. */
+/** The {@code starling} command: the node with all features, and its packaging. */
 @NullMarked
 package io.starling.distribution;
 

@@ -3,6 +3,7 @@ package io.starling.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.cli.launch.CommandLines;
+import io.starling.cli.testing.CommandRun;
 import io.starling.distribution.cli.AllCommands;
 import io.starling.documents.json.Json;
 import java.io.IOException;
@@ -22,7 +23,7 @@ import picocli.CommandLine.Model.OptionSpec;
 class CommandLinesTest {
   @Test
   void withoutArgumentsHelpIsPrinted() {
-    CommandRun run = CommandRun.of();
+    CommandRun run = CommandRun.of(AllCommands.SET);
 
     assertThat(run.code()).isEqualTo(ExitCode.DONE);
     assertThat(run.out()).contains("Usage: starling", "start", "subscribe");
@@ -39,7 +40,7 @@ class CommandLinesTest {
   @ParameterizedTest
   @MethodSource("commands")
   void everyCommandHasHelp(String command) {
-    CommandRun run = CommandRun.of(command, "--help");
+    CommandRun run = CommandRun.of(AllCommands.SET, command, "--help");
 
     assertThat(run.code()).isEqualTo(ExitCode.DONE);
     assertThat(run.out()).contains("Usage: starling " + command);
@@ -66,26 +67,29 @@ class CommandLinesTest {
 
   @Test
   void helpListsOwnOptionsBeforeConnectionOptions() {
-    String[] sections = CommandRun.of("user", "add", "--help").out().split("Connection options:");
+    String[] sections =
+        CommandRun.of(AllCommands.SET, "user", "add", "--help").out().split("Connection options:");
 
     assertThat(sections).hasSize(2);
     assertThat(sections[0]).contains("  --password-file", "  --json").doesNotContain("Your user");
     assertThat(sections[1]).contains("--authid", "--as-realm").doesNotContain("--password-file");
-    assertThat(CommandRun.of("start", "--help").out()).doesNotContain("Connection options:");
+    assertThat(CommandRun.of(AllCommands.SET, "start", "--help").out())
+        .doesNotContain("Connection options:");
   }
 
   @Test
   void helpIsACommandToo() {
-    assertThat(CommandRun.of("help").out()).isEqualTo(CommandRun.of("--help").out());
-    assertThat(CommandRun.of("help", "user", "add").out())
-        .isEqualTo(CommandRun.of("user", "add", "--help").out())
+    assertThat(CommandRun.of(AllCommands.SET, "help").out())
+        .isEqualTo(CommandRun.of(AllCommands.SET, "--help").out());
+    assertThat(CommandRun.of(AllCommands.SET, "help", "user", "add").out())
+        .isEqualTo(CommandRun.of(AllCommands.SET, "user", "add", "--help").out())
         .contains("Usage: starling user add");
   }
 
   @Test
   void theCommandThatWasMeantIsSuggested() {
-    assertThat(CommandRun.of("strat").err()).contains("did you mean 'start'?");
-    assertThat(CommandRun.of("user", "ad").err()).contains("did you mean 'add'?");
+    assertThat(CommandRun.of(AllCommands.SET, "strat").err()).contains("did you mean 'start'?");
+    assertThat(CommandRun.of(AllCommands.SET, "user", "ad").err()).contains("did you mean 'add'?");
   }
 
   @Test
@@ -101,14 +105,15 @@ class CommandLinesTest {
 
   @Test
   void versionIsThatOfTheBuild() {
-    assertThat(CommandRun.of("version").out())
+    assertThat(CommandRun.of(AllCommands.SET, "version").out())
         .matches("starling \\d+\\.\\d+\\S* \\(Java 25.*\\)\n");
-    assertThat(CommandRun.of("--version").out()).isEqualTo(CommandRun.of("version").out());
+    assertThat(CommandRun.of(AllCommands.SET, "--version").out())
+        .isEqualTo(CommandRun.of(AllCommands.SET, "version").out());
   }
 
   @Test
   void completionScriptKnowsTheCommands() {
-    CommandRun run = CommandRun.of("completion");
+    CommandRun run = CommandRun.of(AllCommands.SET, "completion");
 
     assertThat(run.code()).isEqualTo(ExitCode.DONE);
     assertThat(run.out()).contains("complete ", "subscribe", "--ready-file");
@@ -156,7 +161,7 @@ class CommandLinesTest {
   @ParameterizedTest
   @MethodSource("wrongLines")
   void wrongCommandLinesAreRefused(String message, String[] line) {
-    CommandRun run = CommandRun.of(line);
+    CommandRun run = CommandRun.of(AllCommands.SET, line);
 
     assertThat(run.code()).isEqualTo(ExitCode.USAGE);
     assertThat(run.err()).startsWith("starling: ").contains(message, "--help");
@@ -170,7 +175,9 @@ class CommandLinesTest {
       port = closed.getLocalPort();
     }
 
-    CommandRun run = CommandRun.of("call", "com.add", "--url", "ws://127.0.0.1:" + port + "/ws");
+    CommandRun run =
+        CommandRun.of(
+            AllCommands.SET, "call", "com.add", "--url", "ws://127.0.0.1:" + port + "/ws");
 
     assertThat(run.code()).isEqualTo(ExitCode.FAILED);
     assertThat(run.out()).isEmpty();
@@ -184,7 +191,7 @@ class CommandLinesTest {
   void configCheckSaysWhatIsWrong(@TempDir Path directory) throws IOException {
     Path file = Files.writeString(directory.resolve("starling.yaml"), "limits: {nestin: 3}\n");
 
-    CommandRun run = CommandRun.of("config", "check", file.toString());
+    CommandRun run = CommandRun.of(AllCommands.SET, "config", "check", file.toString());
 
     assertThat(run.code()).isEqualTo(ExitCode.USAGE);
     assertThat(run.err()).contains("starling.yaml:1:10: limits.nestin", "did you mean 'nesting'?");
@@ -196,18 +203,23 @@ class CommandLinesTest {
         CommandLines.of(AllCommands.SET, Terminal.ofProcess()).getSubcommands().values()) {
       assertThat(command.getUsageMessage()).doesNotContain("(?");
     }
-    assertThat(CommandRun.of("call", "--help").out()).contains("[--url=URL[,URL...]]...");
+    assertThat(CommandRun.of(AllCommands.SET, "call", "--help").out())
+        .contains("[--url=URL[,URL...]]...");
   }
 
   @Test
   void aPortMovesAllListeners(@TempDir Path directory) throws IOException {
-    assertThat(CommandRun.of("config", "show", "--port", "9000").out())
+    assertThat(CommandRun.of(AllCommands.SET, "config", "show", "--port", "9000").out())
         .contains("127.0.0.1:9000", "127.0.0.1:9001", "127.0.0.1:9002")
         .doesNotContain("1808");
-    assertThat(CommandRun.of("config", "show", "--port", "0").err()).contains("expected 1 to");
+    assertThat(CommandRun.of(AllCommands.SET, "config", "show", "--port", "0").err())
+        .contains("expected 1 to");
 
     Path file = Files.writeString(directory.resolve("starling.yaml"), "node: {name: a}");
-    assertThat(CommandRun.of("config", "show", "--port", "9000", "-c", file.toString()).err())
+    assertThat(
+            CommandRun.of(
+                    AllCommands.SET, "config", "show", "--port", "9000", "-c", file.toString())
+                .err())
         .contains("with a configuration file, set listeners.http.bind");
   }
 
@@ -215,8 +227,9 @@ class CommandLinesTest {
   void configCheckPassesWhatIsRight(@TempDir Path directory) throws IOException {
     Path file = Files.writeString(directory.resolve("starling.yaml"), "realms: [{uri: a, sso: 1}]");
 
-    CommandRun run = CommandRun.of("config", "check", file.toString());
-    CommandRun strict = CommandRun.of("config", "check", "--strict", file.toString());
+    CommandRun run = CommandRun.of(AllCommands.SET, "config", "check", file.toString());
+    CommandRun strict =
+        CommandRun.of(AllCommands.SET, "config", "check", "--strict", file.toString());
 
     assertThat(run.code()).isEqualTo(ExitCode.DONE);
     assertThat(run.out()).isEqualTo(file + ": ok\n");
@@ -236,7 +249,7 @@ class CommandLinesTest {
               raw-tls: {tls: {certificate: nocert.pem, key: nokey.pem}}
             """);
 
-    CommandRun run = CommandRun.of("config", "check", file.toString());
+    CommandRun run = CommandRun.of(AllCommands.SET, "config", "check", file.toString());
 
     assertThat(run.code()).isEqualTo(ExitCode.USAGE);
     assertThat(run.err())
@@ -247,7 +260,14 @@ class CommandLinesTest {
   @Test
   void configShowTellsOrigins() {
     CommandRun run =
-        CommandRun.of("config", "show", "--set", "limits.nesting=32", "--data-dir", "/tmp/here");
+        CommandRun.of(
+            AllCommands.SET,
+            "config",
+            "show",
+            "--set",
+            "limits.nesting=32",
+            "--data-dir",
+            "/tmp/here");
 
     assertThat(run.code()).isEqualTo(ExitCode.DONE);
     assertThat(run.out()).contains("nesting: 32 # --set", "data-dir: /tmp/here # --set");

@@ -3,11 +3,13 @@ package io.starling.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.starling.cli.testing.CommandRun;
 import io.starling.client.ClientConfig;
 import io.starling.client.PublishRequest;
 import io.starling.client.WampClient;
 import io.starling.client.WampException;
 import io.starling.documents.json.Json;
+import io.starling.node.testing.NodeCommands;
 import io.starling.wamp.message.TraceContext;
 import java.time.Duration;
 import java.util.List;

@@ -4,7 +4,9 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.starling.cli.testing.CommandRun;
 import io.starling.client.PublishRequest;
+import io.starling.distribution.cli.AllCommands;
 import io.starling.wamp.message.Payload;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,6 +28,10 @@ class EventBackupTest {
 
   @TempDir private Path folder;
 
+  private EventNode node(String name, String more) throws IOException {
+    return new EventNode(folder, name, more).with(AllCommands.SET);
+  }
+
   private static List<Object> work(EventNode node) {
     List<Object> orders = new CopyOnWriteArrayList<>();
     node.client()
@@ -41,14 +47,15 @@ class EventBackupTest {
 
   private static CommandRun load(Path file, EventNode into, String... more) {
     String command = "backup load " + file + " --config " + into.configuration;
-    return CommandRun.of(String.join(" ", command, String.join(" ", more)).strip().split(" ", -1));
+    return CommandRun.of(
+        AllCommands.SET, String.join(" ", command, String.join(" ", more)).strip().split(" ", -1));
   }
 
   @Test
   void aClustersEventsAndPositionsAreRestoredIntoAnEmptyCluster() throws IOException {
     Path file = folder.resolve("a/backups/all");
-    try (EventNode a = new EventNode(folder, "a", "").start();
-        EventNode b = new EventNode(folder, "b", "").start(a)) {
+    try (EventNode a = node("a", "").start();
+        EventNode b = node("b", "").start(a)) {
       a.done("consumer create shop billing " + ORDERS + " com.bill");
       List<Object> billed = work(a);
       a.publish(ORDERS, "billed");
@@ -66,8 +73,8 @@ class EventBackupTest {
           .containsPattern("retained events +1");
     }
 
-    try (EventNode c = new EventNode(folder, "c", "");
-        EventNode d = new EventNode(folder, "d", "")) {
+    try (EventNode c = node("c", "");
+        EventNode d = node("d", "")) {
       assertThat(load(file, c).out()).contains("3 durable events");
       d.start(c.start());
 
@@ -91,8 +98,8 @@ class EventBackupTest {
         Files.writeString(folder.resolve("keys"), Base64.getEncoder().encodeToString(new byte[32]));
     String encrypted = "store: {keys: {file: \"" + keys + "\"}}\n";
     Path file = folder.resolve("a/backups/all");
-    try (EventNode a = new EventNode(folder, "a", encrypted).start();
-        EventNode b = new EventNode(folder, "b", encrypted)) {
+    try (EventNode a = node("a", encrypted).start();
+        EventNode b = node("b", encrypted)) {
       long erased = a.publish(ORDERS, "erased");
       a.publish(ORDERS, "confidential");
       a.done("history erase shop --publication " + erased);

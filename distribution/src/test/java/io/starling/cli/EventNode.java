@@ -3,12 +3,15 @@ package io.starling.cli;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.starling.cli.launch.CommandSet;
+import io.starling.cli.testing.CommandRun;
 import io.starling.client.ClientConfig;
 import io.starling.client.PublishRequest;
 import io.starling.client.WampClient;
-import io.starling.distribution.config.ConfigurationSources;
-import io.starling.distribution.config.Configurations;
-import io.starling.distribution.node.Node;
+import io.starling.node.Node;
+import io.starling.node.cli.InstalledCommands;
+import io.starling.node.config.ConfigurationSources;
+import io.starling.node.config.Configurations;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -50,6 +53,7 @@ final class EventNode implements AutoCloseable {
   final Path configuration;
   private final Path password;
   private final List<WampClient> clients = new ArrayList<>();
+  private CommandSet commands = InstalledCommands.SET;
   private Node node;
 
   /** Writes the configuration, with more sections of it, and starts nothing. */
@@ -59,6 +63,12 @@ final class EventNode implements AutoCloseable {
     this.configuration =
         Files.writeString(
             folder.resolve(name + ".yaml"), CONFIGURATION.formatted(name, data) + more);
+  }
+
+  /** Replaces the commands that {@link #run} knows. */
+  EventNode with(CommandSet set) {
+    commands = set;
+    return this;
   }
 
   /** Starts the node, which joins the given ones. */
@@ -99,7 +109,7 @@ final class EventNode implements AutoCloseable {
   CommandRun runAs(String user, String command) {
     List<String> all = new ArrayList<>(List.of(command.split(" ", -1)));
     all.addAll(List.of("--url", url(), "--authid", user, "--secret-file", password.toString()));
-    return CommandRun.of(all.toArray(String[]::new));
+    return CommandRun.of(commands, all.toArray(String[]::new));
   }
 
   CommandRun run(String command) {

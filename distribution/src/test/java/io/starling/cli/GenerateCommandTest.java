@@ -2,6 +2,8 @@ package io.starling.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.starling.cli.testing.CommandRun;
+import io.starling.node.testing.Commands;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -68,7 +70,7 @@ class GenerateCommandTest {
 
   private static CommandRun run(String contract, Path output) {
     String source = CONTRACTS.resolve(contract).toString();
-    return CommandRun.of(
+    return Commands.run(
         "generate", "java", source, "--package", "example", "--output", output.toString());
   }
 

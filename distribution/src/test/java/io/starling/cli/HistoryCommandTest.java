@@ -2,7 +2,10 @@ package io.starling.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.starling.cli.testing.CommandRun;
 import io.starling.documents.json.Json;
+import io.starling.node.testing.Commands;
+import io.starling.node.testing.NodeCommands;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -16,7 +19,7 @@ class HistoryCommandTest extends NodeCommands {
 
   private void publish(String text) {
     CommandRun run =
-        CommandRun.of("publish", TOPIC, text, "--acknowledge", "--url", url(), "--realm", "realm1");
+        Commands.run("publish", TOPIC, text, "--acknowledge", "--url", url(), "--realm", "realm1");
     assertThat(run.code()).isEqualTo(ExitCode.DONE);
   }
 

@@ -3,7 +3,9 @@ package io.starling.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.starling.cli.testing.CommandRun;
 import io.starling.client.PublishRequest;
+import io.starling.node.testing.Commands;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -62,7 +64,7 @@ class HistoryEraseTest {
 
   private static String subscribe(EventNode node) {
     String command = "subscribe " + ORDERS + " --after earliest --count 2 --realm shop --url ";
-    return CommandRun.of((command + node.url()).split(" ", -1)).out();
+    return Commands.run((command + node.url()).split(" ", -1)).out();
   }
 
   @Test

@@ -3,10 +3,13 @@ package io.starling.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.starling.distribution.config.ConfigurationSources;
-import io.starling.distribution.config.Configurations;
-import io.starling.distribution.config.EffectiveConfiguration;
-import io.starling.distribution.node.Node;
+import io.starling.cli.testing.CommandRun;
+import io.starling.node.Node;
+import io.starling.node.config.ConfigurationSources;
+import io.starling.node.config.Configurations;
+import io.starling.node.config.EffectiveConfiguration;
+import io.starling.node.testing.Commands;
+import io.starling.node.testing.NodeCommands;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,7 +60,7 @@ class HistoryMistakesTest extends NodeCommands {
             "zone_replication: strict needs a replica for another zone");
     for (Map.Entry<String, String> mistake : corrections.entrySet()) {
       String file = file(mistake.getKey()).toString();
-      CommandRun check = CommandRun.of("config", "check", file);
+      CommandRun check = Commands.run("config", "check", file);
       CommandRun apply = run("apply", file);
 
       assertThat(check.code()).isEqualTo(ExitCode.USAGE);
@@ -97,7 +100,7 @@ class HistoryMistakesTest extends NodeCommands {
   void whatExportWritesForAHistoryInMemoryIsAccepted() throws IOException {
     Path file = file("{uri: com.log, copies: 1, copies_missing: accept, full: drop_oldest}");
 
-    assertThat(CommandRun.of("config", "check", file.toString()).err()).isEmpty();
+    assertThat(Commands.run("config", "check", file.toString()).err()).isEmpty();
     done("apply", file.toString());
   }
 

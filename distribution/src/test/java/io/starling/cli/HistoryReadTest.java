@@ -7,6 +7,7 @@ import io.starling.client.ClientConfig;
 import io.starling.client.PublishRequest;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
+import io.starling.node.testing.Commands;
 import io.starling.wamp.message.Receivers;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -106,6 +107,6 @@ class HistoryReadTest {
 
   private static String subscribeAfter(String start) {
     String command = "subscribe com.shop.resumed --count 1 --realm shop --url " + node.url();
-    return CommandRun.of((command + " --after " + start).split(" ", -1)).out();
+    return Commands.run((command + " --after " + start).split(" ", -1)).out();
   }
 }

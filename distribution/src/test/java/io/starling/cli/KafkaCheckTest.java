@@ -2,6 +2,8 @@ package io.starling.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.starling.cli.testing.CommandRun;
+import io.starling.node.testing.Commands;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +28,7 @@ class KafkaCheckTest {
   }
 
   private CommandRun check(String rules) throws IOException {
-    return CommandRun.of("kafka", "check", file(rules));
+    return Commands.run("kafka", "check", file(rules));
   }
 
   @Test
@@ -49,7 +51,7 @@ class KafkaCheckTest {
 
     assertThat(check(rules).err()).startsWith("warning: ").contains("colour");
     assertThat(check(rules).code()).isEqualTo(ExitCode.DONE);
-    assertThat(CommandRun.of("kafka", "check", "--strict", file(rules)).code())
+    assertThat(Commands.run("kafka", "check", "--strict", file(rules)).code())
         .isEqualTo(ExitCode.USAGE);
   }
 }

@@ -2,6 +2,8 @@ package io.starling.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.starling.cli.testing.CommandRun;
+import io.starling.node.testing.NodeCommands;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -40,7 +42,7 @@ class KafkaCommandTest extends NodeCommands {
   }
 
   @Override
-  List<String> settings() {
+  protected List<String> settings() {
     List<String> settings = new ArrayList<>(super.settings());
     settings.add("kafka.clients.default.brokers=127.0.0.1:" + silent.getLocalPort());
     return settings;

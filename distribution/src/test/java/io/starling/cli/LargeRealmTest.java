@@ -2,7 +2,11 @@ package io.starling.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.starling.cli.launch.CommandSet;
+import io.starling.cli.testing.CommandRun;
 import io.starling.distribution.Starling;
+import io.starling.distribution.cli.AllCommands;
+import io.starling.node.testing.NodeCommands;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -19,6 +23,11 @@ class LargeRealmTest extends NodeCommands {
 
   /** Fewer than the file has, and 64 for a million users. */
   private static final int MEGABYTES = Integer.getInteger("heap", 24);
+
+  @Override
+  protected CommandSet commands() {
+    return AllCommands.SET;
+  }
 
   /** Runs a command in a process of its own, with as much memory as {@link #MEGABYTES}. */
   private String doneInLittleMemory(String command, String file) throws Exception {

@@ -33,6 +33,7 @@ class ArchitectureTest {
   private static final String WAMP = "io.starling.wamp..";
   private static final String ROUTER = "io.starling.router..";
   private static final String CLI = "io.starling.cli..";
+  private static final String NODE = "io.starling.node..";
   private static final String DISTRIBUTION = "io.starling.distribution..";
 
   /**
@@ -68,6 +69,21 @@ class ArchitectureTest {
                   "cli",
                   Set.of(
                       "settings", "wamp", "documents", "store", "administration", "client", "kit")),
+              entry(
+                  "node",
+                  Set.of(
+                      "settings",
+                      "wamp",
+                      "documents",
+                      "router",
+                      "store",
+                      "security",
+                      "transport",
+                      "administration",
+                      "cluster",
+                      "kit",
+                      "cli",
+                      "gateway")),
               entry("client", Set.of("wamp")),
               entry("testkit", Set.of("wamp", "router", "transport", "client"))));
 
@@ -120,7 +136,7 @@ class ArchitectureTest {
   @MethodSource("features")
   void noFeatureImportsAnother(String feature) {
     String[] forbidden =
-        Stream.concat(features().stream(), Stream.of("distribution", "testkit"))
+        Stream.concat(features().stream(), Stream.of("node", "distribution", "testkit"))
             .filter(other -> !other.equals(feature))
             .map(ArchitectureTest::packagesOf)
             .toArray(String[]::new);
@@ -143,8 +159,8 @@ class ArchitectureTest {
 
   /** The compiler sees to it in the other modules, which have descriptors. */
   @Test
-  void theDistributionImportsOnlyWhatModulesExport() {
-    Set<String> exported = new TreeSet<>(Set.of("io.starling.distribution.."));
+  void theNodeAndTheDistributionImportOnlyWhatModulesExport() {
+    Set<String> exported = new TreeSet<>(Set.of(NODE, DISTRIBUTION));
     Sources.main().stream()
         .filter(file -> file.endsWith("module-info.java"))
         .flatMap(descriptor -> EXPORT.matcher(Sources.read(descriptor)).results())
@@ -152,7 +168,7 @@ class ArchitectureTest {
     check(
         noClasses()
             .that()
-            .resideInAPackage("io.starling.distribution..")
+            .resideInAnyPackage(NODE, DISTRIBUTION)
             .should()
             .dependOnClassesThat(
                 resideInAnyPackage("io.starling..")
@@ -316,9 +332,9 @@ class ArchitectureTest {
   }
 
   @Test
-  void onlyTheDistributionKnowsItsLibraries() {
-    checkUsedOnlyIn("ch.qos.logback..", DISTRIBUTION);
-    checkUsedOnlyIn("io.micrometer..", DISTRIBUTION);
+  void onlyTheNodeKnowsItsLibraries() {
+    checkUsedOnlyIn("ch.qos.logback..", NODE);
+    checkUsedOnlyIn("io.micrometer..", NODE);
   }
 
   @Test
@@ -326,7 +342,7 @@ class ArchitectureTest {
     check(
         noClasses()
             .that()
-            .resideOutsideOfPackages("io.starling..cli..", DISTRIBUTION)
+            .resideOutsideOfPackages("io.starling..cli..", NODE, DISTRIBUTION)
             .and()
             .haveNameNotMatching(".*Command(\\$.*)?")
             .should()
@@ -343,6 +359,7 @@ class ArchitectureTest {
         "io.starling.settings.binding..",
         "io.starling.kit..",
         CLI,
+        NODE,
         DISTRIBUTION);
   }
 
@@ -351,7 +368,7 @@ class ArchitectureTest {
     check(
         noClasses()
             .that()
-            .resideInAnyPackage("io.starling.kafka.feature..", DISTRIBUTION)
+            .resideInAnyPackage("io.starling.kafka.feature..", NODE, DISTRIBUTION)
             .should()
             .dependOnClassesThat(
                 resideInAnyPackage("org.apache.kafka..", "io.starling.kafka..")

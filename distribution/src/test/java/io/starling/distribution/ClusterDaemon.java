@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.starling.client.ClientConfig;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
+import io.starling.node.testing.HttpGet;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -2,8 +2,8 @@ package io.starling.distribution;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.starling.distribution.feature.FeatureSettings;
 import io.starling.kit.FeatureProvider;
+import io.starling.node.config.FeatureSettings;
 import io.starling.router.port.KnownErrors;
 import io.starling.settings.Schema;
 import io.starling.wamp.uri.Uri;

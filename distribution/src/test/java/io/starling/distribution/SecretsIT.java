@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.starling.documents.json.Json;
+import io.starling.node.testing.HttpGet;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

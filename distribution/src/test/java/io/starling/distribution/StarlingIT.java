@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 import io.starling.documents.json.Json;
+import io.starling.node.testing.HttpGet;
 import java.io.IOException;
 import java.nio.file.CopyOption;
 import java.nio.file.Files;

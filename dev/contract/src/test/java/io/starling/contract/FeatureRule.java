@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.starling.distribution.config.ConfigurationSources;
-import io.starling.distribution.config.Configurations;
-import io.starling.distribution.feature.FeatureSettings;
 import io.starling.kit.Feature;
 import io.starling.kit.FeatureProvider;
 import io.starling.kit.Metric;
+import io.starling.node.config.ConfigurationSources;
+import io.starling.node.config.Configurations;
+import io.starling.node.config.FeatureSettings;
 import io.starling.router.port.Outlet;
 import io.starling.router.port.Tracer;
 import io.starling.settings.ConfigException;

@@ -2,7 +2,7 @@ package io.starling.distribution.cache;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.starling.distribution.node.host.ReadyFile;
+import io.starling.node.host.ReadyFile;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

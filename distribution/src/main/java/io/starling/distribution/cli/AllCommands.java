@@ -1,33 +1,13 @@
 package io.starling.distribution.cli;
 
 import io.starling.cli.launch.CommandSet;
-import io.starling.distribution.node.host.NodeException;
-import io.starling.kit.FeatureException;
-import io.starling.kit.FeatureProvider;
-import io.starling.settings.SectionProvider;
-import java.util.ArrayList;
-import java.util.List;
+import io.starling.node.cli.InstalledCommands;
 
-/** Adds the commands of this package and of the features to those of the module {@code cli}. */
+/** Adds the commands of this package to those of the node and its features. */
 public final class AllCommands {
   /** Every subcommand of {@code starling}. */
   public static final CommandSet SET =
-      CommandSet.standard()
-          .insertBefore("status", StartCommand.class)
-          .insertBefore("call", HealthCommand.class, ConfigCommand.class)
-          .insertBefore("session", ApiCommand.class)
-          .insertBefore("session", ofFeatures())
-          .insertBefore("bench", BackupCommand.class, CacheCommand.class)
-          .reporting(NodeException.class)
-          .reporting(FeatureException.class);
+      InstalledCommands.SET.insertBefore("bench", BackupCommand.class, CacheCommand.class);
 
   private AllCommands() {}
-
-  private static Class<?>[] ofFeatures() {
-    List<Class<?>> commands = new ArrayList<>();
-    for (FeatureProvider<?> provider : SectionProvider.load(FeatureProvider.class)) {
-      commands.addAll(provider.commands());
-    }
-    return commands.toArray(Class<?>[]::new);
-  }
 }

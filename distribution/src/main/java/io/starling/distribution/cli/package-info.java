@@ -1,6 +1,5 @@
 /**
- * The subcommands that need a node's own code: they start a node, read its configuration or its
- * files, or run a feature's checks offline. All others are in {@link io.starling.cli}.
+ * The subcommands that need a complete installation: backups, and the class caches.
  *
  * <p>Start here: {@link io.starling.distribution.cli.AllCommands}.
  */

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.starling.client.PublishRequest;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
-import io.starling.distribution.testing.TestNode;
+import io.starling.node.testing.TestNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

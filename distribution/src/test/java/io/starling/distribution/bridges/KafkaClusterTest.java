@@ -3,12 +3,12 @@ package io.starling.distribution.bridges;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.starling.distribution.config.ConfigurationSources;
-import io.starling.distribution.config.Configurations;
-import io.starling.distribution.node.Node;
 import io.starling.gateway.testing.HttpAdmin;
 import io.starling.kafka.SlowSubscriber;
 import io.starling.kafka.TestBroker;
+import io.starling.node.Node;
+import io.starling.node.config.ConfigurationSources;
+import io.starling.node.config.Configurations;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;

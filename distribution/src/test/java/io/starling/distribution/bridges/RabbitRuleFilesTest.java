@@ -3,7 +3,7 @@ package io.starling.distribution.bridges;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.client.WampClient;
-import io.starling.distribution.testing.TestNode;
+import io.starling.node.testing.TestNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.starling.node.config.Configuration;
 import io.starling.settings.ConfigException;
 import io.starling.settings.ConfigProblem;
 import io.starling.settings.KeySpec;

@@ -3,6 +3,15 @@ package io.starling.distribution.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.starling.node.config.BindAddress;
+import io.starling.node.config.Configuration;
+import io.starling.node.config.ConfigurationSources;
+import io.starling.node.config.Configurations;
+import io.starling.node.config.EffectiveConfiguration;
+import io.starling.node.config.LimitSettings;
+import io.starling.node.config.ListenerSettings;
+import io.starling.node.config.LogSettings;
+import io.starling.node.config.RealmEntry;
 import io.starling.router.port.Quota;
 import io.starling.settings.ConfigProblem;
 import io.starling.settings.Origin;

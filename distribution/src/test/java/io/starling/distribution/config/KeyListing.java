@@ -1,6 +1,7 @@
 package io.starling.distribution.config;
 
 import io.starling.distribution.released.Promises;
+import io.starling.node.config.Configuration;
 import io.starling.settings.Key;
 import io.starling.settings.KeySpec;
 import io.starling.settings.Schema;

@@ -14,7 +14,7 @@ import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
-import io.starling.distribution.testing.TestNode;
+import io.starling.node.testing.TestNode;
 import io.starling.transport.tls.SelfSigned;
 import java.io.IOException;
 import java.net.InetAddress;

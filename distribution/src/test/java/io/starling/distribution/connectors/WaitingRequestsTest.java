@@ -7,7 +7,7 @@ import io.starling.client.CallRequest;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.distribution.connectors.RecordingService.Response;
-import io.starling.distribution.testing.TestNode;
+import io.starling.node.testing.TestNode;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -2,8 +2,8 @@ package io.starling.distribution.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.starling.distribution.testing.Commands;
-import io.starling.distribution.testing.TestNode;
+import io.starling.node.testing.Commands;
+import io.starling.node.testing.TestNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,8 +3,8 @@ package io.starling.distribution.diagnosis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.starling.distribution.testing.TestNode;
 import io.starling.gateway.testing.HttpApi;
+import io.starling.node.testing.TestNode;
 import io.starling.telemetry.TestCollector;
 import io.starling.telemetry.TestCollector.Received;
 import io.starling.wamp.message.TraceContext;

@@ -1,13 +1,13 @@
 package io.starling.distribution.events;
 
-import static io.starling.distribution.testing.TestNode.outcome;
+import static io.starling.node.testing.TestNode.outcome;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.client.PublishRequest;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
-import io.starling.distribution.testing.TestNode;
 import io.starling.gateway.testing.HttpAdmin;
+import io.starling.node.testing.TestNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;

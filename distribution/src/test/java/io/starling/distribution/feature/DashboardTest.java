@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.starling.documents.json.Json;
 import io.starling.kit.FeatureProvider;
 import io.starling.kit.Metric;
+import io.starling.node.config.FeatureSettings;
 import io.starling.settings.Schema;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
-import io.starling.distribution.config.Configurations;
 import io.starling.kafka.TestBroker;
 import io.starling.kafka.feature.BrokerBridge;
 import io.starling.kafka.feature.KafkaSettings;
@@ -14,6 +13,7 @@ import io.starling.kit.document.DocumentContext;
 import io.starling.kit.http.OutboundPolicy;
 import io.starling.kit.report.Losses;
 import io.starling.kit.secret.NamedSecrets;
+import io.starling.node.config.Configurations;
 import io.starling.router.port.MemoryBudget;
 import io.starling.router.port.Tracer;
 import io.starling.security.directory.SecurityDirectory;

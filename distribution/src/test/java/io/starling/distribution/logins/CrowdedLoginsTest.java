@@ -3,9 +3,9 @@ package io.starling.distribution.logins;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.starling.distribution.config.ConfigurationSources;
-import io.starling.distribution.config.Configurations;
-import io.starling.distribution.node.Node;
+import io.starling.node.Node;
+import io.starling.node.config.ConfigurationSources;
+import io.starling.node.config.Configurations;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

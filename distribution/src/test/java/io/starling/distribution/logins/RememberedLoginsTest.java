@@ -2,9 +2,9 @@ package io.starling.distribution.logins;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.starling.distribution.testing.TestNode;
 import io.starling.gateway.testing.HttpAdmin;
 import io.starling.gateway.testing.HttpApi;
+import io.starling.node.testing.TestNode;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;

@@ -2,9 +2,11 @@ package io.starling.distribution.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.starling.distribution.config.ConfigurationSources;
-import io.starling.distribution.config.Configurations;
 import io.starling.kit.Condition;
+import io.starling.node.Node;
+import io.starling.node.NodeInternals;
+import io.starling.node.config.ConfigurationSources;
+import io.starling.node.config.Configurations;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -51,7 +53,7 @@ class AlarmsPageTest {
                               "telemetry.otlp=http://127.0.0.1:" + broker.getLocalPort(),
                               "kafka.clients.default.brokers=127.0.0.1:" + broker.getLocalPort()))),
               "test");
-      for (Condition condition : node.alarms().conditions()) {
+      for (Condition condition : NodeInternals.conditions(node)) {
         conditions.put(condition.name(), condition.severity().name().toLowerCase(Locale.ROOT));
       }
       node.drain();

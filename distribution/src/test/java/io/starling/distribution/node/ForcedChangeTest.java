@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.client.CallRequest;
 import io.starling.distribution.testing.RealmPerTest;
+import io.starling.node.NodeInternals;
 import io.starling.store.Commit;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +22,7 @@ class ForcedChangeTest extends RealmPerTest {
 
   @BeforeAll
   void recordCommits() {
-    node.node().administration().store().listen(commits::add);
+    NodeInternals.store(node.node()).listen(commits::add);
   }
 
   /** A paused consumer and a paused bridge each have three unread events. */

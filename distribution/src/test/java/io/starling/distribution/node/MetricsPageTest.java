@@ -3,11 +3,11 @@ package io.starling.distribution.node;
 import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.starling.distribution.HttpGet;
-import io.starling.distribution.feature.FeatureSettings;
-import io.starling.distribution.testing.TestNode;
 import io.starling.kit.FeatureProvider;
 import io.starling.kit.Metric;
+import io.starling.node.config.FeatureSettings;
+import io.starling.node.testing.HttpGet;
+import io.starling.node.testing.TestNode;
 import io.starling.settings.Schema;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,12 +4,14 @@ import io.starling.administration.AdminProcedure;
 import io.starling.administration.HttpPath;
 import io.starling.client.WampClient;
 import io.starling.client.WampException;
-import io.starling.distribution.HttpGet;
-import io.starling.distribution.config.ConfigurationSources;
-import io.starling.distribution.config.Configurations;
 import io.starling.distribution.released.ModuleClasses;
 import io.starling.distribution.released.Promises;
 import io.starling.gateway.admin.AdminApi;
+import io.starling.node.Node;
+import io.starling.node.NodeInternals;
+import io.starling.node.config.ConfigurationSources;
+import io.starling.node.config.Configurations;
+import io.starling.node.testing.HttpGet;
 import io.starling.router.Router;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -61,7 +63,7 @@ public final class NodeListing implements AutoCloseable {
    */
   public Promises procedures(Set<String> others) {
     Promises procedures = new Promises();
-    node.procedures().uris().forEach(procedures::add);
+    NodeInternals.procedures(node).uris().forEach(procedures::add);
     Stream.concat(ModuleClasses.beside(Router.class).texts(), others.stream())
         .filter(name -> META_PROCEDURE.matcher(name).matches())
         .distinct()
@@ -72,7 +74,7 @@ public final class NodeListing implements AutoCloseable {
 
   /** The procedures of administration alone. */
   List<AdminProcedure> administration() {
-    return node.procedures().all();
+    return NodeInternals.procedures(node).all();
   }
 
   private boolean isProcedure(String uri) {
@@ -97,7 +99,9 @@ public final class NodeListing implements AutoCloseable {
     }
     String url = "http://" + node.listeners().get("admin-http").getFirst();
     for (String path :
-        ModuleClasses.textsIn(AdminRoutes.class).filter(PATH.asMatchPredicate()).toList()) {
+        ModuleClasses.textsIn(NodeInternals.ADMIN_ROUTES)
+            .filter(PATH.asMatchPredicate())
+            .toList()) {
       if (HttpGet.of(url + path).statusCode() == 200) {
         paths.add("GET " + path);
       }

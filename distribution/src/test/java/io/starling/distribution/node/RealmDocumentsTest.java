@@ -5,8 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
-import io.starling.distribution.testing.Commands;
-import io.starling.distribution.testing.TestNode;
+import io.starling.distribution.cli.AllCommands;
+import io.starling.node.testing.Commands;
+import io.starling.node.testing.TestNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,7 +63,7 @@ class RealmDocumentsTest {
   }
 
   private static String run(String... line) {
-    return Commands.on(node, directory, line);
+    return Commands.on(AllCommands.SET, node, directory, line);
   }
 
   private static String file(String text) throws IOException {

@@ -12,6 +12,7 @@ import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.gateway.admin.AdminApi;
 import io.starling.gateway.testing.HttpAdmin;
+import io.starling.node.NodeInternals;
 import io.starling.wamp.uri.MatchPolicy;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -52,7 +53,7 @@ class RealmIsolationTest extends TwoTenants {
     HttpAdmin http = HttpAdmin.basic(node.listeners(), OURS, user, "password of own");
     int answered = 0;
     List<HttpPath> paths = new ArrayList<>(List.of(AdminApi.CALL));
-    node.procedures().all().forEach(procedure -> paths.addAll(procedure.paths()));
+    NodeInternals.procedures(node).all().forEach(procedure -> paths.addAll(procedure.paths()));
     for (HttpPath path : paths) {
       int bodies = path.method().equals("GET") ? 1 : BODIES.size();
       for (boolean isTheirs : List.of(true, false)) {
@@ -153,7 +154,7 @@ class RealmIsolationTest extends TwoTenants {
   private Set<String> topics() {
     Set<String> topics = new HashSet<>(names());
     topics.add("com.shop.sold");
-    for (String topic : node.procedures().topics()) {
+    for (String topic : NodeInternals.procedures(node).topics()) {
       topics.add("starling." + topic);
       topics.add("bondy." + topic);
     }
@@ -168,7 +169,7 @@ class RealmIsolationTest extends TwoTenants {
   }
 
   private void doEverythingInTheirRealm() {
-    for (String procedure : node.procedures().names()) {
+    for (String procedure : NodeInternals.procedures(node).names()) {
       if (procedure.startsWith("starling.realm.")
           || procedure.equals("starling.listener.suspend")) { // Others end the caller's session.
         continue;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.starling.client.WampClient;
-import io.starling.distribution.testing.TestNode;
 import io.starling.gateway.testing.HttpAdmin;
 import io.starling.gateway.testing.HttpApi;
+import io.starling.node.testing.TestNode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

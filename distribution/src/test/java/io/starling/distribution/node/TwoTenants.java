@@ -12,9 +12,11 @@ import io.starling.client.WampClient;
 import io.starling.client.WampException;
 import io.starling.client.auth.Authentication;
 import io.starling.distribution.Sources;
-import io.starling.distribution.config.ConfigurationSources;
-import io.starling.distribution.config.Configurations;
 import io.starling.kafka.TestBroker;
+import io.starling.node.Node;
+import io.starling.node.NodeInternals;
+import io.starling.node.config.ConfigurationSources;
+import io.starling.node.config.Configurations;
 import io.starling.wamp.uri.MatchPolicy;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -270,7 +272,7 @@ abstract class TwoTenants {
   // ---------------------------------------------------------------------------- what there is
 
   Set<String> names() {
-    Set<String> names = new TreeSet<>(node.procedures().uris());
+    Set<String> names = new TreeSet<>(NodeInternals.procedures(node).uris());
     assertThat(names).hasSizeGreaterThan(200).contains("starling.user.list");
     names.addAll(NAMES_IN_SOURCES);
     assertThat(names).contains("wamp.session.get", "wamp.registration.match", "bondy.user.list");

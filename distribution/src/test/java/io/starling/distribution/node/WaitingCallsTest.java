@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.starling.client.RegisterRequest;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
-import io.starling.distribution.testing.TestNode;
+import io.starling.node.testing.TestNode;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.starling.client.CallRequest;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
-import io.starling.distribution.testing.TestNode;
+import io.starling.node.testing.TestNode;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -3,14 +3,14 @@ package io.starling.distribution.released;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.starling.cli.CommandRun;
+import io.starling.cli.testing.CommandRun;
 import io.starling.client.CallRequest;
 import io.starling.client.CallResult;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
-import io.starling.distribution.testing.TestNode;
 import io.starling.documents.json.Json;
 import io.starling.gateway.testing.HttpApi;
+import io.starling.node.testing.TestNode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -3,6 +3,7 @@ package io.starling.distribution.testing;
 import io.starling.client.PublishRequest;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
+import io.starling.node.testing.TestNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;

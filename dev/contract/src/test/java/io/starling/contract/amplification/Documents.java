@@ -2,9 +2,9 @@ package io.starling.contract.amplification;
 
 import io.starling.contract.amplification.Shape.Dimension;
 import io.starling.contract.node.Tenant;
-import io.starling.distribution.feature.FeatureSettings;
 import io.starling.documents.json.Json;
 import io.starling.kit.document.DocumentKind;
+import io.starling.node.config.FeatureSettings;
 import io.starling.settings.Schema;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,0 +1,100 @@
+package io.starling.node;
+
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.starling.gateway.admin.AdminApi;
+import io.starling.node.config.MetricsSettings;
+import io.starling.transport.http.HttpExchange;
+import io.starling.transport.http.HttpRoutes;
+import io.starling.wamp.text.FailureText;
+import io.starling.wamp.uri.Uri;
+import java.time.Instant;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the admin listeners serve:
+ *
+ * <ul>
+ *   <li>{@code /ping}: always 200 with {@code pong};
+ *   <li>{@code /live}: always 200, since a process that answers is alive;
+ *   <li>{@code /ready}: 200 when clients can connect, otherwise 503, with the state as text, and
+ *       with a line for each suspended listener;
+ *   <li>{@code /metrics}: for Prometheus, unless switched off.
+ * </ul>
+ */
+final class AdminRoutes {
+  private static final String PROMETHEUS = "text/plain; version=0.0.4; charset=utf-8";
+  private static final Uri NODE_STATUS = Uri.of("starling.node.status");
+
+  private AdminRoutes() {}
+
+  /**
+   * Makes the routes.
+   *
+   * @param suspended when listeners were suspended, by their names
+   * @param metrics the result of {@link #metrics}; null if metrics are switched off
+   */
+  static HttpRoutes of(
+      Readiness readiness, Map<String, Instant> suspended, HttpRoutes.@Nullable Handler metrics) {
+    HttpRoutes routes =
+        new HttpRoutes()
+            .add(
+                HttpMethod.GET,
+                "/ping",
+                exchange -> exchange.respond(HttpResponseStatus.OK, "pong\n"))
+            .add(
+                HttpMethod.GET,
+                "/live",
+                exchange -> exchange.respond(HttpResponseStatus.OK, "live\n"))
+            .add(HttpMethod.GET, "/ready", exchange -> ready(exchange, readiness, suspended));
+    if (metrics != null) {
+      routes.add(HttpMethod.GET, "/metrics", metrics);
+    }
+    return routes;
+  }
+
+  /**
+   * Returns the handler of {@code /metrics}.
+   *
+   * @param text writes the metrics, which takes longer than an event loop may
+   */
+  static HttpRoutes.Handler metrics(MetricsSettings settings, AdminApi api, Supplier<String> text) {
+    HttpRoutes.Handler open = exchange -> metrics(exchange, text);
+    return settings.requireLogin() ? api.onlyForCallersOf(NODE_STATUS, open) : open;
+  }
+
+  private static void ready(
+      HttpExchange exchange, Readiness readiness, Map<String, Instant> suspended) {
+    Readiness.State state = readiness.state();
+    StringBuilder text = new StringBuilder(state.label()).append('\n');
+    suspended.forEach(
+        (name, since) ->
+            text.append(name)
+                .append(" was suspended by an administrator at ")
+                .append(since)
+                .append('\n'));
+    exchange.respond(
+        state == Readiness.State.READY
+            ? HttpResponseStatus.OK
+            : HttpResponseStatus.SERVICE_UNAVAILABLE,
+        text.toString());
+  }
+
+  private static void metrics(HttpExchange exchange, Supplier<String> metrics) {
+    Thread.startVirtualThread(
+        () -> {
+          String text;
+          try {
+            text = metrics.get();
+          } catch (RuntimeException e) {
+            exchange.respond(
+                HttpResponseStatus.INTERNAL_SERVER_ERROR,
+                "metrics failed: " + FailureText.of(e) + "\n");
+            throw e;
+          }
+          exchange.respond(HttpResponseStatus.OK, PROMETHEUS, text);
+        });
+  }
+}

@@ -1,0 +1,110 @@
+package io.starling.node;
+
+import static io.starling.administration.Argument.number;
+import static io.starling.administration.Argument.text;
+
+import io.starling.administration.AdminCall;
+import io.starling.administration.AdminException;
+import io.starling.administration.AdminProcedure;
+import io.starling.administration.audit.AuditSearch;
+import io.starling.settings.FileTrouble;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The procedure {@code starling.audit.read}, which merges the audit logs of all nodes.
+ *
+ * <p>Threads: safe for all, except event loops.
+ */
+final class AuditProcedure {
+
+  private static final String REPORT = "node.audit";
+  private static final String WARNING = "warning";
+  private static final int ENTRIES_MAX = 100;
+  private static final int SEARCH_LENGTH_MAX = 1_000;
+
+  private final NodeReports reports;
+  private final @Nullable Path folder;
+
+  /** The folder is null if this node keeps no audit log. */
+  AuditProcedure(NodeReports reports, @Nullable Path folder) {
+    this.reports = reports;
+    this.folder = folder;
+    reports.addQuery(REPORT, this::searchHere);
+  }
+
+  AdminProcedure declaration() {
+    return AdminProcedure.ofMaster("audit.read", this::read)
+        .keywords(text("search"), text("before"), number("limit"))
+        .at("GET /audit?search&before&limit");
+  }
+
+  private Object read(AdminCall call) {
+    long limit = Math.min(call.numberKeyword("limit", ENTRIES_MAX), ENTRIES_MAX);
+    String search = Objects.requireNonNullElse(call.textKeyword("search"), "");
+    if (search.length() > SEARCH_LENGTH_MAX) {
+      throw AdminException.invalid("search: at most " + SEARCH_LENGTH_MAX + " characters");
+    }
+    Map<String, Object> query =
+        Map.of("search", search, "before", before(call).toString(), "limit", limit);
+    List<Map<Object, Object>> entries = new ArrayList<>();
+    for (Map<Object, Object> row : ClusterOverview.rows(call, reports.ask(REPORT, query))) {
+      if (row.get(WARNING) instanceof String warning) {
+        call.warn("node " + row.get("node") + " " + warning);
+      } else {
+        entries.add(row);
+      }
+    }
+    return entries.stream()
+        .sorted(Comparator.comparing(AuditProcedure::timeOf).reversed())
+        .limit(limit)
+        .toList();
+  }
+
+  private static Instant timeOf(Map<Object, Object> entry) {
+    return Instant.parse(String.valueOf(entry.get("time")));
+  }
+
+  private static Instant before(AdminCall call) {
+    String text = call.textKeyword("before");
+    try {
+      return text == null ? Instant.MAX : OffsetDateTime.parse(text).toInstant();
+    } catch (DateTimeParseException invalid) {
+      throw AdminException.invalid(
+          "before: expected a time such as 2026-11-20T10:30:00Z, found " + text);
+    }
+  }
+
+  /** Returns the entries, followed by a row with a warning if some may be missing. */
+  private Object searchHere(Map<?, ?> query) {
+    if (folder == null) {
+      return List.of(Map.of(WARNING, "keeps no audit log; see security.audit"));
+    }
+    AuditSearch search =
+        new AuditSearch(
+            String.valueOf(query.get("search")),
+            Instant.parse(String.valueOf(query.get("before"))),
+            query.get("limit") instanceof Long limit ? limit.intValue() : ENTRIES_MAX);
+    try {
+      AuditSearch.Found found = search.in(folder);
+      List<Object> rows = new ArrayList<>(found.entries());
+      if (found.isCut()) {
+        int mebibytes = AuditSearch.SCAN_BYTES >> 20;
+        rows.add(
+            Map.of(WARNING, "searched only the latest " + mebibytes + " MiB of its audit log"));
+      }
+      return rows;
+    } catch (IOException e) {
+      return List.of(Map.of(WARNING, "cannot read its audit log: " + FileTrouble.withFile(e)));
+    }
+  }
+}

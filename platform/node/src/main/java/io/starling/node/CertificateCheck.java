@@ -1,0 +1,82 @@
+package io.starling.node;
+
+import io.starling.cluster.port.ClusterSettings.Tls;
+import io.starling.node.config.EffectiveConfiguration;
+import io.starling.node.config.ListenerTls;
+import io.starling.settings.ConfigException;
+import io.starling.settings.ConfigProblem;
+import io.starling.transport.tls.ClientTrust;
+import io.starling.transport.tls.Credentials;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Reads the certificates and keys that a configuration names, as a node does when it starts. */
+public final class CertificateCheck {
+  private final EffectiveConfiguration effective;
+  private final List<ConfigProblem> problems = new ArrayList<>();
+
+  private CertificateCheck(EffectiveConfiguration effective) {
+    this.effective = effective;
+  }
+
+  /**
+   * Reads all of them.
+   *
+   * @throws ConfigException with those that a node could not start with
+   */
+  public static void require(EffectiveConfiguration effective) {
+    CertificateCheck check = new CertificateCheck(effective);
+    effective
+        .configuration()
+        .listeners()
+        .forEach(
+            (name, listener) -> {
+              ListenerTls tls = listener.tls();
+              if (tls != null && listener.enabled()) {
+                check.tryOut("listeners." + name + ".tls", () -> read(tls));
+              }
+            });
+    Tls cluster = effective.configuration().cluster().tls();
+    if (cluster != null) {
+      check.tryOut("cluster.tls", () -> read(cluster));
+    }
+    if (!check.problems.isEmpty()) {
+      throw new ConfigException(check.problems);
+    }
+  }
+
+  private static void read(ListenerTls tls) throws IOException {
+    Path certificate = tls.certificate();
+    Path key = tls.key();
+    if (certificate != null && key != null) {
+      Credentials.read(
+          certificate, key, tls.keyPassword() == null ? null : tls.keyPassword().reveal());
+    }
+    Path trust = tls.trust();
+    if (trust != null) {
+      ClientTrust.read(trust, tls.revocationList());
+    }
+  }
+
+  private static void read(Tls tls) throws IOException {
+    Credentials.read(tls.certificate(), tls.key(), null);
+    Credentials.authorities(tls.authority());
+  }
+
+  /** Reads files. */
+  @FunctionalInterface
+  private interface Reading {
+    void run() throws IOException;
+  }
+
+  private void tryOut(String key, Reading reading) {
+    try {
+      reading.run();
+    } catch (IOException wrong) {
+      problems.add(
+          new ConfigProblem(effective.origin(key), key, String.valueOf(wrong.getMessage())));
+    }
+  }
+}

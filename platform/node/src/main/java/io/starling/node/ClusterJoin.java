@@ -1,0 +1,62 @@
+package io.starling.node;
+
+import io.starling.cluster.ClusterNode;
+import io.starling.node.host.NodeException;
+import io.starling.store.StoreException;
+import io.starling.wamp.text.DurationText;
+import java.time.Duration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The wait of a starting node for the data and routes of the other members.
+ *
+ * @param needsTime is run every few seconds during the wait
+ */
+record ClusterJoin(ClusterNode cluster, Administration administration, Runnable needsTime) {
+  private static final Logger LOG = LoggerFactory.getLogger(ClusterJoin.class);
+
+  /**
+   * Receives the other members' data, applies the configured realms to it, and waits for routes.
+   *
+   * @param limit how long the cluster waits for members, for the log
+   * @throws NodeException if the cluster refuses this node
+   */
+  void run(Duration limit) {
+    try {
+      if (!cluster.awaitMembers(this::stillWaits)) {
+        String refused = cluster.status().members().getFirst().refused();
+        if (refused != null) {
+          throw new NodeException(refused);
+        }
+        LOG.atWarn()
+            .addKeyValue("waited", DurationText.of(limit))
+            .log("data from other nodes did not arrive in time; serving clients without it");
+      }
+      declare();
+      cluster.awaitRoutes(this::stillWaits);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new NodeException("interrupted while waiting for other nodes", e);
+    }
+  }
+
+  private void declare() {
+    try {
+      administration.declare();
+    } catch (StoreException notSaved) { // The other members' data is enough to serve clients.
+      LOG.atWarn()
+          .addKeyValue("error", notSaved.getMessage())
+          .log(
+              "the configured realms cannot be saved; free some disk space, then reload the"
+                  + " configuration");
+    }
+  }
+
+  private void stillWaits(String awaited) {
+    LOG.atInfo()
+        .addKeyValue("from", awaited)
+        .log("waiting for data from other nodes before accepting clients");
+    needsTime.run();
+  }
+}

@@ -1,0 +1,145 @@
+package io.starling.node;
+
+import java.time.Duration;
+import java.util.function.LongSupplier;
+
+/**
+ * How a node stops without cutting anybody off:
+ *
+ * <ol>
+ *   <li>it is ready no more, so that load balancers send nobody;
+ *   <li>it accepts no connections;
+ *   <li>clients that support a handover open a session on another node, while their old sessions
+ *       still serve calls;
+ *   <li>it tells the other nodes to send no more calls;
+ *   <li>sessions that are at rest end, at most {@value #BATCH} at a time, so that not all clients
+ *       come back to the other nodes in one instant; those with calls in flight follow as soon as
+ *       these are answered, or when the time is over;
+ *   <li>sessions that never rest are refused new calls: soon when they pause between two, and in
+ *       the second half of that time in any case;
+ *   <li>the sessions that are left end, while other nodes still hear of it;
+ *   <li>everything is closed.
+ * </ol>
+ *
+ * <p>Threads: belongs to one thread, which it blocks.
+ */
+final class Drain {
+  /** The most sessions that end at a time. */
+  static final int BATCH = 1_000;
+
+  /** The time from one batch to the next, if it does not take longer. */
+  static final Duration PAUSE = Duration.ofMillis(20);
+
+  /** The time that sessions without long calls have to come to rest by themselves. */
+  static final Duration RESTLESS_MAX = Duration.ofSeconds(2);
+
+  /** The longest wait for a handover, which is how long a client tries to reach one node. */
+  static final Duration HANDOVER_MAX = Duration.ofSeconds(10);
+
+  private final Target target;
+  private final LongSupplier clock;
+
+  /** What a drain stops. */
+  interface Target {
+    /** Tells everybody who asks that the node is ready no more. */
+    void becomeUnready();
+
+    /** Closes the listeners for clients. */
+    void stopAccepting();
+
+    /**
+     * Asks clients to move to another node.
+     *
+     * @param most the maximum number of clients to ask now
+     * @return the number of clients that can move and have not yet
+     */
+    int handOver(int most);
+
+    /** Tells the other nodes to send no more calls, and stops the features' own work. */
+    void leave();
+
+    /**
+     * Ends sessions that are at rest.
+     *
+     * @param most at most so many
+     * @return how many sessions are open then
+     */
+    int partFromIdle(int most);
+
+    /**
+     * Refuses new calls, so that the sessions that are left come to rest.
+     *
+     * @param evenInCall also of sessions that have calls in flight now
+     */
+    void comeToRest(boolean evenInCall);
+
+    /** Returns the number of sessions with calls in flight. */
+    int inCall();
+
+    /** Waits until no session is open, at most for a time. */
+    void awaitNobody(Duration most) throws InterruptedException;
+
+    /** Ends all sessions, and answers the calls that are left. */
+    void partFromAll();
+
+    /** Closes all connections and threads. */
+    void close();
+  }
+
+  /**
+   * Makes a drain.
+   *
+   * @param clock the time in nanoseconds
+   */
+  Drain(Target target, LongSupplier clock) {
+    this.target = target;
+    this.clock = clock;
+  }
+
+  /**
+   * Stops the node.
+   *
+   * @param patience how long calls in flight may take to end
+   * @return the number of sessions whose calls in flight did not end
+   */
+  int run(Duration patience) {
+    target.becomeUnready();
+    target.stopAccepting();
+    long begin = clock.getAsLong();
+    int cut = 0;
+    try {
+      awaitHandover(begin, Math.min(patience.toNanos() / 2, HANDOVER_MAX.toNanos()));
+      cut = awaitRest(begin, patience);
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+    target.partFromAll();
+    target.close();
+    return cut;
+  }
+
+  private void awaitHandover(long begin, long limitNanos) throws InterruptedException {
+    try {
+      while (clock.getAsLong() - begin < limitNanos && target.handOver(BATCH) > 0) {
+        target.awaitNobody(PAUSE);
+      }
+    } finally {
+      target.leave();
+    }
+  }
+
+  private int awaitRest(long begin, Duration patience) throws InterruptedException {
+    long next = clock.getAsLong() + PAUSE.toNanos();
+    int left = target.partFromIdle(BATCH);
+    while (left > 0 && clock.getAsLong() - begin < patience.toNanos()) {
+      target.awaitNobody(Duration.ofNanos(Math.max(0, next - clock.getAsLong())));
+      next = clock.getAsLong() + PAUSE.toNanos();
+      boolean isLate = clock.getAsLong() - begin >= patience.toNanos() / 2;
+      if (isLate || clock.getAsLong() - begin >= RESTLESS_MAX.toNanos()) {
+        target.comeToRest(isLate);
+      }
+      left = target.partFromIdle(BATCH);
+    }
+    return left == 0 ? 0 : target.inCall();
+  }
+}

@@ -1,0 +1,84 @@
+package io.starling.node;
+
+import io.starling.kit.Condition;
+import io.starling.kit.http.IssuerClient;
+import io.starling.node.config.Configuration;
+import io.starling.router.Router;
+import io.starling.router.port.Authenticator;
+import io.starling.router.port.Origin;
+import io.starling.security.authentication.CookieLogins;
+import io.starling.security.authentication.LoginServices;
+import io.starling.security.authentication.NodeLogins;
+import io.starling.security.authentication.RealmAuthenticator;
+import io.starling.security.authorization.Enforcement;
+import io.starling.security.oauth.Issuers;
+import java.time.Clock;
+
+/**
+ * How a node authenticates clients: its authenticator, and the client for token issuers.
+ *
+ * <p>Threads: created and closed by the thread that starts the node.
+ */
+final class Logins implements AutoCloseable {
+  private final NodeLogins internal = new NodeLogins();
+  private final Administration administration;
+  private final IssuerClient issuerClient;
+  private final Issuers issuers;
+  private final RealmAuthenticator authenticator;
+
+  /** Takes over the issuer client, and closes it in {@link #close}. */
+  Logins(Configuration configuration, Administration administration, IssuerClient issuerClient) {
+    this.administration = administration;
+    this.issuerClient = issuerClient;
+    this.issuers = new Issuers(configuration.security().oauth2(), issuerClient);
+    this.authenticator =
+        new RealmAuthenticator(
+            administration.directory(),
+            configuration.security().authentication(),
+            Clock.systemUTC(),
+            administration.loginSecret(),
+            new LoginServices(
+                administration.recordUpgrade(),
+                administration.tickets(),
+                issuers,
+                administration.revokedTokens()),
+            System::nanoTime);
+    authenticator.setListeners(Wiring.listenerPolicies(configuration));
+  }
+
+  RealmAuthenticator authenticator() {
+    return authenticator;
+  }
+
+  /** Returns the router's authenticator, which also admits the node and the bootstrap token. */
+  Authenticator port() {
+    return internal.guard(administration.bootstrap().guard(authenticator));
+  }
+
+  /** Returns the origin of the node's own clients, which need no credentials. */
+  Origin origin() {
+    return internal.origin();
+  }
+
+  /** Returns the alarm condition for unreachable token issuers. */
+  Condition condition() {
+    return new Condition("issuer_away", Condition.Severity.WARNING, issuers::away);
+  }
+
+  /** Connects the authenticator to a router, and ends sessions whose login is no longer valid. */
+  void serve(Router router, CookieLogins cookies) {
+    authenticator.callBy(router::call);
+    authenticator.acceptCookies(cookies);
+    router.tellRefusedLogins(authenticator.refused()::views);
+    Enforcement enforcement = new Enforcement(administration.directory(), router);
+    administration.directory().onChange(enforcement);
+    enforcement.follow(administration.tickets());
+    enforcement.follow(administration.revokedTokens());
+  }
+
+  @Override
+  public void close() {
+    authenticator.close();
+    issuerClient.close();
+  }
+}

@@ -1,0 +1,105 @@
+package io.starling.node;
+
+import io.starling.cluster.port.ClusterMember;
+import io.starling.cluster.port.MemberListener;
+import io.starling.cluster.port.Workers;
+import io.starling.kit.assignment.LiveNodes;
+import io.starling.router.Router;
+import io.starling.wamp.message.ValuePayload;
+import io.starling.wamp.uri.Uri;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import java.util.function.ObjIntConsumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Tells what becomes of the members of the cluster: in the log of each node, and to subscribers in
+ * the master realm once for all.
+ *
+ * <p>Threads: safe for all.
+ */
+final class MemberNews implements MemberListener {
+  private static final Logger LOG = LoggerFactory.getLogger(MemberNews.class);
+  private static final Uri UP = Uri.of("starling.cluster.member_up");
+  private static final Uri DOWN = Uri.of("starling.cluster.member_down");
+
+  private final Uri masterRealm;
+  private final CompletableFuture<Router> router = new CompletableFuture<>();
+  private final CompletableFuture<String> excluded = new CompletableFuture<>();
+
+  private final List<Consumer<LiveNodes>> followers = new ArrayList<>();
+  private final List<ObjIntConsumer<String>> linkListeners = new CopyOnWriteArrayList<>();
+  private volatile LiveNodes live;
+
+  MemberNews(Uri masterRealm, String node) {
+    this.masterRealm = masterRealm;
+    this.live = LiveNodes.of(Set.of(node));
+  }
+
+  LiveNodes live() {
+    return live;
+  }
+
+  /** Passes the live nodes to a follower, now and after each change. */
+  synchronized void follow(Consumer<LiveNodes> follower) {
+    followers.add(follower);
+    follower.accept(live);
+  }
+
+  @Override
+  public synchronized void workersChanged(Workers workers) {
+    live = new LiveNodes(workers.all(), workers.leaving(), workers.legacy());
+    followers.forEach(follower -> follower.accept(live));
+  }
+
+  void onLink(ObjIntConsumer<String> listener) {
+    linkListeners.add(listener);
+  }
+
+  @Override
+  public void linked(String node, int protocol) {
+    linkListeners.forEach(listener -> listener.accept(node, protocol));
+  }
+
+  /** Publishes events from now on: what a node finds when it joins is no news to the others. */
+  void publishBy(Router made) {
+    router.complete(made);
+  }
+
+  /** Completes with the reason when this node cannot stay in the cluster. */
+  CompletableFuture<String> excluded() {
+    return excluded;
+  }
+
+  @Override
+  public void changed(Change change, ClusterMember member, boolean isForAll) {
+    LOG.atInfo()
+        .addKeyValue("node", member.name())
+        .addKeyValue("id", member.id())
+        .log(
+            switch (change) {
+              case UP -> "a cluster member is up";
+              case DOWN -> "a cluster member is down";
+              case GONE -> "a member has left the cluster";
+            });
+    Router present = router.getNow(null);
+    if (isForAll && change != Change.GONE && present != null) {
+      present.publish(
+          masterRealm,
+          change == Change.UP ? UP : DOWN,
+          new ValuePayload(List.of(member.name()), Map.of("id", member.id().toString())));
+    }
+  }
+
+  @Override
+  public void excluded(String reason) {
+    LOG.atWarn().addKeyValue("reason", reason).log("this node has to stop");
+    excluded.complete(reason);
+  }
+}

@@ -1,0 +1,244 @@
+package io.starling.node;
+
+import io.netty.channel.EventLoop;
+import io.starling.administration.HistoryReader;
+import io.starling.gateway.api.GatewaySettings;
+import io.starling.kit.Extensions;
+import io.starling.kit.Feature;
+import io.starling.kit.FeatureContext;
+import io.starling.kit.FeatureProvider;
+import io.starling.kit.assignment.LiveNodes;
+import io.starling.kit.http.OutboundPolicy;
+import io.starling.kit.report.Losses;
+import io.starling.kit.report.NodeAnswers;
+import io.starling.kit.secret.NamedSecrets;
+import io.starling.kit.session.ActingSession;
+import io.starling.kit.session.Door;
+import io.starling.node.config.Configuration;
+import io.starling.node.config.ListenerSettings;
+import io.starling.router.port.OperatorEvents;
+import io.starling.router.port.Origin;
+import io.starling.router.port.ValueMemory;
+import io.starling.security.authentication.LoginSecret;
+import io.starling.security.directory.SecurityDirectory;
+import io.starling.security.oauth.OAuthSettings;
+import io.starling.security.oauth.RevokedTokens;
+import io.starling.security.sealing.JournalSealing;
+import io.starling.security.ticket.Tickets;
+import io.starling.security.token.SecretStore;
+import io.starling.store.log.JournalKeys;
+import io.starling.transport.LocalClient;
+import io.starling.wamp.uri.Uri;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.ObjIntConsumer;
+import java.util.function.Supplier;
+
+/**
+ * What the features of a node work with.
+ *
+ * @param members knows the nodes that are up
+ * @param connector makes clients of the router, once the node has started
+ * @param loops gives event loops for connections to other servers, once the node has started
+ * @param origin of clients that need no proof of who they are
+ * @param values the memory for what is in requests and answers
+ * @param data the folder for what the node keeps on disk
+ * @param version of this software
+ * @param features the features that are open so far
+ * @param opened the features by provider, including those that {@link #feature} has opened early
+ */
+record NodeContext(
+    Configuration configuration,
+    Administration administration,
+    MemberNews members,
+    ActingSession.Connector connector,
+    Supplier<EventLoop> loops,
+    OutboundPolicy outbound,
+    Origin origin,
+    ValueMemory values,
+    NamedSecrets namedSecrets,
+    Path data,
+    String version,
+    Losses losses,
+    NodeReports reports,
+    OperatorEvents operatorEvents,
+    Features features,
+    Map<FeatureProvider<?>, Feature> opened)
+    implements FeatureContext {
+
+  /** Opens all installed features, and adds them to {@link #features}. */
+  void openFeatures() {
+    configuration.features().providers().forEach(provider -> features.add(open(provider)));
+  }
+
+  @Override
+  public NodeAnswers ask(String report) {
+    return reports.ask(report);
+  }
+
+  @Override
+  public Function<Map<String, Object>, NodeAnswers> addQuery(
+      String name, Function<Map<?, ?>, Object> report) {
+    reports.addQuery(name, report);
+    return query -> reports.ask(name, query);
+  }
+
+  private Feature open(FeatureProvider<?> provider) {
+    Feature feature = opened.get(provider);
+    if (feature == null) {
+      feature = configuration.features().open(provider, this);
+      opened.put(provider, feature);
+    }
+    return feature;
+  }
+
+  @Override
+  public Feature feature(Class<? extends FeatureProvider<?>> provider) {
+    List<FeatureProvider<?>> all = configuration.features().providers();
+    return open(all.stream().filter(provider::isInstance).findAny().orElseThrow());
+  }
+
+  @Override
+  public Extensions extensions() {
+    return features.extensions();
+  }
+
+  @Override
+  public List<HistoryReader> historyReaders(Uri realm) {
+    return features.historyReaders(realm);
+  }
+
+  @Override
+  public List<String> callersOf(Uri realm, Set<Uri> procedures) {
+    return features.documents().stream()
+        .flatMap(store -> store.callersOf(realm, procedures).stream())
+        .sorted()
+        .toList();
+  }
+
+  @Override
+  public void calleesChanged(Uri realm, Set<Uri> procedures) {
+    features.documents().stream().forEach(store -> store.calleesChanged(realm, procedures));
+  }
+
+  @Override
+  public void historyReadersChanged(Uri realm) {
+    features.historyReadersChanged(realm);
+  }
+
+  /** The gateway's limits on users and logins apply to every HTTP endpoint. */
+  @Override
+  public Door newDoor() {
+    return configuration.features().of(GatewaySettings.class).door(this);
+  }
+
+  @Override
+  public List<String> reservedPaths() {
+    return Wiring.reservedPaths(configuration);
+  }
+
+  @Override
+  public boolean serves(String listenerType) {
+    boolean isMqtt = listenerType.equals(ListenerSettings.Type.MQTT.toString());
+    return configuration.listeners().values().stream()
+        .anyMatch(
+            listener ->
+                listener.type().toString().equals(listenerType)
+                    || (isMqtt && listener.mqtt().realm() != null));
+  }
+
+  @Override
+  public String name() {
+    return configuration.node().name();
+  }
+
+  @Override
+  public String zone() {
+    return Objects.requireNonNullElse(configuration.cluster().zone(), "");
+  }
+
+  @Override
+  public Set<String> nodes() {
+    return members.live().all();
+  }
+
+  @Override
+  public Set<String> memberNames() {
+    return reports.memberNames();
+  }
+
+  @Override
+  public void followNodes(Consumer<LiveNodes> follower) {
+    members.follow(follower);
+  }
+
+  @Override
+  public void onLink(ObjIntConsumer<String> listener) {
+    members.onLink(listener);
+  }
+
+  @Override
+  public Uri masterRealm() {
+    return administration.masterRealm();
+  }
+
+  @Override
+  public SecurityDirectory directory() {
+    return administration.directory();
+  }
+
+  @Override
+  public SecretStore secrets() {
+    return administration.secrets();
+  }
+
+  @Override
+  public JournalKeys journalKeys() {
+    return new JournalSealing(configuration.store().keyRing());
+  }
+
+  @Override
+  public LoginSecret loginSecret() {
+    return administration.loginSecret();
+  }
+
+  @Override
+  public Tickets tickets() {
+    return administration.tickets();
+  }
+
+  @Override
+  public OAuthSettings issuerSettings() {
+    return configuration.security().oauth2();
+  }
+
+  @Override
+  public RevokedTokens revokedTokens() {
+    return administration.revokedTokens();
+  }
+
+  @Override
+  public Map<?, ?> description(Uri realm, Uri procedure) {
+    return administration.description(realm, procedure);
+  }
+
+  @Override
+  public LocalClient connect(Origin from, LocalClient.Receiver receiver) {
+    return connector.connect(from, receiver);
+  }
+
+  @Override
+  public EventLoop loop() {
+    return loops.get();
+  }
+
+  @Override
+  public int messageSize() {
+    return configuration.limits().messages().messageSize().toIntBytes();
+  }
+}

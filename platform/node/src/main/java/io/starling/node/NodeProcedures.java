@@ -1,0 +1,50 @@
+package io.starling.node;
+
+import static io.starling.administration.AdminProcedure.ofMaster;
+import static io.starling.administration.Argument.number;
+import static io.starling.administration.Argument.object;
+
+import io.starling.administration.AdminCall;
+import io.starling.administration.AdminException;
+import io.starling.administration.AdminProcedure;
+import io.starling.node.host.Logging;
+import io.starling.node.monitoring.LastHour;
+import io.starling.settings.ConfigException;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/**
+ * The procedures {@code starling.node.*}, {@code starling.alarm.*} and {@code starling.log.*}.
+ *
+ * @param status tells how the node is
+ */
+record NodeProcedures(
+    Supplier<Map<String, Object>> status, LastHour lastHour, ClusterHealth health, Reload reload) {
+
+  /** Returns the procedures. */
+  List<AdminProcedure> all() {
+    return List.of(
+        ofMaster("node.status", _ -> health.status(status)).at("GET /status"),
+        ofMaster("node.last_hour", call -> lastHour.behind(call.numberKeyword("after", 0)))
+            .keywords(number("after"))
+            .at("GET /status/last_hour?after"),
+        ofMaster("alarm.list", health::alarms).at("GET /alarms"),
+        ofMaster("node.reload", _ -> reloaded()).at("POST /reload"),
+        ofMaster("log.levels", _ -> Logging.levels()).at("GET /log"),
+        ofMaster("log.set_levels", this::setLevels, object("levels")).at("PUT /log"));
+  }
+
+  private Object reloaded() {
+    try {
+      return reload.run();
+    } catch (ConfigException e) {
+      throw AdminException.invalid("nothing was changed: " + e.getMessage());
+    }
+  }
+
+  private Object setLevels(AdminCall call) {
+    Logging.setLevels(call.dict(0));
+    return Logging.levels();
+  }
+}

@@ -1,0 +1,119 @@
+package io.starling.node;
+
+import io.starling.administration.MetaApi;
+import io.starling.cluster.port.ClusterMember;
+import io.starling.documents.json.Json;
+import io.starling.kit.report.NodeAnswers;
+import io.starling.router.port.CallOutcome;
+import io.starling.router.port.Reporter;
+import io.starling.wamp.uri.Uri;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Serves this node's reports to other nodes, and collects theirs.
+ *
+ * <p>Threads: safe for all.
+ */
+final class NodeReports implements Reporter {
+
+  private static final Uri REPORT = Uri.of("starling.nodes.report");
+
+  private final String node;
+  private final Uri masterRealm;
+  private final MetaApi allNodes;
+  private final Supplier<List<ClusterMember>> members;
+  private final Map<String, Function<Map<?, ?>, Object>> reports = new ConcurrentHashMap<>();
+
+  NodeReports(
+      String node, Uri masterRealm, MetaApi allNodes, Supplier<List<ClusterMember>> members) {
+    this.node = node;
+    this.masterRealm = masterRealm;
+    this.allNodes = allNodes;
+    this.members = members;
+  }
+
+  void add(Map<String, Supplier<Object>> added) {
+    added.forEach((name, report) -> addQuery(name, _ -> report.get()));
+  }
+
+  /** Adds a report that takes parameters; see {@link #ask(String, Map)}. */
+  void addQuery(String name, Function<Map<?, ?>, Object> report) {
+    reports.put(name, report);
+  }
+
+  /** A request is a report's name, optionally followed by a space and a JSON object. */
+  private @Nullable Supplier<Object> find(String request) {
+    String[] parts = request.split(" ", 2);
+    Function<Map<?, ?>, Object> report = reports.get(parts[0]);
+    return report == null
+        ? null
+        : () ->
+            report.apply(
+                parts.length > 1 && Json.read(parts[1]) instanceof Map<?, ?> query
+                    ? query
+                    : Map.of());
+  }
+
+  @Override
+  public @Nullable CompletionStage<Object> report(String name) {
+    Supplier<Object> report = find(name);
+    return report == null
+        ? null
+        : CompletableFuture.supplyAsync(report, Thread::startVirtualThread);
+  }
+
+  /** Collects a report with parameters, which must be JSON values. */
+  NodeAnswers ask(String name, Map<String, Object> query) {
+    return ask(name + " " + Json.write(query));
+  }
+
+  /** Collects a report from all nodes, including this one. It blocks. */
+  NodeAnswers ask(String name) {
+    CallOutcome outcome = allNodes.call(masterRealm, REPORT, List.of(), Map.of("name", name));
+    if (outcome instanceof CallOutcome.Failure
+        || !(outcome.args().getFirst() instanceof Map<?, ?> others)) {
+      throw new IllegalStateException("the report " + name + " cannot be collected: " + outcome);
+    }
+    Map<String, Object> byNode = new TreeMap<>();
+    others.forEach((other, report) -> byNode.put(String.valueOf(other), report));
+    byNode.put(node, Objects.requireNonNull(find(name), name).get());
+    List<String> silent =
+        names(outcome, "unreachable").stream().filter(other -> !byNode.containsKey(other)).toList();
+    List<String> outdated = names(outcome, "outdated");
+    List<String> offline =
+        members.get().stream()
+            .map(ClusterMember::name)
+            .filter(
+                member ->
+                    !byNode.containsKey(member)
+                        && !silent.contains(member)
+                        && !outdated.contains(member))
+            .sorted()
+            .toList();
+    return new NodeAnswers(byNode, silent, outdated, offline);
+  }
+
+  /** Returns the names of this node and of all other members. */
+  Set<String> memberNames() {
+    Set<String> names = new HashSet<>(Set.of(node));
+    members.get().forEach(member -> names.add(member.name()));
+    return names;
+  }
+
+  private static List<String> names(CallOutcome outcome, String keyword) {
+    return outcome.kwargs().get(keyword) instanceof List<?> names
+        ? names.stream().map(String::valueOf).sorted().toList()
+        : List.of();
+  }
+}

@@ -1,0 +1,59 @@
+package io.starling.node;
+
+import java.util.Locale;
+import java.util.function.BooleanSupplier;
+
+/** How far the life of a node has come. Threads: safe for all. */
+final class Readiness {
+  private State state = State.STARTING;
+  private BooleanSupplier hasRoutes = () -> true;
+  private BooleanSupplier isSuspended = () -> false;
+
+  /** A part of a node's life. */
+  enum State {
+    /** Not all listeners are open. */
+    STARTING,
+    /** Clients can connect, but the routes of other nodes are not all here. */
+    JOINING,
+    /** Clients can connect, and find what they would find elsewhere. */
+    READY,
+    /** An administrator has the node take no new clients; those that are connected stay. */
+    SUSPENDED,
+    /** The node is about to stop. */
+    DRAINING;
+
+    /** Returns the name for people and probes. */
+    String label() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  synchronized State state() {
+    if (state == State.JOINING && hasRoutes.getAsBoolean()) {
+      state = State.READY;
+    }
+    return state == State.READY && isSuspended.getAsBoolean() ? State.SUSPENDED : state;
+  }
+
+  /**
+   * The listeners are open. The node is ready as soon as it has the routes of the others once; it
+   * stays so when there are more nodes later.
+   *
+   * @param suspended whether it takes no new clients for a while
+   */
+  synchronized void open(BooleanSupplier hasRoutesOfOthers, BooleanSupplier suspended) {
+    hasRoutes = hasRoutesOfOthers;
+    isSuspended = suspended;
+    state = State.JOINING;
+  }
+
+  /** The node is about to stop. */
+  synchronized void drain() {
+    state = State.DRAINING;
+  }
+
+  /** Returns whether the node serves clients. */
+  synchronized boolean isOpen() {
+    return state == State.JOINING || state == State.READY;
+  }
+}

@@ -1,0 +1,111 @@
+package io.starling.node;
+
+import io.starling.kit.Condition;
+import io.starling.node.config.Configuration;
+import io.starling.node.config.EffectiveConfiguration;
+import io.starling.node.host.Logging;
+import io.starling.settings.ConfigException;
+import io.starling.settings.ConfigProblem;
+import io.starling.settings.binding.Differences;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Takes up what has changed in the configuration while a node runs: realms, log settings and
+ * certificates. Of the rest it tells what waits for the next start.
+ *
+ * <p>Threads: safe for all; one reload happens at a time.
+ */
+final class Reload {
+  private static final Logger LOG = LoggerFactory.getLogger(Reload.class);
+  private static final String LOG_SECTION = "log";
+
+  private final Configuration running;
+  private final Runnable certificates;
+  private final Consumer<Configuration> changes;
+  private Supplier<@Nullable EffectiveConfiguration> source = () -> null;
+  private volatile List<ConfigProblem> mistakes;
+  private final Supplier<Map<String, String>> startedSections;
+  private Supplier<Map<String, String>> latestSections;
+  private List<String> restart = List.of();
+
+  /**
+   * Makes one.
+   *
+   * @param running without the realms
+   * @param started the configuration that the node started with
+   * @param certificates reads those of all listeners again
+   * @param changes takes up what else may change while the node runs
+   */
+  Reload(
+      Configuration running,
+      EffectiveConfiguration started,
+      Runnable certificates,
+      Consumer<Configuration> changes) {
+    this.running = running;
+    this.mistakes = started.mistakes();
+    this.startedSections = started.sections();
+    this.latestSections = startedSections;
+    this.certificates = certificates;
+    this.changes = changes;
+  }
+
+  /** Returns the alarm for mistakes in the configuration that was read last. */
+  Condition condition() {
+    return new Condition(
+        "config_mistake",
+        Condition.Severity.WARNING,
+        () ->
+            mistakes.stream()
+                .collect(Collectors.toMap(ConfigProblem::key, ConfigProblem::toString)));
+  }
+
+  /** Returns the sections that are in effect, and the changed keys that need a restart. */
+  synchronized Map<String, Object> describe() {
+    Map<String, String> sections = startedSections.get();
+    sections.put(LOG_SECTION, latestSections.get().get(LOG_SECTION));
+    return Map.of("yaml", String.join("", sections.values()), "restart", restart);
+  }
+
+  /** Says where the configuration is read again; before that only certificates are. */
+  synchronized void from(Supplier<@Nullable EffectiveConfiguration> written) {
+    source = written;
+  }
+
+  /**
+   * Reloads.
+   *
+   * @return {@code restart}: the keys whose new values count after a restart
+   * @throws ConfigException when the configuration is wrong; then all stays as it was
+   */
+  synchronized Map<String, Object> run() {
+    EffectiveConfiguration loaded = source.get();
+    certificates.run();
+    if (loaded == null) {
+      return Map.of("restart", List.of());
+    }
+    Configuration written = loaded.configuration();
+    Logging.apply(written.log());
+    changes.accept(written);
+    mistakes = loaded.mistakes();
+    latestSections = loaded.sections();
+    restart =
+        Differences.between(running, written.withoutRealms()).stream()
+            .filter(key -> !key.startsWith(LOG_SECTION + "."))
+            .toList();
+    if (restart.isEmpty()) {
+      LOG.atInfo().log("the configuration was reloaded");
+    } else {
+      LOG.atWarn()
+          .addKeyValue("keys", restart)
+          .log("the configuration was reloaded; some keys require a restart");
+    }
+    return Map.of("restart", restart);
+  }
+}

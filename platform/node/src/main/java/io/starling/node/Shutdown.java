@@ -1,0 +1,105 @@
+package io.starling.node;
+
+import io.starling.cluster.ClusterNode;
+import io.starling.router.port.DisconnectMode;
+import io.starling.transport.NettyTransport;
+import java.time.Duration;
+
+/**
+ * Applies the steps of a {@link Drain} to a node's parts, and closes them.
+ *
+ * <p>Threads: belongs to the thread that stops the node.
+ */
+final class Shutdown implements Drain.Target {
+  private final NodeParts node;
+  private final NodeMonitoring monitoring;
+  private final NettyTransport transport;
+  private final DisconnectMode parting;
+
+  /** When the last clients were told to leave, in nanoseconds. */
+  private long parted;
+
+  Shutdown(NodeParts node, NodeMonitoring monitoring) {
+    this.node = node;
+    this.monitoring = monitoring;
+    this.transport = node.transport();
+    this.parting =
+        node.configuration().limits().drainGoodbye()
+            ? DisconnectMode.GOODBYE
+            : DisconnectMode.HANG_UP;
+  }
+
+  @Override
+  public void becomeUnready() {
+    node.readiness().drain();
+  }
+
+  @Override
+  public void stopAccepting() {
+    node.listeners().stopAccepting();
+  }
+
+  @Override
+  public int handOver(int most) {
+    return transport.handOver(most);
+  }
+
+  @Override
+  public void leave() {
+    ClusterNode cluster = node.cluster();
+    if (cluster != null) {
+      cluster.leave();
+    }
+    node.features().stop();
+  }
+
+  @Override
+  public int partFromIdle(int most) {
+    return transport.partFromIdle(most, parting);
+  }
+
+  @Override
+  public void comeToRest(boolean evenInCall) {
+    transport.comeToRest(evenInCall);
+  }
+
+  @Override
+  public int inCall() {
+    return transport.sessionsInCall();
+  }
+
+  @Override
+  public void partFromAll() {
+    transport.partFromAll(parting);
+    parted = System.nanoTime();
+  }
+
+  @Override
+  public void awaitNobody(Duration most) throws InterruptedException {
+    transport.awaitNoSessions(most);
+  }
+
+  @Override
+  public void close() {
+    closeParts(parted + node.configuration().limits().routing().goodbyeTimeout().toNanos());
+  }
+
+  /**
+   * Closes all parts, in the reverse order of their start.
+   *
+   * @param deadline the {@link System#nanoTime} until which clients can answer the GOODBYE
+   */
+  void closeParts(long deadline) {
+    monitoring.stop();
+    node.features().close();
+    ClusterNode cluster = node.cluster();
+    if (cluster != null) {
+      cluster.close();
+    }
+    transport.close(Duration.ofNanos(Math.max(0, deadline - System.nanoTime())), parting);
+    node.features().closeStorage();
+    monitoring.close();
+    node.logins().close();
+    node.administration().close();
+  }
+}

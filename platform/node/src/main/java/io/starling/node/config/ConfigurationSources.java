@@ -1,0 +1,78 @@
+package io.starling.node.config;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a configuration is loaded from, the weakest first.
+ *
+ * @param file null for development mode
+ * @param environment variables, of which those with the prefix {@code STARLING__} count
+ * @param settings the values of {@code --set}: {@code key.path=value}
+ * @param node null unless this is one of several nodes in development mode
+ * @param portOffset what is added to all default ports
+ * @param strict whether an unknown key of a realm is an error, not a warning
+ * @param firstUser who can join a node in a container that has no realm; null for nobody
+ */
+public record ConfigurationSources(
+    @Nullable Path file,
+    Map<String, String> environment,
+    List<String> settings,
+    @Nullable DevelopmentNode node,
+    int portOffset,
+    boolean strict,
+    @Nullable FirstUser firstUser) {
+
+  public ConfigurationSources {
+    environment = Map.copyOf(environment);
+    settings = List.copyOf(settings);
+  }
+
+  /** Returns nothing but defaults: development mode. */
+  public static ConfigurationSources none() {
+    return new ConfigurationSources(null, Map.of(), List.of(), null, 0, false, null);
+  }
+
+  /** Returns these sources with {@code file}. */
+  public ConfigurationSources withFile(@Nullable Path file) {
+    return new ConfigurationSources(
+        file, environment, settings, node, portOffset, strict, firstUser);
+  }
+
+  /** Returns these sources with {@code environment}, usually {@code System.getenv()}. */
+  public ConfigurationSources withEnvironment(Map<String, String> environment) {
+    return new ConfigurationSources(
+        file, environment, settings, node, portOffset, strict, firstUser);
+  }
+
+  /** Returns these sources with {@code settings}. */
+  public ConfigurationSources withSettings(List<String> settings) {
+    return new ConfigurationSources(
+        file, environment, settings, node, portOffset, strict, firstUser);
+  }
+
+  /** Returns these sources for one of several nodes in development mode. */
+  public ConfigurationSources withNode(@Nullable DevelopmentNode node) {
+    return new ConfigurationSources(
+        file, environment, settings, node, portOffset, strict, firstUser);
+  }
+
+  /** Returns these sources with other default ports, each by so much higher. */
+  public ConfigurationSources withPortOffset(int portOffset) {
+    return new ConfigurationSources(
+        file, environment, settings, node, portOffset, strict, firstUser);
+  }
+
+  /** Returns these sources, for a check that takes unknown realm keys for errors. */
+  public ConfigurationSources withStrictCheck() {
+    return new ConfigurationSources(file, environment, settings, node, portOffset, true, firstUser);
+  }
+
+  /** Returns these sources, with somebody who can join a node in a container that has no realm. */
+  public ConfigurationSources withFirstUser(FirstUser firstUser) {
+    return new ConfigurationSources(
+        file, environment, settings, node, portOffset, strict, firstUser);
+  }
+}

@@ -1,0 +1,84 @@
+package io.starling.node.config;
+
+import io.starling.settings.ConfigException;
+import io.starling.settings.HomePath;
+import io.starling.settings.binding.Layers;
+import java.nio.file.Path;
+
+/**
+ * Loads configurations: embedded defaults, under the file, under the environment, under {@code
+ * --set}.
+ *
+ * <pre>{@code
+ * EffectiveConfiguration effective =
+ *     Configurations.load(
+ *         ConfigurationSources.none()
+ *             .withFile(Path.of("starling.yaml"))
+ *             .withEnvironment(System.getenv())
+ *             .withSettings(List.of("listeners.http.bind=127.0.0.1:0")));
+ * }</pre>
+ */
+public final class Configurations {
+  private static final String ENVIRONMENT_PREFIX = "STARLING__";
+
+  private Configurations() {}
+
+  /**
+   * Loads what {@code sources} name. Without a file this is development mode: loopback listeners
+   * and the realm {@code realm1}.
+   *
+   * @throws ConfigException with everything that is wrong, one line for each problem
+   */
+  public static EffectiveConfiguration load(ConfigurationSources sources) {
+    Layers layers = new Layers(sources.strict());
+    Path file = sources.file();
+    if (file != null) {
+      layers.file(file);
+    }
+    return bind(
+        layers.environment(ENVIRONMENT_PREFIX, sources.environment()).settings(sources.settings()),
+        HostEnvironment.of(sources.environment(), file != null),
+        sources);
+  }
+
+  /**
+   * Loads the text of a file.
+   *
+   * @param name what the file is called in messages
+   * @throws ConfigException with everything that is wrong
+   */
+  public static EffectiveConfiguration parse(String name, String yaml) {
+    return bind(
+        new Layers(false).document(name, yaml),
+        HostEnvironment.SERVER,
+        ConfigurationSources.none());
+  }
+
+  private static EffectiveConfiguration bind(
+      Layers layers, HostEnvironment hostEnvironment, ConfigurationSources sources) {
+    EmbeddedDefaults.addTo(layers, hostEnvironment, sources.node(), sources.portOffset());
+    String realmsFile = layers.textAt("security.realms-file");
+    if (realmsFile != null) {
+      layers.joinItems("realms", "uri", HomePath.of(realmsFile));
+    }
+    FirstUser firstUser = null;
+    if (hostEnvironment == HostEnvironment.CONTAINER
+        && realmsFile == null
+        && !layers.has("realms")) {
+      firstUser = sources.firstUser();
+      if (firstUser != null) {
+        layers.defaults(firstUser.realm());
+      }
+    }
+    EffectiveConfiguration loaded =
+        new EffectiveConfiguration(
+            layers.checkRealms("realms").bind(Configuration.class),
+            hostEnvironment,
+            firstUser,
+            sources.environment());
+    if (sources.strict() && !loaded.unknownInRealms().isEmpty()) {
+      throw new ConfigException(loaded.unknownInRealms());
+    }
+    return loaded;
+  }
+}

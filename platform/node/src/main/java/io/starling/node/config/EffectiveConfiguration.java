@@ -1,0 +1,246 @@
+package io.starling.node.config;
+
+import io.starling.kit.document.DocumentKind;
+import io.starling.kit.document.ParsedDocuments;
+import io.starling.kit.secret.NamedSecrets;
+import io.starling.settings.ConfigException;
+import io.starling.settings.ConfigProblem;
+import io.starling.settings.Origin;
+import io.starling.settings.binding.Bound;
+import io.starling.transport.ProxySettings.Header;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** A loaded configuration, which knows where each of its values was written. */
+public final class EffectiveConfiguration {
+  private final Bound<Configuration> bound;
+  private final HostEnvironment hostEnvironment;
+  private final @Nullable FirstUser firstUser;
+  private final Map<String, String> environment;
+  private final List<ConfigProblem> unknownInRealms;
+  private final List<ConfigProblem> warnings;
+
+  EffectiveConfiguration(
+      Bound<Configuration> bound,
+      HostEnvironment hostEnvironment,
+      @Nullable FirstUser firstUser,
+      Map<String, String> environment) {
+    this.environment = environment;
+    this.bound = bound;
+    this.hostEnvironment = hostEnvironment;
+    this.firstUser = firstUser;
+    this.unknownInRealms =
+        bound.value().realmWarnings().stream()
+            .map(found -> new ConfigProblem(origin(found.key()), found.key(), found.message()))
+            .toList();
+    List<ConfigProblem> all = new ArrayList<>(bound.warnings());
+    all.addAll(bound.mistakes());
+    all.addAll(unknownInRealms);
+    warnOfClosedRealms(all);
+    warnOfUnnamedPages(all);
+    warnOfGuessedProxies(all);
+    if (developmentMode()) {
+      warnOfOpenListeners(all);
+    } else if (bound.value().realms().isEmpty()) {
+      all.add(new ConfigProblem(null, "realms", "none is defined, so no client can join"));
+    }
+    this.warnings = List.copyOf(all);
+  }
+
+  /** Returns the values. */
+  public Configuration configuration() {
+    return bound.value();
+  }
+
+  /**
+   * Reads the named secrets. Only a node and {@code config check} need their values.
+   *
+   * @throws ConfigException if a value is missing
+   */
+  public NamedSecrets readSecrets() {
+    return NamedSecrets.read(configuration().secrets(), environment);
+  }
+
+  /**
+   * Validates the documents that realms declare, for {@code config check}.
+   *
+   * @return warnings
+   * @throws ConfigException with all errors
+   */
+  public List<ConfigProblem> checkDocuments() {
+    List<ConfigProblem> errors = new ArrayList<>();
+    List<ConfigProblem> doubts = new ArrayList<>();
+    List<RealmEntry> realms = configuration().realms();
+    for (DocumentKind<?> kind : configuration().features().kinds()) {
+      for (int i = 0; i < realms.size(); i++) {
+        List<Map<String, Object>> documents = realms.get(i).documents(kind.section());
+        for (int j = 0; j < documents.size(); j++) {
+          String key = "realms[" + i + "]." + kind.section() + "[" + j + "]";
+          try {
+            ParsedDocuments.offline(kind, documents.get(j))
+                .warnings()
+                .forEach(warning -> doubts.add(new ConfigProblem(origin(key), key, warning)));
+          } catch (IllegalArgumentException e) {
+            errors.add(new ConfigProblem(origin(key), key, String.valueOf(e.getMessage())));
+          }
+        }
+      }
+    }
+    if (!errors.isEmpty()) {
+      throw new ConfigException(errors);
+    }
+    return doubts;
+  }
+
+  /** Returns whether no file was given: the realms are open to anonymous clients. */
+  public boolean developmentMode() {
+    return hostEnvironment == HostEnvironment.DEVELOPMENT;
+  }
+
+  /** Returns whether the node runs in a container, whose addresses say nothing to those outside. */
+  public boolean isInContainer() {
+    return hostEnvironment == HostEnvironment.CONTAINER;
+  }
+
+  /** Returns whether somebody should be let in with {@link ConfigurationSources#withFirstUser}. */
+  public boolean lacksFirstUser() {
+    return isInContainer()
+        && firstUser == null
+        && configuration().realms().isEmpty()
+        && origin("realms") instanceof Origin.Default;
+  }
+
+  /** Returns who can join, where nobody has defined a realm; null where somebody has. */
+  public @Nullable FirstUser firstUser() {
+    return firstUser;
+  }
+
+  /** Keys and methods of realms that nobody knows: warnings, which a strict check refuses. */
+  List<ConfigProblem> unknownInRealms() {
+    return unknownInRealms;
+  }
+
+  /** Returns what should be told to the operator, but keeps nothing from working. */
+  public List<ConfigProblem> warnings() {
+    return warnings;
+  }
+
+  /**
+   * Returns the warnings that {@code config check} refuses, and that a node raises an alarm for.
+   */
+  public List<ConfigProblem> mistakes() {
+    return bound.mistakes();
+  }
+
+  /**
+   * Returns where the value of a key comes from.
+   *
+   * @param key written like {@code listeners.http.bind}
+   */
+  public Origin origin(String key) {
+    return bound.origin(key);
+  }
+
+  /**
+   * Returns the effective configuration as YAML that can be loaded again. A comment tells the
+   * origin of each value that is not a default; secrets are hidden.
+   */
+  public String render() {
+    return bound.render();
+  }
+
+  /**
+   * Returns a supplier of the {@linkplain #render YAML} of each top-level section except {@code
+   * realms}. Realms can be large, and their documents can contain secrets under any key.
+   */
+  public Supplier<Map<String, String>> sections() {
+    Bound<Configuration> reduced = bound.without("realms", configuration().withoutRealms());
+    return () -> {
+      Map<String, String> sections = new LinkedHashMap<>();
+      for (String yaml : reduced.render().split("(?m)^(?=[a-z])", -1)) {
+        sections.put(yaml.substring(0, yaml.indexOf(':')), yaml);
+      }
+      sections.remove("realms");
+      return sections;
+    };
+  }
+
+  /** Realms whose security is on, as it is by default, and that no source lets anybody into. */
+  private void warnOfClosedRealms(List<ConfigProblem> warnings) {
+    List<RealmEntry> realms = configuration().realms();
+    for (int i = 0; i < realms.size(); i++) {
+      RealmEntry realm = realms.get(i);
+      boolean inherits = realm.prototypeUri() != null || realm.isPrototype() || realm.isSsoRealm();
+      if (!inherits && !realm.isOpen() && realm.sources().isEmpty()) {
+        String key = "realms[" + i + "]";
+        warnings.add(
+            new ConfigProblem(
+                origin(key),
+                key,
+                realm.uri()
+                    + " has no sources, so no client can join; add sources, or set"
+                    + " security_enabled: false to allow everything"));
+      }
+    }
+  }
+
+  private void warnOfGuessedProxies(List<ConfigProblem> warnings) {
+    configuration()
+        .listeners()
+        .forEach(
+            (name, listener) -> {
+              if (listener.enabled() && listener.proxyProtocol() == Header.OPTIONAL) {
+                String key = "listeners." + name + ".proxy-protocol";
+                warnings.add(
+                    new ConfigProblem(
+                        origin(key),
+                        key,
+                        "with the value 'optional', a client can forge its address if"
+                            + " its proxy writes no header; use required or off"));
+              }
+            });
+  }
+
+  private void warnOfUnnamedPages(List<ConfigProblem> warnings) {
+    configuration()
+        .listeners()
+        .forEach(
+            (name, listener) -> {
+              String key = "listeners." + name + ".origins";
+              if (listener.type() == ListenerSettings.Type.ADMIN_HTTP
+                  && listener.origins().isEmpty()
+                  && !(origin(key) instanceof Origin.Default)) {
+                warnings.add(
+                    new ConfigProblem(
+                        origin(key),
+                        key,
+                        "lists no origin, so only this listener's own pages can use the"
+                            + " administration API"));
+              }
+            });
+  }
+
+  private void warnOfOpenListeners(List<ConfigProblem> warnings) {
+    configuration()
+        .listeners()
+        .forEach(
+            (name, listener) -> {
+              boolean isForClients = listener.type() != ListenerSettings.Type.CLUSTER;
+              if (listener.enabled()
+                  && isForClients
+                  && !listener.bind().stream().allMatch(BindAddress::isLocal)) {
+                String key = "listeners." + name + ".bind";
+                warnings.add(
+                    new ConfigProblem(
+                        origin(key),
+                        key,
+                        "other machines can connect, and in development mode anyone may do"
+                            + " anything; start with a configuration file to change that"));
+              }
+            });
+  }
+}

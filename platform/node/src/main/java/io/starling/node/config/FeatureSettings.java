@@ -1,0 +1,58 @@
+package io.starling.node.config;
+
+import io.starling.kit.Feature;
+import io.starling.kit.FeatureContext;
+import io.starling.kit.FeatureProvider;
+import io.starling.kit.document.DocumentKind;
+import io.starling.settings.Key;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+
+/** The configuration sections of all installed features. */
+public record FeatureSettings(
+    @Key(inline = true, doc = "One section for each feature.")
+        Map<FeatureProvider<?>, Record> sections) {
+
+  /** Returns the providers in start order. */
+  public List<FeatureProvider<?>> providers() {
+    return sections.keySet().stream().sorted(Comparator.comparing(FeatureProvider::stage)).toList();
+  }
+
+  /** Returns the section of the given type. */
+  public <S extends Record> S of(Class<S> type) {
+    return sections.values().stream()
+        .filter(type::isInstance)
+        .map(type::cast)
+        .findAny()
+        .orElseThrow();
+  }
+
+  /** Opens a feature with its section. */
+  public <S extends Record> Feature open(FeatureProvider<S> provider, FeatureContext node) {
+    return provider.open(of(provider.settings()), node);
+  }
+
+  /** Runs {@link FeatureProvider#check} for all features, and returns the warnings. */
+  public List<String> check() {
+    return providers().stream().flatMap(provider -> check(provider).stream()).toList();
+  }
+
+  private <S extends Record> List<String> check(FeatureProvider<S> provider) {
+    return provider.check(of(provider.settings()));
+  }
+
+  /** Returns the kinds of documents of all features. */
+  public List<DocumentKind<?>> kinds() {
+    return providers().stream().flatMap(provider -> provider.kinds().stream()).toList();
+  }
+
+  /** Returns the HTTP paths that features reserve. */
+  public List<String> paths() {
+    return providers().stream().flatMap(provider -> paths(provider).stream()).toList();
+  }
+
+  private <S extends Record> List<String> paths(FeatureProvider<S> provider) {
+    return provider.paths(of(provider.settings()));
+  }
+}

@@ -1,0 +1,46 @@
+package io.starling.node.config;
+
+import java.util.Locale;
+
+/**
+ * Who can join a node in a container for which nobody has defined a realm: one user, of one realm,
+ * with a password that only the owner of the data knows.
+ *
+ * @param password made at the first start
+ */
+public record FirstUser(String password) {
+  /** The realm. */
+  public static final String REALM = "realm1";
+
+  /** The name of the user. */
+  public static final String NAME = "app";
+
+  /** Returns the realm as YAML. */
+  String realm() {
+    return String.format(
+        Locale.ROOT,
+        """
+        realms: [{
+          uri: %1$s,
+          description: Made because no realm was defined,
+          authmethods: [wamp-scram, wampcra, ticket, password],
+          users: [{username: %2$s, password: '%3$s'}],
+          sources: [
+            {usernames: [%2$s], authmethod: wamp-scram}, {usernames: [%2$s], authmethod: wampcra},
+            {usernames: [%2$s], authmethod: ticket}, {usernames: [%2$s], authmethod: password}],
+          grants: [{
+            permissions: [wamp.call, wamp.register, wamp.publish, wamp.subscribe],
+            roles: [%2$s],
+            resources: [{uri: '', match: prefix}]}]}]
+        """,
+        REALM,
+        NAME,
+        password);
+  }
+
+  /** Hides the password. */
+  @Override
+  public String toString() {
+    return NAME + " of " + REALM;
+  }
+}

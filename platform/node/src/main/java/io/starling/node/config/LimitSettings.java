@@ -1,0 +1,85 @@
+package io.starling.node.config;
+
+import io.starling.administration.TraceSettings;
+import io.starling.router.port.Limits;
+import io.starling.router.port.ValueLimits;
+import io.starling.security.durable.StoreLimits;
+import io.starling.settings.ByteSize;
+import io.starling.settings.ConfigException;
+import io.starling.settings.Key;
+import io.starling.transport.limits.ConnectionLimits;
+import io.starling.transport.limits.MessageLimits;
+import io.starling.transport.limits.ReceiveLimits;
+import io.starling.transport.limits.SendLimits;
+import io.starling.transport.limits.SilenceLimits;
+import java.time.Duration;
+
+/**
+ * The section {@code limits}: what one client, and all together, may take. Each limit is counted in
+ * a metric when it is reached.
+ *
+ * @param uploadSize zero for a sixteenth of the heap
+ * @param memoryShort in percent of the heap, zero for never
+ * @param drainTimeout zero when calls in flight are not waited for
+ */
+public record LimitSettings(
+    @Key(inline = true, doc = "Limits for one message.") MessageLimits messages,
+    @Key(inline = true, doc = "Limits for partly received messages.") ReceiveLimits receiving,
+    @Key(inline = true, doc = "Limits for routing.") Limits routing,
+    @Key(inline = true, doc = "Limits for the data that the node parses.") ValueLimits values,
+    @Key(inline = true, doc = "Limits for messages queued for clients.") SendLimits sending,
+    @Key(
+            fallback = "0",
+            min = "1MiB",
+            max = "1024GiB",
+            zero = "a sixteenth of the heap",
+            doc = "Memory for documents that have been uploaded in parts and not yet" + " applied.")
+        ByteSize uploadSize,
+    @Key(
+            fallback = "80",
+            min = "10",
+            max = "99",
+            zero = "never",
+            doc =
+                "Heap usage after garbage collection, in percent, at which the node"
+                    + " refuses new sessions. At higher usage, it throttles publishers, and"
+                    + " then closes the sessions that use the most memory.")
+        int memoryShort,
+    @Key(inline = true, doc = "Limits for message traces.") TraceSettings traces,
+    @Key(inline = true, doc = "Limits for stored data.") StoreLimits store,
+    @Key(inline = true, doc = "Timeouts for silent clients.") SilenceLimits silence,
+    @Key(
+            fallback = "11m",
+            min = "1s",
+            max = "1d",
+            doc =
+                "How long an HTTP connection stays open between requests. It must exceed"
+                    + " your load balancer's idle timeout, or the load balancer will answer"
+                    + " some requests with 502.")
+        Duration httpIdleTimeout,
+    @Key(inline = true, doc = "Limits for connections.") ConnectionLimits connections,
+    @Key(
+            fallback = "4s",
+            min = "100ms",
+            max = "1h",
+            zero = "do not wait",
+            doc = "How long open calls have to finish when the node stops.")
+        Duration drainTimeout,
+    @Key(
+            fallback = "false",
+            doc =
+                "Sends GOODBYE to clients when the node stops. Several client libraries"
+                    + " never reconnect after GOODBYE.")
+        boolean drainGoodbye) {
+
+  /** Refuses what contradicts itself. */
+  public LimitSettings {
+    if (routing.outboundHard() < messages.messageSize().bytes()) {
+      throw ConfigException.of(
+          "outbound-hard",
+          new ByteSize(routing.outboundHard())
+              + " is not allowed; allowed: at least message-size, "
+              + messages.messageSize());
+    }
+  }
+}

@@ -1,0 +1,68 @@
+package io.starling.node.config;
+
+import io.starling.settings.Key;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * The section {@code log}: what is logged, and how it looks.
+ *
+ * @param levels from the name of a logger to its level
+ */
+public record LogSettings(
+    @Key(fallback = "info", doc = "Lowest level that is logged.") Level level,
+    @Key(fallback = "text", doc = "Human-readable lines, or one JSON object per line.")
+        Format format,
+    @Key(fallback = "stderr", doc = "Where the log is written.") Output output,
+    @Key(
+            fallback = "{}",
+            doc =
+                "Levels for individual loggers, by name. In a key path, quote the name: `--set"
+                    + " 'log.levels.\"io.starling\"=debug'`.")
+        Map<String, Level> levels,
+    @Key(
+            fallback = "off",
+            min = "1ms",
+            max = "1h",
+            zero = "none",
+            doc = "[Logs calls](monitoring.md#call-latency) that take longer than this.")
+        Duration slowCalls) {
+
+  /** A log level. */
+  public enum Level {
+    /** Nothing. */
+    OFF,
+    /** Someone must act. */
+    ERROR,
+    /** Service is degraded. */
+    WARN,
+    /** Life of the node. */
+    INFO,
+    /** Why peers are refused. */
+    DEBUG,
+    /** Single messages. */
+    TRACE
+  }
+
+  /** The form of a log line. */
+  public enum Format {
+    /** For people. */
+    TEXT,
+    /** For machines. */
+    JSON
+  }
+
+  /** A stream of the process. */
+  public enum Output {
+    /** Standard error. */
+    STDERR,
+    /** Standard output, where the lines about the start are. */
+    STDOUT
+  }
+
+  public LogSettings {
+    levels = Collections.unmodifiableMap(new LinkedHashMap<>(levels));
+  }
+}

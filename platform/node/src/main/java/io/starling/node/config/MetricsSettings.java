@@ -1,0 +1,19 @@
+package io.starling.node.config;
+
+import io.starling.settings.Key;
+
+/**
+ * The section {@code metrics}.
+ *
+ * @param enabled whether {@code /metrics} is served
+ * @param requireLogin whether {@code /metrics} needs a login that may read the node's status
+ */
+public record MetricsSettings(
+    @Key(fallback = "true", doc = "Serves Prometheus metrics on the admin listener.")
+        boolean enabled,
+    @Key(
+            fallback = "false",
+            doc =
+                "Serves `/metrics` only to administrators and observers of the master realm."
+                    + " Metrics contain the names of realms, bridges and consumers.")
+        boolean requireLogin) {}

@@ -1,0 +1,55 @@
+package io.starling.node.config;
+
+import io.starling.security.durable.MergeRules;
+import io.starling.security.sealing.KeyRing;
+import io.starling.security.sealing.SealingCodec;
+import io.starling.settings.ConfigException;
+import io.starling.settings.Key;
+import io.starling.settings.Secret;
+import io.starling.store.DiskSettings;
+import io.starling.store.StoreSettings;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The section {@code store}: how the node keeps realms and all that belongs to them.
+ *
+ * @param keys null for none
+ * @param backups null for the folder {@code backups} of the data directory
+ */
+public record StorageSettings(
+    @Key(inline = true, doc = "The store's files.") DiskSettings disk,
+    @Key(
+            unset = "none, nothing is encrypted",
+            doc =
+                "Keys that [encrypt the store](store.md#encryption), one per line, each 32"
+                    + " random bytes in Base64. The first key encrypts, and all of them"
+                    + " decrypt.")
+        @Nullable Secret keys,
+    @Key(unset = "the folder backups of the data directory", doc = "Folder for backups.")
+        @Nullable Path backups) {
+
+  /** Returns what the store does. */
+  public StoreSettings settings() {
+    return StoreSettings.defaults()
+        .withDisk(disk)
+        .withCodec(new SealingCodec(keyRing()))
+        .withConflicts(new MergeRules());
+  }
+
+  /** Returns the keys that encrypt what is kept. */
+  public KeyRing keyRing() {
+    return keys == null ? KeyRing.EMPTY : KeyRing.parse(keys.reveal());
+  }
+
+  /** Refuses values out of bounds. */
+  public StorageSettings {
+    if (keys != null) {
+      try {
+        KeyRing.parse(keys.reveal());
+      } catch (IllegalArgumentException e) {
+        throw ConfigException.of("keys", String.valueOf(e.getMessage()));
+      }
+    }
+  }
+}

@@ -1,0 +1,183 @@
+package io.starling.node.host;
+
+import io.starling.administration.bootstrap.Bootstrap;
+import io.starling.gateway.files.ConsoleFiles;
+import io.starling.node.config.Configuration;
+import io.starling.node.config.EffectiveConfiguration;
+import io.starling.node.config.FirstUser;
+import io.starling.node.config.ListenerSettings;
+import io.starling.node.config.RealmEntry;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** What a node tells on the terminal when it is ready: where to connect, and as whom. */
+public final class Banner {
+  private static final String DATA = "data";
+
+  /** More names than that are told by their number. */
+  private static final int REALMS_NAMED = 10;
+
+  private static final Pattern ANY_ADDRESS = Pattern.compile("^(0\\.0\\.0\\.0|\\[0(:0){7}\\]):");
+
+  private Banner() {}
+
+  /**
+   * Returns the lines.
+   *
+   * @param listeners the open listeners with their addresses
+   * @param isOpen whether a realm is open now; an administrator may have secured a configured realm
+   * @param bootstrapToken with what the first administrator logs in; null when there is one
+   */
+  public static List<String> lines(
+      EffectiveConfiguration effective,
+      Map<String, List<String>> listeners,
+      Path dataDirectory,
+      Predicate<RealmEntry> isOpen,
+      @Nullable String bootstrapToken,
+      String version) {
+    Configuration configuration = effective.configuration();
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        "Starling "
+            + version
+            + (effective.developmentMode()
+                ? " in development mode"
+                : ", node " + configuration.node().name()));
+    lines.add("");
+    int width =
+        Stream.concat(Stream.of(DATA), listeners.keySet().stream())
+            .mapToInt(String::length)
+            .max()
+            .orElseThrow();
+    listeners.forEach(
+        (name, addresses) -> {
+          ListenerSettings settings = configuration.listeners().get(name);
+          if (settings != null) {
+            addresses.forEach(
+                address ->
+                    lines.add("  " + pad(name, width) + "  " + url(effective, settings, address)));
+          }
+        });
+    lines.add("  " + pad(DATA, width) + "  " + dataDirectory);
+    lines.add("");
+    FirstUser firstUser = effective.firstUser();
+    lines.addAll(
+        firstUser == null
+            ? realms(configuration.realms(), isOpen)
+            : firstUser(firstUser, dataDirectory.resolve(FirstPassword.FILE)));
+    if (bootstrapToken != null) {
+      lines.addAll(bootstrap(effective, dataDirectory, bootstrapToken));
+    }
+    if (ConsoleFiles.areThere()) {
+      consoleUrl(effective, listeners).ifPresent(url -> lines.add("The console is at " + url));
+    }
+    lines.add("Ready. Stop with Ctrl-C.");
+    return lines;
+  }
+
+  private static Optional<String> consoleUrl(
+      EffectiveConfiguration effective, Map<String, List<String>> listeners) {
+    for (Map.Entry<String, List<String>> listener : listeners.entrySet()) {
+      ListenerSettings settings = effective.configuration().listeners().get(listener.getKey());
+      if (settings != null && settings.type() == ListenerSettings.Type.ADMIN_HTTP) {
+        return listener.getValue().stream()
+            .findFirst()
+            .map(address -> url(effective, settings, address) + "/console/");
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static List<String> firstUser(FirstUser user, Path file) {
+    return List.of(
+        "No realm is defined, so the node created "
+            + FirstUser.REALM
+            + " for the user "
+            + FirstUser.NAME
+            + ", whose first password is",
+        "  " + user.password(),
+        "The password is also in " + file + ".");
+  }
+
+  /** In a container, the URL for those who use a port that is published under its own number. */
+  private static String url(
+      EffectiveConfiguration effective, ListenerSettings settings, String address) {
+    return url(
+        settings,
+        effective.isInContainer()
+            ? ANY_ADDRESS.matcher(address).replaceFirst("localhost:")
+            : address);
+  }
+
+  private static List<String> bootstrap(
+      EffectiveConfiguration effective, Path dataDirectory, String token) {
+    String realm = effective.configuration().security().masterRealm();
+    String who = "the user " + Bootstrap.USER + " of the realm " + realm;
+    Path file = dataDirectory.resolve(Bootstrap.FILE);
+    if (effective.developmentMode()) {
+      return List.of("Administer it as " + who + "; the password is in", "  " + file);
+    }
+    return List.of(
+        "This node has no administrator yet. Until a user in the group administrators of the",
+        "realm "
+            + realm
+            + " has a password or key, "
+            + Bootstrap.USER
+            + " can log in there with the one-time password",
+        "  " + token,
+        "The password is also in " + file + ".");
+  }
+
+  private static List<String> realms(List<RealmEntry> realms, Predicate<RealmEntry> isOpen) {
+    List<String> lines = new ArrayList<>();
+    if (realms.isEmpty()) {
+      lines.add("No realm is configured, so no client can join.");
+    }
+    String open = names(realms.stream().filter(isOpen).toList());
+    if (!open.isEmpty()) {
+      lines.add("Any client that can connect may join the " + open + " without restrictions.");
+    }
+    String closed = names(realms.stream().filter(isOpen.negate()).toList());
+    if (!closed.isEmpty()) {
+      lines.add("Clients must authenticate in the " + closed + ".");
+    }
+    return lines;
+  }
+
+  private static String names(List<RealmEntry> realms) {
+    if (realms.isEmpty()) {
+      return "";
+    }
+    String names =
+        realms.stream().limit(REALMS_NAMED).map(RealmEntry::uri).collect(Collectors.joining(", "));
+    int more = realms.size() - REALMS_NAMED;
+    return (realms.size() == 1 ? "realm " : "realms ")
+        + names
+        + (more > 0 ? " and " + more + " more" : "");
+  }
+
+  /** Returns the URL of a listener, as clients take it. */
+  public static String url(ListenerSettings settings, String address) {
+    boolean encrypted = settings.tls() != null;
+    return switch (settings.type()) {
+      case HTTP -> (encrypted ? "wss://" : "ws://") + address + settings.path();
+      case ADMIN_HTTP -> (encrypted ? "https://" : "http://") + address;
+      case RAW_TCP -> (encrypted ? "rss://" : "rs://") + address;
+      case MQTT -> (encrypted ? "mqtts://" : "mqtt://") + address;
+      case RAW_UNIX -> "rs+unix://" + address;
+      case CLUSTER -> address;
+    };
+  }
+
+  private static String pad(String name, int width) {
+    return name + " ".repeat(width - name.length());
+  }
+}

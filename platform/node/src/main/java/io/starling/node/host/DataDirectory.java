@@ -1,0 +1,126 @@
+package io.starling.node.host;
+
+import io.starling.settings.FileTrouble;
+import io.starling.store.disk.OwnerOnly;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+
+/**
+ * The folder for everything that a node keeps on disk, which it has for itself: the file {@code
+ * lock} in it is locked until {@link #close()}, or until the process ends.
+ */
+public final class DataDirectory implements AutoCloseable {
+  private static final String LOCK = "lock";
+  private static final int PID_LENGTH_MAX = 20;
+
+  private final Path path;
+  private final FileChannel channel;
+
+  private DataDirectory(Path path, FileChannel channel) {
+    this.path = path;
+    this.channel = channel;
+  }
+
+  /**
+   * Takes the folder, and makes it, readable for its owner only, when it is not there.
+   *
+   * @throws NodeException when another node has it, or it cannot be used
+   */
+  public static DataDirectory open(Path directory) {
+    Path path = directory.toAbsolutePath().normalize();
+    try {
+      if (!Files.isDirectory(path)) {
+        Files.createDirectories(path, OwnerOnly.folder());
+      }
+      return lock(path);
+    } catch (IOException e) {
+      throw unusable(path, e);
+    }
+  }
+
+  /** Tells why the folder cannot be used, and whose it has to be: volumes often are of others. */
+  public static NodeException unusable(Path directory, Exception e) {
+    Path path = directory.toAbsolutePath().normalize();
+    return new NodeException(
+        "data directory "
+            + path
+            + " cannot be used: "
+            + FileTrouble.withFile(e)
+            + (e instanceof AccessDeniedException
+                ? "; it and all of its contents must belong to " + thisUser()
+                : ""),
+        e);
+  }
+
+  private static String thisUser() {
+    try {
+      return "the user " + Files.getAttribute(Path.of("/proc/self"), "unix:uid");
+    } catch (IOException | UnsupportedOperationException _) {
+      return "the user of this process";
+    }
+  }
+
+  private static DataDirectory lock(Path path) throws IOException {
+    FileChannel channel =
+        FileChannel.open(
+            path.resolve(LOCK),
+            StandardOpenOption.CREATE,
+            StandardOpenOption.READ,
+            StandardOpenOption.WRITE,
+            LinkOption.NOFOLLOW_LINKS);
+    try {
+      if (isFree(channel)) {
+        byte[] pid = (ProcessHandle.current().pid() + "\n").getBytes(StandardCharsets.US_ASCII);
+        // Not emptied before: on a full disk it may have no other room than what it has.
+        channel.write(ByteBuffer.wrap(pid), 0);
+        channel.truncate(pid.length);
+        return new DataDirectory(path, channel);
+      }
+      throw NodeException.taken(
+          "data directory " + path + " is in use by another node, process " + owner(channel), null);
+    } catch (IOException | RuntimeException e) {
+      channel.close();
+      throw e;
+    }
+  }
+
+  private static boolean isFree(FileChannel channel) throws IOException {
+    try {
+      FileLock lock = channel.tryLock();
+      return lock != null;
+    } catch (OverlappingFileLockException _) {
+      return false;
+    }
+  }
+
+  private static String owner(FileChannel channel) throws IOException {
+    ByteBuffer pid = ByteBuffer.allocate(PID_LENGTH_MAX);
+    channel.read(pid, 0);
+    return new String(pid.array(), 0, pid.position(), StandardCharsets.US_ASCII).strip();
+  }
+
+  /** Returns the absolute path. */
+  public Path path() {
+    return path;
+  }
+
+  /** Gives the folder up. */
+  @Override
+  public void close() {
+    try {
+      channel.close();
+    } catch (IOException e) {
+      throw new NodeException(
+          "data directory " + path + " cannot be closed: " + FileTrouble.reason(e), e);
+    }
+  }
+}

@@ -1,0 +1,55 @@
+package io.starling.node.host;
+
+import io.starling.node.config.EffectiveConfiguration;
+import io.starling.node.config.FirstUser;
+import io.starling.store.disk.OwnerOnly;
+import io.starling.store.disk.SmallFile;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.Base64;
+
+/**
+ * The password of the {@link FirstUser}: in the file {@value #FILE} of the data directory, readable
+ * for its owner only. It is made at the first start and stays.
+ */
+public final class FirstPassword {
+  static final String FILE = "first-password";
+  private static final int BYTES = 18;
+
+  private FirstPassword() {}
+
+  /**
+   * Returns the user with the password that is kept for a configuration.
+   *
+   * @throws NodeException when it cannot be read or made
+   */
+  public static FirstUser of(EffectiveConfiguration effective) {
+    Path data = effective.configuration().node().dataDir();
+    Path file = data.resolve(FILE);
+    try {
+      if (!Files.exists(file)) {
+        if (!Files.isDirectory(data)) {
+          Files.createDirectories(data, OwnerOnly.folder());
+        }
+        SmallFile.make(file, (random() + '\n').getBytes(StandardCharsets.US_ASCII));
+      }
+      String password = Files.readString(file).strip();
+      if (password.isEmpty()) {
+        throw new NodeException(
+            file + " is empty; remove it, and the node generates a new password");
+      }
+      return new FirstUser(password);
+    } catch (IOException e) {
+      throw DataDirectory.unusable(data, e);
+    }
+  }
+
+  private static String random() {
+    byte[] bytes = new byte[BYTES];
+    new SecureRandom().nextBytes(bytes);
+    return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
+  }
+}

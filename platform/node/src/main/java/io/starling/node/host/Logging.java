@@ -1,0 +1,198 @@
+package io.starling.node.host;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.PatternLayout;
+import ch.qos.logback.classic.encoder.JsonEncoder;
+import ch.qos.logback.classic.pattern.ThrowableProxyConverter;
+import ch.qos.logback.classic.spi.Configurator;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.ConsoleAppender;
+import ch.qos.logback.core.encoder.Encoder;
+import ch.qos.logback.core.encoder.LayoutWrappingEncoder;
+import ch.qos.logback.core.pattern.CompositeConverter;
+import ch.qos.logback.core.spi.ContextAwareBase;
+import io.starling.node.config.LogSettings;
+import io.starling.settings.VisibleText;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Logs go to a stream of the process. Before a node has its settings, and in the commands of the
+ * client, only warnings and errors do.
+ *
+ * <p>Logback finds this class as its configurator, which saves it the search for and the reading of
+ * an XML file.
+ */
+public final class Logging extends ContextAwareBase implements Configurator {
+  /** What clients have said is in messages and their keys, and has to stay in its line. */
+  private static final String PATTERN =
+      "%d{\"yyyy-MM-dd'T'HH:mm:ss.SSSXXX\"} %-5level %logger{0} - %line(%msg %kvp){}%n%trace";
+
+  private static final Pattern BEGIN_OF_LINE = Pattern.compile("^(?=.)", Pattern.MULTILINE);
+
+  /** Warns where there is no network card, as in containers, of ids that nobody reads. */
+  private static final String CHANNEL_IDS = "io.netty.util.internal.MacAddressUtil";
+
+  /** Tells all of its settings, and each step of each consumer. */
+  private static final String KAFKA_CLIENT = "org.apache.kafka";
+
+  /** Tells of each attempt to reach a broker and to log in, of which the bridge tells once. */
+  private static final String KAFKA_CONNECTIONS = "org.apache.kafka.clients.NetworkClient";
+
+  private static final LogSettings INITIAL =
+      new LogSettings(
+          LogSettings.Level.WARN,
+          LogSettings.Format.TEXT,
+          LogSettings.Output.STDERR,
+          Map.of(),
+          Duration.ZERO);
+
+  /** Made by logback. */
+  public Logging() {}
+
+  @Override
+  public ExecutionStatus configure(LoggerContext context) {
+    apply(context, INITIAL);
+    return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
+  }
+
+  /** Logs by the settings of a node from now on. */
+  public static void apply(LogSettings settings) {
+    LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
+    context.reset();
+    apply(context, settings);
+  }
+
+  /**
+   * Returns the loggers that have a level of their own, {@code ROOT} among them, in alphabetical
+   * order.
+   */
+  public static Map<String, String> levels() {
+    LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
+    Map<String, String> levels = new TreeMap<>();
+    for (Logger logger : context.getLoggerList()) {
+      if (logger.getLevel() != null) {
+        levels.put(logger.getName(), logger.getLevel().toString().toLowerCase(Locale.ROOT));
+      }
+    }
+    return levels;
+  }
+
+  /**
+   * Changes levels until they are applied anew.
+   *
+   * @param changed by the names of loggers; null takes a level away
+   * @throws IllegalArgumentException when something is no level; then all stays as it was
+   */
+  public static void setLevels(Map<String, ? extends @Nullable Object> changed) {
+    Map<String, @Nullable Level> levels = new LinkedHashMap<>();
+    changed.forEach((name, level) -> levels.put(name, level == null ? null : level(name, level)));
+    LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
+    levels.forEach((name, level) -> context.getLogger(name).setLevel(level));
+  }
+
+  private static Level level(String name, Object text) {
+    for (LogSettings.Level level : LogSettings.Level.values()) {
+      if (level.name().equalsIgnoreCase(text.toString())) {
+        return level(level);
+      }
+    }
+    throw new IllegalArgumentException(
+        name
+            + ": '"
+            + text
+            + "' is not a log level; choose off, error, warn, info, debug or trace");
+  }
+
+  private static void apply(LoggerContext context, LogSettings settings) {
+    ConsoleAppender<ILoggingEvent> appender = new ConsoleAppender<>();
+    appender.setContext(context);
+    appender.setTarget(
+        switch (settings.output()) {
+          case STDERR -> "System.err";
+          case STDOUT -> "System.out";
+        });
+    appender.setEncoder(encoder(context, settings.format()));
+    appender.addFilter(new Repetitions(System::nanoTime));
+    appender.start();
+    Logger root = context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
+    root.addAppender(appender);
+    root.setLevel(level(settings.level()));
+    context.getLogger(CHANNEL_IDS).setLevel(Level.ERROR);
+    context.getLogger(KAFKA_CLIENT).setLevel(Level.WARN);
+    context.getLogger(KAFKA_CONNECTIONS).setLevel(Level.OFF);
+    settings.levels().forEach((name, level) -> context.getLogger(name).setLevel(level(level)));
+  }
+
+  static Encoder<ILoggingEvent> encoder(LoggerContext context, LogSettings.Format format) {
+    return switch (format) {
+      case TEXT -> {
+        PatternLayout layout = new PatternLayout();
+        layout.setContext(context);
+        layout.getInstanceConverterMap().put("line", OneLine::new);
+        layout.getInstanceConverterMap().put("trace", Trace::new);
+        layout.setPattern(PATTERN);
+        layout.start();
+        LayoutWrappingEncoder<ILoggingEvent> encoder = new LayoutWrappingEncoder<>();
+        encoder.setContext(context);
+        encoder.setCharset(StandardCharsets.UTF_8);
+        encoder.setLayout(layout);
+        encoder.start();
+        yield encoder;
+      }
+      case JSON -> {
+        JsonEncoder encoder = new VisibleJson();
+        encoder.setWithFormattedMessage(true);
+        encoder.setContext(context);
+        encoder.setWithContext(false);
+        encoder.setWithSequenceNumber(false);
+        encoder.start();
+        yield encoder;
+      }
+    };
+  }
+
+  private static Level level(LogSettings.Level level) {
+    return switch (level) {
+      case OFF -> Level.OFF;
+      case ERROR -> Level.ERROR;
+      case WARN -> Level.WARN;
+      case INFO -> Level.INFO;
+      case DEBUG -> Level.DEBUG;
+      case TRACE -> Level.TRACE;
+    };
+  }
+
+  private static final class OneLine extends CompositeConverter<ILoggingEvent> {
+    @Override
+    protected String transform(ILoggingEvent event, String text) {
+      return VisibleText.line(text.stripTrailing());
+    }
+  }
+
+  /** Messages of exceptions may have lines, too; those of the node itself begin with the time. */
+  private static final class Trace extends ThrowableProxyConverter {
+    @Override
+    public String convert(ILoggingEvent event) {
+      return BEGIN_OF_LINE.matcher(VisibleText.lines(super.convert(event))).replaceAll("\t");
+    }
+  }
+
+  /** JSON may have characters as they are that a terminal obeys. */
+  private static final class VisibleJson extends JsonEncoder {
+    @Override
+    public byte[] encode(ILoggingEvent event) {
+      String line = new String(super.encode(event), StandardCharsets.UTF_8);
+      return VisibleText.lines(line).getBytes(StandardCharsets.UTF_8);
+    }
+  }
+}

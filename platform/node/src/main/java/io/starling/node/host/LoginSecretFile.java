@@ -1,0 +1,59 @@
+package io.starling.node.host;
+
+import io.starling.security.authentication.LoginSecret;
+import io.starling.security.token.SecretStore;
+import io.starling.settings.FileTrouble;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+
+/**
+ * Where earlier versions had the {@link LoginSecret}: the file {@value #FILE} of the data
+ * directory. What is in it goes to the store, where other nodes of a cluster find it, too.
+ */
+public final class LoginSecretFile {
+  static final String FILE = "login-secret";
+
+  private LoginSecretFile() {}
+
+  /**
+   * Returns the secret of the store; at the first start it is that of the file, or a new one.
+   *
+   * @throws NodeException when the file cannot be read or removed, or has another length
+   */
+  public static LoginSecret moveTo(SecretStore secrets, Path directory) {
+    Path file = directory.resolve(FILE);
+    try {
+      LoginSecret secret = LoginSecret.in(secrets, () -> read(file));
+      // A folder of this name is there to keep older versions from starting.
+      if (!Files.isDirectory(file)) {
+        Files.deleteIfExists(file);
+      }
+      return secret;
+    } catch (IOException e) {
+      throw new NodeException(file + " cannot be removed: " + FileTrouble.reason(e), e);
+    }
+  }
+
+  private static byte[] read(Path file) {
+    try {
+      if (!Files.exists(file, LinkOption.NOFOLLOW_LINKS)
+          || Files.isDirectory(file)
+          || Files.size(file) == 0) {
+        byte[] secret = new byte[LoginSecret.BYTES];
+        new SecureRandom().nextBytes(secret);
+        return secret;
+      }
+      byte[] secret = Files.readAllBytes(file);
+      if (secret.length != LoginSecret.BYTES) {
+        throw new NodeException(
+            file + " has " + secret.length + " bytes instead of " + LoginSecret.BYTES);
+      }
+      return secret;
+    } catch (IOException e) {
+      throw new NodeException(file + " cannot be read: " + FileTrouble.reason(e), e);
+    }
+  }
+}

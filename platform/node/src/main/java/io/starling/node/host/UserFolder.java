@@ -1,0 +1,108 @@
+package io.starling.node.host;
+
+import io.starling.settings.FileTrouble;
+import io.starling.settings.HomePath;
+import io.starling.store.disk.OwnerOnly;
+import io.starling.store.disk.SmallFile;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the nodes that a user starts on one machine in development mode share: a folder of the user,
+ * readable for nobody else.
+ *
+ * <p>Threads and processes: safe for all.
+ */
+public final class UserFolder {
+  private static final String SECRET = "cluster-secret";
+  private static final int SECRET_BYTES = 32;
+
+  private final Path path;
+
+  /** The folder is made when something is put into it. */
+  UserFolder(Path path) {
+    this.path = path;
+  }
+
+  /** Returns the folder {@code .starling} in the home of the user who runs this process. */
+  public static UserFolder ofThisUser() {
+    return new UserFolder(HomePath.userFolder());
+  }
+
+  /**
+   * Returns the file with the secret that the user's nodes prove to each other to know. The first
+   * node makes it; of several that start at once they all get the same.
+   *
+   * @throws NodeException when it cannot be written
+   */
+  public Path clusterSecret() {
+    Path file = path.resolve(SECRET);
+    try {
+      if (!Files.exists(file)) {
+        make(file);
+      }
+      return file;
+    } catch (IOException e) {
+      throw unusable(e);
+    }
+  }
+
+  private void make(Path file) throws IOException {
+    byte[] secret = new byte[SECRET_BYTES];
+    new SecureRandom().nextBytes(secret);
+    open();
+    String text = HexFormat.of().formatHex(secret) + '\n';
+    SmallFile.make(file, text.getBytes(StandardCharsets.US_ASCII));
+  }
+
+  /**
+   * Locks a name until the channel is closed or the process ends; null when it is locked.
+   *
+   * @throws NodeException when files cannot be locked here
+   */
+  @Nullable FileChannel lock(String name) {
+    try {
+      open();
+      FileChannel channel =
+          FileChannel.open(
+              path.resolve(name),
+              StandardOpenOption.CREATE,
+              StandardOpenOption.WRITE,
+              LinkOption.NOFOLLOW_LINKS);
+      if (isFree(channel)) {
+        return channel;
+      }
+      channel.close();
+      return null;
+    } catch (IOException e) {
+      throw unusable(e);
+    }
+  }
+
+  private static boolean isFree(FileChannel channel) throws IOException {
+    try {
+      return channel.tryLock() != null;
+    } catch (OverlappingFileLockException _) {
+      return false;
+    }
+  }
+
+  private void open() throws IOException {
+    if (!Files.isDirectory(path)) {
+      Files.createDirectories(path, OwnerOnly.folder());
+    }
+  }
+
+  private NodeException unusable(IOException e) {
+    return new NodeException("the folder " + path + " cannot be used: " + FileTrouble.reason(e), e);
+  }
+}

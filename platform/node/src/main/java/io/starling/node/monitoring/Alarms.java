@@ -1,0 +1,200 @@
+package io.starling.node.monitoring;
+
+import io.starling.kit.Condition;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * What is wrong with the node now. Each condition is looked at every second. One that comes and
+ * goes is raised once: it is cleared when it has not held for half a minute.
+ *
+ * <p>Threads: {@link #now}, {@link #uncleared} and {@link #past} are safe for all; the rest belongs
+ * to the thread that {@link #start} makes, or to who looks without one.
+ */
+public final class Alarms implements AutoCloseable {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Alarms.class);
+
+  /** How often in a row a condition is not found before it is over. */
+  static final int CALM = 30;
+
+  /** So many that are wrong in the same way say enough. */
+  static final int SUBJECTS_MAX = 100;
+
+  /** The number of cleared alarms that a node remembers. */
+  static final int PAST_MAX = 100;
+
+  /** Hears of alarms. */
+  interface Listener {
+
+    /** Called when something begins to be wrong. */
+    void raised(Alarm alarm);
+
+    /** Called when it has been right again for a while. */
+    void cleared(Alarm alarm);
+  }
+
+  private record Key(String name, String subject) {}
+
+  private static final class Raised {
+    private Alarm alarm;
+    private Instant lastHeld;
+    private int calm;
+    private boolean isTold;
+
+    Raised(Alarm alarm) {
+      this.alarm = alarm;
+      this.lastHeld = alarm.raisedAt();
+    }
+
+    Map<String, Object> pastView() {
+      Map<String, Object> view = alarm.view();
+      view.put("cleared_at", lastHeld.getEpochSecond());
+      return view;
+    }
+  }
+
+  private final List<Condition> conditions;
+  private final InstantSource clock;
+  private final Listener listener;
+  private final Map<Key, Raised> raised = new LinkedHashMap<>();
+  private final CountDownLatch closed = new CountDownLatch(1);
+  private volatile List<Alarm> now = List.of();
+  private volatile List<Alarm> uncleared = List.of();
+  private final Deque<Map<String, Object>> cleared = new ArrayDeque<>();
+  private volatile List<Map<String, Object>> past = List.of();
+
+  /** Makes a list in which nothing is wrong. */
+  public Alarms(List<Condition> conditions, InstantSource clock, Listener listener) {
+    this.conditions = List.copyOf(conditions);
+    this.clock = clock;
+    this.listener = listener;
+  }
+
+  /** Begins to look. */
+  public void start() {
+    Thread.ofVirtual().name("starling-alarms").start(this::run);
+  }
+
+  private void run() {
+    try {
+      do {
+        look();
+      } while (!closed.await(1, TimeUnit.SECONDS));
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Returns the conditions, whether they hold or not. */
+  public List<Condition> conditions() {
+    return conditions;
+  }
+
+  /** Returns what is wrong, the most severe first. */
+  public List<Alarm> now() {
+    return now;
+  }
+
+  /**
+   * Returns what is wrong or was a moment ago: it stays there while something comes and goes, which
+   * alert rules have to see for minutes.
+   */
+  public List<Alarm> uncleared() {
+    return uncleared;
+  }
+
+  /** Returns the latest alarms whose cause is gone, including those that are about to clear. */
+  public List<Map<String, Object>> past() {
+    return past;
+  }
+
+  /** Looks at each condition; to be called every second. */
+  void look() {
+    raised.values().forEach(each -> each.calm++);
+    List<Alarm> holding = new ArrayList<>();
+    for (Condition condition : conditions) {
+      wrong(condition).entrySet().stream()
+          .limit(SUBJECTS_MAX)
+          .map(each -> holds(condition, each.getKey(), each.getValue()))
+          .forEach(holding::add);
+    }
+    holding.sort(Comparator.comparing((Alarm alarm) -> alarm.condition().severity()).reversed());
+    now = List.copyOf(holding);
+    List<Alarm> over = takeOver();
+    uncleared = raised.values().stream().map(each -> each.alarm).toList();
+    Stream<Raised> calming = raised.values().stream().filter(each -> each.calm > 0);
+    past = Stream.concat(calming.map(Raised::pastView), cleared.stream()).limit(PAST_MAX).toList();
+    // Who is told may ask at once.
+    tellNew();
+    over.forEach(listener::cleared);
+  }
+
+  /** A bug in one condition leaves the others. */
+  private static Map<String, String> wrong(Condition condition) {
+    try {
+      return condition.wrong().get();
+    } catch (RuntimeException bug) {
+      LOG.atError().addKeyValue("alarm", condition.name()).setCause(bug).log("cannot be checked");
+      return Map.of();
+    }
+  }
+
+  private Alarm holds(Condition condition, String subject, String text) {
+    Key key = new Key(condition.name(), subject);
+    Raised before = raised.get(key);
+    if (before == null) {
+      Alarm alarm = new Alarm(condition, subject, clock.instant(), text);
+      raised.put(key, new Raised(alarm));
+      return alarm;
+    }
+    before.calm = 0;
+    before.lastHeld = clock.instant();
+    before.alarm = new Alarm(condition, subject, before.alarm.raisedAt(), text);
+    return before.alarm;
+  }
+
+  /** Takes out what has been right for long enough. */
+  private List<Alarm> takeOver() {
+    List<Alarm> over = new ArrayList<>();
+    for (Iterator<Raised> all = raised.values().iterator(); all.hasNext(); ) {
+      Raised each = all.next();
+      if (each.calm >= CALM) {
+        all.remove();
+        over.add(each.alarm);
+        cleared.addFirst(each.pastView());
+        if (cleared.size() > PAST_MAX) {
+          cleared.removeLast();
+        }
+      }
+    }
+    return over;
+  }
+
+  private void tellNew() {
+    for (Raised each : raised.values()) {
+      if (!each.isTold) {
+        each.isTold = true;
+        listener.raised(each.alarm);
+      }
+    }
+  }
+
+  @Override
+  public void close() {
+    closed.countDown();
+  }
+}

@@ -1,0 +1,101 @@
+package io.starling.node.monitoring;
+
+import io.starling.router.port.CallTimes.Part;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/**
+ * The answer of {@code starling.node.last_hour}: what the node's status has said every ten seconds,
+ * for plots. An hour takes 40 KB.
+ *
+ * <p>Threads: safe for all.
+ */
+public final class LastHour implements AutoCloseable {
+
+  private static final int SECONDS = 10;
+  private static final int SAMPLES = 360;
+
+  /** Of the status; the time is the first. */
+  private static final List<String> NAMES =
+      List.of(
+          "time_ms",
+          "connections",
+          "sessions",
+          "messages_received",
+          "messages_sent",
+          "calls",
+          "publications",
+          "events",
+          "errors",
+          "heap_used_bytes");
+
+  private final Supplier<Map<String, Object>> status;
+  private final CallQuantiles calls;
+  private final Deque<long[]> samples = new ArrayDeque<>();
+  private final CountDownLatch closed = new CountDownLatch(1);
+
+  /** Makes one without samples. */
+  public LastHour(Supplier<Map<String, Object>> status, CallQuantiles calls) {
+    this.status = status;
+    this.calls = calls;
+  }
+
+  /** Begins to look. */
+  public void start() {
+    Thread.ofVirtual().name("starling-last-hour").start(this::run);
+  }
+
+  private void run() {
+    try {
+      do {
+        look();
+      } while (!closed.await(SECONDS, TimeUnit.SECONDS));
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Takes a sample; to be called every ten seconds. */
+  synchronized void look() {
+    Map<String, Object> now = status.get();
+    long[] sample = new long[NAMES.size() + 2];
+    for (int i = 0; i < NAMES.size(); i++) {
+      sample[i] = now.get(NAMES.get(i)) instanceof Number number ? number.longValue() : 0;
+    }
+    sample[NAMES.size()] = calls.next(Part.CALLEE);
+    sample[NAMES.size() + 1] = calls.next(Part.ROUTER);
+    if (samples.size() == SAMPLES) {
+      samples.removeFirst();
+    }
+    samples.addLast(sample);
+  }
+
+  /** Returns the samples behind a time, the oldest first: a list for each name. */
+  public synchronized Map<String, List<Long>> behind(long timeMillis) {
+    List<String> names = new ArrayList<>(NAMES);
+    names.addAll(List.of("callee_p99_us", "router_p99_us"));
+    Map<String, List<Long>> view = new LinkedHashMap<>();
+    for (int i = 0; i < names.size(); i++) {
+      int column = i;
+      view.put(
+          names.get(i),
+          samples.stream()
+              .filter(sample -> sample[0] > timeMillis)
+              .map(sample -> sample[column])
+              .toList());
+    }
+    return view;
+  }
+
+  @Override
+  public void close() {
+    closed.countDown();
+  }
+}

@@ -1,0 +1,139 @@
+package io.starling.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.starling.cli.testing.CommandRun;
+import io.starling.node.Node;
+import io.starling.node.config.ConfigurationSources;
+import io.starling.node.config.Configurations;
+import io.starling.node.testing.Commands;
+import java.io.IOException;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Commands whose user proves who he is. */
+@Timeout(60)
+class LoginCommandsTest {
+
+  private static final String CONFIGURATION =
+      """
+      node: {data-dir: "%s/data"}
+      security: {pbkdf-iterations: 5000, argon-memory: 1MiB}
+      listeners:
+        http: {bind: "127.0.0.1:0"}
+        admin-http: {bind: "127.0.0.1:0"}
+        raw-tcp: {bind: "127.0.0.1:0"}
+        raw-tls: {bind: "127.0.0.1:0", tls: {development-certificate: true}}
+      realms:
+        - uri: com.shop
+          authmethods: [wamp-scram]
+          groups: [{name: staff}]
+          users: [{username: ann, password: open sesame, groups: [staff]}]
+          sources: [{usernames: all, authmethod: wamp-scram}]
+          grants: [{permissions: [wamp.publish], roles: [staff], uri: com., match: prefix}]
+      """;
+
+  @TempDir private Path directory;
+  private Node node;
+
+  @BeforeEach
+  void start() throws IOException {
+    Path file = directory.resolve("starling.yaml");
+    Files.writeString(file, CONFIGURATION.formatted(directory));
+    node = Node.start(Configurations.load(ConfigurationSources.none().withFile(file)), "test");
+  }
+
+  @AfterEach
+  void stop() {
+    node.drain();
+  }
+
+  private CommandRun publish(String listener, String... who) {
+    List<String> all = new ArrayList<>(List.of("publish", "com.news", "--realm", "com.shop"));
+    all.addAll(List.of("--url", listener, "--authid", "ann"));
+    all.addAll(Arrays.asList(who));
+    return Commands.run(all.toArray(String[]::new));
+  }
+
+  private String webSocket() {
+    return "ws://" + node.listeners().get("http").getFirst() + "/ws";
+  }
+
+  @Test
+  void byScram() throws IOException {
+    Path secret = Files.writeString(directory.resolve("secret"), "open sesame\n");
+
+    CommandRun run =
+        publish(webSocket(), "--authmethod", "wamp-scram", "--secret-file", secret.toString());
+
+    assertThat(run.err()).isEmpty();
+    assertThat(run.code()).isEqualTo(ExitCode.DONE);
+    CommandRun wrong = publish(webSocket(), "--authmethod", "wamp-scram", "--secret", "sesame");
+    assertThat(wrong.code()).isEqualTo(ExitCode.FAILED);
+    assertThat(wrong.err()).contains("wamp.error.authentication_denied");
+    CommandRun empty = publish(webSocket(), "--authmethod", "wamp-scram", "--secret", "");
+    assertThat(empty.code()).isEqualTo(ExitCode.USAGE);
+    assertThat(empty.err()).contains("the password is empty");
+  }
+
+  @Test
+  void aPortThatSpeaksSomethingElseIsNamed() throws IOException {
+    String http = node.listeners().get("http").getFirst();
+    String encrypted = node.listeners().get("raw-tls").getFirst();
+    int closed;
+    try (ServerSocket socket = new ServerSocket(0)) {
+      closed = socket.getLocalPort();
+    }
+
+    tellsWhy("wss://" + http + "/ws", http + ": it does not speak TLS; use ws://");
+    tellsWhy("ws://" + http, "there is no WebSocket at / (", "/ws");
+    tellsWhy("ws://" + http + "/other", "there is no WebSocket at /other (", "/ws");
+    tellsWhy("rs://" + http, http + ": it speaks HTTP, not the raw socket protocol; use ws://");
+    tellsWhy("ws://" + encrypted + "/ws", encrypted + ": ", "write wss://");
+    tellsWhy("rs://" + encrypted, encrypted + ": ", "rss://");
+    tellsWhy(
+        "rss://" + encrypted, "its certificate was not issued by a trusted certificate authority");
+    tellsWhy("ws://127.0.0.1:" + closed, "127.0.0.1:" + closed + ": nobody listens there");
+  }
+
+  private void tellsWhy(String url, String... reasons) {
+    CommandRun run = publish(url, "--secret", "open sesame");
+
+    assertThat(run.code()).isEqualTo(ExitCode.FAILED);
+    assertThat(run.err()).as(url).contains("cannot connect to ").contains(reasons);
+  }
+
+  @Test
+  void boundToTheConnection() {
+    String url = "rss://" + node.listeners().get("raw-tls").getFirst();
+    String[] bound = {
+      "--secret", "open sesame", "--insecure", "--channel-binding", "tls-exporter", "--authmethod"
+    };
+
+    CommandRun run = publish(url, with(bound, "wamp-scram"));
+    CommandRun unable = publish(url, with(bound, "wampcra"));
+    CommandRun plain = publish(webSocket(), with(bound, "wamp-scram"));
+
+    assertThat(run.err()).isEmpty();
+    assertThat(run.code()).isEqualTo(ExitCode.DONE);
+    assertThat(unable.code()).isEqualTo(ExitCode.USAGE);
+    assertThat(unable.err()).contains("wampcra does not support the channel binding tls-exporter");
+    assertThat(plain.code()).isEqualTo(ExitCode.FAILED);
+    assertThat(plain.err()).contains("no channel binding");
+  }
+
+  private static String[] with(String[] options, String method) {
+    List<String> all = new ArrayList<>(Arrays.asList(options));
+    all.add(method);
+    return all.toArray(String[]::new);
+  }
+}

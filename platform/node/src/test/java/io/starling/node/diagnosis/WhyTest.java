@@ -1,0 +1,235 @@
+package io.starling.node.diagnosis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.starling.client.CallRequest;
+import io.starling.client.SubscribeRequest;
+import io.starling.client.WampClient;
+import io.starling.client.auth.Authentication;
+import io.starling.node.testing.TestNode;
+import io.starling.wamp.uri.MatchPolicy;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What administrators are told of messages that nobody has sent. */
+@Timeout(60)
+class WhyTest {
+
+  private static final String REALMS =
+      """
+      realms:
+        - uri: com.shop
+          authmethods: [wampcra]
+          limits: {message_rate_per_user: 500}
+          users:
+            - {username: ann, password: hush hush}
+            - {username: bob, password: hush hush}
+            - {username: eve, password: hush hush, enabled: false}
+          sources: [{usernames: all, authmethod: wampcra}]
+          grants:
+            - {roles: [ann], permissions: [wamp.call, wamp.publish], uri: com.shop., match: prefix}
+            - roles: [bob]
+              permissions: [wamp.register, wamp.subscribe]
+              uri: com.shop.
+              match: prefix
+      """;
+
+  @TempDir private Path first;
+  @TempDir private Path second;
+  private TestNode one;
+  private TestNode other;
+  private WampClient administrator;
+
+  @BeforeEach
+  void start() throws IOException {
+    one = TestNode.start(first, REALMS, TestNode.clustered("a"));
+    other = TestNode.start(second, REALMS, TestNode.joining("b", one));
+    administrator = one.administrator();
+  }
+
+  @AfterEach
+  void stop() {
+    other.close();
+    one.close();
+  }
+
+  private WampClient bob() {
+    return other.join("com.shop", Authentication.wampCra("bob", "hush hush"));
+  }
+
+  private String verdictOnCall(String procedure, String caller) {
+    return verdict(CallRequest.to("starling.why.call").withArgs("com.shop", procedure, caller));
+  }
+
+  private String verdictOnEvent(String topic, String from, String to) {
+    return verdict(CallRequest.to("starling.why.event").withArgs("com.shop", topic, from, to));
+  }
+
+  private String verdict(CallRequest request) {
+    return String.valueOf(
+        ((Map<?, ?>) administrator.call(request).join().args().getFirst()).get("verdict"));
+  }
+
+  @Test
+  void aCallIsFollowedToItsCallee() {
+    assertThat(verdictOnCall("com.shop.order", "ann"))
+        .isEqualTo("a call of com.shop.order by ann fails: no callee has registered the procedure");
+    WampClient bob = bob();
+    bob.register("com.shop.order", call -> 1).join();
+
+    String callee = "session " + bob.session().orElseThrow().id() + " on node b";
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(verdictOnCall("com.shop.order", "ann"))
+                    .isEqualTo("a call of com.shop.order by ann goes to " + callee));
+    assertThat(verdictOnCall("com.shop.order", "bob")).endsWith("fails: no grant allows it");
+    assertThat(verdictOnCall("com.shop.order", "eve")).endsWith("fails: eve is disabled");
+    assertThat(verdictOnCall("com.shop.order", "joe"))
+        .endsWith("fails: there is no user joe in com.shop");
+    assertThat(verdictOnCall("com.shop.order", "anonymous"))
+        .endsWith("fails: com.shop does not admit anonymous clients");
+    assertThat(verdictOnCall("wamp.session.count", "ann")).endsWith("fails: no grant allows it");
+  }
+
+  @Test
+  void aCallPolicyIsExplainedAndKeepsItsCountsWhilePaused() {
+    Map<String, Object> route = Map.of("users", List.of("ann"), "to", "v2");
+    Map<String, Object> split = Map.of("label", "version", "routes", List.of(route));
+    Map<String, Object> policy =
+        Map.of("name", "orders", "uri", "com.shop.order", "wait", "10m", "split", split);
+    administrator.call("starling.policy.load", "com.shop", policy).join();
+    assertThat(verdictOnCall("com.shop.order", "ann"))
+        .contains("fails after waiting for up to 10m")
+        .endsWith("no callee has registered the procedure");
+
+    bob().register("com.shop.order", call -> 1).join();
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(verdictOnCall("com.shop.order", "ann"))
+                    .endsWith("no callee has a label that the policy selects"));
+    WampClient ann = one.join("com.shop", Authentication.wampCra("ann", "hush hush"));
+    CompletableFuture<?> waiting = ann.call("com.shop.order");
+    await().untilAsserted(() -> assertThat(policyStatus()).contains("state=blocked", "waiting=1"));
+
+    administrator.call("starling.policy.pause", "com.shop", "orders").join();
+    assertThat(policyStatus()).contains("state=paused", "waited=1");
+    assertThat(verdictOnCall("com.shop.order", "ann")).contains(" goes to session ");
+    assertThat(waiting).succeedsWithin(Duration.ofSeconds(30));
+  }
+
+  private String policyStatus() {
+    return administrator.call("starling.policy.status", "com.shop").join().args().toString();
+  }
+
+  @Test
+  void anEventIsFollowedToItsSubscriber() {
+    assertThat(verdictOnEvent("com.shop.sold", "ann", "bob"))
+        .isEqualTo("an event of com.shop.sold by ann does not reach bob: bob has no open session");
+    WampClient bob = bob();
+    bob.subscribe("com.shop.sold.out", event -> {}).join();
+    assertThat(verdictOnEvent("com.shop.sold", "ann", "bob"))
+        .endsWith("does not reach bob: bob has not subscribed to the topic");
+    bob.subscribe("com.shop.sold", event -> {}).join();
+
+    assertThat(verdictOnEvent("com.shop.sold", "ann", "bob"))
+        .isEqualTo("an event of com.shop.sold by ann reaches bob");
+    assertThat(verdictOnEvent("com.shop.sold", "ann", "" + bob.session().orElseThrow().id()))
+        .contains(" reaches ");
+    assertThat(verdictOnEvent("com.shop.sold", "bob", "bob")).endsWith(": no grant allows it");
+    assertThat(
+            verdict(
+                CallRequest.to("starling.why.event")
+                    .withArgs("com.shop", "com.shop.sold", "ann", "bob")
+                    .withKwargs(Map.of("options", Map.of("eligible_authid", List.of("cat"))))))
+        .endsWith(": the publisher's receiver lists exclude this session");
+  }
+
+  @Test
+  void theSubscriptionsOfASessionAreListedOnAnyNode() {
+    bob().subscribe("com.shop.of.another", event -> {}).join();
+    WampClient bob = bob();
+    long session = bob.session().orElseThrow().id();
+    assertThat(subscriptionsOf(session).join()).isEqualTo(List.of());
+
+    SubscribeRequest all = SubscribeRequest.to("com.shop.").withMatch(MatchPolicy.PREFIX);
+    long id = bob.subscribe(all, event -> {}).join().id();
+
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(subscriptionsOf(session).join())
+                    .isEqualTo(List.of(Map.of("id", id, "uri", "com.shop.", "match", "prefix"))));
+    assertThatThrownBy(subscriptionsOf(4711)::join).hasMessageContaining("no_such_session");
+  }
+
+  private CompletableFuture<Object> subscriptionsOf(long session) {
+    return administrator
+        .call("starling.session.subscription.list", "com.shop", session)
+        .thenApply(result -> result.args().getFirst());
+  }
+
+  @Test
+  void aSessionThatHasEndedIsNotTakenForAUser() {
+    assertThat(verdictOnEvent("com.shop.sold", "ann", "4711"))
+        .endsWith("does not reach 4711: there is no session 4711");
+  }
+
+  @Test
+  void theVerdictIsOfTheSessionThatHasSubscribed() {
+    bob();
+    bob().subscribe("com.shop.sold", event -> {}).join();
+    bob();
+    one.join("com.shop", Authentication.wampCra("bob", "hush hush"));
+
+    assertThat(
+            verdict(
+                CallRequest.to("starling.why.event")
+                    .withArgs("com.shop", "com.shop.sold", "ann", "bob")
+                    .withKwargs(Map.of("options", Map.of("exclude_authid", List.of("bob"))))))
+        .endsWith(": the publisher's receiver lists exclude this session");
+  }
+
+  @Test
+  void theLimitsOfASenderAreNamed() {
+    assertThat(
+            administrator.call("starling.why.call", "com.shop", "com.shop.x", "ann").join().args())
+        .asString()
+        .contains("rule=limits, holds=true", "message_rate_per_user 500");
+  }
+
+  @Test
+  void aNodeThatIsDownIsNamed(@TempDir Path third) throws IOException {
+    TestNode.start(third, REALMS, TestNode.joining("c", one)).close();
+
+    await()
+        .atMost(Duration.ofSeconds(45))
+        .untilAsserted(
+            () ->
+                assertThat(administrator.call("starling.alarm.list").join().args())
+                    .asString()
+                    .contains("node_down"));
+    assertThat(verdictOnCall("com.shop.order", "ann"))
+        .endsWith("no callee has registered the procedure, unless on c, which does not answer");
+    assertThat(verdictOnEvent("com.shop.sold", "ann", "bob"))
+        .endsWith("bob has no open session, unless on c, which does not answer");
+    assertThat(administrator.call("starling.top").join().args())
+        .asString()
+        .contains("unreachable=[c]");
+    assertThat(administrator.call("starling.why.dropped").join().kwargs())
+        .asString()
+        .contains("c does not answer");
+  }
+}
