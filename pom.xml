@@ -278,13 +278,6 @@
       </dependency>
       <dependency>
         <groupId>io.starling</groupId>
-        <artifactId>starling-telemetry</artifactId>
-        <version>${project.version}</version>
-        <type>test-jar</type>
-        <scope>test</scope>
-      </dependency>
-      <dependency>
-        <groupId>io.starling</groupId>
         <artifactId>starling-agents</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -348,6 +341,13 @@
       <dependency>
         <groupId>io.starling</groupId>
         <artifactId>starling-node</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.starling</groupId>
+        <artifactId>starling-events</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
         <scope>test</scope>

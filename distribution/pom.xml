@@ -175,17 +175,6 @@
     </dependency>
     <dependency>
       <groupId>io.starling</groupId>
-      <artifactId>starling-telemetry</artifactId>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.opentelemetry.proto</groupId>
-      <artifactId>opentelemetry-proto</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.starling</groupId>
       <artifactId>starling-client</artifactId>
     </dependency>
     <dependency>
@@ -229,6 +218,12 @@
     <dependency>
       <groupId>io.starling</groupId>
       <artifactId>starling-node</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.starling</groupId>
+      <artifactId>starling-events</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

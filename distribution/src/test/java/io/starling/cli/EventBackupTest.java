@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.starling.cli.testing.CommandRun;
 import io.starling.client.PublishRequest;
 import io.starling.distribution.cli.AllCommands;
+import io.starling.events.testing.EventNode;
 import io.starling.wamp.message.Payload;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -9,7 +9,7 @@ import io.starling.client.SubscribeRequest;
 import io.starling.client.Subscription;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
-import io.starling.distribution.testing.RealmPerTest;
+import io.starling.events.testing.RealmPerTest;
 import io.starling.router.history.api.Place;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -3,7 +3,7 @@ package io.starling.distribution.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.client.CallRequest;
-import io.starling.distribution.testing.RealmPerTest;
+import io.starling.events.testing.RealmPerTest;
 import io.starling.node.NodeInternals;
 import io.starling.store.Commit;
 import java.util.List;

@@ -1,0 +1,113 @@
+package io.starling.events.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.starling.client.CallRequest;
+import io.starling.client.ClientConfig;
+import io.starling.client.PublishRequest;
+import io.starling.client.WampClient;
+import io.starling.client.auth.Authentication;
+import io.starling.events.testing.EventNode;
+import io.starling.node.testing.Commands;
+import io.starling.wamp.message.Receivers;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code history read} and {@code subscribe --after}. Each test has its own topics. */
+@Timeout(120)
+class HistoryReadTest {
+
+  private static EventNode node;
+
+  @BeforeAll
+  static void start(@TempDir Path folder) throws IOException {
+    node = new EventNode(folder, "a", "").start();
+  }
+
+  @AfterAll
+  static void stop() {
+    node.close();
+  }
+
+  @Test
+  void itReadsATopicFromAnyStartIncludingAddressedEvents() throws IOException {
+    Receivers bob = new Receivers(null, null, null, null, Set.of("bob"), null);
+    long first = node.publish("com.shop.a.orders", "one");
+    node.publish("com.shop.a.returns", "other");
+    node.publish(PublishRequest.to("com.shop.a.orders").withArgs("two").withReceivers(bob));
+    node.publish("com.shop.a.orders", "three");
+
+    assertThat(node.read("com.shop.a.orders")).containsExactly("one", "two", "three");
+    assertThat(node.read("com.shop.a.orders --after " + first)).containsExactly("two", "three");
+    assertThat(node.read("com.shop.a.orders --last 2")).containsExactly("two", "three");
+    assertThat(node.read("com.shop.a. --match prefix --last 9")).hasSize(4);
+    assertThat(node.read("com.shop.a.orders --after now")).isEmpty();
+    assertThat(node.done("history read shop com.shop.a.orders --json").lines().findFirst())
+        .get()
+        .asString()
+        .contains("\"publication\":" + first, "\"args\":[\"one\"]");
+    assertThat(node.files("audit")).contains("history.read", "com.shop.a.orders");
+  }
+
+  @Test
+  void pagesContinueWithoutAGapOrARepetition() {
+    List<String> events = IntStream.range(0, 7).mapToObj(i -> i + "x".repeat(200_000)).toList();
+    events.forEach(event -> node.publish("com.shop.large", event));
+
+    assertThat(node.read("com.shop.large").equals(events)).isTrue();
+  }
+
+  @Test
+  void aWaitingCallReturnsTheNextEvent() {
+    ClientConfig root =
+        ClientConfig.builder(node.url(), "starling.master")
+            .authentication(Authentication.wampCra("root", "secret"))
+            .build();
+    try (WampClient client = WampClient.connect(root).join()) {
+      CallRequest read = CallRequest.to("starling.history.read").withArgs("shop", "com.shop.live");
+      Object position = ((Map<?, ?>) client.call(read).join().value()).get("position");
+      var waiting = client.call(read.withKwargs(Map.of("after", position, "wait", true)));
+
+      node.publish("com.shop.live", "news");
+
+      assertThat(waiting.join().value().toString()).contains("args=[news]");
+    }
+  }
+
+  @Test
+  void itNeedsThePayloadGrantAndExplainsBadInput() {
+    assertThat(node.runAs("reader", "history read shop com.single").err())
+        .contains("starling.trace.payload", "not_authorized");
+    assertThat(node.run("history read shop com.memory").err()).contains("no durable history");
+    assertThat(node.run("history read shop com.shop.*").err()).contains("match: prefix");
+    assertThat(node.run("history read shop com.single --after soon").err()).contains("after: ");
+    assertThat(node.run("history read shop com.single --after 12345").err())
+        .contains("publication 12345 is not");
+  }
+
+  @Test
+  void subscribeResumesFromThePositionThatItHasPrinted() {
+    node.publish("com.shop.resumed", "one");
+    node.publish("com.shop.resumed", "two");
+
+    String first = subscribeAfter("earliest");
+    String position = first.replaceAll("(?s).*\"position\":\"([^\"]+)\".*", "$1");
+
+    assertThat(first).contains("[\"one\"]");
+    assertThat(subscribeAfter(position)).contains("[\"two\"]");
+  }
+
+  private static String subscribeAfter(String start) {
+    String command = "subscribe com.shop.resumed --count 1 --realm shop --url " + node.url();
+    return Commands.run((command + " --after " + start).split(" ", -1)).out();
+  }
+}
