@@ -122,6 +122,10 @@
       <artifactId>slf4j-api</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-buffer</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.starling</groupId>
       <artifactId>starling-cli</artifactId>
       <type>test-jar</type>

@@ -104,37 +104,6 @@ class WhyTest {
   }
 
   @Test
-  void aCallPolicyIsExplainedAndKeepsItsCountsWhilePaused() {
-    Map<String, Object> route = Map.of("users", List.of("ann"), "to", "v2");
-    Map<String, Object> split = Map.of("label", "version", "routes", List.of(route));
-    Map<String, Object> policy =
-        Map.of("name", "orders", "uri", "com.shop.order", "wait", "10m", "split", split);
-    administrator.call("starling.policy.load", "com.shop", policy).join();
-    assertThat(verdictOnCall("com.shop.order", "ann"))
-        .contains("fails after waiting for up to 10m")
-        .endsWith("no callee has registered the procedure");
-
-    bob().register("com.shop.order", call -> 1).join();
-    await()
-        .untilAsserted(
-            () ->
-                assertThat(verdictOnCall("com.shop.order", "ann"))
-                    .endsWith("no callee has a label that the policy selects"));
-    WampClient ann = one.join("com.shop", Authentication.wampCra("ann", "hush hush"));
-    CompletableFuture<?> waiting = ann.call("com.shop.order");
-    await().untilAsserted(() -> assertThat(policyStatus()).contains("state=blocked", "waiting=1"));
-
-    administrator.call("starling.policy.pause", "com.shop", "orders").join();
-    assertThat(policyStatus()).contains("state=paused", "waited=1");
-    assertThat(verdictOnCall("com.shop.order", "ann")).contains(" goes to session ");
-    assertThat(waiting).succeedsWithin(Duration.ofSeconds(30));
-  }
-
-  private String policyStatus() {
-    return administrator.call("starling.policy.status", "com.shop").join().args().toString();
-  }
-
-  @Test
   void anEventIsFollowedToItsSubscriber() {
     assertThat(verdictOnEvent("com.shop.sold", "ann", "bob"))
         .isEqualTo("an event of com.shop.sold by ann does not reach bob: bob has no open session");

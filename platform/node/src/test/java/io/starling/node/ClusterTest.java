@@ -1,4 +1,4 @@
-package io.starling.distribution.node;
+package io.starling.node;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,16 +9,13 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.starling.client.ClientConfig;
-import io.starling.client.PublishRequest;
 import io.starling.client.SessionInfo;
 import io.starling.client.SessionListener;
-import io.starling.client.SubscribeRequest;
 import io.starling.client.WampClient;
 import io.starling.client.WampException;
 import io.starling.client.auth.Authentication;
 import io.starling.gateway.testing.HttpAdmin;
 import io.starling.gateway.unruly.Relay;
-import io.starling.node.Node;
 import io.starling.node.config.ConfigurationSources;
 import io.starling.node.config.Configurations;
 import io.starling.node.host.DataDirectory;
@@ -167,27 +164,6 @@ class ClusterTest {
   }
 
   @Test
-  void aRetainedEventOutlivesItsNodeAndIsOnANewOneAtOnce() {
-    Node first = start("a", SECRET);
-    Node second = start("b", SECRET, "cluster.join=" + address(first));
-    try (WampClient publisher = client(second)) {
-      publisher
-          .publish(
-              PublishRequest.to("com.example.state")
-                  .withArgs(List.of("on"))
-                  .withRetain()
-                  .withAcknowledge())
-          .join();
-    }
-    Node third = start("c", SECRET, "cluster.join=" + address(first));
-    assertThat(retained(third)).isEqualTo("on");
-
-    nodes.remove(second);
-    second.drain();
-    assertThat(retained(first)).isEqualTo("on");
-  }
-
-  @Test
   void whoCallsAllTheTimeIsToldThatItsNodeStopsAndNobodyGotTheCall() {
     Node first = start("a", SECRET);
     Node second = start("b", SECRET, "cluster.join=" + address(first), "limits.drain-timeout=30s");
@@ -242,18 +218,6 @@ class ClusterTest {
       assertThat(testament).succeedsWithin(Duration.ofMinutes(1));
     } finally {
       never.complete("");
-    }
-  }
-
-  private static Object retained(Node node) {
-    CompletableFuture<Object> event = new CompletableFuture<>();
-    try (WampClient subscriber = client(node)) {
-      subscriber
-          .subscribe(
-              SubscribeRequest.to("com.example.state").withRetained(),
-              got -> event.complete(got.args().getFirst()))
-          .join();
-      return event.join();
     }
   }
 
@@ -323,28 +287,6 @@ class ClusterTest {
                               assertThat(node.get("/realms/" + realm).statusCode())
                                   .isEqualTo(200)));
     }
-  }
-
-  @Test
-  void aHistoryIsSetReadAndClearedOnAllNodes() {
-    Node first = start("a", SECRET);
-    Node second = start("b", SECRET, "cluster.join=" + address(first));
-    String path = "/realms/realm1/histories";
-    assertThat(administrator(first).tells("PUT", path, Map.of("uri", "com.log")))
-        .startsWith("200 ");
-    await().until(() -> administrator(second).get(path + "/com.log").statusCode(), is -> is == 200);
-    for (Node node : List.of(first, second)) {
-      try (WampClient client = client(node)) {
-        client.publish(PublishRequest.to("com.log").withAcknowledge()).join();
-      }
-    }
-
-    assertThat(administrator(first).object("GET", path + "/com.log", null).get("stored_events"))
-        .isEqualTo(2L);
-    assertThat(administrator(second).tells("DELETE", path + "/com.log/events", null))
-        .isEqualTo("200 2");
-    assertThat(administrator(first).object("GET", path + "/com.log", null).get("stored_events"))
-        .isEqualTo(0L);
   }
 
   @Test
