@@ -917,6 +917,7 @@
                     <!-- A module needs all that the kit requires on its module path, even if only its tests import it. -->
                     <ignored>io.starling:*</ignored>
                     <ignored>io.netty:netty-buffer</ignored>
+                    <ignored>io.netty:netty-handler</ignored>
                     <ignored>io.netty:netty-transport</ignored>
                     <ignored>${starling.indirect-dependency}</ignored>
                   </ignoredNonTestScopedDependencies>

@@ -52,6 +52,10 @@
       <artifactId>starling-transport-netty</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.starling</groupId>
+      <artifactId>starling-client</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.nimbusds</groupId>
       <artifactId>oauth2-oidc-sdk</artifactId>
     </dependency>
@@ -78,6 +82,10 @@
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-handler</artifactId>
     </dependency>
     <dependency>
       <groupId>io.starling</groupId>

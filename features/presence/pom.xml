@@ -32,6 +32,10 @@
       <artifactId>starling-kit</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.starling</groupId>
+      <artifactId>starling-client</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-buffer</artifactId>
     </dependency>
