@@ -72,10 +72,6 @@
     </dependency>
     <dependency>
       <groupId>io.starling</groupId>
-      <artifactId>starling-cluster</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.starling</groupId>
       <artifactId>starling-http-gateway</artifactId>
     </dependency>
     <dependency>
@@ -187,23 +183,11 @@
     </dependency>
     <dependency>
       <groupId>io.netty</groupId>
-      <artifactId>netty-codec-http</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
       <artifactId>netty-transport</artifactId>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>ch.qos.logback</groupId>
-      <artifactId>logback-classic</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>ch.qos.logback</groupId>
-      <artifactId>logback-core</artifactId>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
@@ -301,7 +285,9 @@
                 <ignored>io.netty:netty-buffer</ignored>
                 <ignored>io.netty:netty-common</ignored>
                 <ignored>io.netty:netty-handler</ignored>
-                <ignored>io.starling:starling-client</ignored>
+                <ignored>io.netty:netty-transport</ignored>
+                <ignored>io.starling:*</ignored>
+                <ignored>org.slf4j:slf4j-api</ignored>
               </ignoredNonTestScopedDependencies>
             </configuration>
           </execution>
