@@ -40,6 +40,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -169,12 +170,13 @@ class ClusterTest {
     Node second = start("b", SECRET, "cluster.join=" + address(first), "limits.drain-timeout=30s");
     try (WampClient callee = client(first);
         WampClient caller = client(second)) {
-      callee.register("com.example.add", invocation -> 5).join();
-      await()
-          .ignoreExceptions()
-          .until(() -> caller.call("com.example.add").join().value().equals(5L));
+      AtomicInteger calls = new AtomicInteger();
+      callee.register("com.example.add", invocation -> calls.incrementAndGet()).join();
+      await().ignoreExceptions().until(() -> caller.call("com.example.add").join() != null);
+      int before = calls.get();
       CompletableFuture<WampException> failure =
           CompletableFuture.supplyAsync(() -> callUntilItFails(caller));
+      await().until(() -> calls.get() > before); // The drain would close an idle session at once.
 
       nodes.remove(second);
       second.drain();
