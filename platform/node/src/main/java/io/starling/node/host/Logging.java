@@ -97,7 +97,15 @@ public final class Logging extends ContextAwareBase implements Configurator {
     Map<String, @Nullable Level> levels = new LinkedHashMap<>();
     changed.forEach((name, level) -> levels.put(name, level == null ? null : level(name, level)));
     LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
-    levels.forEach((name, level) -> context.getLogger(name).setLevel(level));
+    levels.forEach((name, level) -> setLevel(context, name, level));
+  }
+
+  /** The node's loggers also answer to their names below {@code io.starling.distribution}. */
+  static void setLevel(LoggerContext context, String name, @Nullable Level level) {
+    context.getLogger(name).setLevel(level);
+    String alias =
+        name.replaceFirst("^io\\.starling\\.distribution(\\.node)?\\b", "io.starling.node");
+    context.getLogger(alias).setLevel(level);
   }
 
   private static Level level(String name, Object text) {
@@ -130,7 +138,7 @@ public final class Logging extends ContextAwareBase implements Configurator {
     context.getLogger(CHANNEL_IDS).setLevel(Level.ERROR);
     context.getLogger(KAFKA_CLIENT).setLevel(Level.WARN);
     context.getLogger(KAFKA_CONNECTIONS).setLevel(Level.OFF);
-    settings.levels().forEach((name, level) -> context.getLogger(name).setLevel(level(level)));
+    settings.levels().forEach((name, level) -> setLevel(context, name, level(level)));
   }
 
   static Encoder<ILoggingEvent> encoder(LoggerContext context, LogSettings.Format format) {
