@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 public final class SessionAlarms {
 
   private static final String SUBJECT = "mqtt-sessions";
+  private static final String UNREACHABLE =
+      "MQTT clients wait for queued messages that only missing nodes hold; start these nodes,"
+          + " because 'starling cluster forget' discards the messages";
   private static final String REMEDY =
       "; start the missing nodes, or run 'starling cluster forget' for those that will not return";
 
@@ -59,8 +62,7 @@ public final class SessionAlarms {
           + REMEDY;
     }
     if (sessions.store().hasUnreachableMessages()) {
-      return "MQTT clients wait for queued messages that only missing nodes hold; start these"
-                 + " nodes, because 'starling cluster forget' discards the messages";
+      return UNREACHABLE;
     }
     return sessions.hasOnlyLegacyPeers() && hasSessions()
         ? "the other nodes are too old to store MQTT sessions, so messages are stored"
