@@ -560,5 +560,6 @@ mqtt:
     node-size: 2GiB
     overflow: drop
     min-replicas: 2
+    replicas: 3
     group-window: 64
     group-order: none
