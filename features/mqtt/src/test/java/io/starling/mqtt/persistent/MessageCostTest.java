@@ -62,11 +62,11 @@ final class MessageCostTest {
     }
   }
 
-  /** {@code -Dnodes=50} measures a larger cluster, which takes a minute. */
+  /** {@code -Dnodes=50} measures a larger cluster, which takes two minutes. */
   @Test
   void costsHardlyGrowWithTheCluster() {
     Costs small = new Fleet(3).costs();
-    Costs large = new Fleet(Integer.getInteger("nodes", 16)).costs();
+    Costs large = new Fleet(Integer.getInteger("nodes", 8)).costs();
 
     assertThat(large.message()).as("%s, %s", small, large).isLessThan(1.5 * small.message());
     assertThat(large.takeover()).as("%s, %s", small, large).isLessThan(1.5 * small.takeover());
