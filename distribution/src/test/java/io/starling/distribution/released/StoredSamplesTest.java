@@ -8,6 +8,7 @@ import io.starling.client.CallRequest;
 import io.starling.client.CallResult;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
+import io.starling.distribution.cli.AllCommands;
 import io.starling.documents.json.Json;
 import io.starling.gateway.testing.HttpApi;
 import io.starling.node.testing.TestNode;
@@ -69,7 +70,8 @@ class StoredSamplesTest {
     Path sample = SAMPLES.resolve("mqtt2/alone");
     String backup = sample.resolve("data/backups/sample").toString();
 
-    CommandRun load = CommandRun.of("backup", "load", backup, "--data-dir", directory + "/data");
+    CommandRun load =
+        CommandRun.of(AllCommands.SET, "backup", "load", backup, "--data-dir", directory + "/data");
 
     assertThat(load.code()).as(load.err()).isZero();
     assertHasEverythingOf(sample);
