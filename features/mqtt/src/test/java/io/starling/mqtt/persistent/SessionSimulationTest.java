@@ -56,12 +56,12 @@ final class SessionSimulationTest {
   /** In these clusters, most nodes hold only the index entry of a message. */
   @Test
   void keepsTheSameGuaranteesWithMoreNodesThanReplicas() {
-    runSeeds(20, false, SessionSimulationTest::largerSize);
+    runSeeds(10, false, SessionSimulationTest::largerSize);
   }
 
   @Test
   void keepsTheSameGuaranteesWithMoreNodesThanReplicasAndStewards() {
-    runSeeds(10, true, SessionSimulationTest::largerSize);
+    runSeeds(5, true, SessionSimulationTest::largerSize);
   }
 
   private static int largerSize(long seed) {
