@@ -99,7 +99,6 @@ final class StartupSync {
       boolean isTaught = missing.size() < links.all().size();
       if (!over.isDone()) {
         show.run();
-        over.complete(isTaught);
       }
       if (isTaught && !members.outOfReach().isEmpty()) {
         LOG.atWarn()
@@ -112,6 +111,7 @@ final class StartupSync {
         end(isTaught);
         return;
       }
+      over.complete(false); // The node starts, but is not ready while its linked nodes hang.
     }
     awaited = describe(missing);
     again(() -> begin(show));
@@ -149,6 +149,7 @@ final class StartupSync {
     Future<?> _ = links.eventLoop().schedule(check, CHECK_MILLIS, TimeUnit.MILLISECONDS);
   }
 
+  /** Sets the node ready first, so that a thread that has waited finds it ready. */
   private void end(boolean isWhereItBelongs) {
     isReady = true;
     over.complete(isWhereItBelongs);

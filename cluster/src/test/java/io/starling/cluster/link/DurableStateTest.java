@@ -155,7 +155,9 @@ class DurableStateTest {
     await().until(() -> get(good, ADA).equals("lovelace"));
 
     TestNode b = start(TestNode.named("b").join(hung, good));
-    b.awaitLinks("good", "hung").letTimePass();
+    b.awaitLinks("good", "hung");
+    await().until(() -> b.replicator.isCatchingUp() || get(b, ADA).equals("lovelace"));
+    b.letTimePass();
 
     assertThat(b.mesh.awaitMembers(news -> {})).isTrue();
     assertThat(get(b, ADA)).isEqualTo("lovelace");
