@@ -90,7 +90,7 @@ final class ClaimRouter {
   }
 
   String stewardOf(long id) {
-    return peers.stewardOf(id);
+    return peers.stewards().of(id);
   }
 
   private static <T> void add(Map<String, List<T>> byNode, String node, T item) {
@@ -311,7 +311,7 @@ final class ClaimRouter {
       takeoversForAll.clear();
       for (Claim claim : local.recent()) {
         claims.remember(claim);
-        peers.announce(claim);
+        peers.probes().announce(claim);
       }
       lookups.abandon();
     }

@@ -114,7 +114,7 @@ public final class Connections {
     if (!replica.peers().isAlone() || !replica.peers().isComplete()) {
       claims.remember(attachment.claim());
     }
-    replica.peers().announce(attachment.claim());
+    replica.peers().probes().announce(attachment.claim());
     replica.barrier(then(attachment, () -> open(attachment, request)));
   }
 
@@ -450,6 +450,7 @@ public final class Connections {
     if (successor != null) {
       replica
           .peers()
+          .probes()
           .announce(
               new PeerMessage.Claim(
                   successor.id(), successor.stamp(), successor.routerSession(), false));
@@ -461,7 +462,7 @@ public final class Connections {
     Attachment local = attached.get(claim.id());
     if (local != null && local.stamp > claim.stamp()) {
       claims.remember(local.claim());
-      replica.peers().announce(local.claim());
+      replica.peers().probes().announce(local.claim());
       return null;
     }
     if (local != null) {

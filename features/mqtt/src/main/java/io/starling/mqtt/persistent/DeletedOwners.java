@@ -114,7 +114,7 @@ public final class DeletedOwners {
     Mailbox mailbox = replica.table().find(id);
     SessionRecord record = mailbox == null ? null : mailbox.session();
     if (record != null && isDeleted(record.owner())) {
-      if (!replica.peers().isSteward(id)) {
+      if (!replica.peers().stewards().isLocal(id)) {
         return;
       }
       end(id, record);

@@ -158,7 +158,7 @@ public final class Groups {
 
   private void run(long id) {
     Group group = replica.table().group(id);
-    if (group == null || !replica.peers().isSteward(id)) {
+    if (group == null || !replica.peers().stewards().isLocal(id)) {
       Distributor former = distributors.remove(id);
       if (former != null) {
         former.close();

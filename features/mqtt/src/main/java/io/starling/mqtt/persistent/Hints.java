@@ -69,7 +69,7 @@ final class Hints {
     Map<String, VersionVector> byReader = new HashMap<>();
     for (Mailbox mailbox : changed) {
       String reader = remoteReaderOf(mailbox);
-      if (reader != null && peers.isSteward(mailbox.id())) {
+      if (reader != null && peers.stewards().isLocal(mailbox.id())) {
         byReader.merge(reader, mailbox.end(), VersionVector::max);
       }
     }

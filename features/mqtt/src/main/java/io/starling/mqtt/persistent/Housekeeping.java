@@ -163,7 +163,7 @@ final class Housekeeping {
 
   /** The steward can lack a session that it has purged while this node was missing. */
   private boolean isResponsible(long id) {
-    if (replica.peers().isSteward(id)) {
+    if (replica.peers().stewards().isLocal(id)) {
       return true;
     }
     long since = dueSinceMillis.getOrDefault(id, host.uptimeMillis());
@@ -202,7 +202,7 @@ final class Housekeeping {
       return false;
     }
     StoredMessage first = mailbox.firstAfter(VersionVector.EMPTY);
-    if (first != null && replica.peers().isSteward(mailbox.id())) {
+    if (first != null && replica.peers().stewards().isLocal(mailbox.id())) {
       host.lost(first.realm(), null, Loss.SESSION_ENDED, mailbox.size());
       replica.write(new Change.Advance(mailbox.id(), mailbox.end(), Progress.NONE));
     }

@@ -127,7 +127,7 @@ final class Lookups {
       } else if (age >= ANNOUNCE_MILLIS && !lookup.isAnnounced) {
         lookup.isAnnounced = true;
         claims.remember(lookup.claim);
-        replica.peers().announce(lookup.claim);
+        replica.peers().probes().announce(lookup.claim);
       }
     }
   }

@@ -106,7 +106,7 @@ final class MemberAgreement {
     state = State.PROPOSED;
     listener.proposing();
     informed.addAll(replica.peers().names());
-    send(new Agreement(replica.peers().membersHash(), false));
+    send(new Agreement(replica.peers().stewards().membersHash(), false));
     advance();
   }
 
@@ -120,7 +120,7 @@ final class MemberAgreement {
   }
 
   private void advance() {
-    long members = replica.peers().membersHash();
+    long members = replica.peers().stewards().membersHash();
     if (state == State.PROPOSED
         && informed.stream().allMatch(node -> agreementOf(node).members() == members)) {
       state = State.REGISTERED;

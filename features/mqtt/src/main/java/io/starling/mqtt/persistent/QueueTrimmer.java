@@ -66,7 +66,8 @@ final class QueueTrimmer {
     Attachment reader = connections.find(id);
     Exchange exchange = reader == null ? null : reader.exchange;
     boolean isOffline = session != null && session.state() == SessionRecord.State.OFFLINE;
-    if (session != null && (exchange != null || (isOffline && replica.peers().isSteward(id)))) {
+    if (session != null
+        && (exchange != null || (isOffline && replica.peers().stewards().isLocal(id)))) {
       Excess excess = excessOf(mailbox);
       long sent =
           exchange == null
@@ -74,7 +75,7 @@ final class QueueTrimmer {
               : exchange.drop(excess.position());
       remove(mailbox, excess);
       count(session.owner().realm(), session.owner().clientId(), excess.messages() - sent);
-    } else if (group != null && replica.peers().isSteward(id)) {
+    } else if (group != null && replica.peers().stewards().isLocal(id)) {
       Excess excess = excessOf(mailbox);
       long sent = groups.drop(id, excess.position());
       remove(mailbox, excess);

@@ -55,15 +55,11 @@ final class Backfill {
     for (Change change : batch.changes()) {
       if (change instanceof Change.Enqueue enqueue
           && !enqueue.hasContent()
-          && isHeld(enqueue.message().origin())) {
+          && peers.isHeldHere(enqueue.message().origin())) {
         scanSoon();
         return;
       }
     }
-  }
-
-  private boolean isHeld(long origin) {
-    return peers.placement().holdersOf(origin).contains(environment.nodeName());
   }
 
   /** Called every second. */
@@ -90,7 +86,7 @@ final class Backfill {
     Set<StoredMessage> found = Collections.newSetFromMap(new IdentityHashMap<>());
     for (Mailbox mailbox : table.mailboxes()) {
       mailbox.forEachOf(
-          this::isHeld,
+          peers::isHeldHere,
           message -> {
             if (message.isAbsent() && !message.isLost() && found.add(message)) {
               gaps.add(new Gap(message, mailbox.id()));
@@ -103,7 +99,9 @@ final class Backfill {
   void run() {
     while (!gaps.isEmpty() && contents.hasSpareCapacity()) {
       Gap gap = gaps.remove();
-      if (gap.message().isQueued() && gap.message().isAbsent() && isHeld(gap.message().origin())) {
+      if (gap.message().isQueued()
+          && gap.message().isAbsent()
+          && peers.isHeldHere(gap.message().origin())) {
         hasCopied |= !peers.placement().isPartial();
         contents.copy(gap.message(), gap.queue());
       }

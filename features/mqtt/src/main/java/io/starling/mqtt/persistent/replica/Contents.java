@@ -159,11 +159,8 @@ final class Contents {
 
   /** Returns whether this node is fetching an absent content that it is a holder of. */
   boolean isCopying() {
-    return wanted.values().stream().anyMatch(it -> it.message.isAbsent() && isHeld(it.message));
-  }
-
-  private boolean isHeld(StoredMessage message) {
-    return peers.placement().holdersOf(message.origin()).contains(environment.nodeName());
+    return wanted.values().stream()
+        .anyMatch(it -> it.message.isAbsent() && peers.isHeldHere(it.message.origin()));
   }
 
   private void fetch(StoredMessage message, long queue, boolean isAwaited) {
@@ -284,7 +281,7 @@ final class Contents {
         ask(content);
       }
     } else {
-      if (!message.isAbsent() || isHeld(message)) {
+      if (!message.isAbsent() || peers.isHeldHere(message.origin())) {
         log.restore(message, fetched.content(), content.queue);
       } else {
         log.cache(message, fetched.content());

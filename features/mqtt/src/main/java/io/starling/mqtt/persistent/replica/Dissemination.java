@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides when each peer gets this node's changes, and which contents it gets. A change goes at
  * once to the nodes that act on it, and to enough others for its commit. A message also goes to its
- * holders. The remaining nodes get the changes in bulk, within {@link Feed#LAG_MILLIS}.
+ * holders. The remaining nodes get the changes in bulk, within {@link Replica#LAG_MILLIS}.
  *
  * <p>A peer always gets a gapless prefix of the changes. To the rest of the store, a delayed change
  * therefore looks like a slow link.
@@ -72,7 +72,7 @@ final class Dissemination {
     if (update.record().changesMatching(before)) {
       peers.flushAll();
     } else {
-      peers.flush(peers.stewardOf(update.id()));
+      peers.flush(peers.stewards().of(update.id()));
     }
   }
 
@@ -84,7 +84,7 @@ final class Dissemination {
       return;
     }
     for (long queue : enqueue.targets()) {
-      peers.flush(peers.stewardOf(queue));
+      peers.flush(peers.stewards().of(queue));
       String reader = readerOf(queue);
       if (reader != null) {
         peers.flush(reader);
@@ -112,7 +112,9 @@ final class Dissemination {
       return session.state() == SessionRecord.State.ONLINE ? session.node() : null;
     }
     Group group = table.group(queue);
-    return group != null && group.online().findAny().isPresent() ? peers.stewardOf(queue) : null;
+    return group != null && group.online().findAny().isPresent()
+        ? peers.stewards().of(queue)
+        : null;
   }
 
   /** Queues the batch of a turn for all peers. */
@@ -128,6 +130,11 @@ final class Dissemination {
   /** A client waits for the commit of the changes up to a sequence number. */
   void expedite(long sequence) {
     awaited = sequence;
+  }
+
+  /** Returns whether a message was published here after the latest committed change. */
+  boolean isTentative(StoredMessage message, long committed) {
+    return message.origin() == environment.origin() && message.sequence() > committed;
   }
 
   /** Sends each peer what is due, as far as its window allows. */
@@ -199,11 +206,9 @@ final class Dissemination {
       if (peer.isOlder() || message.isAbsent()) {
         return peer.isOlder();
       }
-      boolean isTentative =
-          message.origin() == environment.origin() && message.sequence() > committed;
-      return isTentative
+      return isTentative(message, committed)
           || !message.isWritten()
-          || peers.placement().holdersOf(message.origin()).contains(peer.name());
+          || peers.placement().isHolder(peer.name(), message.origin());
     }
 
     @Override

@@ -16,9 +16,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class Feed {
 
-  /** A peer that is not involved in a change learns of it after this time. */
-  static final long LAG_MILLIS = 15_000;
-
   /** A peer that lags by more starts again from a snapshot. */
   private static final long BYTES_MAX = 32 << 20;
 
@@ -74,7 +71,7 @@ final class Feed {
     return oldest != null
         && (weight >= weightMax
             || bytes >= MERGED_BYTES_MAX
-            || nowMillis - oldest.millis() >= LAG_MILLIS);
+            || nowMillis - oldest.millis() >= Replica.LAG_MILLIS);
   }
 
   boolean isDueThrough(long sequence) {

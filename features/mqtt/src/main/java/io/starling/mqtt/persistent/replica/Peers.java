@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,8 +41,6 @@ public final class Peers {
   /** The list of nodes and the cluster's completeness change separately, within this time. */
   private static final long VIEW_LAG_MILLIS = 2000;
 
-  private static final int CLAIMS_PER_PROBE = 10_000;
-
   private final Environment environment;
   private final SessionTable table;
   private final SessionLog log;
@@ -55,16 +52,15 @@ public final class Peers {
   private final Backfill backfill;
   private final HandOver handOver;
   private final Pulls pulls;
+  private final Probes probes;
+  private final Stewards stewards;
+  private final OrphanedChanges orphans;
   private final Map<String, Peer> all = new TreeMap<>();
-  private final List<PeerMessage.Claim> unsentClaims = new ArrayList<>();
   private List<Peer> responsive = List.of();
   private List<Long> origins = List.of();
   private List<Placement.Member> members = List.of();
   private Placement placement;
   private long view;
-  private @Nullable Peer orphanSource;
-  private long lastProbe;
-  private boolean isProbeDue;
   private long turnMillis;
   private long pingMillis;
   private long incompleteMillis = -VIEW_LAG_MILLIS;
@@ -89,6 +85,9 @@ public final class Peers {
     this.backfill = new Backfill(environment, table, log, this, contents);
     this.handOver = new HandOver(environment, this, backfill);
     this.pulls = new Pulls(table, this);
+    this.probes = new Probes(this);
+    this.stewards = new Stewards(environment, this);
+    this.orphans = new OrphanedChanges(table, this, repair);
     this.placement = Placement.alone(environment.nodeName());
   }
 
@@ -107,6 +106,16 @@ public final class Peers {
   /** Returns the requests for delayed changes. */
   public Pulls pulls() {
     return pulls;
+  }
+
+  /** Returns the probes, which carry claims. */
+  public Probes probes() {
+    return probes;
+  }
+
+  /** Returns the stewards among the responsive nodes. */
+  public Stewards stewards() {
+    return stewards;
   }
 
   Repair repair() {
@@ -195,7 +204,7 @@ public final class Peers {
       backfill.scanSoon();
       pulls.membersChanged();
       listener.membersChanged();
-      comparePositions();
+      orphans.compareWithAll();
     }
   }
 
@@ -220,30 +229,12 @@ public final class Peers {
     listener.interrupted(node);
   }
 
-  /** Finds the changes of vanished origins that this node or another one lacks. */
-  private void comparePositions() {
-    for (Peer peer : responsive) {
-      requestOrphanedChanges(peer);
-      if (hasOrphanedChanges(table.seen().beyond(peer.stored()))) {
-        peer.ping();
-      }
-    }
-  }
-
   /** The claims come first, so that a node that has caught up has also enforced them. */
   private void startRound(Peer peer, long number) {
     peer.startRound(number);
     interrupted(peer.name());
-    sendProbe(peer, listener.claims());
+    probes.sendLatest(peer, listener.claims());
     peer.request(table.seen(), repair.isIntact());
-  }
-
-  private void sendProbe(Peer peer, List<PeerMessage.Claim> claims) {
-    int from = 0;
-    for (; claims.size() - from > CLAIMS_PER_PROBE; from += CLAIMS_PER_PROBE) {
-      peer.send(new PeerMessage.Probe(0, claims.subList(from, from + CLAIMS_PER_PROBE)));
-    }
-    peer.send(new PeerMessage.Probe(lastProbe, claims.subList(from, claims.size())));
   }
 
   // Input.
@@ -269,7 +260,8 @@ public final class Peers {
     if (peer.accept(envelope)) {
       if (!origins.contains(peer.origin())) {
         if (!responsive.contains(peer)) {
-          sendProbe(peer, listener.claims()); // They include the wills published without it.
+          probes.sendLatest(
+              peer, listener.claims()); // They include the wills published without it.
         }
         review();
       }
@@ -308,7 +300,7 @@ public final class Peers {
         }
         peer.received(changes);
         if (changes.stage() == PeerMessage.Stage.WHOLE_SNAPSHOT) {
-          comparePositions();
+          orphans.compareWithAll();
         }
       }
       case PeerMessage.Status status -> {
@@ -318,7 +310,7 @@ public final class Peers {
         if (status.isPing()) {
           flush(peer);
         }
-        requestOrphanedChanges(peer);
+        orphans.requestFrom(peer);
       }
       case PeerMessage.Probe probe -> {
         peer.probed(probe.number(), listener.enforce(probe.claims()));
@@ -336,23 +328,6 @@ public final class Peers {
     }
   }
 
-  /** A snapshot can be large, so only one node is asked at a time. */
-  private void requestOrphanedChanges(Peer peer) {
-    Peer source = orphanSource;
-    boolean isAsking = source != null && source.awaitsSnapshot() && responsive.contains(source);
-    if (!isAsking
-        && !peer.awaitsSnapshot()
-        && hasOrphanedChanges(peer.stored().beyond(table.seen()))) {
-      orphanSource = peer;
-      peer.request(table.seen(), repair.isIntact());
-    }
-  }
-
-  /** Returns whether some missing changes can no longer be sent by their origin. */
-  private boolean hasOrphanedChanges(VersionVector missing) {
-    return IntStream.range(0, missing.size()).anyMatch(i -> !isLive(missing.origin(i)));
-  }
-
   // Output.
 
   /** Sends a message, which is lost if {@link PeerListener#interrupted} follows. */
@@ -360,38 +335,6 @@ public final class Peers {
     Peer peer = all.get(node);
     if (peer != null) {
       peer.send(message);
-    }
-  }
-
-  /** Announces a claim to all nodes at the end of the turn. */
-  public void announce(PeerMessage.Claim claim) {
-    unsentClaims.add(claim);
-    isProbeDue = true;
-  }
-
-  /** Returns the number of a probe that is sent at the end of the turn. */
-  long nextProbe() {
-    isProbeDue = true;
-    return lastProbe + 1;
-  }
-
-  boolean isProbeDue() {
-    return isProbeDue;
-  }
-
-  /** Drops the probe of this turn, so that the other nodes find this one silent. */
-  void discardProbe() {
-    isProbeDue = false;
-    lastProbe++;
-    unsentClaims.clear();
-  }
-
-  void sendProbes() {
-    if (isProbeDue) {
-      isProbeDue = false;
-      lastProbe++;
-      all.values().forEach(peer -> sendProbe(peer, unsentClaims));
-      unsentClaims.clear();
     }
   }
 
@@ -449,6 +392,11 @@ public final class Peers {
     return placement;
   }
 
+  /** Returns whether this node is a holder of an origin's messages. */
+  boolean isHeldHere(long origin) {
+    return placement.isHolder(environment.nodeName(), origin);
+  }
+
   /** Returns a number that changes with the stewards, unless all nodes get all changes at once. */
   long view() {
     return view;
@@ -456,6 +404,11 @@ public final class Peers {
 
   List<Peer> responsive() {
     return responsive;
+  }
+
+  /** Returns the origins of the other responsive nodes. */
+  List<Long> origins() {
+    return origins;
   }
 
   /** Returns the names of the other responsive nodes. */
@@ -509,38 +462,8 @@ public final class Peers {
         && turnMillis - incompleteMillis >= VIEW_LAG_MILLIS;
   }
 
-  /** Returns whether this node does the work that one node does for a session or a group. */
-  public boolean isSteward(long id) {
-    long own = score(id, environment.origin());
-    return origins.stream().allMatch(origin -> score(id, origin) <= own);
-  }
-
-  /** Returns the name of the node for which {@link #isSteward} is true. */
-  public String stewardOf(long id) {
-    String steward = environment.nodeName();
-    long best = score(id, environment.origin());
-    for (Peer peer : responsive) {
-      long score = score(id, peer.origin());
-      if (score > best) {
-        best = score;
-        steward = peer.name();
-      }
-    }
-    return steward;
-  }
-
-  /** Returns a number other than 0 that is equal on the nodes that compute the same stewards. */
-  public long membersHash() {
-    return origins.stream().reduce(environment.origin(), (a, b) -> a ^ b) | Long.MIN_VALUE;
-  }
-
   /** Returns whether all responsive nodes run a version that has {@link ClaimMessage}. */
   public boolean allReadClaimMessages() {
     return responsive.stream().allMatch(Peer::readsClaimMessages);
-  }
-
-  private static long score(long id, long origin) {
-    long mixed = (id ^ origin) * 0x9E37_79B9_7F4A_7C15L;
-    return (mixed ^ mixed >>> 32) * 0xBF58_476D_1CE4_E5B9L;
   }
 }

@@ -93,6 +93,11 @@ public final class Placement {
     return holders;
   }
 
+  /** Returns whether a node stores the contents of an origin's messages. */
+  boolean isHolder(String node, long origin) {
+    return holdersOf(origin).contains(node);
+  }
+
   private Set<String> choose(long place) {
     List<Member> candidates = new ArrayList<>(ring);
     Collections.rotate(
@@ -114,6 +119,6 @@ public final class Placement {
 
   /** Returns the size of the queued messages that a node holds. */
   public long bytesOn(String node, Usage usage) {
-    return isPartial() ? usage.bytesOf(origin -> holdersOf(origin).contains(node)) : usage.bytes();
+    return isPartial() ? usage.bytesOf(origin -> isHolder(node, origin)) : usage.bytes();
   }
 }

@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 public final class Replica implements Closeable {
 
   /** The time after which a change is sent even to the nodes that do not act on it. */
-  public static final long LAG_MILLIS = Feed.LAG_MILLIS;
+  public static final long LAG_MILLIS = 15_000;
 
   private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
 
@@ -209,7 +209,7 @@ public final class Replica implements Closeable {
 
   /** Returns whether a message was published here, and no other node has confirmed it yet. */
   public boolean isTentative(StoredMessage message) {
-    return message.origin() == environment.origin() && message.sequence() > committed;
+    return dissemination.isTentative(message, committed);
   }
 
   /** Waits until all changes so far are on this node's disk and on another node's. */
@@ -234,7 +234,7 @@ public final class Replica implements Closeable {
    * all changes that they had then.
    */
   public void barrier(Consumer<Boolean> then) {
-    barriers.add(peers.nextProbe(), then);
+    barriers.add(peers.probes().next(), then);
   }
 
   /** Runs {@code then} once the table has the changes that other nodes may be delaying. */
@@ -278,14 +278,14 @@ public final class Replica implements Closeable {
       catchUpWith(peers.view());
     }
     if (failure == null) {
-      peers.sendProbes();
+      peers.probes().send();
       peers.pulls().send();
       peers.backfill().run();
     } else {
-      peers.discardProbe();
+      peers.probes().discard();
     }
     boolean isCompacting = environment.uptimeMillis() >= retryMillis && store();
-    return completeWaiters() || isCompacting || peers.isProbeDue();
+    return completeWaiters() || isCompacting || peers.probes().isDue();
   }
 
   private void catchUpWith(long view) {
