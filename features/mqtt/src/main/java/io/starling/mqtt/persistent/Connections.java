@@ -2,7 +2,6 @@ package io.starling.mqtt.persistent;
 
 import io.starling.mqtt.packet.MessageProperties;
 import io.starling.mqtt.persistent.replica.LogicalClock;
-import io.starling.mqtt.persistent.replica.PeerMessage;
 import io.starling.mqtt.persistent.replica.Replica;
 import io.starling.mqtt.persistent.state.Change;
 import io.starling.mqtt.persistent.state.DelayedWill;
@@ -14,12 +13,8 @@ import io.starling.mqtt.persistent.state.SessionRecord;
 import io.starling.mqtt.persistent.state.Subscription;
 import io.starling.mqtt.persistent.state.SubscriptionSet;
 import io.starling.router.loop.LongMap;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Queue;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +32,7 @@ public final class Connections {
   public static final int PACKET_ID_MAX = 0x7FFF;
 
   /** Is longer than the news of a change in the cluster takes to reach a responsive node. */
-  private static final long RECENT_MILLIS = 30_000;
+  static final long RECENT_MILLIS = 30_000;
 
   private final Host host;
   private final Replica replica;
@@ -46,10 +41,11 @@ public final class Connections {
   private final DeliveryMemory memory;
   private final DuplicateFilter duplicates;
   private final Exchanges exchanges;
+  private final Takeovers takeovers;
+  private final Overwrites overwrites;
   private final ClaimRouter router;
   private final AbandonedGroups abandonedGroups;
   private final LongMap<Attachment> attached = new LongMap<>();
-  private final Queue<Attachment> overwritten = new ArrayDeque<>();
 
   Connections(Host host, Replica replica, Quotas quotas, Claims claims, DeliveryMemory memory) {
     this.memory = memory;
@@ -59,7 +55,9 @@ public final class Connections {
     this.claims = claims;
     this.duplicates = new DuplicateFilter(replica, claims);
     this.abandonedGroups = new AbandonedGroups(host, replica);
-    this.router = new ClaimRouter(host, replica, claims, new Held());
+    this.takeovers = new Takeovers(host, replica, claims, this);
+    this.overwrites = new Overwrites(host, replica, this);
+    this.router = new ClaimRouter(host, replica, claims, takeovers);
     this.exchanges =
         new Exchanges(replica, attachment -> evict(attachment, Client.Eviction.UNAVAILABLE));
   }
@@ -72,12 +70,24 @@ public final class Connections {
     return abandonedGroups;
   }
 
+  Takeovers takeovers() {
+    return takeovers;
+  }
+
+  Overwrites overwrites() {
+    return overwrites;
+  }
+
   ClaimRouter router() {
     return router;
   }
 
   @Nullable Attachment find(long id) {
     return attached.get(id);
+  }
+
+  void forEach(Consumer<Attachment> action) {
+    attached.forEach((_, attachment) -> action.accept(attachment));
   }
 
   // Connecting.
@@ -316,7 +326,7 @@ public final class Connections {
   /** Records that a connected client's user has another role. */
   public void changeRole(Attachment attachment, String role) {
     SessionRecord record = attachment.record;
-    if (record != null && !attachment.isClosed() && !isOverwritten(attachment)) {
+    if (record != null && !attachment.isClosed() && !overwrites.isOverwritten(attachment)) {
       write(attachment, record.withRole(record.version().byClaimant(), role));
     }
   }
@@ -343,7 +353,7 @@ public final class Connections {
     if (record != null) {
       memory.close(attachment.receiver());
     }
-    if (record == null || isOverwritten(attachment)) {
+    if (record == null || overwrites.isOverwritten(attachment)) {
       return;
     }
     SessionRecord.Version next = record.version().byClaimant();
@@ -408,130 +418,5 @@ public final class Connections {
     long revision = old.epoch() == epoch ? old.revision() + 1 : 0;
     Progress empty = new Progress(epoch, revision, List.of(), Set.of(), receipts);
     replica.write(new Change.Advance(mailbox.id(), mailbox.end(), empty));
-  }
-
-  // Other nodes.
-
-  List<PeerMessage.Claim> claims() {
-    List<PeerMessage.Claim> all = new ArrayList<>(claims.blindWills());
-    all.addAll(claimsSince(Long.MIN_VALUE));
-    return all;
-  }
-
-  private List<PeerMessage.Claim> claimsSince(long millis) {
-    List<PeerMessage.Claim> all = new ArrayList<>();
-    attached.forEach(
-        (_, attachment) -> {
-          if (attachment.claimedMillis >= millis) {
-            all.add(attachment.claim());
-          }
-        });
-    return all;
-  }
-
-  BooleanSupplier enforce(List<PeerMessage.Claim> remote) {
-    List<Attachment> losers = new ArrayList<>();
-    for (PeerMessage.Claim claim : remote) {
-      if (claim.hasConnection()) {
-        claims.remember(claim);
-        announceSuccessor(claim);
-      }
-      Attachment loser = evictFor(claim);
-      if (loser != null) {
-        losers.add(loser);
-      }
-    }
-    return () -> losers.stream().allMatch(loser -> loser.state == Attachment.State.RELEASED);
-  }
-
-  /** A connection that has missed its successor must close, because its will is void. */
-  private void announceSuccessor(PeerMessage.Claim claim) {
-    PeerMessage.Claim successor = claim.isWaiting() ? null : claims.announcedAfter(claim);
-    if (successor != null) {
-      replica
-          .peers()
-          .probes()
-          .announce(
-              new PeerMessage.Claim(
-                  successor.id(), successor.stamp(), successor.routerSession(), false));
-    }
-  }
-
-  /** Returns the connection that loses to a claim, or null. One that wins is announced. */
-  private @Nullable Attachment evictFor(PeerMessage.Claim claim) {
-    Attachment local = attached.get(claim.id());
-    if (local != null && local.stamp > claim.stamp()) {
-      claims.remember(local.claim());
-      replica.peers().probes().announce(local.claim());
-      return null;
-    }
-    if (local != null) {
-      evict(local, claim.isWaiting() ? Client.Eviction.TAKEN_OVER : Client.Eviction.SUPERSEDED);
-    }
-    return local;
-  }
-
-  /** A session has a new record. The table must not change during this call. */
-  void updated(Mailbox mailbox) {
-    Attachment attachment = attached.get(mailbox.id());
-    SessionRecord own = attachment == null || attachment.isClosed() ? null : attachment.record;
-    if (attachment != null && own != null && !own.equals(mailbox.record())) {
-      overwritten.add(attachment);
-    }
-  }
-
-  private boolean isOverwritten(Attachment attachment) {
-    SessionRecord own = attachment.record;
-    SessionRecord current = own == null ? null : replica.table().mailbox(attachment.id).record();
-    return own != null && (current == null || !current.version().equals(own.version()));
-  }
-
-  /** Closes the connections whose sessions another node has changed. */
-  void evictOverwritten() {
-    while (!overwritten.isEmpty()) {
-      Attachment attachment = overwritten.remove();
-      restartExpiry(attachment);
-      boolean hasEnded = replica.table().mailbox(attachment.id).session() == null;
-      evict(attachment, hasEnded ? Client.Eviction.DELETED : Client.Eviction.SUPERSEDED);
-    }
-  }
-
-  /**
-   * Restarts the expiry of a session whose client was connected here while the other side of a
-   * network partition took it for offline, or even expired it. A deleted session stays deleted.
-   */
-  private void restartExpiry(Attachment attachment) {
-    SessionRecord own = attachment.record;
-    SessionRecord current = replica.table().mailbox(attachment.id).record();
-    if (own == null || current == null || attachment.isClosed() || own.expirySeconds() == 0) {
-      return;
-    }
-    if (current.version().epoch() == own.version().epoch()
-        && (current.state() == SessionRecord.State.OFFLINE || current.hasExpired())) {
-      SessionRecord.Version next = own.version().byClaimant();
-      SessionRecord offline = own.offline(next, host.latestMillis(), own.expirySeconds());
-      replica.write(
-          new Change.Update(
-              attachment.id, current.will() == null ? offline.withoutWill(next) : offline));
-    }
-  }
-
-  private final class Held implements ClaimRouter.Local {
-
-    @Override
-    public List<PeerMessage.Claim> held() {
-      return claimsSince(Long.MIN_VALUE);
-    }
-
-    @Override
-    public List<PeerMessage.Claim> recent() {
-      return claimsSince(host.uptimeMillis() - RECENT_MILLIS);
-    }
-
-    @Override
-    public BooleanSupplier enforce(PeerMessage.Claim claim) {
-      Attachment loser = evictFor(claim);
-      return () -> loser == null || loser.state == Attachment.State.RELEASED;
-    }
   }
 }

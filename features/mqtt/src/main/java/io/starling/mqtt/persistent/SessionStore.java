@@ -112,7 +112,7 @@ public final class SessionStore implements Closeable {
 
   /** Ends a turn, and returns whether another one is needed at once. */
   public boolean endTurn() {
-    connections.evictOverwritten();
+    connections.overwrites().evict();
     intake.run();
     if (host.uptimeMillis() - secondMillis >= SECOND_MILLIS) {
       secondMillis = host.uptimeMillis();
@@ -298,7 +298,7 @@ public final class SessionStore implements Closeable {
       replica
           .clock()
           .observe(Math.max(record.version().epoch(), record.subscriptionSet().latestStamp()));
-      connections.updated(mailbox);
+      connections.overwrites().updated(mailbox);
       hints.updated(mailbox);
       housekeeping.updated(mailbox, record, before);
       deletedOwners.updated(mailbox.id(), record);
@@ -323,13 +323,13 @@ public final class SessionStore implements Closeable {
 
     @Override
     public List<PeerMessage.Claim> claims() {
-      return connections.claims();
+      return connections.takeovers().claims();
     }
 
     @Override
     public BooleanSupplier enforce(List<PeerMessage.Claim> remote) {
       // A will that still waits in the intake would be queued after the new connection's messages.
-      BooleanSupplier areClosed = connections.enforce(remote);
+      BooleanSupplier areClosed = connections.takeovers().enforceAnnounced(remote);
       return () -> areClosed.getAsBoolean() && intake.isIdle();
     }
 
