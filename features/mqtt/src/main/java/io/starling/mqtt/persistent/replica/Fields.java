@@ -111,10 +111,10 @@ final class Fields {
   }
 
   static VersionVector readVector(ByteBuf in) {
-    VersionVector vector = VersionVector.EMPTY;
+    VersionVector.Builder vector = new VersionVector.Builder();
     for (int left = readCount(in); left > 0; left--) {
-      vector = vector.with(in.readLong(), readNumber(in));
+      vector.put(in.readLong(), readNumber(in));
     }
-    return vector;
+    return vector.build();
   }
 }

@@ -29,7 +29,7 @@ public final class Mailbox {
   int touchedPeriod;
 
   /** Messages that were delivered on another node, and have not arrived on this one. */
-  private VersionVector doneAhead = VersionVector.EMPTY;
+  private DonePosition doneAhead = DonePosition.NONE;
 
   Mailbox(long id) {
     this.id = id;
@@ -160,9 +160,14 @@ public final class Mailbox {
     return end;
   }
 
-  /** Returns how far the queue is done, where that differs from what the table has seen. */
-  VersionVector done(VersionVector seen) {
-    VersionVector done = doneAhead.beyond(seen);
+  /** Returns the part of the done position that this queue shares with others. */
+  VersionVector floor() {
+    return doneAhead.floor();
+  }
+
+  /** Returns how far the queue is done, where that differs from a floor. */
+  VersionVector done(Floor floor, VersionVector seen) {
+    VersionVector done = floor.exceptionsFor(doneAhead);
     for (Lane lane : lanes) {
       long before = Math.min(lane.get(0).sequence() - 1, seen.get(lane.origin()));
       done = done.with(lane.origin(), before);
@@ -209,7 +214,8 @@ public final class Mailbox {
   }
 
   /** Removes the messages up to a position, and returns whether anything has changed. */
-  boolean advance(VersionVector done, VersionVector seen, Consumer<StoredMessage> removed) {
+  boolean advance(Floor floor, VersionVector exceptions, Consumer<StoredMessage> removed) {
+    DonePosition done = floor.with(exceptions);
     long before = bytes;
     boolean hasEmptyLane = false;
     for (Lane lane : lanes) {
@@ -223,9 +229,8 @@ public final class Mailbox {
     if (hasEmptyLane) {
       lanes = Arrays.stream(lanes).filter(lane -> lane.size() > 0).toList().toArray(NO_LANES);
     }
-    VersionVector ahead = done.beyond(seen);
-    boolean isFurther = !doneAhead.covers(ahead);
-    doneAhead = doneAhead.beyond(seen).max(ahead);
+    boolean isFurther = floor.isAhead(exceptions, doneAhead);
+    doneAhead = floor.max(exceptions, doneAhead);
     return isFurther || bytes != before;
   }
 

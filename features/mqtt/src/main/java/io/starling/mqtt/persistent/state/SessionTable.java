@@ -135,9 +135,10 @@ public final class SessionTable {
 
   /** Applies a batch. Returns the part that had an effect, or null if nothing had one. */
   public @Nullable Batch apply(Batch batch) {
+    Floor floor = new Floor(batch.floor(), this);
     List<Change> effective = new ArrayList<>();
     for (Change change : batch.changes()) {
-      if (apply(change, batch.floor())) {
+      if (apply(change, floor)) {
         effective.add(change);
       }
     }
@@ -157,8 +158,9 @@ public final class SessionTable {
   public VersionVector salvage(Batch batch) {
     VersionVector before = seen;
     VersionVector reached = batch.reached();
+    Floor floor = new Floor(batch.floor(), this);
     for (Change change : batch.changes()) {
-      apply(change, batch.floor());
+      apply(change, floor);
       reached = reached.max(seen);
       seen = before;
     }
@@ -167,7 +169,7 @@ public final class SessionTable {
 
   /** Applies a change of this node. */
   public void apply(Change change, long origin, long sequence) {
-    apply(change, VersionVector.EMPTY);
+    apply(change, new Floor(VersionVector.EMPTY, this));
     seen = seen.with(origin, sequence);
     switch (change) {
       case Change.Update update -> mailbox(update.id()).setLastOwnChange(sequence);
@@ -176,14 +178,14 @@ public final class SessionTable {
     }
   }
 
-  private boolean apply(Change change, VersionVector floor) {
+  private boolean apply(Change change, Floor floor) {
     return switch (change) {
       case Change.Update update -> update(touch(update.id()), update.record());
       case Change.Enqueue enqueue -> enqueue(enqueue);
       case Change.Advance advance -> {
         Mailbox mailbox = touch(advance.id());
-        boolean hasMoved = mailbox.advance(floor.withAll(advance.done()), seen, this::dequeued);
-        yield mailbox.merge(advance.progress(), floor.size() == 0) || hasMoved;
+        boolean hasMoved = mailbox.advance(floor, advance.done(), this::dequeued);
+        yield mailbox.merge(advance.progress(), floor.isEmpty()) || hasMoved;
       }
     };
   }
@@ -324,7 +326,7 @@ public final class SessionTable {
 
   /** Removes an unused mailbox from this node only. */
   public void purge(Mailbox mailbox) {
-    mailbox.advance(mailbox.end(), seen, this::dequeued);
+    mailbox.advance(new Floor(VersionVector.EMPTY, this), mailbox.end(), this::dequeued);
     SessionRecord tombstone = mailbox.record();
     if (tombstone != null) {
       realm(tombstone.owner().realm()).usage().count(tombstone, -1);

@@ -20,6 +20,7 @@ public final class Snapshot {
   private static final int PAGE_BYTES = 512 << 10;
   private static final int FLIGHT_BYTES = 24;
   private static final int INDEX_BYTES = 48;
+  private static final int POSITION_BYTES = 16;
 
   /** Provides the contents of messages. */
   @FunctionalInterface
@@ -41,6 +42,10 @@ public final class Snapshot {
 
   private final SessionTable table;
   private final VersionVector reached;
+
+  /** While this node catches up itself, its queues are done beyond what it has seen. */
+  private final VersionVector highestFloor;
+
   private final Iterator<Mailbox> mailboxes;
   private final Queue<StoredMessage> messages;
   private final IdentityHashMap<StoredMessage, long[]> targets = new IdentityHashMap<>();
@@ -67,6 +72,8 @@ public final class Snapshot {
     ordered.removeIf(message -> message.sequence() > reached.get(message.origin()));
     ordered.sort(
         Comparator.comparingLong(StoredMessage::origin).thenComparingLong(StoredMessage::sequence));
+    this.highestFloor =
+        all.stream().map(Mailbox::floor).distinct().reduce(VersionVector.EMPTY, VersionVector::max);
     this.mailboxes = all.iterator();
     this.messages = new ArrayDeque<>(ordered);
   }
@@ -98,6 +105,8 @@ public final class Snapshot {
   }
 
   private Batch nextSessions() {
+    VersionVector common = table.seen().max(highestFloor);
+    Floor floor = new Floor(common, table);
     List<Change> changes = new ArrayList<>();
     for (long bytes = 0; bytes < PAGE_BYTES && mailboxes.hasNext(); ) {
       Mailbox mailbox = mailboxes.next();
@@ -106,10 +115,12 @@ public final class Snapshot {
         changes.add(new Change.Update(mailbox.id(), record));
         bytes += record.memory();
       }
-      changes.add(new Change.Advance(mailbox.id(), mailbox.done(table.seen()), mailbox.progress()));
+      VersionVector done = mailbox.done(floor, table.seen());
+      changes.add(new Change.Advance(mailbox.id(), done, mailbox.progress()));
+      bytes += (long) POSITION_BYTES * done.size();
       bytes += FLIGHT_BYTES * (1L + mailbox.progress().flights().size());
     }
-    return new Batch(changes, table.seen(), VersionVector.EMPTY);
+    return new Batch(changes, common, VersionVector.EMPTY);
   }
 
   private @Nullable Batch nextMessages(Loader loader) {

@@ -37,6 +37,11 @@ public final class VersionVector {
     return sequences[index];
   }
 
+  /** Returns whether there is an entry for an origin, even one of 0. */
+  boolean has(long origin) {
+    return Arrays.binarySearch(origins, origin) >= 0;
+  }
+
   /** Returns an origin's sequence number, or 0. */
   public long get(long origin) {
     int index = Arrays.binarySearch(origins, origin);
@@ -67,11 +72,21 @@ public final class VersionVector {
     if (size() == 0) {
       return other;
     }
-    VersionVector result = this;
-    for (int i = 0; i < other.size(); i++) {
-      result = result.with(other.origins[i], other.sequences[i]);
+    if (other.size() <= 1) {
+      return other.size() == 0 ? this : with(other.origins[0], other.sequences[0]);
     }
-    return result;
+    Builder merged = new Builder();
+    int own = 0;
+    for (int i = 0; i < other.size(); i++) {
+      for (; own < size() && origins[own] <= other.origins[i]; own++) {
+        merged.put(origins[own], sequences[own]);
+      }
+      merged.put(other.origins[i], other.sequences[i]);
+    }
+    for (; own < size(); own++) {
+      merged.put(origins[own], sequences[own]);
+    }
+    return merged.build();
   }
 
   /** Returns the higher sequence number for each origin. */
@@ -88,26 +103,39 @@ public final class VersionVector {
 
   /** Returns the entries that are higher than in another vector. */
   public VersionVector beyond(VersionVector other) {
-    if (other.covers(this)) {
+    int first = nextBeyond(other, 0);
+    if (first == size()) {
       return EMPTY;
     }
-    int[] kept =
-        IntStream.range(0, size()).filter(i -> sequences[i] > other.get(origins[i])).toArray();
-    return kept.length == size()
-        ? this
-        : new VersionVector(
-            Arrays.stream(kept).mapToLong(this::origin).toArray(),
-            Arrays.stream(kept).mapToLong(this::sequence).toArray());
+    Builder kept = new Builder();
+    for (int i = first; i < size(); i = nextBeyond(other, i + 1)) {
+      kept.put(origins[i], sequences[i]);
+    }
+    return kept.size == size() ? this : kept.build();
   }
 
   /** Returns whether no entry of another vector is higher than in this one. */
   public boolean covers(VersionVector other) {
-    for (int i = 0; i < other.size(); i++) {
-      if (other.sequences[i] > get(other.origins[i])) {
-        return false;
+    return other.nextBeyond(this, 0) == other.size();
+  }
+
+  /**
+   * Returns the first index from a given one whose entry is higher than in another vector, or the
+   * size. Large vectors have nearly the same origins, so a search is rarely needed.
+   */
+  private int nextBeyond(VersionVector other, int from) {
+    int next = 0;
+    for (int i = from; i < size(); i++) {
+      int found =
+          next < other.size() && other.origins[next] == origins[i]
+              ? next
+              : Arrays.binarySearch(other.origins, next, other.size(), origins[i]);
+      if (sequences[i] > (found < 0 ? 0 : other.sequences[found])) {
+        return i;
       }
+      next = found < 0 ? -found - 1 : found + 1;
     }
-    return true;
+    return size();
   }
 
   @Override
@@ -115,5 +143,42 @@ public final class VersionVector {
     return IntStream.range(0, size())
         .mapToObj(i -> Long.toHexString(origins[i]) + ":" + sequences[i])
         .collect(Collectors.joining(", ", "{", "}"));
+  }
+
+  /** Collects entries in the order of their origins. */
+  public static final class Builder {
+
+    private long[] origins = new long[2];
+    private long[] sequences = new long[2];
+    private int size;
+
+    /** Creates a builder without entries. */
+    public Builder() {}
+
+    /**
+     * Appends an entry, or replaces the last one if it has the same origin.
+     *
+     * @throws IllegalArgumentException if the origin is lower than the last one
+     */
+    public void put(long origin, long sequence) {
+      if (size > 0 && origin < origins[size - 1]) {
+        throw new IllegalArgumentException("the origins of a version vector are not in order");
+      }
+      if (size == 0 || origin > origins[size - 1]) {
+        if (size == origins.length) {
+          origins = Arrays.copyOf(origins, 2 * size);
+          sequences = Arrays.copyOf(sequences, 2 * size);
+        }
+        origins[size++] = origin;
+      }
+      sequences[size - 1] = sequence;
+    }
+
+    /** Returns the vector. */
+    public VersionVector build() {
+      return size == 0
+          ? EMPTY
+          : new VersionVector(Arrays.copyOf(origins, size), Arrays.copyOf(sequences, size));
+    }
   }
 }
