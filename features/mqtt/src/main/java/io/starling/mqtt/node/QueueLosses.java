@@ -83,7 +83,8 @@ final class QueueLosses {
           LossCause.live(
               "client_disconnected",
               "an MQTT client's connection ended while messages were queued or unacknowledged",
-              "use a persistent session for messages that must survive a lost connection");
+              "use QoS 1 and a persistent session for messages that must survive a lost"
+                  + " connection");
       case QUEUE_FULL ->
           LossCause.durable(
               "queue_full",
