@@ -3,7 +3,7 @@ package io.starling.distribution.cli;
 import io.starling.cli.launch.CommandSet;
 import io.starling.node.cli.InstalledCommands;
 
-/** Adds the commands of this package to those of the node and its features. */
+/** All commands of the product: the ones in this package, the node's and the features'. */
 public final class AllCommands {
   /** Every subcommand of {@code starling}. */
   public static final CommandSet SET =

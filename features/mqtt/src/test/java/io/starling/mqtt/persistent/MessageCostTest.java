@@ -36,7 +36,7 @@ final class MessageCostTest {
       cluster.runUntilStable();
     }
 
-    /** Returns the number of a device whose node is not that of a given device. */
+    /** Returns the number of a device on another node than a given device. */
     int elsewhere(int device) {
       return (device + 1 + random.nextInt(size - 1)) % devices.size();
     }

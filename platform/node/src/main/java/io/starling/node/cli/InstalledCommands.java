@@ -8,9 +8,9 @@ import io.starling.settings.SectionProvider;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Adds the commands of this package and of the features to those of the module {@code cli}. */
+/** Adds the node's and the features' commands to the basic ones in the module {@code cli}. */
 public final class InstalledCommands {
-  /** The commands, with those of the features on the class path. */
+  /** The commands for the features that are on the class path. */
   public static final CommandSet SET =
       CommandSet.standard()
           .insertBefore("status", StartCommand.class)
