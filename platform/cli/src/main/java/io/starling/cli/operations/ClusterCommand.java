@@ -65,8 +65,9 @@ public final class ClusterCommand {
   @Command(
       name = "forget",
       description =
-          "Removes a permanently lost node from the cluster. It can rejoin only"
-              + " with an empty data directory.")
+          "Removes a permanently lost node from the cluster. Durable events and MQTT messages that"
+              + " only removed nodes hold are lost. The node can rejoin only with an empty data"
+              + " directory.")
   int forget(
       @Mixin AdminOptions admin,
       @Parameters(paramLabel = "NODE", description = "The node's name or id.") String node) {
