@@ -80,7 +80,7 @@ def restart(daemon, end):
 def wait_until_sent_away(daemon):
     """Until a client has come and nobody was there to decide."""
     end = time.monotonic() + 60
-    while 'com.example.login could not be asked' not in daemon.log_file.read_text(encoding='utf-8'):
+    while 'com.example.login could not be called' not in daemon.log_file.read_text(encoding='utf-8'):
         assert time.monotonic() < end, daemon.log()
         time.sleep(0.1)
 

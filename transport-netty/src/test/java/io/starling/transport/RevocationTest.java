@@ -207,7 +207,7 @@ class RevocationTest {
     assertRefused("", "it is empty");
     assertRefused(pem(root.certificate()), "it has certificates only");
     assertRefused(list + list.substring(0, 100), "revocation list 2 of the file is damaged");
-    assertRefused(pem(TestIdentity.root("root").revoke()), "that no authority in");
+    assertRefused(pem(TestIdentity.root("root").revoke()), "that no certificate authority in");
   }
 
   private void assertRefused(String list, String cause) throws IOException {

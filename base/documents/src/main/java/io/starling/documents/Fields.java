@@ -39,7 +39,7 @@ public final class Fields {
     if (!(expression instanceof Expression.Constant constant
         && constant.value() instanceof Map<?, ?> empty
         && empty.isEmpty())) {
-      findings.fault(pointer, "has to be an object");
+      findings.fault(pointer, "must be an object");
     }
     return new Fields(Map.of(), pointer, findings);
   }
@@ -105,7 +105,9 @@ public final class Fields {
     } else if (found == null) {
       return String.valueOf(otherwise);
     }
-    findings.fault(pointer(name), "has to be a constant string, which does not use the request");
+    findings.fault(
+        pointer(name),
+        "must be a string with a fixed value; it cannot depend on a request or message");
     return String.valueOf(otherwise);
   }
 
@@ -141,7 +143,7 @@ public final class Fields {
     if (found instanceof Expression.Constant constant && constant.value() instanceof Boolean flag) {
       return flag;
     }
-    findings.fault(pointer(name), "has to be true or false");
+    findings.fault(pointer(name), "must be true or false");
     return otherwise;
   }
 
@@ -154,7 +156,7 @@ public final class Fields {
     if (found instanceof Expression.Constant constant && constant.value() instanceof Long number) {
       return number;
     }
-    findings.fault(pointer(name), "has to be a whole number");
+    findings.fault(pointer(name), "must be a whole number");
     return otherwise;
   }
 
@@ -172,7 +174,8 @@ public final class Fields {
       return list.stream().map(String.class::cast).toList();
     }
     findings.fault(
-        pointer(name), "has to be a list of constant strings, which do not use the request");
+        pointer(name),
+        "must be a list of strings with fixed values; they cannot depend on a request or message");
     return otherwise;
   }
 

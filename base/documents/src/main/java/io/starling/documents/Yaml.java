@@ -192,7 +192,7 @@ final class Yaml {
 
   private void charge(long bytes, int depth, Event event) {
     if (depth > NESTING_MAX) {
-      throw malformed("nested deeper than " + NESTING_MAX, event);
+      throw malformed("nested deeper than " + NESTING_MAX + " levels", event);
     }
     deepest = Math.max(deepest, depth);
     size += bytes;
@@ -238,7 +238,8 @@ final class Yaml {
     for (Object source :
         merged instanceof List<?> list ? list : Collections.singletonList(merged)) {
       if (!(source instanceof Map<?, ?> members)) {
-        throw malformed("<< needs a mapping, or a list of mappings", key);
+        throw malformed(
+            "the value of the merge key << must be a mapping or a list of mappings", key);
       }
       members.forEach(
           (name, member) -> {

@@ -59,7 +59,7 @@ public record TextForm(String noun, Function<String, Object> parse) {
             return bytes;
           }
           if (bytes > Integer.MAX_VALUE) {
-            throw new IllegalArgumentException("is not allowed; it has to be less than 2GiB");
+            throw new IllegalArgumentException("is not allowed; it must be less than 2GiB");
           }
           return (int) bytes;
         });

@@ -68,7 +68,8 @@ public record UnknownKey(Kind kind, String message) {
 
   private static final String SWITCHED_OFF =
       "this cannot be switched off; omit the whole section instead";
-  private static final String CONDITION = "conditions are not supported, so this always applies";
+  private static final String CONDITION =
+      "conditions are not supported; the entry would apply unconditionally";
   private static final Set<String> SWITCHES =
       Set.of("active", "disable", "disabled", "enable", "enabled", "inactive");
   private static final Set<String> CONDITIONS =

@@ -87,7 +87,7 @@ class SchemaTest {
   void aSizeThatNoNumberHoldsIsRefusedAndNoBug() {
     assertThatThrownBy(() -> key("size").form().parse().apply("3GiB"))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessage("is not allowed; it has to be less than 2GiB");
+        .hasMessage("is not allowed; it must be less than 2GiB");
   }
 
   @Test

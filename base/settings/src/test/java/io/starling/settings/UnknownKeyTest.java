@@ -50,7 +50,7 @@ class UnknownKeyTest {
           grant  | type           | did you mean 'effect: allow' or 'effect: deny'?
           grant  | efect          | did you mean 'effect'?
           grant  | enabled        | this cannot be switched off; omit the whole section instead
-          grant  | except         | conditions are not supported, so this always applies
+          grant  | except         | conditions are not supported; the entry would apply unconditionally
           grant  | users          | did you mean 'roles'?
           source | network        | did you mean 'cidr'?
           source | cdir           | did you mean 'cidr'?

@@ -475,8 +475,8 @@ final class Core implements Closeable {
     LOG.atWarn()
         .addKeyValue("entries", keys)
         .log(
-            "repaired entries that differed from other nodes, although this node had"
-                + " received all changes");
+            "some store entries differed from other nodes even though this node had received all"
+                + " changes; they were repaired");
   }
 
   private void tell(List<Listener> told, Commit commit) {

@@ -124,6 +124,6 @@ class StarlingTestTest {
 
     assertThat(client.closed()).isCompleted();
     assertThatThrownBy(() -> WampClient.connect(url.toString(), "realm1").get(60, SECONDS))
-        .hasMessageContaining("nobody listens there");
+        .hasMessageContaining("nothing is listening at that address");
   }
 }

@@ -52,7 +52,7 @@ final class ApiMethod {
     for (Parameter parameter : method.getParameters()) {
       Keyword keyword = parameter.getAnnotation(Keyword.class);
       if (keyword != null && keywords.contains(keyword.value())) {
-        throw invalid(method, "has the keyword " + keyword.value() + " twice");
+        throw invalid(method, "has two parameters with @Keyword(\"" + keyword.value() + "\")");
       }
       keywords.add(keyword == null ? null : keyword.value());
     }

@@ -60,7 +60,7 @@ public final class PendingCall {
             isCancelled = true;
             fail(
                 new WampException(
-                    WampException.Caused.of(WampUris.CANCELED.text(), "ended by this client")));
+                    WampException.Caused.of(WampUris.CANCELED.text(), "canceled by this client")));
           }
         });
   }
@@ -200,7 +200,7 @@ public final class PendingCall {
 
     @Override
     public void endedHere(Uri error) {
-      fail(new WampException(WampException.Caused.of(error.text(), "ended by this client")));
+      fail(new WampException(WampException.Caused.of(error.text(), "canceled by this client")));
     }
 
     @Override

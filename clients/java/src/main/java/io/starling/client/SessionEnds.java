@@ -43,7 +43,7 @@ final class SessionEnds {
               },
               lost.cause());
       case SessionEnd.Violated violated ->
-          new ConnectionException("the router broke the protocol: " + violated.text());
+          new ConnectionException("the router violated the protocol: " + violated.text());
     };
   }
 

@@ -83,7 +83,8 @@ final class Verbs {
       throw new IllegalStateException(
           "this client already subscribes to "
               + subscription.topic()
-              + ", and a session has only one position for each topic; use a second client");
+              + ", and a session can read a topic from only one position; use a second client for"
+              + " another position");
     }
     SubscribeOptions options = subscription.nextOptions(link.info());
     link.session()

@@ -169,7 +169,8 @@ final class MemberLinks implements Effects<MemberMessage> {
     Member.Life twin = membership.twin();
     Member own = table.get(self);
     return twin != null && own != null && own.life().isYoungerThan(twin)
-        ? "the data directory is a copy of a running node's directory; start with an empty one"
+        ? "the data directory is a copy of a running node's directory; start this node with an"
+              + " empty data directory"
         : null;
   }
 

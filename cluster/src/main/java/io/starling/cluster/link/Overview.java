@@ -117,8 +117,8 @@ final class Overview {
                 name,
                 "registrations and subscriptions have different ids on "
                     + name
-                    + ", because both nodes had clients before they first connected; restart one of"
-                    + " the two nodes"));
+                    + ", because both nodes accepted clients before they first connected to each"
+                    + " other; restart one of the two nodes"));
       }
     }
     for (String name : discovery.unknown()) {

@@ -30,7 +30,8 @@ record Refusal(Reason reason, String text) {
         Reason.COPY,
         String.format(
             Locale.ROOT,
-            "the data directory was copied from node %s, which runs at %s; start with an empty one",
+            "the data directory was copied from node %s, which runs at %s; start with an empty data"
+                + " directory",
             first.node().name(),
             address));
   }
@@ -91,7 +92,11 @@ record Refusal(Reason reason, String text) {
       case null -> silent(where + " sent nothing", port);
       case NotSslRecordException _ -> foreign(where + " does not speak TLS", port);
       case TimeoutException _, SslHandshakeTimeoutException _ ->
-          silent(where + " did not introduce itself in time: it is busy, or is not a node", port);
+          silent(
+              where
+                  + " did not complete the handshake in time: it is busy, or is not a Starling"
+                  + " node",
+              port);
       case WireViolation violation ->
           foreign(where + " does not speak the cluster protocol: " + violation.text(), port);
       case SSLException tls when hasGivenUp(tls) ->
@@ -101,8 +106,8 @@ record Refusal(Reason reason, String text) {
               Reason.TLS,
               String.format(
                   Locale.ROOT,
-                  "TLS with %s failed: %s; set cluster.tls with the same authority on all nodes, or"
-                      + " omit it on all nodes",
+                  "TLS with %s failed: %s; set cluster.tls with the same certificate authority on"
+                      + " all nodes, or omit it on all nodes",
                   where,
                   FailureText.of(tls)));
       default ->

@@ -84,8 +84,8 @@ final class Tunnels {
         LOG.atWarn()
             .addKeyValue("limit", linksMax)
             .log(
-                "this node cannot relay more links between other nodes: cluster.link.tunnels"
-                    + " is reached");
+                "this node cannot relay more links between other nodes: the limit"
+                    + " cluster.link.tunnels is reached");
       }
       near.close();
       return;

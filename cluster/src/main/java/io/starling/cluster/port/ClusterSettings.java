@@ -29,11 +29,11 @@ import org.jspecify.annotations.Nullable;
  */
 public record ClusterSettings(
     @Key(
-            unset = "the node is alone",
+            unset = "the node runs without a cluster",
             doc = "The cluster's name. Nodes of other clusters are refused.")
         @Nullable String name,
     @Key(
-            unset = "none, which takes `tls`",
+            unset = "none; `tls` is then required",
             doc =
                 "Secret shared by all nodes, at least 16 characters long. To rotate it,"
                     + " write two lines, with the new secret first.")
@@ -110,7 +110,9 @@ public record ClusterSettings(
     }
     if (compression && zone == null) {
       throw ConfigException.of(
-          "compression", "applies to links between zones; set cluster.zone on each node");
+          "compression",
+          "applies only to links between zones, but this node has no zone; set cluster.zone on each"
+              + " node");
     }
     if (name != null && secret == null && tls == null) {
       throw ConfigException.of(
@@ -191,7 +193,7 @@ public record ClusterSettings(
       @Key(
               name = "ca",
               doc =
-                  "PEM file with the authority that issues all nodes' certificates. Any"
+                  "PEM file with the certificate authority that issues all nodes' certificates. Any"
                       + " holder of such a certificate can join, unless `secret` is also set.")
           Path authority) {}
 
@@ -232,8 +234,8 @@ public record ClusterSettings(
               min = "10ms",
               max = "10m",
               doc =
-                  "Timeout for each step of opening a link. After a timeout with a known node it"
-                      + " doubles, up to eight times this value.")
+                  "Timeout for each step of opening a link. Each time that a known node exceeds it,"
+                      + " the timeout for that node doubles, up to eight times this value.")
           Duration handshakeTimeout,
       @Key(
               fallback = "64",
@@ -248,7 +250,7 @@ public record ClusterSettings(
               min = "2",
               max = "4096",
               doc =
-                  "A node stays connected to all other nodes if there are at most this many. In a"
+                  "Maximum number of other nodes to which a node stays connected all the time. In a"
                       + " larger cluster, it stays connected to 8 neighbors, and connects to the"
                       + " others on demand.")
           int ringThreshold,

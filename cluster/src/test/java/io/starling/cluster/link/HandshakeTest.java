@@ -251,7 +251,7 @@ class HandshakeTest {
     assertThat(acceptor.text())
         .isEqualTo(
             "the data directory was copied from node a, which runs at 10.0.0.1:18086; start"
-                + " with an empty one");
+                + " with an empty data directory");
     assertThat(acceptor.ended().concernsSelf()).isTrue();
     assertThat(dialer.ended().concernsSelf()).isFalse();
   }

@@ -244,7 +244,7 @@ class MeshTest {
     assertThat(copy.self().refused())
         .isEqualTo(
             ("the data directory was copied from node b, which runs at 127.0.0.1:%d; start"
-                    + " with an empty one")
+                    + " with an empty data directory")
                 .formatted(original.port()));
     assertThat(a.node("b").isReachable()).isTrue();
 

@@ -54,7 +54,7 @@ class ConfigurationsTest {
     assertThat(effective.configuration().realms()).isEmpty();
     assertThat(effective.warnings())
         .extracting(ConfigProblem::toString)
-        .containsExactly("realms: none is defined, so no client can join");
+        .containsExactly("realms: no realm is defined, so no client can join");
   }
 
   @Test
@@ -405,8 +405,7 @@ class ConfigurationsTest {
         .extracting(ConfigProblem::toString)
         .containsExactly(
             "--set listeners.http.bind: listeners.http.bind: other machines can connect, and in"
-                + " development mode anyone may do anything; start with a configuration file to"
-                + " change that");
+                + " development mode anyone may do anything; to require logins, start the node with a configuration file");
   }
 
   @Test

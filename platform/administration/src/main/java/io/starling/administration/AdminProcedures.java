@@ -439,8 +439,8 @@ public final class AdminProcedures implements Services {
     } else if (!context.isAdministrator(own, call.principal(), call.procedure())) {
       throw new AdminException(
           AdminException.NOT_AUTHORIZED,
-          "needs a wamp.call grant that names this procedure or its namespace; a grant on all URIs"
-              + " is not enough");
+          "the caller needs a wamp.call grant that names this procedure or its namespace; a grant"
+              + " on all URIs is not enough");
     }
     if (procedure.needsPayloadGrant()
         && !context.isAdministrator(own, call.principal(), TraceProcedures.PAYLOADS)) {

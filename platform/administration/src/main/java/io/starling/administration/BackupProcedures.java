@@ -156,7 +156,9 @@ final class BackupProcedures {
       throw new AdminException("no_such_realm", "the backup does not contain " + missing);
     }
     if (backup.hasEvents()) {
-      call.warn("events were not restored; use 'starling backup load' on a stopped node for them");
+      call.warn(
+          "events were not restored; to restore them, run 'starling backup load' on a stopped"
+              + " node");
     }
     Map<Key, Map<String, byte[]>> entries = backup.entries();
     entries.keySet().removeIf(key -> !wanted.isEmpty() && !wanted.contains(key.realm()));

@@ -84,7 +84,10 @@ public record ExternalUsers(MetaApi meta) {
   private static Set<String> parse(Realm realm, Object given) {
     if (!canExistIn(realm)) {
       throw AdminException.invalid(
-          "groups: " + realm + " has neither token issuers nor a dynamic authenticator");
+          "groups: "
+              + realm
+              + " has no external users, because it has neither token issuers nor a dynamic"
+              + " authenticator");
     }
     Set<String> groups = new TreeSet<>();
     for (Object item : items(given).toList()) {

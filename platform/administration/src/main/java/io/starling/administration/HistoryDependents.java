@@ -136,7 +136,7 @@ final class HistoryDependents {
       requireNoLoss(
           effectsOfKeeping(durableIn(after)),
           "this edit removes a durable history and",
-          "use history delete --force first");
+          "run 'starling history delete --force' first");
     }
   }
 

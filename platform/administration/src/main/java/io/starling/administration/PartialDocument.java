@@ -156,7 +156,7 @@ final class PartialDocument {
         present.uri().text(),
         "these settings are not in the document, and stay unchanged: "
             + String.join("; ", keys)
-            + ". Use null to reset a key, or prune to reset all of them");
+            + ". To reset one, set it to null; to reset all of them, use the prune option");
   }
 
   private static String some(Set<String> names) {

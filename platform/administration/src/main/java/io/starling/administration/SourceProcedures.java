@@ -60,8 +60,8 @@ final class SourceProcedures {
         && !call.call().realm().equals(masterRealm)) {
       throw new AdminException(
           AdminException.NOT_AUTHORIZED,
-          "only the master realm can add an authenticator, because the router calls it with its own"
-              + " permissions");
+          "only sessions of the master realm can add an authenticator, because the authenticator is"
+              + " called with the router's permissions");
     }
     change(
         call,

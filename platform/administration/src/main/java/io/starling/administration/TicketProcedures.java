@@ -103,7 +103,7 @@ final class TicketProcedures {
     if (!mayIssue(realm, caller, scope)) {
       throw new AdminException(
           AdminException.NOT_AUTHORIZED,
-          "needs a grant of "
+          "issuing this ticket needs a grant of "
               + Permission.ISSUE
               + " on "
               + Permission.TICKET_SCOPE
@@ -176,7 +176,7 @@ final class TicketProcedures {
     if (isByTicket && !isForClient) {
       throw new AdminException(
           AdminException.NOT_AUTHORIZED,
-          "a session authenticated by a ticket can issue only client tickets");
+          "a session authenticated by a ticket can issue tickets only for a client application");
     }
   }
 
@@ -192,7 +192,8 @@ final class TicketProcedures {
       Ticket of = verified(call, token);
       if (of.scope().isForClient()) {
         throw AdminException.invalid(
-            "client_ticket: must be the client's own ticket, not a client-scoped ticket");
+            "client_ticket: must be the client application's own ticket, not one that a user issued"
+                + " for it");
       }
       if (named != null && !named.equals(of.authid())) {
         throw AdminException.invalid("client_id: does not match the owner of client_ticket");

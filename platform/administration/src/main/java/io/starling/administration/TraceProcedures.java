@@ -306,7 +306,7 @@ final class TraceProcedures {
     if (outcome.kwargs().get("unreachable") instanceof List<?> silent) {
       call.remark(
           silent.stream()
-              .map(name -> name + " does not answer; its messages are missing")
+              .map(name -> name + " does not answer, so its messages are missing from the trace")
               .toList());
     }
     return switch (outcome) {

@@ -123,7 +123,10 @@ public final class Uploads {
     synchronized (own) {
       if (count != own.parts.size()) {
         throw AdminException.invalid(
-            "parts: this session has uploaded " + own.parts.size() + ", not " + count);
+            "parts: expected "
+                + own.parts.size()
+                + ", the number of parts that this session has uploaded, found "
+                + count);
       }
       while (!own.parts.isEmpty()) {
         join(whole, Dicts.read(SerializerFormat.CBOR, own.parts.remove()));

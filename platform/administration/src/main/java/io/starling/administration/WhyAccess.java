@@ -40,7 +40,9 @@ record WhyAccess(Realm realm, RightsProcedures rights, ExternalUsers externals) 
       report.leaveOpen(
           Check.fails(
               "right",
-              name + " has no open session, so the groups that a login would give them are unknown",
+              name
+                  + " has no open session, so their groups are unknown: groups are assigned at"
+                  + " login",
               "name the groups with --group, or ask again while " + name + " is connected"));
     }
   }
@@ -64,7 +66,7 @@ record WhyAccess(Realm realm, RightsProcedures rights, ExternalUsers externals) 
   private Check permissionOfGroups(String name, Set<String> groups, Question question) {
     String grantee = groups.stream().findFirst().orElse("GROUP");
     Check check = permission(Rights.vouched(name, groups), grantee, question);
-    return check.withText(check.text() + ", given the groups " + String.join(", ", groups));
+    return check.withText(check.text() + ", assuming the groups " + String.join(", ", groups));
   }
 
   private static Check external(String name) {

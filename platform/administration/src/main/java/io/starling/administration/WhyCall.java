@@ -77,7 +77,7 @@ record WhyCall(Uri realm, Uri procedure, WhyEvidence evidence, WhyReport report)
           Check.fails(
                   "policy",
                   "no callee has a label that the policy selects",
-                  "start a callee with that label, or edit the policy's split")
+                  "start a callee with one of the policy's labels, or edit 'split' in the policy")
               .causedBy(Fate.UNAVAILABLE));
       return NO_RECEIVER;
     }
@@ -103,10 +103,10 @@ record WhyCall(Uri realm, Uri procedure, WhyEvidence evidence, WhyReport report)
 
   private static String text(Ending ending) {
     return ending.cause() == Fate.REVOKED
-        ? ending.authid() + " lost the permission to register it at " + ending.time()
-        : "the bridge that offered it, as "
+        ? ending.authid() + " lost the permission to register the procedure at " + ending.time()
+        : "the bridge that offered the procedure (logged in as "
             + ending.authid()
-            + ", disconnected at "
+            + ") disconnected at "
             + ending.time();
   }
 

@@ -149,7 +149,9 @@ record WhyEvent(
             ending ->
                 Check.fails(
                     "subscription",
-                    user + " lost the permission and the subscription at " + ending.time(),
+                    user
+                        + " lost the permission to subscribe, so the subscription ended at "
+                        + ending.time(),
                     ending.cause()))
         .ifPresent(report::require);
     checkPermission(user);
@@ -199,7 +201,7 @@ record WhyEvent(
         WhyEvidence.number(session, "session"),
         String.valueOf(session.get("authid")),
         String.valueOf(session.get("authrole")))) {
-      return misses("lists", name + " is excluded by the options", Fate.NOT_LISTED);
+      return misses("lists", name + " is excluded by the PUBLISH options", Fate.NOT_LISTED);
     }
     return Boolean.TRUE.equals(session.get("is_slow"))
         ? misses("queue", "too many messages are queued for " + name, Fate.SLOW_READER)

@@ -18,7 +18,9 @@ class AdminProceduresTest extends AdminProceduresFixture {
   void whoHasNoGrantThatNamesAdministrationIsNoAdministrator() {
     assertThat(call(SHOP, "ada", "starling.user.list", Map.of()))
         .asString()
-        .startsWith("wamp.error.not_authorized: needs a wamp.call grant that names this procedure");
+        .startsWith(
+            "wamp.error.not_authorized: the caller needs a wamp.call grant that names this"
+                + " procedure");
     assertThat(call(SHOP, "anonymous", "starling.user.list", Map.of()))
         .asString()
         .startsWith("wamp.error.not_authorized");

@@ -154,10 +154,10 @@ class GrantProceduresTest extends AdminProceduresFixture {
                   "source.add",
                   Map.of("usernames", "all", "authmethod", "wampcra", "cidr", network)))
           .asString()
-          .contains("cidr: '" + network + "' is not a block of addresses");
+          .contains("cidr: '" + network + "' is not a CIDR block");
       assertThat(admin("source.delete", "all", network))
           .asString()
-          .contains("'" + network + "' is not a block of addresses");
+          .contains("'" + network + "' is not a CIDR block");
     }
     assertThat(admin("source.match", "ada", "10.1")).asString().contains("is not an address");
   }

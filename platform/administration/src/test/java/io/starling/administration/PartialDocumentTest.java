@@ -200,8 +200,7 @@ class PartialDocumentTest {
             "warnings",
             List.of(
                 "com.shop: these settings are not in the document, and stay unchanged: aliases of"
-                    + " ann; authorized_keys of ann; enabled of ann; groups of ann, boss. Use null"
-                    + " to reset a key, or prune to reset all of them"));
+                    + " ann; authorized_keys of ann; enabled of ann; groups of ann, boss. To reset one, set it to null; to reset all of them, use the prune option"));
   }
 
   @Test

@@ -196,7 +196,7 @@ class TicketProceduresTest {
     assertThat(call("bob", "starling.ticket.issue"))
         .asString()
         .startsWith(
-            "wamp.error.not_authorized: needs a grant of starling.issue on"
+            "wamp.error.not_authorized: issuing this ticket needs a grant of starling.issue on"
                 + " starling.ticket.scope.local");
     assertThat(issue("carol")).containsEntry("authid", "carol");
     assertThat(map(call("ann", "bondy.ticket.issue"))).containsEntry("authid", "ann");
@@ -257,7 +257,7 @@ class TicketProceduresTest {
     assertThat(map(issued.get("scope"))).containsEntry("client_id", "app");
     assertThat(call("ann", "starling.ticket.issue", Map.of("client_ticket", issued.get("ticket"))))
         .asString()
-        .startsWith("wamp.error.invalid_argument: client_ticket: must be the client's own ticket");
+        .startsWith("wamp.error.invalid_argument: client_ticket: must be the client application's own ticket");
     assertThat(call("app", "starling.ticket.issue", Map.of("client_ticket", apps)))
         .asString()
         .startsWith(

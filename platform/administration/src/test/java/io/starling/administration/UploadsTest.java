@@ -117,7 +117,7 @@ class UploadsTest {
     upload(1, 1, "ann");
     assertThat(call(2, "realm.apply", Map.of("uploaded", 1L), LAST))
         .asString()
-        .contains("this session has uploaded 0, not 1");
+        .contains("expected 0, the number of parts that this session has uploaded, found 1");
     assertThat(uploads.bytes()).isPositive();
 
     procedures.ended(1);
@@ -138,7 +138,7 @@ class UploadsTest {
 
     assertThat(call(1, "realm.diff", Map.of("uploaded", 2L), LAST))
         .asString()
-        .contains("this session has uploaded 1, not 2");
+        .contains("expected 1, the number of parts that this session has uploaded, found 2");
   }
 
   @Test

@@ -90,7 +90,8 @@ public final class ContextCommand {
     String shown = name == null ? saved.chosen() : name;
     if (shown == null) {
       throw new CommandFailure(
-          "starling: there is no current context; name one from 'starling context list'");
+          "starling: there is no current context; pass one of the names that 'starling context"
+              + " list' shows");
     }
     List<List<String>> lines = new ArrayList<>();
     saved

@@ -123,7 +123,7 @@ public final class PayloadOptions {
     for (String pair : single) {
       int equals = pair.indexOf('=');
       if (equals < 1) {
-        throw wrong("--kwarg: '" + pair + "' is not NAME=JSON");
+        throw wrong("--kwarg: '" + pair + "' does not have the form NAME=JSON");
       }
       String name = pair.substring(0, equals);
       values.put(name, value("--kwarg " + name, pair.substring(equals + 1)));

@@ -70,12 +70,12 @@ final class ClusterProcedures {
             .filter(member -> name.equals(member.name()) || name.equals(member.id().toString()))
             .toList();
     if (meant.isEmpty()) {
-      throw AdminException.invalid("there is no member \"" + name + '"');
+      throw AdminException.invalid("there is no cluster member \"" + name + '"');
     }
     List<ClusterMember> down = meant.stream().filter(Predicate.not(ClusterMember::up)).toList();
     if (down.isEmpty()) {
       throw AdminException.invalid(
-          name + " is up; to remove it, run on that node: starling cluster leave");
+          name + " is up; to remove it, run 'starling cluster leave' on that node");
     }
     if (down.size() > 1) {
       throw AdminException.invalid(
@@ -94,8 +94,8 @@ final class ClusterProcedures {
       if (!call.flagKeyword("force")) {
         throw AdminException.invalid(
             problem
-                + ". The node stays in the cluster. Try again, or use force to accept the loss of"
-                + " its replicas");
+                + ". The node stays in the cluster. Try again, or use --force to leave anyway and"
+                + " lose this node's replicas");
       }
       LOG.atWarn()
           .addKeyValue("error", problem)

@@ -51,7 +51,8 @@ record ListenerProcedures(OpenListeners listeners) {
                           name,
                           "the listener "
                               + name
-                              + " accepts no new clients until 'starling listener resume'"));
+                              + " accepts no new clients until you run 'starling listener"
+                              + " resume'"));
           return texts;
         });
   }

@@ -99,7 +99,9 @@ final class MemberNews implements MemberListener {
 
   @Override
   public void excluded(String reason) {
-    LOG.atWarn().addKeyValue("reason", reason).log("this node has to stop");
+    LOG.atWarn()
+        .addKeyValue("reason", reason)
+        .log("this node is excluded from the cluster and must stop");
     excluded.complete(reason);
   }
 }

@@ -40,9 +40,9 @@ record NodeConditions(
             data.toString(),
             () -> administration.unwritten() > 0,
             () ->
-                "changes from other nodes are applied, but not saved to disk: "
+                "changes from other nodes are applied, but not saved to disk (unsaved changes: "
                     + administration.unwritten()
-                    + " so far; check the disk"),
+                    + "); check the disk"),
         critical(
             "memory_short",
             node,

@@ -250,8 +250,7 @@ final class NodeMetrics {
     for (Lockouts.By by : Lockouts.By.values()) {
       all.counter(
           "lockouts",
-          "Lock-outs of a user, an address, or a user at one address."
-              + " address, or a user at one address (user_and_address).",
+          "Lock-outs of a user, an address, or a user at one address (user_and_address).",
           logins.lockouts().begun(by),
           "by",
           by.label());
@@ -300,7 +299,7 @@ final class NodeMetrics {
       String[] account = {"realm", usage.realm().text(), "holder", usage.holder().label()};
       all.gauge(
           "memory.budget.used.bytes",
-          "Memory that a holder has reserved in a realm.",
+          "Memory reserved from the memory budget, by realm and by purpose (holder).",
           usage.bytes(),
           account);
       all.gauge(

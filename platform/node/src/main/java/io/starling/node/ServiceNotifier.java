@@ -108,7 +108,11 @@ public final class ServiceNotifier {
 
   private void tell(String state) {
     if (socket != null && !socket.send(state)) {
-      LOG.atWarn().addKeyValue("state", state).log("the supervisor is not listening");
+      LOG.atWarn()
+          .addKeyValue("state", state)
+          .log(
+              "the supervisor is not listening on NOTIFY_SOCKET, so a notification was not"
+                  + " delivered");
     }
   }
 

@@ -95,14 +95,14 @@ class LoginCommandsTest {
     }
 
     tellsWhy("wss://" + http + "/ws", http + ": it does not speak TLS; use ws://");
-    tellsWhy("ws://" + http, "there is no WebSocket at / (", "/ws");
-    tellsWhy("ws://" + http + "/other", "there is no WebSocket at /other (", "/ws");
+    tellsWhy("ws://" + http, "there is no WebSocket endpoint at / (", "/ws");
+    tellsWhy("ws://" + http + "/other", "there is no WebSocket endpoint at /other (", "/ws");
     tellsWhy("rs://" + http, http + ": it speaks HTTP, not the raw socket protocol; use ws://");
-    tellsWhy("ws://" + encrypted + "/ws", encrypted + ": ", "write wss://");
+    tellsWhy("ws://" + encrypted + "/ws", encrypted + ": ", "use wss://");
     tellsWhy("rs://" + encrypted, encrypted + ": ", "rss://");
     tellsWhy(
         "rss://" + encrypted, "its certificate was not issued by a trusted certificate authority");
-    tellsWhy("ws://127.0.0.1:" + closed, "127.0.0.1:" + closed + ": nobody listens there");
+    tellsWhy("ws://127.0.0.1:" + closed, "127.0.0.1:" + closed + ": nothing is listening at that address");
   }
 
   private void tellsWhy(String url, String... reasons) {

@@ -68,7 +68,9 @@ final class RetentionMirrorMeta {
     List<KeptEvent> events = find(call, match, pattern, isListed);
     if (events.size() > rules.limits().events().replay()) {
       throw new Refusal(
-          WampUris.LIMIT_EXCEEDED, "more topics match than limits.retained-replay allows");
+          WampUris.LIMIT_EXCEEDED,
+          "the pattern matches more retained topics than limits.retained-replay allows; use a"
+              + " narrower pattern");
     }
     List<String> topics = events.stream().map(event -> event.topic().text()).sorted().toList();
     long version = version(topics);

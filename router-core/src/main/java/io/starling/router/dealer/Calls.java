@@ -251,7 +251,7 @@ final class Calls {
           Errors.notDispatched(
               request.request(),
               WampUris.NETWORK_FAILURE,
-              text + " on a reachable node; unreachable: " + nodes));
+              text + " on a reachable node; unreachable nodes: " + nodes));
     }
   }
 

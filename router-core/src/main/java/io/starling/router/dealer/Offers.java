@@ -130,7 +130,7 @@ final class Offers {
     }
     PolicyCall policy = call.policy();
     if (call.killed) {
-      calls.finish(call, WampUris.CANCELED, "cancelled before it was invoked");
+      calls.finish(call, WampUris.CANCELED, "the call was cancelled before a callee was invoked");
     } else if (policy != null) {
       calls.policies().rejected(policy, callee, rejection, payload);
     } else {

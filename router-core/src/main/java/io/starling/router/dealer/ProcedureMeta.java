@@ -276,9 +276,9 @@ final class ProcedureMeta {
       callee.loop().counters().add(Quota.DESCRIPTION_SIZE);
       throw new Refusal(
           WampUris.PAYLOAD_SIZE_EXCEEDED,
-          "the description takes "
+          "the description needs "
               + size
-              + " bytes, more than limits.description-size: "
+              + " bytes, but limits.description-size allows only "
               + rules.descriptionMax());
     }
     return size;

@@ -79,7 +79,8 @@ final class WaitingCalls {
     CallPolicy.Waiting limits = Objects.requireNonNull(state.waiting);
     // A call that returns from a busy callee has been admitted before.
     if (!state.counts.enterQueue(state.hasWaited ? Integer.MAX_VALUE : limits.maxCalls())) {
-      return limits.maxCalls() + " calls are waiting already, which is the policy's max_waiting";
+      return limits.maxCalls()
+          + " calls are already waiting, which is the limit set by the policy's max_waiting";
     }
     long bytes = CALL_BYTES + ValueSize.of(payload);
     if (!memory.take(bytes)) {

@@ -54,7 +54,10 @@ public final class BrokenChains {
         ErrorDetails.DEFAULT,
         WampUris.UNAVAILABLE,
         Payload.of(
-            List.of("an earlier publication of this chain was refused, so this one is refused too"),
+            List.of(
+                "an earlier publication with the same "
+                    + OPTION
+                    + " was refused, so this one is refused too"),
             Map.of(OPTION, id(publish))));
   }
 

@@ -187,13 +187,15 @@ public final class Losses extends Timer {
     if (unlogged.size() > LINES_MAX) {
       LOG.atWarn()
           .addKeyValue("sessions", unlogged.size() - LINES_MAX)
-          .log("more sessions are losing messages");
+          .log("more sessions are losing messages; they are not logged individually");
     }
     unlogged.clear();
     if (endings > LINES_MAX) {
       LOG.atWarn()
           .addKeyValue("number", endings - LINES_MAX)
-          .log("more connections were closed, or more subscriptions or registrations revoked");
+          .log(
+              "more connections were closed, or more subscriptions or registrations revoked; they"
+                  + " are not logged individually");
     }
     endings = 0;
   }
@@ -207,7 +209,7 @@ public final class Losses extends Timer {
                 ? "a session exceeds its sending limits"
                 : last.to.session() == 0
                     ? "a session's events are not being delivered"
-                    : "a session misses events");
+                    : "a session is missing events");
   }
 
   private static LoggingEventBuilder describe(Loss loss) {

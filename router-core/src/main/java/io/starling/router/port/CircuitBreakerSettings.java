@@ -38,7 +38,9 @@ public record CircuitBreakerSettings(
     if (uri.text().contains("*") || (match == MatchPolicy.EXACT && uri.text().endsWith("."))) {
       throw ConfigException.of(
           "uri",
-          "'" + uri + "' is not a procedure; for a pattern, set match to prefix or wildcard");
+          "'"
+              + uri
+              + "' is not a valid procedure URI; for a pattern, set match to prefix or wildcard");
     }
   }
 }

@@ -81,8 +81,8 @@ public record EventLimits(
             min = "1",
             max = "100000000",
             doc =
-                "Maximum number of deduplication ids (`x_id`) in one realm. At the"
-                    + " limit, the publishers with the most ids lose their oldest ones.")
+                "Maximum number of deduplication ids (`x_id`) in one realm. At the limit, the"
+                    + " oldest ids of the publishers with the most ids are evicted.")
         int publicationNames,
     @Key(
             fallback = "30d",

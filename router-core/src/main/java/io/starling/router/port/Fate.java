@@ -34,7 +34,7 @@ public enum Fate {
   /** It tells of something that the receiver may not use. */
   HIDDEN(
       "the meta event is about a URI that this session has no permission for",
-      "grant the URI, or add a grant that names `wamp.`"),
+      "grant the user a permission on that URI, or add a grant for the prefix `wamp.`"),
   /** Too much waits for the receiver. */
   SLOW_READER(
       "the client reads events more slowly than they arrive",
@@ -75,12 +75,12 @@ public enum Fate {
   /** A registration ended with the session of the bridge that had made it. */
   BRIDGE_DISCONNECTED(
       "the bridge that offered the procedure has disconnected",
-      "run `starling bridge status` on the side that has the bridge's document"),
+      "run `starling bridge status` on the router where the bridge is defined"),
 
   /** The sender lacks the right. */
   NOT_AUTHORIZED(
       "the user lacks permission",
-      "find the rule with `starling grant explain`, then grant the URI"),
+      "find the rule with `starling grant explain`, then grant the permission on the URI"),
   /** Nobody can tell whether the sender has the right. */
   AUTHORIZATION_FAILED(
       "the dynamic authorizer failed or did not respond",
@@ -138,7 +138,7 @@ public enum Fate {
   REFUSED(
       "the router refused the request", "read the error's description, and correct the request"),
   /** A bug. */
-  FAILED("the router failed", "report the error in the log");
+  FAILED("the router failed", "find the error in the node's log, and report it as a bug");
 
   private static final Map<Uri, Fate> OF_ERRORS =
       Map.ofEntries(

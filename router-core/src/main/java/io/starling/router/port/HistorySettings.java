@@ -38,7 +38,7 @@ public record HistorySettings(
             fallback = "0",
             min = "1",
             max = "100000000",
-            zero = "10000, or no bound if `durable`",
+            zero = "10000, or no limit if `durable`",
             doc =
                 "Maximum number of events across all of the history's topics. The oldest"
                     + " are evicted.")
@@ -91,9 +91,9 @@ public record HistorySettings(
             name = "zone_replication",
             fallback = "sync",
             doc =
-                "If `durable`, whether an acknowledgement waits for a replica in another zone:"
-                    + " while one is reachable, always, or only if the node's own zone has too few"
-                    + " nodes.")
+                "If `durable`, when an acknowledgement waits for a replica in another zone. `sync`:"
+                    + " whenever such a replica is reachable. `strict`: always. `async`: only if"
+                    + " the node's own zone has too few nodes.")
         ZoneReplication zoneReplication)
     implements Checked, TopicPattern {
 
@@ -211,7 +211,9 @@ public record HistorySettings(
     }
     if (zoneReplication == ZoneReplication.STRICT && copies < 2) {
       throw ConfigException.of(
-          "zone_replication", "strict needs a replica for another zone; set copies to 2 or more");
+          "zone_replication",
+          "the value 'strict' needs a second copy to store in another zone; set copies to 2 or"
+              + " more");
     }
   }
 

@@ -30,13 +30,13 @@ public record LimitExceeded(Quota quota, long max, long waitNanos) {
       case MESSAGES -> whose + " is limited to " + max + " messages per second";
       case BYTES -> whose + " is limited to " + max + " payload bytes per second";
       case SIZE -> "a payload is limited to " + max + " bytes";
-      case NUMBER -> whose + " may have " + max + " " + noun();
+      case NUMBER -> whose + " is limited to " + max + " " + noun();
       case MEMORY ->
           whose
-              + " has "
+              + " is limited to "
               + max
-              + " bytes for subscriptions, registrations and open calls, and none are"
-              + " left for this session: limits.routing-size";
+              + " bytes for subscriptions, registrations and open calls, and the share of this"
+              + " session is used up: limits.routing-size";
     };
   }
 

@@ -88,7 +88,7 @@ public record Limits(
       throw ConfigException.of(
           "outbound-hard",
           new ByteSize(outboundHard)
-              + " is not allowed; allowed: at least outbound-soft, "
+              + " is too small; it must be at least outbound-soft, which is "
               + new ByteSize(outboundSoft));
     }
     if (resume.buffer() > outboundSoft) {

@@ -15,7 +15,9 @@ public enum Rejection {
   /** Its node cannot be reached now, or takes no new calls. */
   UNREACHABLE(WampUris.NO_AVAILABLE_CALLEE, "no callee's node can be reached"),
   /** It was invoked and answered that it is unavailable. */
-  DECLINED(WampUris.NO_AVAILABLE_CALLEE, "every callee that was asked is unavailable"),
+  DECLINED(
+      WampUris.NO_AVAILABLE_CALLEE,
+      "every callee that was invoked answered that it is unavailable"),
   /** It did not announce what the call needs. */
   UNSUPPORTED(
       WampUris.FEATURE_NOT_SUPPORTED,

@@ -30,7 +30,7 @@ public enum Resource {
       Quota.SUBSCRIPTIONS_PER_REALM),
   /** Its calls that wait for their result. */
   CALLS(
-      "calls open",
+      "open calls",
       256,
       Quota.PENDING_CALLS,
       Quota.PENDING_CALLS_PER_ADDRESS,

@@ -113,7 +113,7 @@ public final class ValueMemory {
         boolean isOnlyRequest = ofHolder == has + bytes;
         if (!isOnlyRequest && 3 * ofHolder > 2 * leftByOthers) {
           giveBack(bytes);
-          throw refusal("the realm's requests have used its share of limits.values-size", true);
+          throw refusal("the realm's share of limits.values-size is used up by its requests", true);
         }
       }
       if (has + bytes <= SMALL) {

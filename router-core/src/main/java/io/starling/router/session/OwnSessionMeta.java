@@ -26,10 +26,10 @@ final class OwnSessionMeta {
     if (session == null || renewal == null) {
       throw new Refusal(
           WampUris.FEATURE_NOT_SUPPORTED,
-          "this session cannot be renewed: it needs a WAMP login with ticket or oauth2, and at most"
-              + " "
+          "this session cannot be renewed: renewal needs a WAMP login with the method ticket or"
+              + " oauth2, whose authid, authrole and authextra total at most "
               + Renewal.LOGIN_BYTES_MAX
-              + " bytes of authid, authrole and authextra");
+              + " bytes");
     }
     renewal.begin(session, call, call.text(0));
   }

@@ -192,6 +192,7 @@ final class SessionDrain extends Timer {
     }
     return hasBegun()
         && message instanceof Register
-        && RequestRefusals.refusesNewWork(session, message, request, "the session is drained");
+        && RequestRefusals.refusesNewWork(
+            session, message, request, "the session is draining, so it cannot register procedures");
   }
 }

@@ -168,7 +168,7 @@ final class SessionMeta {
       String text = call.textKeyword("reason");
       Uri reason = text == null ? WampUris.KILLED : Uri.of(text);
       if (reason.length() == 0 || !rules.isValid(reason, MatchPolicy.EXACT)) {
-        throw new Refusal(WampUris.INVALID_URI, "not a valid reason: " + reason);
+        throw new Refusal(WampUris.INVALID_URI, "the reason is not a valid URI: " + reason);
       }
       return new Farewell(reason, call.textKeyword("message"));
     }

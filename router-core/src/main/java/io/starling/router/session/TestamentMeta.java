@@ -156,7 +156,8 @@ final class TestamentMeta {
     Set<Long> ids = new HashSet<>();
     for (Object item : list) {
       if (!(item instanceof Long id)) {
-        throw Refusal.invalidArgument("publish_options." + name + ": expected ids");
+        throw Refusal.invalidArgument(
+            "publish_options." + name + ": expected a list of session ids");
       }
       ids.add(id);
     }
@@ -171,7 +172,7 @@ final class TestamentMeta {
     Set<String> names = new HashSet<>();
     for (Object item : list) {
       if (!(item instanceof String text)) {
-        throw Refusal.invalidArgument("publish_options." + name + ": expected strings");
+        throw Refusal.invalidArgument("publish_options." + name + ": expected a list of strings");
       }
       names.add(text);
     }

@@ -103,7 +103,7 @@ class ValueMemoryTest {
                 memory.openAdministration(shop).accept(MEGABYTE / 8);
               }
             })
-        .hasMessageContaining("the realm's requests have used its share");
+        .hasMessageContaining("the realm's share of limits.values-size is used up");
     memory.open(Uri.of("bank")).accept(MEGABYTE / 4);
   }
 

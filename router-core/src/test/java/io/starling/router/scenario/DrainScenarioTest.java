@@ -58,7 +58,7 @@ class DrainScenarioTest extends ScenarioTest {
         A -> [48, 2, {}, 'starling.session.drain_self']
         A <- [50, 2, {}]
         A -> [64, 3, {}, 'com.other']
-        A <- [8, 64, 3, {}, 'wamp.error.unavailable', ['the session is drained']]
+        A <- [8, 64, 3, {}, 'wamp.error.unavailable', ['the session is draining, so it cannot register procedures']]
         B -> [64, 1, {}, 'com.proc']
         B <- [65, 1, $next]
         A -> [66, 4, $reg]

@@ -408,7 +408,7 @@ class QuotaScenarioTest extends ScenarioTest {
         B joins realm1 as al/user
         C connects
         C -> [1, 'realm1', {'authid': 'al', 'roles': {'caller': {}}}]
-        C <- [3, {'message': 'a user may have 2 sessions'}, 'starling.error.limit_exceeded']
+        C <- [3, {'message': 'a user is limited to 2 sessions'}, 'starling.error.limit_exceeded']
         C <- closed REFUSED
         D joins realm1 as dora/user
         A is lost
@@ -426,7 +426,7 @@ class QuotaScenarioTest extends ScenarioTest {
         A joins
         B connects
         B -> [1, 'realm1', {'roles': {'caller': {}}}]
-        B <- [3, {'message': 'the realm may have 1 sessions'}, 'starling.error.limit_exceeded']
+        B <- [3, {'message': 'the realm is limited to 1 sessions'}, 'starling.error.limit_exceeded']
         B <- closed REFUSED
         A -> [6, {}, 'wamp.close.close_realm']
         A <- [6, {}, 'wamp.close.goodbye_and_out']
@@ -450,11 +450,11 @@ class QuotaScenarioTest extends ScenarioTest {
         B -> [64, 2, {}, 'com.b']
         B <- [65, 2, *]
         A -> [64, 2, {}, 'com.c']
-        A <- [8, 64, 2, {}, 'starling.error.limit_exceeded', ['a user may have 2 registrations'], {'limit': 'registrations_per_user', 'max': 2}]
+        A <- [8, 64, 2, {}, 'starling.error.limit_exceeded', ['a user is limited to 2 registrations'], {'limit': 'registrations_per_user', 'max': 2}]
         C -> [64, 1, {}, 'com.c']
         C <- [65, 1, *]
         C -> [64, 2, {}, 'com.d']
-        C <- [8, 64, 2, {}, 'starling.error.limit_exceeded', ['the realm may have 3 registrations'], {'limit': 'registrations_per_realm', 'max': 3}]
+        C <- [8, 64, 2, {}, 'starling.error.limit_exceeded', ['the realm is limited to 3 registrations'], {'limit': 'registrations_per_realm', 'max': 3}]
         A -> [66, 3, $a]
         A <- [67, 3]
         C -> [64, 3, {}, 'com.d']
@@ -481,7 +481,7 @@ class QuotaScenarioTest extends ScenarioTest {
         B -> [32, 1, {}, 'com.a']
         B <- [33, 1, *]
         A -> [32, 3, {}, 'com.b']
-        A <- [8, 32, 3, {}, 'starling.error.limit_exceeded', ['a user may have 2 subscriptions'], {'limit': 'subscriptions_per_user', 'max': 2}]
+        A <- [8, 32, 3, {}, 'starling.error.limit_exceeded', ['a user is limited to 2 subscriptions'], {'limit': 'subscriptions_per_user', 'max': 2}]
         C -> [32, 1, {}, 'com.a']
         C <- [33, 1, *]
         C -> [32, 2, {}, 'com.b']
@@ -509,7 +509,7 @@ class QuotaScenarioTest extends ScenarioTest {
         A -> [48, 1, {}, 'com.p']
         S <- [68, $i, $reg, {}]
         B -> [48, 1, {}, 'com.p']
-        B <- [8, 48, 1, {}, 'starling.error.limit_exceeded', ['a user may have 1 calls open'], {'limit': 'pending_calls_per_user', 'max': 1}]
+        B <- [8, 48, 1, {}, 'starling.error.limit_exceeded', ['a user is limited to 1 open calls'], {'limit': 'pending_calls_per_user', 'max': 1}]
         C -> [48, 1, {}, 'com.p']
         S <- [68, $j, $reg, {}]
         D -> [48, 1, {}, 'com.p']
@@ -550,14 +550,14 @@ class QuotaScenarioTest extends ScenarioTest {
         C joins realm1 as cleo/user
         D connects
         D -> [1, 'realm1', {'authid': 'dora', 'roles': {'caller': {}}}]
-        D <- [3, {'message': 'an address may have 3 sessions'}, 'starling.error.limit_exceeded']
+        D <- [3, {'message': 'an address is limited to 3 sessions'}, 'starling.error.limit_exceeded']
         D <- closed REFUSED
         A -> [64, 1, {}, 'com.a']
         A <- [65, 1, $a]
         B -> [64, 1, {}, 'com.a']
         B <- [65, 1, $b]
         C -> [64, 1, {}, 'com.c']
-        C <- [8, 64, 1, {}, 'starling.error.limit_exceeded', ['an address may have 2 registrations'], {'limit': 'registrations_per_address', 'max': 2}]
+        C <- [8, 64, 1, {}, 'starling.error.limit_exceeded', ['an address is limited to 2 registrations'], {'limit': 'registrations_per_address', 'max': 2}]
         B -> [66, 2, $b]
         B <- [67, 2]
         C -> [64, 2, {}, 'com.c']
@@ -569,7 +569,7 @@ class QuotaScenarioTest extends ScenarioTest {
         C -> [48, 3, {}, 'com.a']
         A <- [68, $i, $a, {}]
         B -> [48, 4, {}, 'com.nobody']
-        B <- [8, 48, 4, {}, 'starling.error.limit_exceeded', ['an address may have 1 calls open'], {'limit': 'pending_calls_per_address', 'max': 1}]
+        B <- [8, 48, 4, {}, 'starling.error.limit_exceeded', ['an address is limited to 1 open calls'], {'limit': 'pending_calls_per_address', 'max': 1}]
         A -> [70, $i, {}]
         C <- [50, 3, {}]
         A is lost
@@ -614,7 +614,7 @@ class QuotaScenarioTest extends ScenarioTest {
     play(
         """
         A -> [64, 3, {}, 'com.c']
-        A <- [8, 64, 3, {}, 'starling.error.limit_exceeded', ['a user may have 2 registrations'], {...}]
+        A <- [8, 64, 3, {}, 'starling.error.limit_exceeded', ['a user is limited to 2 registrations'], {...}]
         A -> [32, 4, {}, 'com.a']
         A <- [33, 4, *]
         A -> [32, 5, {}, 'com.b']
@@ -628,7 +628,7 @@ class QuotaScenarioTest extends ScenarioTest {
         A -> [64, 7, {}, 'com.c']
         A <- [65, 7, *]
         A -> [64, 8, {}, 'com.d']
-        A <- [8, 64, 8, {}, 'starling.error.limit_exceeded', ['a user may have 3 registrations'], {...}]
+        A <- [8, 64, 8, {}, 'starling.error.limit_exceeded', ['a user is limited to 3 registrations'], {...}]
         """);
     realmChangesTo(Quotas.NONE);
     play(

@@ -14,8 +14,8 @@ class RoutingMemoryScenarioTest extends ScenarioTest {
   private static final int SIZE = 16_000;
 
   private static final String REFUSED =
-      "'starling.error.limit_exceeded', ['the node has 16000 bytes for subscriptions,"
-          + " registrations and open calls, and none are left for this session:"
+      "'starling.error.limit_exceeded', ['the node is limited to 16000 bytes for subscriptions,"
+          + " registrations and open calls, and the share of this session is used up:"
           + " limits.routing-size'], {'limit': 'routing_size', 'max': 16000}]";
 
   private void beginSmall() {

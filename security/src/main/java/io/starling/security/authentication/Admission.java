@@ -119,7 +119,7 @@ final class Admission {
 
   /** Returns why a method is not admitted, for the operator. */
   static String whyNot(AuthMethod method, Object who, Origin origin) {
-    return "no source of the realm admits "
+    return "no source of the realm admits the method "
         + method
         + " for "
         + who

@@ -65,8 +65,8 @@ public record AuthenticationSettings(
     @Key(
             fallback = "true",
             doc =
-                "[Upgrades weak password records](passwords.md#password-record-upgrades)"
-                    + " when a client logs in with the password itself.")
+                "[Upgrades weak password records](passwords.md#password-record-upgrades) when a"
+                    + " client logs in with a method that sends the plain password.")
         boolean upgradePasswords,
     @Key(
             fallback = "256",

@@ -97,14 +97,15 @@ record DynamicDecision(
         first instanceof Map || first instanceof String ? admitted(claim, found) : null;
     if (admitted == null) {
       throw new IllegalArgumentException(
-          "neither a role nor {authid, role or roles, extra}: " + kind(first));
+          "a result that is neither a role name nor a dict with authid, role or roles, and extra: "
+              + kind(first));
     }
     if (!claim.realm().compatibility().ignoresUnknownResultKeys()) {
       found.forEach((key, value) -> checkKey(method, String.valueOf(key), value));
     }
     if (found.get("role") != null
         && !(found.get("role") instanceof String role && admitted.roles().contains(role))) {
-      throw new IllegalArgumentException("a role that is not among its roles");
+      throw new IllegalArgumentException("a 'role' that is not in the returned list 'roles'");
     }
     if (found.get("realm") == null
         && claim.attempt().choice() == RealmChoice.DEFAULT

@@ -172,7 +172,7 @@ final class DynamicMethod implements Method {
       Consumer<Claim> decided) {
     String procedure = authenticator.procedure().text();
     if (outcome instanceof Failure failure && !isRefusal(failure)) {
-      String why = procedure + " could not be asked: " + failure.text();
+      String why = procedure + " could not be called: " + failure.text();
       failed.accept(
           PASSING.contains(failure.error())
               ? policy.postponed(claim, Refusal.AUTHENTICATOR_FAILED, why)

@@ -103,7 +103,9 @@ final class LoginLog {
     long now = nanoTime.getAsLong();
     if (now - second >= TimeUnit.SECONDS.toNanos(1)) {
       if (suppressed > 0) {
-        LOG.atInfo().addKeyValue("number", suppressed).log("more logins were refused");
+        LOG.atInfo()
+            .addKeyValue("number", suppressed)
+            .log("more logins were refused; they are not logged individually");
       }
       second = now;
       written = 0;

@@ -356,7 +356,7 @@ public final class RealmAuthenticator implements Authenticator, AutoCloseable {
       return false;
     }
     if (!realm.effectiveMethods().contains(method)) {
-      whyNot.add(name + " is not among the authmethods of the realm " + realm.effectiveMethods());
+      whyNot.add(name + " is not among the realm's authmethods " + realm.effectiveMethods());
       return false;
     }
     return true;
@@ -412,7 +412,7 @@ public final class RealmAuthenticator implements Authenticator, AutoCloseable {
     if (method == AuthMethod.TLS) {
       String name = TlsMethod.nameIn(attempt);
       if (attempt.origin().certificate() == null) {
-        whyNot.add("tls needs a client certificate");
+        whyNot.add("the method tls needs a client certificate");
         return null;
       }
       String claimed = authid != null ? authid : name == null ? "" : name;

@@ -69,7 +69,11 @@ public final class Findings {
   private void look(Function<Uri, @Nullable Realm> others) {
     RealmDefinition definition = realm.definition();
     lookAt(others, definition.prototypeUri(), "the prototype", "so no client can join");
-    lookAt(others, definition.ssoRealmUri(), "the single sign-on realm", "with its users");
+    lookAt(
+        others,
+        definition.ssoRealmUri(),
+        "the single sign-on realm",
+        "so its users are missing too");
     Map<String, Group> groups = new TreeMap<>(realm.rules().groups());
     groups.values().forEach(group -> lookAt("group", group.name(), group.groups()));
     Set<String> circle = GroupCycles.among(groups);

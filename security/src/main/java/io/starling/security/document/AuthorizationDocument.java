@@ -40,8 +40,8 @@ final class AuthorizationDocument {
     if (realm.has("dynamic_authorizer")) {
       realm.mistake(
           AUTHORIZERS,
-          "cannot be combined with dynamic_authorizer; add that authorizer to the list"
-              + " with roles: all");
+          "cannot be combined with dynamic_authorizer; move that authorizer into this list, and"
+              + " give it 'roles: all'");
     }
     List<RoleAuthorizer> authorizers = new ArrayList<>();
     for (Section entry : realm.sections(AUTHORIZERS)) {

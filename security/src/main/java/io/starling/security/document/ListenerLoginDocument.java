@@ -29,7 +29,10 @@ final class ListenerLoginDocument {
     if (listener == null) {
       DEPENDENT_KEYS.stream()
           .filter(source::has)
-          .forEach(key -> source.error(key, "needs the key listener"));
+          .forEach(
+              key ->
+                  source.error(
+                      key, "applies only to a source for one listener; add the key 'listener'"));
       return null;
     }
     if (!LISTENER_NAME.matcher(listener).matches()) {
@@ -44,7 +47,7 @@ final class ListenerLoginDocument {
       checkRole(source, who, method);
     }
     if (source.has(AUTHID) && method != AuthMethod.ANONYMOUS) {
-      source.error(AUTHID, "needs the method anonymous");
+      source.error(AUTHID, "is allowed only with the method anonymous");
     }
     String authid = source.has(AUTHID) ? source.requiredText(AUTHID) : null;
     return new ListenerLogin(listener, path, role(source, groups), authid, authenticator);
@@ -54,10 +57,13 @@ final class ListenerLoginDocument {
     if (method != AuthMethod.ANONYMOUS && method != AuthMethod.TLS) {
       source.error(
           ROLE,
-          "needs the method anonymous or tls, or an authenticator; stored users get"
-              + " their roles from their groups");
+          "is allowed only with the method anonymous or tls, or with an authenticator; stored users"
+              + " get their roles from their groups");
     } else if (method == AuthMethod.TLS && !who.stream().allMatch(Role.ALL::equals)) {
-      source.error(ROLE, "needs usernames: all, because it admits certificates without an account");
+      source.error(
+          ROLE,
+          "needs 'usernames: all', because a source with a role admits certificates that belong to"
+              + " no stored user");
     } else if (method == AuthMethod.TLS && Role.ANONYMOUS.toString().equals(source.text(ROLE))) {
       source.error(ROLE, "must be a group of the realm");
     }
@@ -74,7 +80,7 @@ final class ListenerLoginDocument {
     if (who.stream().anyMatch(Role.OfUser.class::isInstance)) {
       source.error(
           AUTHENTICATOR,
-          "needs usernames: all, because the authenticator decides who the client is");
+          "needs 'usernames: all', because the authenticator decides who the client is");
     }
     return DynamicDocuments.authenticator(source.section(AUTHENTICATOR), method);
   }

@@ -184,7 +184,7 @@ public final class PasswordDocument {
       return new PasswordRecord.Cra(
           pbkdf2, length, salt, Base64.getEncoder().encodeToString(salted));
     }
-    params.error("kdf", "wampcra needs pbkdf2");
+    params.error("kdf", "must be pbkdf2 for wampcra");
     return null;
   }
 

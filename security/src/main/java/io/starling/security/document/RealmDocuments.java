@@ -302,7 +302,7 @@ public final class RealmDocuments {
         throw new IllegalArgumentException(
             "'"
                 + name
-                + "' is not a method; known: "
+                + "' is not a login method; known: "
                 + Arrays.stream(AuthMethod.values())
                     .map(AuthMethod::wireName)
                     .collect(Collectors.joining(", ")));

@@ -36,7 +36,7 @@ record RoleNames(Names users, Names groups) {
     String group = isExact && !groups.has(name) ? null : groups.find(name);
     if (user != null && group != null) {
       throw new IllegalArgumentException(
-          "'" + name + "' is a user and a group; write user/" + name + " or group/" + name);
+          "'" + name + "' is both a user and a group; write user/" + name + " or group/" + name);
     }
     if (user != null) {
       return new Role.OfUser(user);

@@ -71,9 +71,11 @@ final class Unresolved {
                     + kind
                     + " '"
                     + name
-                    + "' was created after this document. To apply the document's entries"
-                    + " to the new one, remove the name from this list; otherwise remove"
-                    + " those entries too");
+                    + "' was created after this document was exported. To apply the document's"
+                    + " entries for that name to the new "
+                    + kind
+                    + ", remove the name from this list. Otherwise, remove both the name and those"
+                    + " entries");
           }
           return name;
         });

@@ -78,7 +78,11 @@ final class UserDocument {
         || name.contains("/")
         || name.chars().anyMatch(Character::isISOControl)) {
       throw new IllegalArgumentException(
-          "'" + name + "' is not a name; allowed: up to " + NAME_LENGTH + " characters without /");
+          "'"
+              + name
+              + "' is not a valid name; allowed: up to "
+              + NAME_LENGTH
+              + " characters without /");
     }
     return name;
   }

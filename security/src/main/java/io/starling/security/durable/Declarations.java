@@ -257,7 +257,9 @@ final class Declarations {
       note(realm, past, wanted);
       LOG.atWarn()
           .addKeyValue("realm", realm.uri())
-          .log("a configured realm was deleted; it is recreated when its configuration is edited");
+          .log(
+              "a realm in the configuration was deleted at runtime; it stays deleted until you edit"
+                  + " its configuration");
       return;
     }
     try {
@@ -319,8 +321,8 @@ final class Declarations {
           .addKeyValue("realm", realm.uri())
           .addKeyValue("objects", others)
           .log(
-              "this node's configuration differs from the other nodes' configuration;"
-                  + " the cluster keeps using theirs");
+              "this node's configuration differs from the other nodes' configuration; the cluster"
+                  + " keeps using the other nodes' version");
     }
   }
 

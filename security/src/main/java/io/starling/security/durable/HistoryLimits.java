@@ -47,7 +47,10 @@ public record HistoryLimits(
 
   private static QuotaExceeded refusal(String limit, String key) {
     return new QuotaExceeded(
-        limit + " histories; use one history for a prefix, delete one, or raise limits." + key);
+        limit
+            + " histories; cover several topics with one prefix history, delete a history, or raise"
+            + " limits."
+            + key);
   }
 
   /** Returns a message for each realm that is above its limit, and one if the total is. */

@@ -147,7 +147,7 @@ public final class StoreQuota {
               + used.bytes()
               + " of "
               + limit
-              + " bytes; delete some, or raise limits."
+              + " bytes; delete users, grants or documents, or raise limits."
               + key);
     }
   }

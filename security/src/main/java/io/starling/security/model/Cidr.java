@@ -28,7 +28,7 @@ public record Cidr(InetAddress address, int prefixLength) {
     InetAddress first = firstOfBlock(address, prefixLength);
     if (!first.equals(address)) {
       throw new IllegalArgumentException(
-          "is not the start of a block; did you mean '"
+          "is not the first address of its CIDR block; did you mean '"
               + first.getHostAddress()
               + "/"
               + prefixLength
@@ -101,7 +101,7 @@ public record Cidr(InetAddress address, int prefixLength) {
 
   private static IllegalArgumentException notABlock(@Nullable Throwable cause) {
     return new IllegalArgumentException(
-        "is not a block of addresses; write it like 10.0.0.0/8 or fd00::/8", cause);
+        "is not a CIDR block; write it like 10.0.0.0/8 or fd00::/8", cause);
   }
 
   private static InetAddress firstOfBlock(InetAddress address, int prefixLength) {

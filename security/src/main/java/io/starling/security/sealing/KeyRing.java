@@ -57,7 +57,7 @@ public final class KeyRing {
       }
     }
     if (secrets.isEmpty()) {
-      throw new IllegalArgumentException("has no key");
+      throw new IllegalArgumentException("contains no key");
     }
     return new KeyRing(secrets);
   }

@@ -53,7 +53,7 @@ public record TicketSettings(
               "authmethods[" + i + "]",
               "sessions that log in with '"
                   + authmethods.get(i)
-                  + "' cannot be allowed to issue tickets");
+                  + "' can never issue tickets; remove this method from the list");
         }
       }
     }

@@ -71,11 +71,11 @@ class ListenerLoginDocumentTest {
   @Test
   void keysThatWouldHaveNoEffectAreErrors() {
     assertThatThrownBy(() -> source(Map.of("path", "/ws")))
-        .hasMessageContaining("needs the key listener");
+        .hasMessageContaining("add the key 'listener'");
     assertThatThrownBy(() -> source(Map.of("listener", "web", "path", "ws")))
         .hasMessageContaining("write it like /ws");
     assertThatThrownBy(() -> source(Map.of("listener", "web", "role", "staff")))
-        .hasMessageContaining("needs the method anonymous or tls, or an authenticator");
+        .hasMessageContaining("is allowed only with the method anonymous or tls, or with an authenticator");
     assertThatThrownBy(
             () -> source(Map.of("listener", "web", "authmethod", "tls", "role", "anonymous")))
         .hasMessageContaining("must be a group");

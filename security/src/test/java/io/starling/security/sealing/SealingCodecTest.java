@@ -104,7 +104,7 @@ class SealingCodecTest {
   void keyFilesAreReadOrRefusedWithoutShowingThem() {
     assertThat(KeyRing.parse("# new\n" + SECOND + "\n\n" + FIRST + "\n").toString())
         .matches("\\[[0-9a-f]{8}, [0-9a-f]{8}]");
-    assertThatThrownBy(() -> KeyRing.parse("# none\n")).hasMessage("has no key");
+    assertThatThrownBy(() -> KeyRing.parse("# none\n")).hasMessage("contains no key");
     assertThatThrownBy(() -> KeyRing.parse(FIRST + "\nc2hvcnQ=\n"))
         .hasMessage("line 2 is not the Base64 of 32 bytes");
     assertThatThrownBy(() -> KeyRing.parse("!secret!"))

@@ -174,7 +174,7 @@ abstract class HttpTransports<L extends HttpLink> {
           JsonErrors.ofTransports(
               HttpResponseStatus.BAD_REQUEST,
               "invalid_json",
-              "the body has no list \"protocols\""));
+              "the request body must have a list named \"protocols\""));
       return;
     }
     Choice<L> chosen = choose(offered, connectionInfo);
@@ -184,7 +184,7 @@ abstract class HttpTransports<L extends HttpLink> {
           JsonErrors.ofTransports(
               HttpResponseStatus.BAD_REQUEST,
               "no_supported_protocol",
-              "none of the protocols is supported"));
+              "none of the requested protocols is supported"));
     } else if (enter(caller, connectionInfo)) {
       open(caller, chosen);
     }
@@ -199,7 +199,7 @@ abstract class HttpTransports<L extends HttpLink> {
           JsonErrors.ofTransports(
               HttpResponseStatus.SERVICE_UNAVAILABLE,
               "too_many_transports",
-              "too many transports"));
+              "this listener has too many open HTTP transports"));
       return false;
     }
     InetAddress address = connectionInfo.inetAddress();
@@ -211,7 +211,7 @@ abstract class HttpTransports<L extends HttpLink> {
           JsonErrors.ofTransports(
               HttpResponseStatus.SERVICE_UNAVAILABLE,
               "too_many_transports",
-              "too many transports from this address"));
+              "too many HTTP transports from this address"));
       return false;
     }
     return true;

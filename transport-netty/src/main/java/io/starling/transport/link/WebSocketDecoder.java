@@ -415,7 +415,7 @@ final class WebSocketDecoder {
     } else if (length == 1) {
       events.failed(WebSocketCodes.PROTOCOL_ERROR, "a close code must have two bytes");
     } else if (!WebSocketCodes.isValidOnWire(in.getUnsignedShort(start))) {
-      events.failed(WebSocketCodes.PROTOCOL_ERROR, "a close code is not allowed");
+      events.failed(WebSocketCodes.PROTOCOL_ERROR, "the close code is invalid");
     } else if (!Utf8.isValid(in, start + 2, start + length)) {
       events.failed(WebSocketCodes.INVALID_DATA, "a close reason is not UTF-8");
     } else {

@@ -71,11 +71,11 @@ public final class ClientTrust {
       if (signer == null) {
         throw new IOException(
             revocations
-                + " has a revocation list of "
+                + " has a revocation list from "
                 + list.getIssuerX500Principal()
-                + " that no authority in "
+                + " that no certificate authority in "
                 + authorities
-                + " has signed; add the certificate of its issuer there");
+                + " has signed; add the issuer's certificate to that file");
       }
       lists.add(new RevocationList(list, signer));
     }

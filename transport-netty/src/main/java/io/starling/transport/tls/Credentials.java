@@ -65,9 +65,9 @@ public record Credentials(List<X509Certificate> chain, PrivateKey key) {
       if (isPair(chain.get(i).getPublicKey(), secret)) {
         if (i > 0) {
           throw new IOException(
-              "the certificate of the key "
+              "the certificate that matches the key "
                   + key
-                  + " is number "
+                  + " is at position "
                   + (i + 1)
                   + " in "
                   + certificate

@@ -272,7 +272,7 @@ final class PemFile {
   }
 
   private static String command(String what, String command, String made) {
-    return what + "; convert it by '" + command + " -out " + made + ".pem'";
+    return what + "; convert it with '" + command + " -out " + made + ".pem'";
   }
 
   /** Tells all that there is to tell. */

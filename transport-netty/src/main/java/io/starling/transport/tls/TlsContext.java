@@ -204,7 +204,10 @@ public final class TlsContext {
     use(own, next.with(kept));
     if (!kept.isEmpty()) {
       throw new IOException(
-          settings.revocationList() + " lacks " + kept.getFirst() + ", and has no newer one");
+          settings.revocationList()
+              + " lacks "
+              + kept.getFirst()
+              + ", and has no newer list from that issuer");
     }
   }
 

@@ -164,7 +164,7 @@ class CredentialsTest {
     refusal(certificate, other, null)
         .hasMessageContainingAll("issuer.key does not match", "own.crt (CN=own)", "openssl");
     refusal(wrongOrder, key, null)
-        .hasMessageContainingAll("is number 2 in", "move it to the top of the file");
+        .hasMessageContainingAll("is at position 2 in", "move it to the top of the file");
   }
 
   @Test

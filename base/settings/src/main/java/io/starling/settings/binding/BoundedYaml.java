@@ -96,7 +96,8 @@ final class BoundedYaml {
         default -> {}
       }
       if (depth > NESTING_MAX) {
-        throw new ComposerException("nested deeper than " + NESTING_MAX, event.getStartMark());
+        throw new ComposerException(
+            "nested deeper than " + NESTING_MAX + " levels", event.getStartMark());
       }
       if (values > 2 * VALUES_MAX) { // Keys are scalars, too.
         throw new ComposerException("more than " + VALUES_MAX + " values", event.getStartMark());

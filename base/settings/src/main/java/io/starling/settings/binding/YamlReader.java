@@ -225,7 +225,8 @@ final class YamlReader {
       throw new ComposerException("more than " + NODES_MAX + " values", node.getStartMark());
     }
     if (path.segments().size() > NESTING_MAX) {
-      throw new ComposerException("nested deeper than " + NESTING_MAX, node.getStartMark());
+      throw new ComposerException(
+          "nested deeper than " + NESTING_MAX + " levels", node.getStartMark());
     }
     Origin origin = places.apply(node.getStartMark());
     return switch (node) {

@@ -202,7 +202,7 @@ class BinderTest {
   void aliasThatContainsItselfIsRefused() {
     assertThatThrownBy(() -> bind("text: t\ninner: &i {number: *i}"))
         .isInstanceOf(ConfigException.class)
-        .hasMessageContaining("nested deeper than 64");
+        .hasMessageContaining("nested deeper than 64 levels");
   }
 
   @Test
@@ -221,7 +221,7 @@ class BinderTest {
   void valuesOfTooManyLevelsAreRefusedWhereTheyBegin() {
     assertThatThrownBy(() -> bind("text: " + "[".repeat(5_000)))
         .isInstanceOf(ConfigException.class)
-        .hasMessage("a:1:70: cannot be read: nested deeper than 64");
+        .hasMessage("a:1:70: cannot be read: nested deeper than 64 levels");
   }
 
   @Test

@@ -341,7 +341,7 @@ final class DictReader {
             message
                 + "."
                 + section
-                + ": unknown enc_algo or enc_serializer; start a custom one with x_");
+                + ": unknown enc_algo or enc_serializer; custom values must start with x_");
       }
       return encrypted;
     }

@@ -73,7 +73,7 @@ final class FieldReader {
     ValueKind found = tokens.next();
     MessageType read = found == ValueKind.INTEGER ? MessageType.of(tokens.integer) : null;
     if (read == null) {
-      throw Violations.expected(where(name), "code of a message type", found, tokens);
+      throw Violations.expected(where(name), "message type code", found, tokens);
     }
     return read;
   }

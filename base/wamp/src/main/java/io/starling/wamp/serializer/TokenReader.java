@@ -294,7 +294,7 @@ abstract class TokenReader {
 
   final ProtocolViolation tooDeep() {
     return new ProtocolViolation(
-        "lists and dicts are nested deeper than " + nestingMax + ": limits.nesting");
+        "lists and dicts are nested deeper than " + nestingMax + " levels: limits.nesting");
   }
 
   final ProtocolViolation truncated() {

@@ -36,7 +36,7 @@ class NestingTest {
     }
     assertThatThrownBy(() -> read(format, nested(format, Serializers.NESTING_MAX)))
         .isInstanceOf(ProtocolViolation.class)
-        .hasMessageContaining("deeper than 512: limits.nesting");
+        .hasMessageContaining("deeper than 512 levels: limits.nesting");
   }
 
   @ParameterizedTest

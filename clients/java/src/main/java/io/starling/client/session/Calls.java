@@ -42,7 +42,7 @@ final class Calls {
     checkPassthru(Role.DEALER, options.passthru(), payload);
     if (options.progress() && !dealerHas(Feature.PROGRESSIVE_CALL_INVOCATIONS)) {
       throw new UnsupportedOperationException(
-          "the router did not announce progressive_call_invocations");
+          "the router does not support the feature progressive_call_invocations");
     }
     boolean timedHere = options.timeoutMillis() > 0 && !dealerHas(Feature.CALL_TIMEOUT);
     OpenCall call =
@@ -73,7 +73,8 @@ final class Calls {
       return;
     }
     if (!router.has(side, Feature.PAYLOAD_PASSTHRU_MODE)) {
-      throw new UnsupportedOperationException("the router did not announce payload_passthru_mode");
+      throw new UnsupportedOperationException(
+          "the router does not support the feature payload_passthru_mode");
     }
     if (!isOneArgument(payload)) {
       throw new IllegalArgumentException(

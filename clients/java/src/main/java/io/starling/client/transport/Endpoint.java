@@ -41,13 +41,15 @@ public record Endpoint(
       case "ws+unix" -> unix(url, Framing.WEBSOCKET);
       default ->
           throw new IllegalArgumentException(
-              "url " + url + ", expected ws://, wss://, rs://, rss://, rs+unix:// or ws+unix://");
+              "the URL "
+                  + url
+                  + " must start with ws://, wss://, rs://, rss://, rs+unix:// or ws+unix://");
     };
   }
 
   private static Endpoint tcp(URI url, Framing framing, boolean isTls, int defaultPort) {
     if (url.getHost() == null) {
-      throw new IllegalArgumentException("url " + url + " names no host");
+      throw new IllegalArgumentException("the URL " + url + " has no host");
     }
     String host = url.getHost();
     String bare = host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
@@ -59,7 +61,9 @@ public record Endpoint(
   private static Endpoint unix(URI url, Framing framing) {
     if (url.getPath() == null || url.getPath().isEmpty() || url.getAuthority() != null) {
       throw new IllegalArgumentException(
-          "url " + url + " names no Unix socket; write it like rs+unix:///run/starling.sock");
+          "the URL "
+              + url
+              + " has no Unix socket path; write it like rs+unix:///run/starling.sock");
     }
     if (framing == Framing.RAW) {
       return new Endpoint(framing, false, "localhost", -1, "", url.getPath());

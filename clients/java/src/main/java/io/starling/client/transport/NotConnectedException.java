@@ -30,7 +30,7 @@ public final class NotConnectedException extends IOException {
           case UnknownHostException ignored -> "the host is not known";
           case ConnectTimeoutException ignored -> "it does not answer";
           case ConnectException refused when FailureText.of(refused).contains("refused") ->
-              "nobody listens there";
+              "nothing is listening at that address";
           case IOException missing
               when endpoint.isUnix() && FailureText.of(missing).contains("No such file") ->
               "there is no such socket";
@@ -56,11 +56,11 @@ public final class NotConnectedException extends IOException {
           case NotSslRecordException ignored ->
               "it does not speak TLS; use " + endpoint.scheme(false) + " to connect without TLS";
           case WebSocketClientHandshakeException page when isPage(page.response()) ->
-              "there is no WebSocket at "
+              "there is no WebSocket endpoint at "
                   + endpoint.path().replaceFirst("\\?.*", "") // A query may hold a secret.
                   + " ("
                   + page.response().status()
-                  + ("/ws".equals(endpoint.path()) ? ")" : "); routers often have it at /ws");
+                  + ("/ws".equals(endpoint.path()) ? ")" : "); the usual path is /ws");
           case CodecException invalid
               when FailureText.of(invalid).contains("WebSocket Extension") ->
               FailureText.of(invalid) + "; turn compression off for this router";
@@ -89,6 +89,6 @@ public final class NotConnectedException extends IOException {
   private static String tlsHint(Endpoint endpoint) {
     return endpoint.isTls() || endpoint.isUnix()
         ? ""
-        : "; if it expects TLS, write " + endpoint.scheme(true);
+        : "; if it expects TLS, use " + endpoint.scheme(true);
   }
 }

@@ -56,15 +56,17 @@ final class RawSocketDecoder extends ByteToMessageDecoder {
         ctx.fireUserEventTriggered(new Agreed(router.lengthMax()));
       }
       case Refused refused ->
-          throw new FramingViolation("the router refused the raw socket: " + refused.refusal());
+          throw new FramingViolation(
+              "the router refused the raw socket handshake: " + refused.refusal());
       case Foreign ignored ->
           throw new FramingViolation(
               switch (reply) {
                 case HTTP -> "it speaks HTTP, not the raw socket protocol; use ws:// with a path";
                 default ->
                     reply >>> Short.SIZE == TLS_ALERT
-                        ? "it expects TLS; write rss://"
-                        : "it answered the raw socket with " + Integer.toHexString(reply);
+                        ? "it expects TLS; use rss://"
+                        : "it answered the raw socket handshake with the unexpected bytes 0x"
+                            + Integer.toHexString(reply);
               });
     }
   }

@@ -98,7 +98,10 @@ final class WebSocketChannel extends WampChannel {
       if (frame instanceof TextWebSocketFrame == isText) {
         return ((WebSocketFrame) frame).content();
       }
-      fail("the router sent a " + (isText ? "binary" : "text") + " message");
+      fail(
+          "the router sent a "
+              + (isText ? "binary" : "text")
+              + " WebSocket message, which the chosen serializer does not use");
     } else if (frame instanceof PongWebSocketFrame) {
       pongReceived();
     }

@@ -194,7 +194,7 @@ class RawSocketChannelTest {
     assertThat(channel.isOpen()).isFalse();
     assertThat(listener.cause)
         .hasMessage(
-            "cannot connect to router:18082: no answer within 1000 ms; if it expects TLS, write"
+            "cannot connect to router:18082: no answer within 1000 ms; if it expects TLS, use"
                 + " rss://");
   }
 

@@ -58,7 +58,7 @@ class HistoryMistakesTest extends NodeCommands {
             "{uri: com.shop.orders, zone_replication: async}",
             "zone_replication: " + NEEDS_DURABLE,
             "{uri: com.shop.orders, durable: true, copies: 1, zone_replication: strict}",
-            "zone_replication: strict needs a replica for another zone");
+            "zone_replication: the value 'strict' needs a second copy to store in another zone");
     for (Map.Entry<String, String> mistake : corrections.entrySet()) {
       String file = file(mistake.getKey()).toString();
       CommandRun check = Commands.run("config", "check", file);

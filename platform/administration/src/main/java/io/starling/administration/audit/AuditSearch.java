@@ -100,7 +100,9 @@ public record AuditSearch(String text, Instant before, int limit) {
       entry.remove("before");
       entry.remove("after");
       entry.computeIfPresent("object", (_, name) -> shortened(name.toString()));
-      entry.put("omitted", "the entry has " + bytes.length + " bytes; see the audit file");
+      entry.put(
+          "omitted",
+          "the entry is too large to show (" + bytes.length + " bytes); see the audit log file");
     }
     return entry;
   }

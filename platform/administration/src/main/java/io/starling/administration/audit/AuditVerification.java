@@ -41,7 +41,7 @@ public record AuditVerification(
         if (line == null) {
           wrong = "is not an audit log entry";
         } else if (line.seq() != seq + 1) {
-          wrong = "has the number " + line.seq() + " where " + (seq + 1) + " was expected";
+          wrong = "has the sequence number " + line.seq() + " where " + (seq + 1) + " was expected";
         } else if (!line.hash().equals(AuditFiles.hash(hash, line.said()))) {
           wrong = "has a hash that does not match its content and the previous line";
         }

@@ -295,7 +295,7 @@ public record Backup(Instant created, List<String> realms, List<Value> values, b
         head.get("version") instanceof Long version
             && version >= FIRST_VERSION
             && version <= VERSION_WITH_EVENTS,
-        "version " + head.get("version") + " cannot be read");
+        "backup format version " + head.get("version") + " is not supported");
     for (Map<String, Object> line = in.next(); line != null; line = in.next()) {
       if (line.get(EVENTS) instanceof byte[] chunk) {
         events.write(codec.decode(EVENTS_KEY, "", chunk));

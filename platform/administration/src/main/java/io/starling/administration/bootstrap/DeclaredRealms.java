@@ -78,7 +78,7 @@ public final class DeclaredRealms {
                 LOG.atWarn()
                     .addKeyValue("realm", realm)
                     .log(
-                        "a realm is no longer defined in any file; it remains until it is"
-                            + " deleted"));
+                        "a realm is no longer defined in any configuration file; the realm is kept"
+                            + " until you delete it"));
   }
 }

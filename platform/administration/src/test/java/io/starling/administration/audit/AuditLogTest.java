@@ -101,7 +101,7 @@ class AuditLogTest {
     List<String> lines = Files.readAllLines(files().getFirst());
     Files.write(files().getFirst(), List.of(lines.get(1), lines.get(0), lines.get(2)));
     assertThat(AuditVerification.of(directory).problem())
-        .startsWith("audit-000000000001.jsonl:1: has the number 2 where 1 was expected");
+        .startsWith("audit-000000000001.jsonl:1: has the sequence number 2 where 1 was expected");
   }
 
   @Test

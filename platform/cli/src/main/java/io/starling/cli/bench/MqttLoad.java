@@ -94,7 +94,7 @@ public final class MqttLoad implements AutoCloseable {
       throw new IOException(
           "nothing arrived for "
               + SILENCE_MAX.toSeconds()
-              + " s; the broker hangs, or has dropped messages");
+              + " s; the broker has stalled or has dropped messages");
     }
     for (SelectionKey key : selector.selectedKeys()) {
       MqttConnection connection = (MqttConnection) key.attachment();

@@ -82,8 +82,8 @@ public final class HistoryCommand {
               names = "--copies-missing",
               paramLabel = "accept|refuse",
               description =
-                  "Whether to accept publications while fewer nodes than --copies can store"
-                      + " them.")
+                  "Whether to accept publications while too few nodes are available to store the"
+                      + " number of copies set by --copies.")
           @Nullable String copiesMissing,
       @Option(
               names = "--full",
@@ -96,8 +96,9 @@ public final class HistoryCommand {
               names = "--zone-replication",
               paramLabel = "sync|strict|async",
               description =
-                  "Whether an acknowledgement waits for a replica in another zone: while one is"
-                      + " reachable, always, or only if the node's own zone has too few nodes.")
+                  "When an acknowledgement waits for a replica in another zone. sync: whenever such"
+                      + " a replica is reachable. strict: always. async: only if the node's own"
+                      + " zone has too few nodes.")
           @Nullable String zoneReplication) {
     return admin.run(
         "history.set",

@@ -32,7 +32,7 @@ public final class TicketCommand {
         names = "--client",
         paramLabel = "NAME",
         description =
-            "The client application, itself a user, that will use the ticket on your" + " behalf.")
+            "The user name of the client application that will use the ticket on your behalf.")
     private @Nullable String client;
 
     @Option(

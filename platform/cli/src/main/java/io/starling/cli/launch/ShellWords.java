@@ -84,10 +84,10 @@ final class ShellWords {
   private static void refuse(char letter, String active) {
     if (active.indexOf(letter) >= 0) {
       throw new IllegalArgumentException(
-          "has a "
+          "contains the shell character "
               + letter
-              + ", but no shell interprets it here; to use it literally, put it in single"
-              + " quotes");
+              + ", but scripts are not run by a shell; to use the character literally, put it in"
+              + " single quotes");
     }
   }
 

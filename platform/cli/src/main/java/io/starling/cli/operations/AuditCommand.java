@@ -42,7 +42,8 @@ public final class AuditCommand {
     }
     String last = found.lines() + " lines, the last is " + found.lastSeq() + " " + found.lastHash();
     if (found.problem() != null) {
-      throw new CommandFailure("starling: " + found.problem() + "; before it: " + last);
+      throw new CommandFailure(
+          "starling: " + found.problem() + "; verified up to that point: " + last);
     }
     terminal.print("ok: " + last);
     return ExitCode.DONE;

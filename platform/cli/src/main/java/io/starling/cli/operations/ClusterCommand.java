@@ -78,7 +78,7 @@ public final class ClusterCommand {
       name = "leave",
       description =
           "Moves the node's durable events and MQTT messages to other nodes, removes the node from"
-              + " the cluster and stops it. It can join again with an empty data directory only.")
+              + " the cluster and stops it. The node can rejoin only with an empty data directory.")
   int leave(
       @Mixin AdminOptions admin,
       @Option(

@@ -37,7 +37,7 @@ public final class DoctorCommand implements Callable<Integer> {
       }
       found.forEach(finding -> terminal.print(String.valueOf(finding)));
       if (found.isEmpty()) {
-        terminal.print("all is well");
+        terminal.print("no inconsistencies found");
       }
       return found.isEmpty() ? ExitCode.DONE : ExitCode.FAILED;
     }

@@ -161,7 +161,7 @@ public final class SessionCommand {
       @Parameters(paramLabel = REALM) String realm,
       @Parameters(paramLabel = "SESSION", arity = "0..1") @Nullable Long session) {
     if ((user == null) == (session == null)) {
-      throw new CommandFailure("starling: name a session, or a user with --user");
+      throw new CommandFailure("starling: give either a session id or --user, but not both");
     }
     return admin.run(
         user == null ? "session.kill" : "session.kill_by_authid",

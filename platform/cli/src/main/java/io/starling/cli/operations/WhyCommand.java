@@ -109,7 +109,7 @@ public final class WhyCommand {
               names = "--options",
               paramLabel = "JSON",
               description =
-                  "PUBLISH options whose receiver lists should be checked too, such as"
+                  "Also checks the receiver lists in these PUBLISH options, such as"
                       + " {\"eligible_authid\": [\"bob\"]}.")
           @Nullable String options,
       @Mixin GroupOption groups,

@@ -79,7 +79,7 @@ final class HealthCommand implements Callable<Integer> {
       List<String> addresses = ReadyFile.read(readyFile).get(LISTENER);
       if (addresses == null) {
         throw new CommandFailure(
-            "starling: cannot check readiness, because the node has no listener " + LISTENER);
+            "starling: cannot check readiness, because the node has no listener named " + LISTENER);
       }
       return addresses.getFirst(); // Also the address that stands for all leads to this machine.
     } catch (IOException _) {

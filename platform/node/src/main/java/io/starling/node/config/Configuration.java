@@ -43,7 +43,7 @@ public record Configuration(
     @Key(doc = "Outbound HTTP requests.") OutboundSettings outbound,
     @Key(doc = "Log levels and format.") LogSettings log,
     @Key(doc = "Prometheus metrics.") MetricsSettings metrics,
-    @Key(inline = true, doc = "Features around the router.") FeatureSettings features) {
+    @Key(inline = true, doc = "Settings of optional features.") FeatureSettings features) {
   private static final String CLUSTER = "cluster";
   private static final int NODE_NAME_MAX = 64;
   private static final Pattern LISTENER_NAME = Pattern.compile("[a-z][a-z0-9]*(?:-[a-z0-9]+)*");
@@ -71,7 +71,7 @@ public record Configuration(
           if (!LISTENER_NAME.matcher(name).matches()) {
             throw ConfigException.of(
                 "listeners.\"" + name + "\"",
-                "is not a name; allowed: lower-case letters, digits and dashes");
+                "is not a valid listener name; allowed: lower-case letters, digits and dashes");
           }
           if (listener.enabled()) {
             checkFree(name, listener.bind(), taken);
@@ -99,7 +99,8 @@ public record Configuration(
         (name, listener) -> {
           if (listener.type() == ListenerSettings.Type.CLUSTER && !name.equals(CLUSTER)) {
             throw ConfigException.of(
-                "listeners." + name + ".type", "is allowed only for the listener named " + CLUSTER);
+                "listeners." + name + ".type",
+                "the type cluster is allowed only for the listener named " + CLUSTER);
           }
         });
     boolean isOpen = clusterListener(listeners) != null;
@@ -112,11 +113,14 @@ public record Configuration(
     if (!isOpen && cluster.name() != null) {
       throw ConfigException.of(
           "cluster.name",
-          "needs the listener " + CLUSTER + ", which is switched off or has another type");
+          "a cluster needs the listener named "
+              + CLUSTER
+              + ", but that listener is switched off or has another type");
     }
     if (isOpen && node.name().length() > NODE_NAME_MAX) {
       throw ConfigException.of(
-          "node.name", "is too long for a cluster; allowed: " + NODE_NAME_MAX + " characters");
+          "node.name",
+          "is too long for a node in a cluster; allowed: up to " + NODE_NAME_MAX + " characters");
     }
   }
 

@@ -46,7 +46,7 @@ public final class EffectiveConfiguration {
     if (developmentMode()) {
       warnOfOpenListeners(all);
     } else if (bound.value().realms().isEmpty()) {
-      all.add(new ConfigProblem(null, "realms", "none is defined, so no client can join"));
+      all.add(new ConfigProblem(null, "realms", "no realm is defined, so no client can join"));
     }
     this.warnings = List.copyOf(all);
   }
@@ -239,7 +239,8 @@ public final class EffectiveConfiguration {
                         origin(key),
                         key,
                         "other machines can connect, and in development mode anyone may do"
-                            + " anything; start with a configuration file to change that"));
+                            + " anything; to require logins, start the node with a configuration"
+                            + " file"));
               }
             });
   }

@@ -78,7 +78,7 @@ public record LimitSettings(
       throw ConfigException.of(
           "outbound-hard",
           new ByteSize(routing.outboundHard())
-              + " is not allowed; allowed: at least message-size, "
+              + " is too small; it must be at least message-size, which is "
               + messages.messageSize());
     }
   }

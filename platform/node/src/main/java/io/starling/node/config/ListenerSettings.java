@@ -86,7 +86,7 @@ public record ListenerSettings(
                     + " `X-Forwarded-For` or the PROXY protocol.")
         List<Cidr> trustedProxies,
     @Key(
-            unset = "whichever header is present; two headers must name the same client",
+            unset = "whichever header is present; if both are, they must name the same client",
             onlyFor = {"http", "admin-http"},
             doc =
                 "Header in which trusted proxies report the client's address. The other header"
@@ -240,7 +240,8 @@ public record ListenerSettings(
     RealmEntry.checkUri("default-realm", realm);
     if (!realms.isEmpty() && !realms.contains(realm)) {
       throw ConfigException.of(
-          "default-realm", realm + " is not among the listener's realms; add it there");
+          "default-realm",
+          realm + " is not among the listener's realms; add it to the listener's key 'realms'");
     }
   }
 
@@ -255,10 +256,14 @@ public record ListenerSettings(
     }
     if (mqtt.realm() != null && !realms.isEmpty() && !realms.contains(mqtt.realm())) {
       throw ConfigException.of(
-          "mqtt.realm", mqtt.realm() + " is not among the listener's realms; add it there");
+          "mqtt.realm",
+          mqtt.realm()
+              + " is not among the listener's realms; add it to the listener's key 'realms'");
     }
     if (mqtt.realm() != null && mqtt.path().equals(path)) {
-      throw ConfigException.of("mqtt.path", path + " is already the path for WAMP");
+      throw ConfigException.of(
+          "mqtt.path",
+          path + " is already the listener's path for WAMP; choose another path for MQTT");
     }
   }
 

@@ -40,13 +40,13 @@ public record ListenerTls(
         ClientCertificates clientAuth,
     @Key(
             unset = "no client certificate is accepted",
-            doc = "PEM file with the authorities that issue client certificates.")
+            doc = "PEM file with the certificate authorities that issue client certificates.")
         @Nullable Path trust,
     @Key(
             unset = "no certificate is revoked",
             doc =
                 "PEM or DER file with the [revocation lists](certificates.md#revoke-a-certificate)"
-                    + " of the authorities in trust.")
+                    + " of the certificate authorities in `trust`.")
         @Nullable Path revocationList,
     @Key(fallback = "[TLSv1.3, TLSv1.2]", doc = "Accepted TLS versions.") List<Version> versions,
     @Key(

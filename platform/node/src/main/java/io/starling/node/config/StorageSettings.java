@@ -26,7 +26,7 @@ public record StorageSettings(
                     + " random bytes in Base64. The first key encrypts, and all of them"
                     + " decrypt.")
         @Nullable Secret keys,
-    @Key(unset = "the folder backups of the data directory", doc = "Folder for backups.")
+    @Key(unset = "the folder `backups` in the data directory", doc = "Folder for backups.")
         @Nullable Path backups) {
 
   /** Returns what the store does. */

@@ -126,7 +126,7 @@ public final class Banner {
       return List.of("Administer it as " + who + "; the password is in", "  " + file);
     }
     return List.of(
-        "This node has no administrator yet. Until a user in the group administrators of the",
+        "This node has no administrator yet. Until a user in the group 'administrators' of the",
         "realm "
             + realm
             + " has a password or key, "

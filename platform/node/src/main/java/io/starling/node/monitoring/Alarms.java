@@ -148,7 +148,10 @@ public final class Alarms implements AutoCloseable {
     try {
       return condition.wrong().get();
     } catch (RuntimeException bug) {
-      LOG.atError().addKeyValue("alarm", condition.name()).setCause(bug).log("cannot be checked");
+      LOG.atError()
+          .addKeyValue("alarm", condition.name())
+          .setCause(bug)
+          .log("an alarm's condition cannot be checked");
       return Map.of();
     }
   }

@@ -51,7 +51,7 @@ public final class BudgetReport {
                   holder.label(),
                   "the memory budget has no room for "
                       + holder.label()
-                      + "; `starling status` shows which realm uses the memory; raise the heap"
+                      + "; `starling status` shows which realm uses the memory; raise the heap size"
                       + " or limits.memory-budget");
             }
             seen.put(holder, refusals);

@@ -66,7 +66,7 @@ final class MemoryWatch {
       LOG.atWarn()
           .addKeyValue("heap_percent", Math.round(heap.live() * PERCENT))
           .addKeyValue("stage", next)
-          .log(next == Stage.NONE ? "there is enough memory again" : "memory is short");
+          .log(next == Stage.NONE ? "there is enough memory again" : "memory is low");
     }
     if (next != stage || (next == Stage.CLOSE_HEAVIEST && isCollected)) {
       stage = next;

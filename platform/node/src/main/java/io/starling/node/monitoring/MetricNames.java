@@ -35,7 +35,7 @@ public record MetricNames(Metric metric, @Nullable String label) {
   private static final Metric HISTORY_FORGOTTEN =
       counter(
           "history.events.forgotten",
-          "Events evicted from a history because of its events, size or time limit.",
+          "Events evicted from a history because of its limit on event count, size or age.",
           "cause");
   private static final Metric INTERNAL_ERRORS =
       counter("internal.errors", "Exceptions caused by bugs.", "part");
@@ -134,8 +134,8 @@ public record MetricNames(Metric metric, @Nullable String label) {
       case PUBLICATIONS_REFUSED ->
           of(
               "publications.refused",
-              "Publications without acknowledge that were dropped because of a missing permission,"
-                  + " an invalid topic, refused disclosure or a rate limit.");
+              "Publications without the acknowledge option that were dropped because of a missing"
+                  + " permission, an invalid topic, refused disclosure or a rate limit.");
       case PROGRESS_DROPPED ->
           of(
               "progress.dropped",

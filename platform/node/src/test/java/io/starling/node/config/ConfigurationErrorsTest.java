@@ -33,8 +33,8 @@ class ConfigurationErrorsTest {
           {limits: {ping-interval: 10ms}}            | c:1:26: limits.ping-interval: 10ms is not allowed; allowed: off (no pings) or 1s to 1h
           {limits: {hello-timeout: off}}             | c:1:26: limits.hello-timeout: off is not allowed; allowed: 100ms to 10m
           {limits: {connections: -1}}                | c:1:24: limits.connections: -1 is not allowed; allowed: 0 (as many as the process may open) or 1 to 10000000
-          {limits: {outbound-soft: 20MiB}}           | c:1:10: limits.outbound-hard: 16MiB is not allowed; allowed: at least outbound-soft, 20MiB
-          {limits: {message-size: 32MiB}}            | c:1:10: limits.outbound-hard: 16MiB is not allowed; allowed: at least message-size, 32MiB
+          {limits: {outbound-soft: 20MiB}}           | c:1:10: limits.outbound-hard: 16MiB is too small; it must be at least outbound-soft, which is 20MiB
+          {limits: {message-size: 32MiB}}            | c:1:10: limits.outbound-hard: 16MiB is too small; it must be at least message-size, which is 32MiB
           {limits: {slow-receiver: dorp}}            | c:1:26: limits.slow-receiver: 'dorp' is not allowed; did you mean 'drop'?
           {transport: {loops: 2000}}                 | c:1:21: transport.loops: 2000 is not allowed; allowed: 0 (all processors but one) or 1 to 64
           {transport: {io: io_urinq}}                | c:1:18: transport.io: 'io_urinq' is not allowed; did you mean 'io_uring'?
@@ -55,8 +55,8 @@ class ConfigurationErrorsTest {
           {listeners: {http: {origins: [example.com]}}} | c:1:31: listeners.http.origins[0]: 'example.com' is not an origin; write it like https://example.com
           {listeners: {http: {origins: ["https://*"]}}} | c:1:31: listeners.http.origins[0]: 'https://*' is not an origin; write it like https://example.com
           {listeners: {http: {serializers: []}}}     | c:1:34: listeners.http.serializers: must list at least one serializer, without duplicates
-          {listeners: {http: {trusted-proxies: 10.0.0.1/8}}} | c:1:38: listeners.http.trusted-proxies[0]: '10.0.0.1/8' is not the start of a block; did you mean '10.0.0.0/8'?
-          {listeners: {http: {trusted-proxies: proxy}}} | c:1:38: listeners.http.trusted-proxies[0]: 'proxy' is not a block of addresses; write it like 10.0.0.0/8 or fd00::/8
+          {listeners: {http: {trusted-proxies: 10.0.0.1/8}}} | c:1:38: listeners.http.trusted-proxies[0]: '10.0.0.1/8' is not the first address of its CIDR block; did you mean '10.0.0.0/8'?
+          {listeners: {http: {trusted-proxies: proxy}}} | c:1:38: listeners.http.trusted-proxies[0]: 'proxy' is not a CIDR block; write it like 10.0.0.0/8 or fd00::/8
           {listeners: {http: {proxy-protocol: required}}} | c:1:20: listeners.http.trusted-proxies: missing; proxy-protocol needs the addresses of the trusted proxies
           {listeners: {http: {tls: {}}}}             | c:1:26: listeners.http.tls.certificate: missing; give certificate and key, or development-certificate: true
           {listeners: {https: {enabled: true}}}      | c:1:21: listeners.https.tls.certificate: missing; give certificate and key, or development-certificate: true
@@ -66,10 +66,10 @@ class ConfigurationErrorsTest {
           {listeners: {http: {tls: {development-certificate: true, versions: [TLSv1.1]}}}} | c:1:69: listeners.http.tls.versions[0]: 'TLSv1.1' is not allowed; did you mean 'TLSv1.2'?
           {listeners: {my: {bind: "h:1"}}}           | c:1:18: listeners.my.type: missing; Protocol: HTTP with WebSocket, HTTP administration, raw sockets, MQTT, or cluster links.
           {listeners: {my: {type: http}}}            | c:1:18: listeners.my.bind: missing; write host:port
-          {listeners: {My: {type: http, bind: "h:1"}}} | c:1:18: listeners.My: is not a name; allowed: lower-case letters, digits and dashes
+          {listeners: {My: {type: http, bind: "h:1"}}} | c:1:18: listeners.My: is not a valid listener name; allowed: lower-case letters, digits and dashes
           {listeners: {raw-tcp: {bind: "127.0.0.1:18080"}}} | c:1:30: listeners.raw-tcp.bind[0]: 127.0.0.1:18080 is already used by the listener http
           {listeners: {cluster: {bind: "h:1"}}}      | c:1:23: listeners.cluster: accepts only cluster links, but no cluster is configured; set cluster.name and cluster.secret
-          {listeners: {peers: {type: cluster, bind: "h:1"}}} | c:1:28: listeners.peers.type: is allowed only for the listener named cluster
+          {listeners: {peers: {type: cluster, bind: "h:1"}}} | c:1:28: listeners.peers.type: the type cluster is allowed only for the listener named cluster
           {cluster: {name: c}}                       | c:1:11: cluster.secret: missing; a cluster needs either a shared secret or certificates in tls
           {cluster: {secret: 0123456789abcdef}}      | c:1:11: cluster.name: missing; set the same name on all nodes of the cluster
           {cluster: {join: localhost}}               | c:1:11: cluster.name: missing; set the same name on all nodes of the cluster
@@ -77,8 +77,8 @@ class ConfigurationErrorsTest {
           {cluster: {name: c, secret: short}}        | c:1:29: cluster.secret: is too short; it needs at least 16 characters. Generate one with: openssl rand -hex 32
           {cluster: {name: c, secret: 0123456789abcdef, join: [a, "b:x"]}} | c:1:57: cluster.join[1]: 'b:x' is not HOST[:PORT]; write it like node-1.example.com or [::1]:18086
           {cluster: {name: c, secret: 0123456789abcdef, advertise: "ws://a"}} | c:1:58: cluster.advertise: 'ws://a' is not HOST[:PORT]; write it like node-1.example.com or [::1]:18086
-          {cluster: {name: c, tls: {certificate: c, key: k}}} | c:1:26: cluster.tls.ca: missing; PEM file with the authority that issues all nodes' certificates. Any holder of such a certificate can join, unless `secret` is also set.
-          {cluster: {name: c, secret: 0123456789abcdef}, listeners: {cluster: {enabled: false}}} | c:1:18: cluster.name: needs the listener cluster, which is switched off or has another type
+          {cluster: {name: c, tls: {certificate: c, key: k}}} | c:1:26: cluster.tls.ca: missing; PEM file with the certificate authority that issues all nodes' certificates. Any holder of such a certificate can join, unless `secret` is also set.
+          {cluster: {name: c, secret: 0123456789abcdef}, listeners: {cluster: {enabled: false}}} | c:1:18: cluster.name: a cluster needs the listener named cluster, but that listener is switched off or has another type
           {cluster: {name: c, secret: 0123456789abcdef}, listeners: {cluster: {path: /x}}} | c:1:76: listeners.cluster.path: has no meaning for type cluster; it applies only to http
           {realms: [{description: x}]}               | c:1:11: realms[0].uri: missing; The realm's URI, which clients send in HELLO.
           {realms: [{uri: a b}]}                     | c:1:17: realms[0].uri: 'a b' is not a realm URI; write it like com.example.realm

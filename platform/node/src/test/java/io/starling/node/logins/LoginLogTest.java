@@ -83,7 +83,7 @@ class LoginLogTest {
         .hasMessageContaining("anonymous");
     assertThat(lastLine())
         .isEqualTo(
-            "login refused: anonymous is not among the authmethods of the realm"
+            "login refused: anonymous is not among the realm's authmethods"
                 + " [cryptosign, wamp-scram, wampcra, ticket, password, oauth2, tls]");
   }
 
