@@ -18,8 +18,7 @@ record LogContext(ReplicatedLog.Name name, LogHost host, LocalLogs local, LogNet
   /** Returns what the policy asks of other nodes. Outside a cluster, only a strict one asks. */
   Quorum quorum() {
     LogPolicy policy = policy();
-    boolean isStrict = policy.isStrict() || policy.zones() == ZoneRule.STRICT;
-    return network.isClustered() || isStrict
+    return network.isClustered() || policy.requiresReplicas()
         ? new Quorum(policy.copies() - 1, policy.isStrict(), policy.zones())
         : Quorum.NONE;
   }

@@ -28,6 +28,11 @@ public record LogPolicy(
     this(entriesMax, bytesMax, ageMax, copies, isStrict, ZoneRule.SYNC);
   }
 
+  /** Returns whether no entry is ever confirmed before it has the promised replicas. */
+  public boolean requiresReplicas() {
+    return isStrict || zones == ZoneRule.STRICT;
+  }
+
   /** Returns a policy for files that are only inspected or restored. */
   public static LogPolicy ofSize(long bytesMax) {
     return new LogPolicy(0, bytesMax, Duration.ZERO, 1, false);

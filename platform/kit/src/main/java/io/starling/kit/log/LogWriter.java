@@ -151,7 +151,9 @@ final class LogWriter<T> implements Replicator.Listener {
   private void write() {
     try {
       clearIfAsked();
-      renewIfOutdated();
+      if (hasOpened) { // Otherwise the replicator would never hear of the old entries.
+        renewIfOutdated();
+      }
       LocalLog log = open();
       local.trim(log);
       List<T> batch = nextBatch();
@@ -167,7 +169,7 @@ final class LogWriter<T> implements Replicator.Listener {
         failure = null;
         context.named(LOG.atInfo()).log("entries are written to disk again");
       }
-      dequeue(batch.size(), log.latest());
+      dequeue(batch.size(), log);
       continueWriting();
     } catch (IOException | RuntimeException | Error cause) { // Waiters must hear of any failure.
       failed(cause);
@@ -177,7 +179,7 @@ final class LogWriter<T> implements Replicator.Listener {
   private LocalLog open() throws IOException {
     LocalLog log = local.own();
     if (attempt != null) {
-      dequeue(countStored(attempt, log), log.latest());
+      dequeue(countStored(attempt, log), log);
       attempt = null;
     }
     user.beforeWrite(log);
@@ -187,7 +189,7 @@ final class LogWriter<T> implements Replicator.Listener {
       if (log.latest() == 0) {
         replicated.advance(1);
       } else {
-        replicator.add(new Replicator.Batch(1, 0, log.latest()));
+        replicator.add(new Replicator.Batch(1, 0, log.sequence(), log.latest()));
       }
     }
     return log;
@@ -262,9 +264,9 @@ final class LogWriter<T> implements Replicator.Listener {
   /**
    * Removes messages from the queue, and passes them on in order.
    *
-   * @param last the number of the last one, or the log's latest number if they were dropped
+   * @param log ends with these messages, unless they were dropped
    */
-  private void dequeue(int count, long last) {
+  private void dequeue(int count, LocalLog log) {
     if (count == 0) {
       return;
     }
@@ -276,7 +278,7 @@ final class LogWriter<T> implements Replicator.Listener {
       }
     }
     written.advance(count);
-    replicator.add(new Replicator.Batch(count, bytes, last));
+    replicator.add(new Replicator.Batch(count, bytes, log.sequence(), log.latest()));
   }
 
   private synchronized void continueWriting() {
@@ -347,7 +349,7 @@ final class LogWriter<T> implements Replicator.Listener {
     if (withFiles) {
       local.clear();
     }
-    long latest = local.own().latest();
+    LocalLog log = local.own();
     synchronized (this) {
       if (clearUpTo == upTo && clearsFiles == withFiles) {
         clearUpTo = 0;
@@ -355,7 +357,7 @@ final class LogWriter<T> implements Replicator.Listener {
       }
     }
     dropped.accept(count);
-    dequeue(count, latest);
+    dequeue(count, log);
     replicator.askAll(); // The question also tells them what was evicted.
   }
 

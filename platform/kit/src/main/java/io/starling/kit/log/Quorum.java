@@ -9,4 +9,9 @@ package io.starling.kit.log;
 record Quorum(int replicas, boolean isStrict, ZoneRule zones) {
 
   static final Quorum NONE = new Quorum(0, false, ZoneRule.SYNC);
+
+  /** See {@link LogPolicy#requiresReplicas}. */
+  boolean isRequired() {
+    return isStrict || zones == ZoneRule.STRICT;
+  }
 }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
@@ -43,6 +44,7 @@ final class Repair {
   private final Replicator replicator;
   private final KnownHolders holders;
   private final AtomicBoolean isWorking = new AtomicBoolean();
+  private final AtomicBoolean isRepairingEnded = new AtomicBoolean();
 
   private volatile @Nullable Cluster seen;
   private volatile @Nullable Cluster repaired;
@@ -65,6 +67,7 @@ final class Repair {
   /** Starts an attempt if one is due. */
   void tick() {
     List<RemoteNode> others = context.network().reachable();
+    repairEnded(others);
     Set<UUID> processes = others.stream().map(RemoteNode::process).collect(Collectors.toSet());
     LogPolicy policy = context.policy();
     Cluster cluster =
@@ -82,6 +85,45 @@ final class Repair {
     if (isSettled && isDue && isWorking.compareAndSet(false, true)) {
       context.host().inTurn(() -> attempt(cluster, others));
     }
+  }
+
+  /**
+   * Replicates the own sequences that ended with unconfirmed entries. Confirmations wait for this,
+   * so it waits neither for a whole cluster nor for its turn. The next tick repeats a failed pass.
+   */
+  private void repairEnded(List<RemoteNode> others) {
+    Set<Long> ended = replicator.endedSequences();
+    if (ended.isEmpty() || !isRepairingEnded.compareAndSet(false, true)) {
+      return;
+    }
+    LogPolicy policy = context.policy();
+    int replicas = policy.isStrict() ? policy.copies() - 1 : 0;
+    int inOtherZone = policy.zones() == ZoneRule.STRICT ? 1 : 0;
+    Executor steps = context.scheduler()::maintain;
+    CompletableFuture<?> _ =
+        CompletableFuture.completedFuture(null)
+            .thenComposeAsync(_ -> replicate(ended, others, replicas), steps)
+            .thenComposeAsync(_ -> replicate(ended, inOtherZones(others), inOtherZone), steps)
+            .thenRun(() -> replicator.repaired(ended))
+            .whenComplete((_, _) -> isRepairingEnded.set(false));
+  }
+
+  private CompletableFuture<?> replicate(Set<Long> sequences, List<RemoteNode> to, int wanted) {
+    if (wanted == 0) {
+      return CompletableFuture.completedFuture(null);
+    }
+    RepairPass pass = RepairPass.ofRepair(context, to, holders, wanted, () -> {});
+    return pass.replicate(
+            () -> {
+              List<LogRange> ranges = rangesOf(context.local().replicas());
+              ranges.removeIf(range -> !sequences.contains(range.log().sequence()));
+              return ranges;
+            })
+        .thenRun(pass::requireComplete);
+  }
+
+  private static List<RemoteNode> inOtherZones(List<RemoteNode> nodes) {
+    return nodes.stream().filter(node -> !node.isInSameZone()).toList();
   }
 
   private CompletableFuture<?> attempt(Cluster cluster, List<RemoteNode> others) {
@@ -133,7 +175,7 @@ final class Repair {
    */
   private CompletableFuture<Boolean> repairOtherZone(
       Cluster cluster, List<RemoteNode> others, RepairPass counted) {
-    List<RemoteNode> elsewhere = others.stream().filter(node -> !node.isInSameZone()).toList();
+    List<RemoteNode> elsewhere = inOtherZones(others);
     if (cluster.zones == ZoneRule.SYNC || elsewhere.isEmpty()) {
       return CompletableFuture.completedFuture(true);
     }

@@ -10,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Decides which nodes store the origin's entries, what each one is sent next, and when entries are
@@ -61,6 +62,12 @@ final class ReplicaTracker {
   /** Whether confirmations wait for a node in another zone. Safe for all threads. */
   private volatile boolean awaitsOtherZone;
 
+  /** Whether a batch was added for another sequence than the one that the nodes answer for. */
+  private boolean hasForeignBatch;
+
+  /** The sequences that ended with unconfirmed entries. Safe for all threads. */
+  private final Set<Long> ended = ConcurrentHashMap.newKeySet();
+
   List<ReplicaProgress> nodes() {
     return nodes;
   }
@@ -72,14 +79,26 @@ final class ReplicaTracker {
   /** Returns whether the nodes that can store new entries would be enough to confirm them. */
   boolean canConfirm(Quorum quorum) {
     return (hasEnoughNodes() || !quorum.isStrict())
-        && (awaitsOtherZone || quorum.zones() != ZoneRule.STRICT);
+        && (awaitsOtherZone || quorum.zones() != ZoneRule.STRICT)
+        && (ended.isEmpty() || !quorum.isRequired());
+  }
+
+  /** Returns the ended sequences that {@link Repair} must replicate before any confirmation. */
+  Set<Long> endedSequences() {
+    return Set.copyOf(ended);
+  }
+
+  /** Returns whether a node that was reachable no longer is. */
+  boolean hasLostNode(List<RemoteNode> reachable) {
+    Set<RemoteNode> present = Set.copyOf(reachable);
+    return !nodes.stream().allMatch(known -> present.contains(known.node));
   }
 
   boolean lacksReplicas(Quorum quorum) {
     boolean isOtherZoneCurrent = bestInOtherZone().filter(node -> node.isAwaited).isPresent();
     return (missing > 0 && needed <= last)
         || (owesOtherZone(quorum) && !isOtherZoneCurrent)
-        || (quorum.zones() == ZoneRule.STRICT && missing >= 0 && !awaitsOtherZone);
+        || (missing >= 0 && !canConfirm(quorum));
   }
 
   /** Returns whether entries have yet to reach their asynchronous replica. */
@@ -91,23 +110,40 @@ final class ReplicaTracker {
 
   void add(Batch batch) {
     unconfirmed.add(batch);
+    hasForeignBatch |= batch.sequence() != sequence;
+  }
+
+  /** Notes that the entries of ended sequences are on enough nodes. */
+  void repaired(Set<Long> sequences) {
+    ended.removeAll(sequences);
   }
 
   /** Takes the origin's sequence, its last synced number, and its last number that was sent. */
-  void setOrigin(long current, long synced, long sent) {
+  void setOrigin(long current, long synced, long sent, Quorum quorum) {
+    if (current != sequence || hasForeignBatch) {
+      moveUnconfirmed(current, synced, quorum);
+    }
     if (current != sequence) {
       sequence = current;
       needed = 0;
       neededInOtherZone = 0;
       nodes.clear();
       notice = new FirstEntryNotice();
-      // The old sequence has lost entries. Their waiters were told, so nothing waits for them.
-      for (int left = unconfirmed.size(); left > 0; left--) {
-        Batch batch = unconfirmed.remove();
-        unconfirmed.add(new Batch(batch.count(), batch.bytes(), Math.min(batch.last(), synced)));
-      }
     }
     last = Math.max(synced, sent);
+  }
+
+  /** The entries of earlier batches are now in the current sequence, or in an ended one. */
+  private void moveUnconfirmed(long current, long synced, Quorum quorum) {
+    for (int left = unconfirmed.size(); left > 0; left--) {
+      Batch batch = unconfirmed.remove();
+      if (batch.sequence() != current && quorum.isRequired()) {
+        ended.add(batch.sequence());
+      }
+      long end = Math.min(batch.last(), synced);
+      unconfirmed.add(new Batch(batch.count(), batch.bytes(), current, end));
+    }
+    hasForeignBatch = false;
   }
 
   /** Starts over with a node whose link is new, and drops those that are unreachable. */
@@ -227,7 +263,7 @@ final class ReplicaTracker {
     }
     missing = absent;
     awaitsOtherZone = awaited.stream().anyMatch(ReplicaProgress::isInOtherZone);
-    if (!canConfirm(quorum)) {
+    if (!canConfirm(quorum) || hasForeignBatch) {
       return List.of();
     }
     long stored = awaited.stream().mapToLong(node -> node.last).min().orElse(Long.MAX_VALUE);

@@ -136,9 +136,9 @@ public final class ReplicatedLog<T> {
 
   /** Applies another policy from the next write on. */
   public void setPolicy(LogPolicy policy) {
-    ZoneRule before = local.policy().zones();
+    LogPolicy before = local.policy();
     local.setPolicy(policy);
-    if (policy.zones() != before) {
+    if (policy.zones() != before.zones() || policy.copies() != before.copies()) {
       replicator.resume();
     }
   }

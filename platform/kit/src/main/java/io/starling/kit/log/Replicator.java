@@ -5,6 +5,7 @@ import io.starling.router.port.RemoteNode;
 import io.starling.store.log.JournalEntry;
 import java.io.IOException;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,9 +39,9 @@ final class Replicator {
    * Messages that were written together.
    *
    * @param bytes their size in the queue
-   * @param last the number of the last one
+   * @param last the number of the last one in the sequence
    */
-  record Batch(int count, long bytes, long last) {}
+  record Batch(int count, long bytes, long sequence, long last) {}
 
   private final LogContext context;
   private final Listener listener;
@@ -70,6 +71,17 @@ final class Replicator {
 
   synchronized boolean lacksReplicas() {
     return tracker.lacksReplicas(context.quorum());
+  }
+
+  /** See {@link ReplicaTracker#endedSequences}. */
+  Set<Long> endedSequences() {
+    return tracker.endedSequences();
+  }
+
+  /** Resumes the confirmations that have waited for the replicas of ended sequences. */
+  void repaired(Set<Long> sequences) {
+    tracker.repaired(sequences);
+    resume();
   }
 
   /** Returns the nodes that have confirmed entries. */
@@ -155,15 +167,14 @@ final class Replicator {
           .nodes()
           .forEach(node -> node.isToBeAsked |= node.isInOtherZone() && node.isRefusing());
       resume();
-    } else if (tracker.hasUnconfirmed() || !canConfirm() || hasLostRequiredZone()) {
+    } else if (tracker.hasUnconfirmed() || !canConfirm() || mayHaveLostRequiredNode()) {
       resume();
     }
   }
 
   /** An idle log has no failing request that would show it. */
-  private boolean hasLostRequiredZone() {
-    return context.quorum().zones() == ZoneRule.STRICT
-        && context.network().reachable().stream().allMatch(RemoteNode::isInSameZone);
+  private boolean mayHaveLostRequiredNode() {
+    return context.quorum().isRequired() && tracker.hasLostNode(context.network().reachable());
   }
 
   /** Chooses the nodes again, soon. Never waits. */
@@ -227,7 +238,7 @@ final class Replicator {
       current = log;
       recent.clear();
     }
-    tracker.setOrigin(log.sequence(), log.latest(), recent.last());
+    tracker.setOrigin(log.sequence(), log.latest(), recent.last(), context.quorum());
     if (tracker.isOriginOutdated()) {
       return null;
     }

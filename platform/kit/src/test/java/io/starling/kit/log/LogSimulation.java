@@ -35,6 +35,9 @@ final class LogSimulation {
 
   private static final int ROUNDS = 3;
 
+  /** Longer than the timeout of a request. */
+  private static final int FREEZE_MILLIS_MAX = 4_000;
+
   record Position(long sequence, long number) {}
 
   /** The ids of the confirmed messages, and where all messages were stored. */
@@ -91,7 +94,7 @@ final class LogSimulation {
 
   private void step() {
     SimulatedNode node = any(nodes);
-    switch (random.nextInt(24)) {
+    switch (random.nextInt(28)) {
       case 0 -> node.cutPower();
       case 1 -> withAnyDisk(node, disk -> disk.losePowerAfter(random.nextInt(8)));
       case 2 -> withAnyDisk(node, disk -> disk.failSyncAfter(random.nextInt(8)));
@@ -99,6 +102,8 @@ final class LogSimulation {
       case 4 -> nodes.forEach(node::disconnect);
       case 5, 6 -> nodes.forEach(SimulatedNode::start);
       case 7, 8, 9 -> nodes.forEach(node::connect);
+      case 10 -> node.freeze(random.nextInt(FREEZE_MILLIS_MAX));
+      case 11, 12, 13 -> repeat(node);
       default -> append(node);
     }
     time.advance(random.nextInt(random.nextInt(8) == 0 ? 2_000 : 10));
@@ -114,8 +119,10 @@ final class LogSimulation {
   }
 
   private void append(SimulatedNode node) {
+    // The room can vanish between a caller's check and its append.
+    boolean isLate = node.isUp() && !node.host().isLeaving() && random.nextInt(4) == 0;
     for (int left = 1 + random.nextInt(4);
-        left > 0 && node.isUp() && node.log().hasRoom();
+        left > 0 && node.isUp() && (isLate || node.log().hasRoom());
         left--) {
       long id = ++lastId;
       byte[] content = new byte[random.nextInt(30) == 0 ? 20_000 : 20];
@@ -126,12 +133,23 @@ final class LogSimulation {
     }
   }
 
-  private void answered(long id, @Nullable String delay) {
-    if (delay == null) {
-      confirmed.add(id);
+  /** Waits for an entry from before a restart, like a publisher that has got no answer. */
+  private void repeat(SimulatedNode node) {
+    long id = node.lastOwnId();
+    if (id > 0 && !confirmed.contains(id)) {
+      if (!node.log().whenReplicated(delay -> answered(id, delay))) {
+        answered(id, null);
+      }
     }
-    boolean isStrict = policy.isStrict() || policy.zones() == ZoneRule.STRICT;
-    if (delay == null && isStrict && random.nextInt(16) == 0) {
+  }
+
+  private void answered(long id, @Nullable String delay) {
+    if (delay != null || !confirmed.add(id)) {
+      return;
+    }
+    // Power cuts are costly, so they are sampled unless the open logs fail to show enough copies.
+    if (!keepsPromise(nodes.stream().filter(node -> node.hasOpen(id)).toList())
+        || (policy.requiresReplicas() && random.nextInt(16) == 0)) {
       // A check inside the callback would be taken for a failure of the disk.
       Map<SimulatedNode, SimulatedFolder> disks = new LinkedHashMap<>();
       nodes.forEach(node -> disks.put(node, node.folder().restart()));
@@ -148,7 +166,7 @@ final class LogSimulation {
       node.start();
     }
     nodes.forEach(node -> nodes.forEach(node::connect));
-    time.advance(6_000);
+    time.advance(FREEZE_MILLIS_MAX + 6_000);
     for (SimulatedNode node : nodes) {
       assertThat(node.host().queuedBytes()).as("queued bytes").isZero();
       node.log().tidy(); // Opens the replicas that a fault has kept closed.
@@ -297,23 +315,20 @@ final class LogSimulation {
   private void checkSurvivesPowerCut(long id, Map<SimulatedNode, SimulatedFolder> disks) {
     List<SimulatedNode> holders =
         disks.keySet().stream().filter(node -> contains(disks.get(node), id)).toList();
-    assertThat(holders)
-        .as("disks that have the confirmed message %d", id)
-        .hasSizeGreaterThanOrEqualTo(policy.isStrict() ? policy.copies() : 2);
-    if (policy.zones() == ZoneRule.STRICT) {
-      assertThat(zonesOf(holders)).as("zones that have message %d", id).isGreaterThan(1);
-    }
+    assertThat(keepsPromise(holders))
+        .as("message %d is confirmed on %d disks in %d zones", id, holders.size(), zonesOf(holders))
+        .isTrue();
+  }
+
+  private boolean keepsPromise(List<SimulatedNode> holders) {
+    return (!policy.isStrict() || holders.size() >= policy.copies())
+        && (policy.zones() != ZoneRule.STRICT || zonesOf(holders) > 1);
   }
 
   private boolean contains(SimulatedFolder disk, long id) {
     ReplicatedLog.Setup setup = PlainEntries.setup(disk, policy);
     try (LocalLogs logs = new LocalLogs(setup, time.schedulerOf(_ -> {}), new PlainEntries())) {
-      for (LocalLog log : logs.all()) {
-        if (log.numberOf(id) > 0) {
-          return true;
-        }
-      }
-      return false;
+      return PlainEntries.contains(logs, id);
     } catch (IOException failure) {
       throw new UncheckedIOException(failure);
     }

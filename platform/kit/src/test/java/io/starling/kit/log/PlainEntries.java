@@ -3,6 +3,7 @@ package io.starling.kit.log;
 import io.starling.store.disk.Folder;
 import io.starling.store.log.JournalEntry;
 import io.starling.store.log.JournalKeys;
+import java.io.IOException;
 import java.util.List;
 
 /** A user whose messages are entries already. */
@@ -19,6 +20,15 @@ final class PlainEntries implements LogUser<JournalEntry> {
   static ReplicatedLog.Setup setup(Folder folder, LogPolicy policy) {
     return new ReplicatedLog.Setup(
         new ReplicatedLog.Name("log", "test"), new LogFiles(folder, JournalKeys.NONE), policy, 0);
+  }
+
+  static boolean contains(LocalLogs logs, long id) throws IOException {
+    for (LocalLog log : logs.all()) {
+      if (log.numberOf(id) > 0) {
+        return true;
+      }
+    }
+    return false;
   }
 
   @Override

@@ -4,6 +4,8 @@ import io.starling.router.port.RemoteNode;
 import io.starling.store.disk.SimulatedDisk.PowerLost;
 import io.starling.store.disk.SimulatedFolder;
 import io.starling.store.log.JournalEntry;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -67,6 +69,24 @@ final class SimulatedNode {
     return process.log;
   }
 
+  /** Returns the id of the last entry that the own sequence had at the start, or 0. */
+  long lastOwnId() {
+    return isUp() ? process.lastOwnId : 0;
+  }
+
+  /** Returns whether a log that is open has an entry. Opens and writes nothing. */
+  boolean hasOpen(long id) {
+    return isUp() && log().local().open().anyMatch(log -> has(log, id));
+  }
+
+  private static boolean has(LocalLog log, long id) {
+    try {
+      return log.isUsable() && log.has(log.numberOf(id));
+    } catch (IOException | PowerLost _) {
+      return false;
+    }
+  }
+
   LogHost host() {
     return process.host;
   }
@@ -100,6 +120,13 @@ final class SimulatedNode {
     }
   }
 
+  /** Postpones all tasks of a running node. Its links stay open. */
+  void freeze(long millis) {
+    if (process != null) {
+      process.frozenUntil = time.millis() + millis;
+    }
+  }
+
   void connect(SimulatedNode other) {
     if (other != this && isUp() && other.isUp() && !process.links.containsKey(other)) {
       process.links.put(other, new StubPeer(other.tag, other.process.id, other.zone, zone));
@@ -120,11 +147,24 @@ final class SimulatedNode {
     private final Map<SimulatedNode, RemoteNode> links = new LinkedHashMap<>();
     private final LogHost host = new LogHost(time.schedulerOf(this), 1 << 20);
     private ReplicatedLog<JournalEntry> log;
+    private long frozenUntil;
+    private long lastOwnId;
 
     void start() {
       log = PlainEntries.open(host, folder, policy, this);
+      lastOwnId = readLastOwnId();
       repeat(1_000, () -> host.tick(List.of(log)));
       repeat(60_000, log::tidy);
+    }
+
+    private long readLastOwnId() {
+      try {
+        LocalLog own = log.local().own();
+        JournalEntry last = own.size() == 0 ? null : own.get(own.latest());
+        return last == null || LocalLog.isLost(last) ? 0 : last.id();
+      } catch (IOException failure) {
+        throw new UncheckedIOException(failure);
+      }
     }
 
     private void repeat(long millis, Runnable task) {
@@ -141,7 +181,9 @@ final class SimulatedNode {
     @Override
     public void execute(Runnable task) {
       try {
-        if (process == this) {
+        if (time.millis() < frozenUntil) {
+          time.after(frozenUntil - time.millis(), () -> execute(task));
+        } else if (process == this) {
           task.run();
         }
       } catch (PowerLost _) {
