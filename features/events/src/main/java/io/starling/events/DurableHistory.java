@@ -3,6 +3,7 @@ package io.starling.events;
 import io.starling.kit.log.KnownWriters;
 import io.starling.kit.log.LocalLog;
 import io.starling.kit.log.LocalLogs;
+import io.starling.kit.log.LogPolicy;
 import io.starling.kit.log.ReplicatedLog;
 import io.starling.router.history.api.EventPage;
 import io.starling.router.history.api.HistoryStorage;
@@ -301,9 +302,13 @@ final class DurableHistory implements NumberedHistory {
     return namesRead;
   }
 
-  /** Returns whether an event of which there is a copy here is on as many disks as it shall be. */
+  /**
+   * Returns whether a replica on this node is enough to acknowledge a retry of its event. It is the
+   * only copy if the origin lost power before its own sync, which a strict policy must not risk.
+   */
   private boolean isSafeAsCopy() {
-    return settings().copies() <= 2;
+    LogPolicy policy = HistoryWriter.policyOf(settings());
+    return policy.copies() == 1 || (policy.copies() == 2 && !policy.requiresReplicas());
   }
 
   private void tellNamesOf(List<JournalEntry> replicas) {

@@ -103,6 +103,21 @@ class StoredNamesTest {
     assertThat(other.publicationOf("order 1")).isZero();
   }
 
+  /** The origin may have lost the event in a power cut, after it had sent the replica. */
+  @Test
+  void aReplicaDoesNotVouchForItsOriginIfMissingCopiesAreRefused() {
+    CopiedNode node = node(2, MissingCopies.REFUSE);
+    CopiedNode other = node(2, MissingCopies.REFUSE);
+    node.publish(1, "order 1", now);
+    node.publish(2, "order 2", now);
+    await().until(() -> node.published().isEmpty());
+
+    assertThat(other.ids()).containsExactly(1L, 2L);
+    assertThat(other.publicationOf("order 1")).isZero();
+    other.restart();
+    assertThat(other.publicationOf("order 2")).isZero();
+  }
+
   @Test
   void whoRepeatsAnEventWaitsForTheCopyThatItLacks() {
     CopiedNode node = node(2, MissingCopies.REFUSE);
