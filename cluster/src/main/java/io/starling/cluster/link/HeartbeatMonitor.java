@@ -14,10 +14,15 @@ final class HeartbeatMonitor {
   /** A clock that is further off makes changes win that should not. */
   private static final long CLOCK_OFF_MILLIS = TimeUnit.SECONDS.toMillis(60);
 
+  /** The first measurements include the delays of a node that is still starting. */
+  private static final int SAMPLES_MIN = 10;
+
   private long lastSent;
   private long lastCame;
   private boolean came;
   private long roundTrip;
+  private long minRoundTrip = Long.MAX_VALUE;
+  private long samples;
   private long clockOffset;
 
   /** It stays the same as long as the clock is off, so that it is said once. */
@@ -33,6 +38,8 @@ final class HeartbeatMonitor {
     remember(heartbeat, now);
     if (heartbeat.heldNanos() >= 0) {
       roundTrip = roundTripOf(heartbeat, now);
+      minRoundTrip = Math.min(minRoundTrip, Math.max(roundTrip, 1));
+      samples++;
       clockOffset =
           heartbeat.clockMillis() - clockMillis + TimeUnit.NANOSECONDS.toMillis(roundTrip / 2);
       lookAtClock();
@@ -88,6 +95,11 @@ final class HeartbeatMonitor {
   /** Returns how long an answer takes, in nanoseconds; 0 when not known. */
   long roundTripNanos() {
     return roundTrip;
+  }
+
+  /** Returns the shortest round trip so far, in nanoseconds; 0 until enough are measured. */
+  long minRoundTripNanos() {
+    return samples < SAMPLES_MIN ? 0 : minRoundTrip;
   }
 
   /** Returns how far the other node's clock is ahead. */

@@ -53,6 +53,7 @@ final class Heartbeats implements RingMonitor.Link {
       timing.take(heartbeat, System.nanoTime(), System.currentTimeMillis());
     }
     node.setClockOffset(timing.clockOffsetMillis());
+    node.setMinRoundTrip(timing.minRoundTripNanos());
     if (!heartbeat.isReply() && liveness.needsReply()) {
       control.send(
           timing.next(System.nanoTime(), System.currentTimeMillis(), home.sessions(), true));

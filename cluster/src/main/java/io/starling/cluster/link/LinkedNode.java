@@ -34,6 +34,7 @@ final class LinkedNode implements RemoteNode {
   private volatile boolean reachable;
   private volatile boolean takesCalls;
   private volatile long clockOffsetMillis;
+  private volatile long minRoundTripNanos;
   private volatile List<Lane> lanes = List.of();
   private volatile List<Sender> senders = List.of();
 
@@ -80,6 +81,10 @@ final class LinkedNode implements RemoteNode {
 
   void setClockOffset(long millis) {
     clockOffsetMillis = millis;
+  }
+
+  void setMinRoundTrip(long nanos) {
+    minRoundTripNanos = nanos;
   }
 
   void setTag(int told) {
@@ -190,6 +195,11 @@ final class LinkedNode implements RemoteNode {
   @Override
   public long clockOffsetMillis() {
     return clockOffsetMillis;
+  }
+
+  @Override
+  public long minRoundTripNanos() {
+    return minRoundTripNanos;
   }
 
   @Override

@@ -29,6 +29,19 @@ class HeartbeatMonitorTest {
   }
 
   @Test
+  void theShortestRoundTripIsReportedAfterTenMeasurements() {
+    Heartbeat answer = new Heartbeat(1, 0, 0, 0, 0, false);
+    for (long millis : new long[] {900, 300, 95, 80, 84, 200, 81, 90, 88}) {
+      heartbeatMonitor.take(answer, millis * MS, 0);
+    }
+    assertThat(heartbeatMonitor.minRoundTripNanos()).isZero();
+
+    heartbeatMonitor.take(answer, 400 * MS, 0);
+
+    assertThat(heartbeatMonitor.minRoundTripNanos()).isEqualTo(80 * MS);
+  }
+
+  @Test
   void aClockThatIsFarOffIsSaidInTheSameWordsUntilItIsRight() {
     heartbeatMonitor.take(new Heartbeat(1, 0, 0, 74_400, 0, false), 0, 0);
     String warning = heartbeatMonitor.clockWarning();

@@ -71,6 +71,13 @@ public interface RemoteNode {
   }
 
   /**
+   * Returns the shortest round-trip time of this link, which load does not affect; 0 if unknown.
+   */
+  default long minRoundTripNanos() {
+    return 0;
+  }
+
+  /**
    * Returns whether a message fits into what waits for the network: otherwise events are dropped
    * and calls are refused.
    *

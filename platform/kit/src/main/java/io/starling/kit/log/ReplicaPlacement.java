@@ -2,15 +2,22 @@ package io.starling.kit.log;
 
 import io.starling.router.port.RemoteNode;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /** Orders the nodes that could store a replica. */
 final class ReplicaPlacement {
+
+  /** Zones whose round trips differ by less than this, plus a quarter, count as equally near. */
+  private static final long TOLERANCE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
   private ReplicaPlacement() {}
 
@@ -21,7 +28,9 @@ final class ReplicaPlacement {
 
   /** Returns the candidates that an origin's confirmations wait for. The best ones come first. */
   static <T> List<T> choose(List<T> candidates, Function<T, RemoteNode> node, Quorum quorum) {
-    List<T> ordered = spreadOverZones(candidates, node, true);
+    List<T> nearFirst =
+        quorum.zones() == ZoneRule.ASYNC ? candidates : putDistantZonesLast(candidates, node);
+    List<T> ordered = spreadOverZones(nearFirst, node, true);
     int limit = quorum.replicas();
     if (quorum.zones() == ZoneRule.ASYNC) {
       ordered.sort(Comparator.comparing(candidate -> !node.apply(candidate).isInSameZone()));
@@ -30,6 +39,30 @@ final class ReplicaPlacement {
       limit--; // One replica is reserved for another zone.
     }
     return ordered.subList(0, Math.min(limit, ordered.size()));
+  }
+
+  /**
+   * Moves the candidates back whose zone is clearly farther away than the nearest other zone, and
+   * keeps the order otherwise. Nodes without a zone, and zones without a measurement, do not move.
+   */
+  private static <T> List<T> putDistantZonesLast(List<T> candidates, Function<T, RemoteNode> node) {
+    Map<String, Long> roundTrips = new HashMap<>();
+    for (T candidate : candidates) {
+      RemoteNode there = node.apply(candidate);
+      long roundTrip = there.minRoundTripNanos();
+      if (roundTrip > 0 && !there.zone().isEmpty() && !there.isInSameZone()) {
+        roundTrips.merge(there.zone(), roundTrip, Math::min);
+      }
+    }
+    if (roundTrips.size() < 2) {
+      return candidates;
+    }
+    long nearest = Collections.min(roundTrips.values());
+    long limit = nearest + nearest / 4 + TOLERANCE_NANOS;
+    List<T> ordered = new ArrayList<>(candidates);
+    ordered.sort(
+        Comparator.comparing(it -> roundTrips.getOrDefault(node.apply(it).zone(), 0L) > limit));
+    return ordered;
   }
 
   /** A node without a zone counts as a zone of its own. */

@@ -24,6 +24,9 @@ final class SimulatedNode {
   /** The additional delay of a message between zones. */
   static final long ZONE_MILLIS = 75;
 
+  /** The same delay for the zone {@code c}, which is central. */
+  static final long CENTRAL_ZONE_MILLIS = 40;
+
   private final int tag;
   private final String zone;
   private final List<SimulatedNode> members;
@@ -129,7 +132,9 @@ final class SimulatedNode {
 
   void connect(SimulatedNode other) {
     if (other != this && isUp() && other.isUp() && !process.links.containsKey(other)) {
-      process.links.put(other, new StubPeer(other.tag, other.process.id, other.zone, zone));
+      long roundTrip = 2 * millisTo(other.zone);
+      process.links.put(
+          other, new StubPeer(other.tag, other.process.id, other.zone, zone, roundTrip));
       other.connect(this);
     }
   }
@@ -138,6 +143,13 @@ final class SimulatedNode {
     if (isUp() && process.links.remove(other) != null) {
       other.disconnect(this);
     }
+  }
+
+  private long millisTo(String otherZone) {
+    if (otherZone.equals(zone)) {
+      return 0;
+    }
+    return zone.equals("c") || otherZone.equals("c") ? CENTRAL_ZONE_MILLIS : ZONE_MILLIS;
   }
 
   /** One start of the node. */
@@ -234,7 +246,7 @@ final class SimulatedNode {
       if (link.zone().equals(zone)) {
         time.soon(deliver);
       } else {
-        time.after(ZONE_MILLIS, () -> time.soon(deliver));
+        time.after(millisTo(link.zone()), () -> time.soon(deliver));
       }
     }
   }

@@ -3,6 +3,7 @@ package io.starling.kit.log;
 import io.starling.router.port.NodeMessage;
 import io.starling.router.port.RemoteNode;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 
 /** A link to a healthy node. Like a real one, it equals only itself. */
 final class StubPeer implements RemoteNode {
@@ -11,12 +12,14 @@ final class StubPeer implements RemoteNode {
   private final UUID process;
   private final String zone;
   private final String localZone;
+  private final long roundTripMillis;
 
   StubPeer(int tag) {
-    this(tag, new UUID(0, tag), "", "");
+    this(tag, new UUID(0, tag), "", "", 0);
   }
 
-  StubPeer(int tag, UUID process, String zone, String localZone) {
+  StubPeer(int tag, UUID process, String zone, String localZone, long roundTripMillis) {
+    this.roundTripMillis = roundTripMillis;
     this.zone = zone;
     this.localZone = localZone;
     this.tag = tag;
@@ -36,6 +39,11 @@ final class StubPeer implements RemoteNode {
   @Override
   public boolean isInSameZone() {
     return !zone.isEmpty() && zone.equals(localZone);
+  }
+
+  @Override
+  public long minRoundTripNanos() {
+    return TimeUnit.MILLISECONDS.toNanos(roundTripMillis);
   }
 
   @Override

@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
@@ -43,18 +44,51 @@ class ZoneRuleTest {
       ZoneRule rule, int copies, String zones, boolean waits, String holders) throws IOException {
     start(rule, copies, zones);
 
-    long[] delays = new long[ENTRIES];
-    for (int i = 0; i < ENTRIES; i++) {
-      long start = time.millis();
-      assertThat(outcomeOf(append())).isEmpty();
-      delays[i] = time.millis() - start;
-    }
-    settle();
+    long median = medianDelay();
 
-    long median = Arrays.stream(delays).sorted().toArray()[ENTRIES / 2];
     assertThat(median >= ROUND_TRIP).as("waits, with a median of %d ms", median).isEqualTo(waits);
     assertThat(holdersOf(lastId)).isEqualTo(holders);
     assertThat(origin().lacksReplicas()).isFalse();
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"SYNC", "STRICT"})
+  void theReplicaReturnsToTheNearestZoneAfterItsOutage(ZoneRule rule) throws IOException {
+    start(rule, 2, "abc");
+    assertThat(medianDelay()).isLessThan(ROUND_TRIP);
+
+    cutOffOtherZone();
+    assertThat(medianDelay()).isGreaterThanOrEqualTo(ROUND_TRIP);
+    assertThat(holdersOf(lastId)).isEqualTo("ab");
+
+    connectAll();
+    assertThat(medianDelay()).isLessThan(ROUND_TRIP);
+    assertThat(holdersOf(lastId)).isEqualTo("ac");
+  }
+
+  /** The first candidate has the most entries. A round trip of 0 is unknown. */
+  @ParameterizedTest
+  @CsvSource({
+    "b, 150, c, 80, 1",
+    "b, 80,  c, 150, 0",
+    "b, 100, c, 80, 0",
+    "b, 9,   c, 1,  0",
+    "b, 150, c, 0,  0",
+    "b, 0,   c, 80, 0",
+    "b, 150, b, 80, 0",
+    "b, 150, a, 1,  0",
+    "'', 150, '', 80, 0",
+  })
+  void aReplicaMovesOnlyToAnotherZoneThatIsClearlyNearer(
+      String zone, long millis, String otherZone, long otherMillis, int chosen) {
+    List<StubPeer> candidates =
+        List.of(
+            new StubPeer(0, new UUID(0, 0), zone, "a", millis),
+            new StubPeer(1, new UUID(0, 1), otherZone, "a", otherMillis));
+    Quorum quorum = new Quorum(1, /* isStrict= */ false, ZoneRule.SYNC);
+
+    assertThat(ReplicaPlacement.choose(candidates, node -> node, quorum))
+        .containsExactly(candidates.get(chosen));
   }
 
   @Test
@@ -213,6 +247,18 @@ class ZoneRuleTest {
 
   private void settle() {
     time.advance(10_000);
+  }
+
+  /** Appends entries one by one, and returns the median wait for a confirmation. */
+  private long medianDelay() {
+    long[] delays = new long[ENTRIES];
+    for (int i = 0; i < ENTRIES; i++) {
+      long start = time.millis();
+      assertThat(outcomeOf(append())).isEmpty();
+      delays[i] = time.millis() - start;
+    }
+    settle();
+    return Arrays.stream(delays).sorted().toArray()[ENTRIES / 2];
   }
 
   private ReplicatedLog<JournalEntry> origin() {
