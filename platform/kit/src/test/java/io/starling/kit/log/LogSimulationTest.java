@@ -40,7 +40,7 @@ class LogSimulationTest {
 
   @Test
   void aLinkThatIsReplacedDuringAConfirmationDoesNotStallIt() throws IOException {
-    new LogSimulation(103).run();
+    new LogSimulation(96).run();
   }
 
   @Test
