@@ -40,7 +40,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -167,32 +166,47 @@ class ClusterTest {
   @Test
   void whoCallsAllTheTimeIsToldThatItsNodeStopsAndNobodyGotTheCall() {
     Node first = start("a", SECRET);
-    Node second = start("b", SECRET, "cluster.join=" + address(first), "limits.drain-timeout=30s");
+    // Calls are refused in the second half of this time.
+    Node second = start("b", SECRET, "cluster.join=" + address(first), "limits.drain-timeout=14s");
+    CompletableFuture<Object> invoked = new CompletableFuture<>();
+    CompletableFuture<Object> answer = new CompletableFuture<>();
     try (WampClient callee = client(first);
         WampClient caller = client(second)) {
-      AtomicInteger calls = new AtomicInteger();
-      callee.register("com.example.add", invocation -> calls.incrementAndGet()).join();
+      callee
+          .register(
+              "com.example.wait",
+              invocation -> {
+                invoked.complete("");
+                return answer.join();
+              })
+          .join();
+      callee.register("com.example.add", invocation -> 5).join();
       await().ignoreExceptions().until(() -> caller.call("com.example.add").join() != null);
-      int before = calls.get();
-      CompletableFuture<WampException> failure =
-          CompletableFuture.supplyAsync(() -> callUntilItFails(caller));
-      await().until(() -> calls.get() > before); // The drain would close an idle session at once.
+      // Without an open call, the drain would close the session in a pause between two calls.
+      var open = caller.call("com.example.wait");
+      invoked.join();
 
       nodes.remove(second);
-      second.drain();
+      CompletableFuture<Void> drained = CompletableFuture.runAsync(second::drain);
+      WampException failure =
+          await().until(() -> failureOfCall(caller), Optional::isPresent).orElseThrow();
+      answer.complete("late");
 
-      assertThat(failure.join().uri()).isEqualTo("wamp.error.unavailable");
-      assertThat(failure.join().kwargs()).containsEntry("dispatched", "no");
+      assertThat(failure.uri()).isEqualTo("wamp.error.unavailable");
+      assertThat(failure.kwargs()).containsEntry("dispatched", "no");
+      assertThat(open.join().value()).isEqualTo("late");
+      drained.join();
+    } finally {
+      answer.complete("");
     }
   }
 
-  private static WampException callUntilItFails(WampClient caller) {
-    while (true) {
-      try {
-        caller.call("com.example.add").join();
-      } catch (CompletionException e) {
-        return (WampException) e.getCause();
-      }
+  private static Optional<WampException> failureOfCall(WampClient caller) {
+    try {
+      caller.call("com.example.add").join();
+      return Optional.empty();
+    } catch (CompletionException e) {
+      return Optional.of((WampException) e.getCause());
     }
   }
 
