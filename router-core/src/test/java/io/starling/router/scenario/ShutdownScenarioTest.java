@@ -235,9 +235,34 @@ class ShutdownScenarioTest extends ScenarioTest {
         """);
   }
 
+  @Test
+  void earlyInTheDrainCallsAreRefusedOnlyAfterAPauseBetweenTwoCalls() {
+    callInFlight("lenient");
+    comeToRest(false);
+    play(
+        """
+        B -> [48, 2, {}, 'com.proc']
+        A <- [68, 2, $reg, {}]
+        A -> [70, 1, {}]
+        B <- [50, 1, {}]
+        A -> [70, 2, {}]
+        B <- [50, 2, {}]
+        """);
+    comeToRest(false);
+    play(
+        """
+        B -> [48, 3, {}, 'com.proc']
+        B <- [8, 48, 3, {}, 'wamp.error.unavailable', ['the router is stopping'], {'dispatched': 'no'}]
+        """);
+  }
+
   private void comeToRest() {
+    comeToRest(true);
+  }
+
+  private void comeToRest(boolean evenInCall) {
     for (SimulatedLoop loop : scenario().cluster().loops()) {
-      loop.loop().comeToRest(true, scenario().cluster().now());
+      loop.loop().comeToRest(evenInCall, scenario().cluster().now());
     }
   }
 
