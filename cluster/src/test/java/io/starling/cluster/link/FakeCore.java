@@ -87,10 +87,10 @@ final class FakeCore implements Core, NodeListener {
       mistakes.add("a message after the end of " + from.name());
     }
     if (message instanceof Published event) {
-      eventCount.incrementAndGet();
       if (remembers) {
         events.add(new Came(loop, from.name(), event.id()));
       }
+      eventCount.incrementAndGet(); // Last, because tests wait for the count and read the events.
     } else {
       calls.add(message.toString());
     }

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -163,6 +164,8 @@ class MemberLinksTest {
         .until(
             () -> node.mesh.members().stream().map(MemberLinksTest::text).sorted().toList(),
             List.of(members)::equals);
+    // The listener is told after the list has changed, in the same task of the cluster's loop.
+    node.standStill(new CountDownLatch(0));
   }
 
   private static String text(ClusterMember member) {

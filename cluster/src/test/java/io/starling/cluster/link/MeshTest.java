@@ -483,8 +483,9 @@ class MeshTest {
         cable.cutAfter(i * 800L);
         b.awaitLinks("a");
         a.awaitLinks("b");
+        RemoteNode before = b.awaitNode("a");
         cable.cut();
-        await().atMost(PATIENCE).until(() -> b.mesh.nodes().isEmpty());
+        await().atMost(PATIENCE).until(() -> b.core.forgotten.contains(before));
       }
       b.awaitLinks("a");
     }
