@@ -57,6 +57,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WampClient implements AutoCloseable {
 
+  /** The event loop enforces the timeouts. This allows for a machine that delays its threads. */
+  private static final Duration CLOSE_GRACE = Duration.ofSeconds(10);
+
   private final ClientCore core;
   private final Duration closeTimeout;
   private final Presence presence;
@@ -323,13 +326,13 @@ public final class WampClient implements AutoCloseable {
   }
 
   /**
-   * Leaves and waits until the client is closed, for a little longer than the drain and close
+   * Leaves and waits until the client is closed, at most 10 seconds longer than the drain and close
    * timeouts. A procedure should call {@link #leave()} instead, or it would wait for itself.
    */
   @Override
   public void close() {
     try {
-      leave().get(closeTimeout.toMillis() + 1000, TimeUnit.MILLISECONDS);
+      leave().get(closeTimeout.plus(CLOSE_GRACE).toMillis(), TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException | TimeoutException e) {

@@ -37,7 +37,9 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -104,6 +106,23 @@ class WampClientTest {
           .hasCauseInstanceOf(AbortException.class)
           .hasMessageContaining("wamp.error.no_such_realm: none such");
       peer.awaitClosed();
+    }
+  }
+
+  @Test
+  void closingOutlastsAStalledThread() throws Exception {
+    AtomicLong stallSeconds = new AtomicLong();
+    Executor stalling =
+        task -> CompletableFuture.delayedExecutor(stallSeconds.get(), SECONDS).execute(task);
+    ClientConfig.Timing usual = ClientConfig.Timing.DEFAULT;
+    ClientConfig.Timing timing =
+        new ClientConfig.Timing(usual.connect(), usual.ping(), Duration.ofMillis(10));
+    try (Joined joined = join(config().executor(stalling).timing(timing).build())) {
+      stallSeconds.set(2);
+
+      joined.client.close();
+
+      assertThat(joined.client.session()).isEmpty();
     }
   }
 
