@@ -384,7 +384,7 @@ class BridgeTest {
 
     root.call("starling.bridge.pause", "b").join();
     await().until(() -> error(here.call("com.price")).equals("wamp.error.no_such_procedure"));
-    assertThat(status(root).get("state")).isEqualTo("paused");
+    await().until(() -> status(root).get("state"), "paused"::equals);
     root.call("bondy.router.bridge.start", "b").join();
 
     await().until(() -> error(here.call("com.price")).startsWith("done"));

@@ -179,7 +179,7 @@ class BridgeBacklogTest {
     root.call("starling.bridge.skip", "large").join();
 
     assertArrives(centre, "com.ok.large", List.of(1L, 2L));
-    assertThat(status("large").get("lost_by_cause").toString()).contains("skipped=1");
+    await(() -> status("large").get("lost_by_cause").toString().contains("skipped=1"));
     awaitAlarm("bridge large in shop");
     root.call("starling.bridge.pause", "large").join();
     awaitState("large", "paused");
@@ -194,7 +194,8 @@ class BridgeBacklogTest {
 
     assertArrives(centre, "com.ok.dead", List.of(1L, 2L));
     assertArrives(plant, "com.letters", List.of(LARGE));
-    assertThat(status("dead").get("out").toString()).contains("dead_letters=1", "lost=0");
+    await(() -> status("dead").get("out").toString().contains("dead_letters=1"));
+    assertThat(status("dead").get("out").toString()).contains("lost=0");
   }
 
   private static void pause(String name) {
