@@ -256,6 +256,7 @@ class ToolServersTest {
 
   @Test
   void aServerThatIsAwayIsToldOfAndComesBack() throws IOException {
+    patiently().until(() -> measured("up", "safe") == 1);
     relay.cut();
 
     patiently().until(() -> warnings().contains("agents.servers.weather cannot be called"));
