@@ -63,7 +63,7 @@ def test_a_message_that_cannot_move_aside_does_not_use_up_the_delivery_limit(sho
     load(shop, 'strict', **{'in': [{'queue': 'strict', 'topic': 'durable.strict'}]})
 
     for _ in range(3):
-        shop.await_status('strict', problem='cannot move to strict.dead: ACCESS_REFUSED')
+        shop.await_status('strict', problem='cannot be moved to the queue strict.dead: ACCESS_REFUSED')
         pause(shop, 'strict')
         until(lambda: channel.queue_declare('strict', passive=True).method.consumer_count == 0, 'no consumer')
         shop.call('rabbitmq.resume', 'strict')

@@ -70,7 +70,7 @@ def faults(broker: Broker, total: int, restart: Callable[[], None]) -> Iterator[
         _enqueue(broker, phases[1])
         broker.control('set_vm_memory_high_watermark', '0.000001')
         other.publish('durable.trial.out', list(phases[1]))
-        other.await_status('trial', state='blocked', problem='RabbitMQ blocks publishers: low on memory')
+        other.await_status('trial', state='blocked', problem='RabbitMQ is blocking publishers: low on memory')
         other.stored('durable.trial.in', phases[1][-1])
         broker.control('set_vm_memory_high_watermark', '0.6')
         other.await_status('trial', pending=0, problem=None)

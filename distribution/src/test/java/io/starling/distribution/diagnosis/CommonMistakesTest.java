@@ -46,7 +46,7 @@ class CommonMistakesTest {
           """
           topics: [{uri: a.b}]                                   | 0 | ok
           topics: [{uri: a.b, direction: OUT}]                   | 0 | ok
-          topics: [{uri: a., match: prefix, as: site.a}]         | 0 | a.x becomes site.ax
+          topics: [{uri: a., match: prefix, as: site.a}]         | 0 | a.x would be renamed to site.ax
           topics: [{uri: a.*}]                                   | 2 | (line 4): 'a.*' matches only
           topics: [{uri: a.}]                                    | 2 | add match: prefix
           topics: [{uri: a}], authid: u, password: {file: here}  | 2 | {"secret": "NAME"}

@@ -109,7 +109,7 @@ class RealmDocumentsTest {
     assertThat(run("export", "hidden", "--secrets")).contains("s3cret");
 
     assertThat(run("api", "delete", "hidden")).startsWith("0 ");
-    assertThat(run("apply", file(export))).startsWith("1 ").contains("export with --secrets");
+    assertThat(run("apply", file(export))).startsWith("1 ").contains("export again with --secrets");
   }
 
   @Test

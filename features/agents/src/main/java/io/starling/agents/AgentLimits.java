@@ -51,7 +51,9 @@ record AgentLimits(AgentSettings settings, AgentTraffic traffic, FairMemory watc
     if (Json.write(capabilities).getBytes(StandardCharsets.UTF_8).length > most) {
       traffic.reached("capabilities_size");
       throw RpcException.invalid(
-          "capabilities: longer than " + most + " bytes (agents.capabilities-size)");
+          "the client's capabilities are larger than "
+              + most
+              + " bytes (agents.capabilities-size)");
     }
   }
 }

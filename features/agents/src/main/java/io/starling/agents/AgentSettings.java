@@ -70,8 +70,8 @@ public record AgentSettings(
             max = "64GiB",
             zero = "an eighth of the heap",
             doc =
-                "Memory for the URIs of watched resources. One client can use at most"
-                    + " half of the memory that other clients leave free.")
+                "Memory for the URIs of watched resources. One client can use at most half of the"
+                    + " memory that other clients leave free.")
         ByteSize watchedSize,
     @Key(
             fallback = "64MiB",

@@ -136,7 +136,8 @@ final class WithSessions {
     String id = agentRequest.headers().get(SESSION);
     if (id == null) {
       throw RpcException.malformed(
-          RpcException.INVALID_REQUEST, SESSION + " is missing: begin with initialize");
+          RpcException.INVALID_REQUEST,
+          "the header " + SESSION + " is missing: send an initialize request first");
     }
     AgentSession session = sessions.find(id);
     if (session == null || !session.owner.isSameUser(AgentSession.Owner.of(agentRequest))) {

@@ -17,8 +17,8 @@ public record ConnectorSettings(
             max = "16GiB",
             zero = "a sixteenth of the heap",
             doc =
-                "Memory for one realm's connector documents. All realms together get three times as"
-                    + " much.")
+                "Memory for one realm's connector documents. The limit for all realms together is"
+                    + " three times this size.")
         long sizePerRealm) {
 
   private static final int REALMS_AT_LIMIT = 3;

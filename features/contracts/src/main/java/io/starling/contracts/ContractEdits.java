@@ -165,7 +165,9 @@ record ContractEdits(
       if (size > ContractSchemas.SIZE_MAX) {
         throw new AdminException(
             "limit_exceeded",
-            "the schemas of the realm's contracts exceed " + ContractSchemas.SIZE_MAX + " values");
+            "the realm's contracts are too large: their schemas exceed "
+                + ContractSchemas.SIZE_MAX
+                + " values in total");
       }
       for (Entry entry : entries(document.content())) {
         Entry key = new Entry(entry.isTopic, TopicTemplate.of(entry.uri).wildcard());

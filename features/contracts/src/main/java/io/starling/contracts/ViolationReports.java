@@ -105,7 +105,8 @@ record ViolationReports(ContractValidator validator, Function<String, NodeAnswer
   private static String text(Map<String, Object> row) {
     return String.format(
         Locale.ROOT,
-        "%s has violated the contract %s (%s; %s: %s). The latest problem: %s",
+        "%s has violated the contract %s (invalid part: %s; messages %s: %s). The latest problem:"
+            + " %s",
         row.get("sender"),
         row.get("contract"),
         row.get("part"),

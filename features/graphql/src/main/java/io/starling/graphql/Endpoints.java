@@ -110,9 +110,9 @@ final class Endpoints implements DocumentHandler<SchemaKind.Stored> {
             throw new IllegalArgumentException(
                 "the realm's schemas would need "
                     + (own + more)
-                    + " bytes of memory, but its share is "
+                    + " bytes of memory, but the realm's share is "
                     + Math.max(0, share)
-                    + "; delete a schema, or give the node a larger heap");
+                    + " bytes; delete a schema, or give the node a larger heap");
           }
         });
   }

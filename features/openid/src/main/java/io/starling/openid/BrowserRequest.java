@@ -36,7 +36,7 @@ record BrowserRequest(
           .parameters()
           .forEach((name, values) -> query.put(name, single(name, values)));
     } catch (IllegalArgumentException malformed) {
-      throw ApiError.invalid("the query has a malformed escape");
+      throw ApiError.invalid("the query has a malformed percent escape");
     }
     return new BrowserRequest(exchange, provider, exchange.origin(), query);
   }

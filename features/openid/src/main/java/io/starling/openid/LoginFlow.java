@@ -172,7 +172,8 @@ record LoginFlow(LoginValidity validity, BrowserLogins logins, LoginSecret secre
       throw new ApiError(
           403,
           "no_authmethod",
-          "the realm needs 'cookie' in its authmethods, and a cookie source for all users");
+          "the realm needs 'cookie' in its authmethods, and a source that allows the method cookie"
+              + " for all users");
     }
     return realm;
   }

@@ -160,13 +160,15 @@ final class OpenIdFeature implements Feature, DocumentHandler<ProviderSettings> 
         edit.warn(
             "logins are refused until "
                 + realm.uri()
-                + " has 'cookie' in its authmethods, and a cookie source for all users");
+                + " has 'cookie' in its authmethods, and a source that allows the method cookie for"
+                + " all users");
       }
       ProviderSettings provider = edit.document().content();
       provider.groups(List.copyOf(provider.issuer().groups().keySet())).stream()
           .filter(group -> realm.effectiveGroup(group) == null)
           .forEach(
-              group -> edit.warn(realm.uri() + " has no group " + group + ", so it is ignored"));
+              group ->
+                  edit.warn(realm.uri() + " has no group " + group + ", so that group is ignored"));
     }
   }
 

@@ -185,7 +185,9 @@ final class ProviderReader {
     }
     if (!text.isEmpty()) {
       fault(
-          key, "expected an https URL without a user, * or #; http is allowed only for localhost");
+          key,
+          "expected an https URL that contains no user name, '*' or '#'; http is allowed only for"
+              + " localhost");
     }
     return INVALID_URL;
   }

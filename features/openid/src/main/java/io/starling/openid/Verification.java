@@ -60,7 +60,10 @@ record Verification(BrowserLogins logins, SessionPool sessions, InstantSource cl
       throw notLoggedIn();
     }
     if (maxAge != null && !login.isAuthenticatedSince(clock.instant().minus(maxAge))) {
-      throw new ApiError(401, "recent_login_required", "log in again, with login?max_age=0");
+      throw new ApiError(
+          401,
+          "recent_login_required",
+          "this request needs a more recent login; log in again with login?max_age=0");
     }
     return login;
   }

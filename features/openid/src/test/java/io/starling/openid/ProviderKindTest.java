@@ -24,9 +24,9 @@ class ProviderKindTest {
       delimiter = '|',
       textBlock =
           """
-          return_urls: ["https://*.example.org/"] | without a user, * or #
+          return_urls: ["https://*.example.org/"] | contains no user name, '*' or '#'
           return_urls: ["http://app.example.org/"] | only for localhost
-          client_secret: hunter2 | define secrets.NAME
+          client_secret: hunter2 | set secrets.NAME.file
           scopes: [email] | includes openid
           algorithms: [HS256] | allowed: ES256
           authid_claim: email | name_claim

@@ -71,11 +71,12 @@ final class PolicyAlarms {
   }
 
   private static String unservedText(String subject) {
-    return "calls under the call policy "
-        + subject
-        + " were shed, or timed out while waiting for a callee, in the last "
+    return "in the last "
         + UNSERVED_TIME.toMinutes()
-        + " minutes: find their procedures with `starling why dropped`, and start more callees";
+        + " minutes, calls under the call policy "
+        + subject
+        + " were shed, or timed out while waiting for a callee. Find their procedures with"
+        + " `starling why dropped`, and start more callees";
   }
 
   Map<String, String> ejectedCallees() {
@@ -90,7 +91,7 @@ final class PolicyAlarms {
                 + " has ejected session "
                 + sessions.getFirst()
                 + (sessions.size() == 1 ? "" : " and " + (sessions.size() - 1) + " more")
-                + " for failing calls: repair or restart the service");
+                + " because calls to it kept failing: repair or restart the service");
       }
     }
     return alarms;

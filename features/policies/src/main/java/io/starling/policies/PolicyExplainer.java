@@ -95,7 +95,7 @@ record PolicyExplainer(CallPolicies policies, SecurityDirectory directory) imple
 
   private static Set<Integer> routed(
       Split split, Split.Route route, String caller, List<String> notes) {
-    notes.add("a route sends " + caller + " to " + split.label() + "=" + route.to());
+    notes.add("a route sends the calls of " + caller + " to " + split.label() + "=" + route.to());
     return Set.of(split.variants().indexOf(route.to()));
   }
 

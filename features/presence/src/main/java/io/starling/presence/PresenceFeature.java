@@ -79,8 +79,8 @@ final class PresenceFeature implements Feature {
                 other ->
                     String.format(
                             Locale.ROOT,
-                            "%s has no memory for some presence members of %s, so its watchers miss"
-                                + " them;",
+                            "node %s has no memory for some presence members from node %s, so its"
+                                + " watchers do not see those members;",
                             node.name(),
                             other)
                         + " give all nodes the same limits.memory-budget, or raise it"));

@@ -58,7 +58,11 @@ final class DeadLetterQueue {
     } catch (AmqpException e) {
       disconnect();
       throw new AmqpException(
-          "a message violates its contract, and cannot move to " + name + ": " + e.reason(), false);
+          "a message violates its contract, and cannot be moved to the queue "
+              + name
+              + ": "
+              + e.reason(),
+          false);
     }
   }
 
@@ -91,11 +95,12 @@ final class DeadLetterQueue {
         case AmqpEvent.Confirmed it when it.isAccepted() -> {
           return;
         }
-        case AmqpEvent.Confirmed _ -> throw new AmqpException("the queue refuses it", false);
+        case AmqpEvent.Confirmed _ ->
+            throw new AmqpException("the queue refused the message", false);
         case AmqpEvent.Returned _ when !message.routingKey().isEmpty() ->
             throw new AmqpException("the queue was deleted", false);
         case AmqpEvent.Closed(AmqpException cause) -> throw cause;
-        case null -> throw new AmqpException("RabbitMQ does not confirm it", false);
+        case null -> throw new AmqpException("RabbitMQ did not confirm the message", false);
         case AmqpEvent.Returned _, AmqpEvent.Blocked _, AmqpEvent.Delivered _ -> {}
       }
     }

@@ -68,7 +68,7 @@ final class EventMaker {
     facts.put("body", needsBody ? decode(message.body(), memory) : null);
     Context context = new Context(Map.of("message", facts), memory);
     if (!(mapping.topic().valueIn(context) instanceof String topic)) {
-      throw new ExpressionException("topic has to be a string");
+      throw new ExpressionException("topic must be a string");
     }
     return new IngressEvent(
         Uri.of(topic),
@@ -101,10 +101,10 @@ final class EventMaker {
       return body.length == 0 ? Payload.EMPTY : json.argument(body);
     }
     if (!(valueOr(mapping.args(), List.of(), context) instanceof List<?> args)) {
-      throw new ExpressionException("args has to be a list");
+      throw new ExpressionException("args must be a list");
     }
     if (!(valueOr(mapping.kwargs(), Map.of(), context) instanceof Map<?, ?> named)) {
-      throw new ExpressionException("kwargs has to be an object");
+      throw new ExpressionException("kwargs must be an object");
     }
     Map<String, @Nullable Object> kwargs = new LinkedHashMap<>();
     named.forEach((name, value) -> kwargs.put(String.valueOf(name), value));

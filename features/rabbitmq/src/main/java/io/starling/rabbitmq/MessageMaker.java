@@ -157,12 +157,12 @@ final class MessageMaker {
     if (value instanceof Long number && number >= 0 && number <= max) {
       return number;
     }
-    throw new ExpressionException(name + " has to be a whole number from 0 to " + max);
+    throw new ExpressionException(name + " must be a whole number from 0 to " + max);
   }
 
   private static String shortString(String name, @Nullable Object value) {
     if (!(value instanceof String || value instanceof Long)) {
-      throw new ExpressionException(name + " has to be a string or a whole number");
+      throw new ExpressionException(name + " must be a string or a whole number");
     }
     String text = value.toString();
     if (text.getBytes(UTF_8).length > RuleReader.SHORT_STRING_MAX) {
@@ -195,7 +195,8 @@ final class MessageMaker {
       case byte[] bytes when template.encoding() == Rule.Encoding.BINARY -> bytes;
       case null, default -> {
         if (template.encoding() != Rule.Encoding.JSON) {
-          throw new ExpressionException("the body has to be one string, or use encoding: json");
+          throw new ExpressionException(
+              "the body must be one string; for other values, set encoding: json");
         }
         yield json.write(value);
       }

@@ -13,7 +13,7 @@ final class RabbitLosses {
   static final LossCause BUFFER_FULL =
       LossCause.live(
           "buffer_full",
-          "more events waited than rabbitmq.buffer or the realm's memory budget allows",
+          "the waiting events exceeded rabbitmq.buffer or the realm's memory budget",
           USE_DURABLE);
   static final LossCause STOPPED =
       LossCause.live("stopped", "the rule was stopping, restarting or moving", USE_DURABLE);

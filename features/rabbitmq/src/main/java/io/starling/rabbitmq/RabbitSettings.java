@@ -22,8 +22,9 @@ public record RabbitSettings(
             min = "64KiB",
             max = "1GiB",
             doc =
-                "Memory for the waiting messages of each entry of a rule. Further live events are"
-                    + " lost. Durable events and RabbitMQ's messages wait where they are.")
+                "Memory for the waiting messages of each entry of a rule. When it is full, new live"
+                    + " events are lost. Durable events wait in their history, and incoming"
+                    + " messages wait in their RabbitMQ queue.")
         ByteSize buffer) {
 
   /** Copies the collections. */

@@ -156,7 +156,7 @@ final class Receiver extends Link {
   private boolean awaitRoom() throws InterruptedException {
     Uri topic = progress.refusedTopic();
     while (topic != null && !isStopping() && !rule.router().hasRoomFor(rule.realm(), topic)) {
-      refusal = refusalOf(topic, WampUris.UNAVAILABLE) + "; see the alarms";
+      refusal = refusalOf(topic, WampUris.UNAVAILABLE) + "; see 'starling alarm list'";
       connected();
       park(ROOM_CHECK_NANOS);
     }
@@ -229,7 +229,9 @@ final class Receiver extends Link {
       LOG.atWarn()
           .addKeyValue("rule", rule.subject().name())
           .addKeyValue("queue", entry.queue())
-          .log("the queue exists with other arguments; it keeps its type and dead-letter settings");
+          .log(
+              "the queue already exists with different arguments, so its type and dead-letter"
+                  + " settings are left unchanged");
     }
     for (Rule.Binding binding : declaration.bindings()) {
       channel.bind(entry.queue(), binding.exchange(), binding.routingKey());
@@ -355,7 +357,7 @@ final class Receiver extends Link {
         } else if (error != null && PERMANENT.contains(error)) {
           outcome = new Pending.Unfit(pending.delivery(), refusalOf(topic, error));
         } else if (error != null) {
-          refusal = refusalOf(topic, error) + "; see the alarms";
+          refusal = refusalOf(topic, error) + "; see 'starling alarm list'";
           progress.setRefusedTopic(topic);
           break;
         }
@@ -385,7 +387,7 @@ final class Receiver extends Link {
   }
 
   private static String refusalOf(Uri topic, Uri error) {
-    return "the router refuses " + topic + " with " + error;
+    return "the router refuses publications to " + topic + " with " + error;
   }
 
   /** Counts a delivery that needs no further attempt, and returns whether to acknowledge it. */
@@ -409,7 +411,9 @@ final class Receiver extends Link {
               "a message of queue " + entry.queue() + " was rejected: " + reason);
       case Pending.Moved(var _, String reason) ->
           rule.lost(
-              RabbitLosses.REJECTED, 1, "a message moved to " + deadLetters.name() + ": " + reason);
+              RabbitLosses.REJECTED,
+              1,
+              "a message was moved to the queue " + deadLetters.name() + ": " + reason);
     }
     if (offset != null) {
       progress.moveTo(positionAfter(offset, outcome.delivery()));

@@ -110,7 +110,11 @@ final class RuleJob implements Job {
   /** Returns why entries do not work; null if all work, or are connecting for the first time. */
   @Nullable String problem() {
     if (links.isEmpty()) {
-      return "node " + context.node().name() + " has no rabbitmq.connections." + rule.connection();
+      return "node "
+          + context.node().name()
+          + " has no rabbitmq.connections."
+          + rule.connection()
+          + " in its configuration";
     }
     List<String> problems = links.stream().map(Link::problem).filter(Objects::nonNull).toList();
     return problems.isEmpty() ? null : String.join("; ", problems);

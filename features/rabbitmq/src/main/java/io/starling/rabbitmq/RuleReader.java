@@ -214,7 +214,7 @@ final class RuleReader {
       return "cannot be an expression";
     }
     if (!path.getFirst().equals(root)) {
-      return path.getFirst() + " is not known; paths here begin with " + root;
+      return path.getFirst() + " is not known; an expression here must begin with " + root;
     }
     return path.size() < 2 || facts.contains(path.get(1))
         ? null

@@ -270,7 +270,9 @@ final class Rules implements DocumentHandler<Rule> {
       if (entry.deadLetter() != null
           && !DurableHistories.isDurable(realm, MatchPolicy.EXACT, entry.deadLetter().text())) {
         edit.warn(
-            "dead_letter: " + entry.deadLetter() + " is unused until it has a durable history");
+            "dead_letter: "
+                + entry.deadLetter()
+                + " is not used until that topic has a durable history");
       }
     }
   }

@@ -163,7 +163,7 @@ final class Sender extends Link {
     Outbox.Blocker<Item> first = outbox.blocker();
     String alarm = blockedByBroker;
     if (alarm != null) {
-      return "RabbitMQ blocks publishers: " + broker.withoutSecrets(alarm);
+      return "RabbitMQ is blocking publishers: " + broker.withoutSecrets(alarm);
     }
     if (first != null) {
       return first.problem();
@@ -308,7 +308,9 @@ final class Sender extends Link {
     if (entry.exchange().isEmpty()) { // It routes to one queue, so a retry duplicates nothing.
       retry(item, reason, BACKOFF);
     } else {
-      String duplicates = ". Each retry gives the exchange's other queues a duplicate; see on_nack";
+      String duplicates =
+          ". Each retry sends a duplicate to the exchange's other queues; see the rule's on_nack"
+              + " setting";
       retry(item, reason + duplicates, NACK_BACKOFF);
     }
   }
@@ -319,7 +321,7 @@ final class Sender extends Link {
     if (topic != null) {
       String obstacle = deadLetter(item.message().event(), topic, reason);
       if (obstacle != null) {
-        retry(item, reason + ", and dead_letter " + topic + " " + obstacle, BACKOFF);
+        retry(item, reason + ", and the dead-letter topic " + topic + " " + obstacle, BACKOFF);
         return;
       }
       rule.counts().deadLetters.increment();
@@ -353,7 +355,7 @@ final class Sender extends Link {
         PublishOptions.DEFAULT.withReceivers(event.receivers()).withAttributes(why);
     Uri refusal =
         rule.publish(0, List.of(new IngressEvent(topic, event.payload(), options))).getFirst();
-    return refusal == null ? null : "refuses it with " + refusal;
+    return refusal == null ? null : "refuses the event with " + refusal;
   }
 
   private void retry(Entry<Item> item, String reason, Backoff pauses) {

@@ -87,7 +87,7 @@ class SenderTest {
 
     assertThat(got.take().body()).isEqualTo("3");
     assertThat(status("resent")).isEqualTo("2");
-    assertThat(status("problem").toString()).contains("other queues a duplicate");
+    assertThat(status("problem").toString()).contains("a duplicate to the exchange's other queues");
   }
 
   @Test

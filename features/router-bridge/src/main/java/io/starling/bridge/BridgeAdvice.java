@@ -76,6 +76,8 @@ final class BridgeAdvice {
         .ifPresent(
             topic ->
                 warnings.add(
-                    "dead_letter: " + topic + " is unused until it has a durable history"));
+                    "dead_letter: "
+                        + topic
+                        + " is not used until that topic has a durable history"));
   }
 }

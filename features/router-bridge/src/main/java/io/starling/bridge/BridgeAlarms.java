@@ -17,9 +17,9 @@ final class BridgeAlarms {
 
   private static final String CLONE_ADVICE =
       " has found another site with the same realm id, probably cloned from the same disk image."
-          + " Events between the two can be dropped as loops. To fix this, run 'starling export' on"
-          + " one of the two sites, and restart it with an empty data directory. Then run 'starling"
-          + " apply', and load its bridges again";
+          + " Events between the two sites can be mistaken for loops and dropped. To fix this, run"
+          + " 'starling export' on one of the two sites, and restart that site with an empty data"
+          + " directory. Then run 'starling apply' there, and load its bridges again";
 
   private final Bridges bridges;
 

@@ -11,7 +11,7 @@ final class BridgeLosses {
   static final LossCause DISCONNECTED =
       LossCause.live("disconnected", "the bridge was down", USE_DURABLE);
   static final LossCause BACKLOG_FULL =
-      LossCause.live("backlog_full", "more events waited than bridges.backlog allows", USE_DURABLE);
+      LossCause.live("backlog_full", "the waiting events exceeded bridges.backlog", USE_DURABLE);
   static final LossCause REFUSED =
       LossCause.live(
           "refused",
@@ -29,11 +29,14 @@ final class BridgeLosses {
           "publish only values that MessagePack can represent");
   static final LossCause HOP_LIMIT =
       LossCause.live(
-          "hop_limit", "the event had crossed eight bridges", "shorten the chain of bridges");
+          "hop_limit",
+          "the event had already crossed eight bridges, which is the limit",
+          "shorten the chain of bridges");
   static final LossCause UNDELIVERABLE =
       LossCause.durable(
           "undeliverable",
-          "a durable event cannot be encoded, or had crossed eight bridges",
+          "a durable event could not be encoded, or had already crossed the maximum of eight"
+              + " bridges",
           "see last_loss in starling bridge status --json, and set dead_letter");
   static final LossCause SKIPPED =
       LossCause.durable(

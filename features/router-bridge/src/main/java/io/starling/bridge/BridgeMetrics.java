@@ -20,13 +20,14 @@ final class BridgeMetrics {
   private static final Metric UP =
       ALL.gauge("up", "1 if a bridge that this node owns is open, otherwise 0.", SPAN);
   private static final BacklogMetrics BACKLOG =
-      BacklogMetrics.declare(ALL, "Local durable events that have not crossed yet.", SPAN);
+      BacklogMetrics.declare(ALL, "Local durable events that have not been forwarded yet.", SPAN);
   private static final Metric IN_FLIGHT =
       ALL.gauge("in.flight", "Events that were sent and are not acknowledged yet.", SPAN);
   private static final Metric EVENTS =
       ALL.counterWithAlias("events", "Events forwarded by the bridge.", WAY);
   private static final Metric EVENTS_LOST =
-      ALL.counterWithAlias("events.lost", "Events that did not cross, for any cause.", WAY);
+      ALL.counterWithAlias(
+          "events.lost", "Events that the bridge did not forward, for any reason.", WAY);
   private static final Metric DEAD_LETTERS =
       ALL.counter(
           "dead.letters", "Durable events that the bridge published to a dead-letter topic.", WAY);

@@ -61,7 +61,10 @@ final class ShareReader {
       String example = uri + (endsAtComponent(uri) ? "x" : ".x");
       findings.warn(
           fields.pointer("as"),
-          example + " becomes " + names.rename(example) + "; end both 'uri' and 'as' with a dot");
+          example
+              + " would be renamed to "
+              + names.rename(example)
+              + "; end both 'uri' and 'as' with a dot");
     }
     return names;
   }

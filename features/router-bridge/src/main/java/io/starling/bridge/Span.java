@@ -210,8 +210,8 @@ final class Span {
         inner.backlog().settle();
         if (memory.mustYield()) {
           disconnected(
-              "the bridge has forwarded no durable event for a long time, and other backlogs need"
-                  + " its memory");
+              "disconnected to free memory for other backlogs, because the bridge has forwarded no"
+                  + " durable event for a long time");
           return;
         }
         ledger.sampleRate();
@@ -257,7 +257,7 @@ final class Span {
       if (share.direction().isIn()) {
         Way way = new Way(there, here, names.reversed(), ledger.in());
         all.add(
-            "topic " + names.to() + " of the other side",
+            "topic " + names.to() + " on the remote router",
             isDurable,
             () -> events(way, share, Direction.IN, here));
       }
@@ -266,7 +266,7 @@ final class Span {
       Names names = share.names();
       if (share.direction().isOut()) {
         Way way = new Way(there, here, names.reversed(), ledger.in());
-        all.add("procedure " + names.to() + " on the other side", false, () -> calls(way));
+        all.add("procedure " + names.to() + " on the remote router", false, () -> calls(way));
       }
       if (share.direction().isIn()) {
         Way way = new Way(here, there, names, ledger.out());
@@ -277,7 +277,7 @@ final class Span {
 
   /** Returns a suffix that attributes a refusal to the user of {@code run_as}, if there is one. */
   private String asLocalUser() {
-    return shared.runAs().map(user -> " (local user " + user + ", run_as)").orElse("");
+    return shared.runAs().map(user -> " (as the local run_as user " + user + ")").orElse("");
   }
 
   private Crossing events(Way way, Share share, Direction direction, End here) {
@@ -327,7 +327,7 @@ final class Span {
     LOG.atInfo()
         .addKeyValue("bridge", bridge.name())
         .addKeyValue("realm", shared.realm())
-        .log("a bridge is open");
+        .log("a bridge is connected");
   }
 
   private void disconnected(String failure) {

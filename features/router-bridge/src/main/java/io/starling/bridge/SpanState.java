@@ -33,7 +33,8 @@ record SpanState(
       case OPEN ->
           refused().entrySet().stream()
               .map(each -> each.getKey() + ": " + each.getValue())
-              .collect(Collectors.joining("; ", "has refused entries: ", ""));
+              .collect(
+                  Collectors.joining("; ", "has topics or procedures that were refused: ", ""));
     };
   }
 

@@ -31,7 +31,7 @@ class BridgeReaderTest {
     assertThat(new BridgeKind().check(SOUND.replace("org.", "org.plant7")))
         .singleElement()
         .asString()
-        .contains("com.x becomes org.plant7x");
+        .contains("com.x would be renamed to org.plant7x");
   }
 
   @Test

@@ -30,7 +30,7 @@ public record TelemetrySettings(
   public TelemetrySettings {
     headers = Map.copyOf(headers);
     if (otlp != null && !otlp.matches("https?://[^/\\s?#]+(/[^\\s?#]*)?")) {
-      throw ConfigException.of("otlp", "has to be an address such as http://127.0.0.1:4318");
+      throw ConfigException.of("otlp", "must be a URL such as http://127.0.0.1:4318");
     }
   }
 }

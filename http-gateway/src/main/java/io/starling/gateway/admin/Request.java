@@ -68,7 +68,7 @@ record Request(
           exchange.origin(),
           exchange.headers().get(HttpHeaderNames.ACCEPT, "").contains("text/event-stream"));
     } catch (IllegalArgumentException malformed) {
-      throw ApiError.invalid("the target has a malformed escape");
+      throw ApiError.invalid("the URL has a malformed percent escape");
     }
   }
 
@@ -89,7 +89,7 @@ record Request(
   private byte[] jsonBody() {
     byte[] octets = body.octets();
     if (octets.length > 0 && !mediaType.equals("application/json")) {
-      throw new ApiError(415, "unsupported_media_type", "the body has to be application/json");
+      throw new ApiError(415, "unsupported_media_type", "the body must be application/json");
     }
     return octets;
   }

@@ -173,7 +173,8 @@ final class ApiRequest {
                 ended(refused);
               } else if (!login.accepts(session)) {
                 ended(
-                    new ApiError(401, "authentication_required", "log in at this API's provider"));
+                    new ApiError(
+                        401, "authentication_required", "log in with this API's OpenID provider"));
               } else {
                 this.session = session;
                 answerAtOnce();
@@ -320,7 +321,7 @@ final class ApiRequest {
       throw new ApiError(
           415,
           "unsupported_media_type",
-          "the body has to be " + String.join(" or ", endpoint.media().accepts()));
+          "the body must be " + String.join(" or ", endpoint.media().accepts()));
     }
     byte[] octets =
         ContentCodings.unpacked(

@@ -42,7 +42,7 @@ final class Arguments {
     if (expression.valueIn(context) instanceof String text && !text.isEmpty()) {
       return Uri.of(text);
     }
-    throw new ExpressionException("the URI of the procedure or topic has to be a string");
+    throw new ExpressionException("the URI of the procedure or topic must be a string");
   }
 
   static Payload payload(Endpoint.Arguments arguments, Context context) {
@@ -103,7 +103,7 @@ final class Arguments {
     throw new ExpressionException(
         "options."
             + name
-            + " has to be a list of "
+            + " must be a list of "
             + (type.equals(Long.class) ? "numbers" : "texts"));
   }
 
@@ -112,7 +112,7 @@ final class Arguments {
     if (timeout instanceof Number number && number.longValue() >= 0) {
       return number.longValue();
     }
-    throw new ExpressionException("timeout has to be a number of milliseconds, without quotes");
+    throw new ExpressionException("timeout must be a number of milliseconds, without quotes");
   }
 
   /** Returns how often a call is made again; what is no number is none, as in Bondy. */
@@ -124,7 +124,7 @@ final class Arguments {
     return switch (options.get(name)) {
       case null -> otherwise;
       case Boolean flag -> flag;
-      default -> throw new ExpressionException("options." + name + " has to be true or false");
+      default -> throw new ExpressionException("options." + name + " must be true or false");
     };
   }
 
@@ -144,7 +144,7 @@ final class Arguments {
       case null -> List.of();
       case String text when text.isEmpty() -> List.of();
       case List<?> list -> list;
-      default -> throw new ExpressionException("args has to be a list");
+      default -> throw new ExpressionException("args must be a list");
     };
   }
 
@@ -153,7 +153,7 @@ final class Arguments {
       case null -> Map.of();
       case String text when text.isEmpty() -> Map.of();
       case Map<?, ?> map -> named(map);
-      default -> throw new ExpressionException(name + " has to be an object");
+      default -> throw new ExpressionException(name + " must be an object");
     };
   }
 

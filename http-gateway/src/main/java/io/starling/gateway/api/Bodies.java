@@ -130,7 +130,7 @@ final class Bodies {
     try {
       return fields(PercentDecoder.parameters(text));
     } catch (IllegalArgumentException malformed) {
-      throw ApiError.invalid("the form has a malformed escape, or is not UTF-8");
+      throw ApiError.invalid("the form has a malformed percent escape, or is not UTF-8");
     }
   }
 

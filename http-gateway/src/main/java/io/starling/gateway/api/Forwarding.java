@@ -143,7 +143,7 @@ final class Forwarding {
       }
     }
     throw new ExpressionException(
-        "http_method has to be an HTTP method such as GET or POST, and not CONNECT");
+        "http_method must be an HTTP method such as GET or POST; CONNECT is not allowed");
   }
 
   static Duration millis(Expression said, Context context) {
@@ -151,7 +151,7 @@ final class Forwarding {
       return Duration.ofMillis(number.longValue());
     }
     throw new ExpressionException(
-        "timeouts, delays and retry counts have to be numbers of at least 0");
+        "timeouts, delays and retry counts must be numbers of at least 0");
   }
 
   /** Returns a body that a specification says, and has the headers fit it. */

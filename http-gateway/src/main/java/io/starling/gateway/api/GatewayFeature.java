@@ -115,7 +115,9 @@ public final class GatewayFeature implements Feature {
       } else if (root == null) {
         root = directory(files);
       } else {
-        throw new FeatureException("gateway.files: a listener has two directories at /");
+        throw new FeatureException(
+            "gateway.files: two directories have the path / on the same listener; change the path"
+                + " of one");
       }
     }
     gateway.addTo(routes, root);

@@ -304,7 +304,9 @@ public final class HttpGateway implements AutoCloseable {
     }
     if (exchange.bodyLength() > operation.bodyMax()) {
       throw new ApiError(
-          413, "payload_size_exceeded", "the body is longer than " + operation.bodyMax());
+          413,
+          "payload_size_exceeded",
+          "the body is longer than " + operation.bodyMax() + " bytes");
     }
     if (operation.action() instanceof Action.Token token) {
       new TokenRequest(services, plain, endpoint.realm(), token).begin();

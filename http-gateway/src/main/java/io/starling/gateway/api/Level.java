@@ -110,7 +110,7 @@ final class Level {
         own.addAll(defined.values());
         merged.put(group, new Layered<>(defined, definitions.getOrDefault(group, Map.of())));
       } else if (said != null) {
-        findings.fault(place, "has to be an object");
+        findings.fault(place, "must be an object");
       }
     }
     Level level = new Level(merged, findings, memory);
@@ -197,7 +197,7 @@ final class Level {
           });
       return new StatusCodes(map);
     }
-    findings.fault("/" + STATUS_CODES, "has to map error URIs to constant HTTP status codes");
+    findings.fault("/" + STATUS_CODES, "must map error URIs to constant HTTP status codes");
     return new StatusCodes(Map.of());
   }
 

@@ -72,7 +72,7 @@ final class OperationReader {
         && number.longValue() > 0) {
       return number.longValue();
     }
-    findings.fault(operation.pointer("body_max_bytes"), "has to be a positive number");
+    findings.fault(operation.pointer("body_max_bytes"), "must be a positive number");
     return 0;
   }
 

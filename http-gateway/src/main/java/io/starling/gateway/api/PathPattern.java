@@ -75,7 +75,8 @@ record PathPattern(List<String> segments, List<String> names, boolean isOpen) {
       if (segment.startsWith(":")) {
         String name = segment.substring(1);
         if (name.isEmpty() || names.contains(name)) {
-          throw new IllegalArgumentException("needs a distinct name for each ':name'");
+          throw new IllegalArgumentException(
+              "needs a unique name for each path parameter, such as ':id'");
         }
         names.add(name);
         segments.add(ANY);

@@ -95,7 +95,7 @@ final class SpecificationReader {
    */
   @Nullable Specification read(@Nullable Object value, String pointer) {
     if (!(value instanceof Map<?, ?> object)) {
-      findings.fault(pointer, "has to be an object with id, realm_uri and versions");
+      findings.fault(pointer, "must be an object with id, realm_uri and versions");
       return null;
     }
     reached = pointer;
@@ -180,7 +180,7 @@ final class SpecificationReader {
       // As one with other characters.
     }
     findings.fault(
-        api.pointer("host"), "has to be _ for all hosts, or a name such as [www.]example.com");
+        api.pointer("host"), "must be '_' for all hosts, or a host name such as [www.]example.com");
     return List.of();
   }
 
@@ -188,7 +188,7 @@ final class SpecificationReader {
 
   private void versions(@Nullable Object value, Level above, String pointer) {
     if (!(value instanceof Map<?, ?> versions)) {
-      findings.fault(pointer, "has to be an object with the versions of the API");
+      findings.fault(pointer, "must be an object with the versions of the API");
       return;
     }
     versions.forEach(
@@ -197,7 +197,7 @@ final class SpecificationReader {
           if (version instanceof Map<?, ?> object) {
             version(object, above.below(object, place), place);
           } else {
-            findings.fault(place, "has to be an object with base_path and paths");
+            findings.fault(place, "must be an object with base_path and paths");
           }
         });
   }
@@ -212,7 +212,7 @@ final class SpecificationReader {
     version.warnOfOthers();
     String place = pointer(pointer, "paths");
     if (!(object.get("paths") instanceof Map<?, ?> paths)) {
-      findings.fault(place, "has to be an object with the paths of the version");
+      findings.fault(place, "must be an object with the paths of the version");
       return;
     }
     int before = places.size();
@@ -223,7 +223,7 @@ final class SpecificationReader {
           if (path instanceof Map<?, ?> described) {
             path(base + "/" + name, described, level.below(described, at), languages, at);
           } else {
-            findings.fault(at, "has to be an object with the methods of the path");
+            findings.fault(at, "must be an object with the methods of the path");
           }
         });
     TokenPaths.of(places.subList(before, places.size()))
@@ -241,7 +241,7 @@ final class SpecificationReader {
     Fields defaults = level.defaults();
     List<String> schemes = fields.texts("schemes", level.defaultTexts("schemes"));
     if (!SCHEMES.containsAll(schemes)) {
-      findings.fault(pointer, "schemes can be http and https");
+      findings.fault(pointer, "'schemes' can contain only http and https");
     }
     Media media =
         new Media(
@@ -291,7 +291,9 @@ final class SpecificationReader {
     try {
       for (PathPattern pattern : PathPattern.parse(path)) {
         if (surroundings.isTaken(pattern.toString())) {
-          findings.fault(pointer, "the path " + pattern + " is served by the listener itself");
+          findings.fault(
+              pointer,
+              "the path " + pattern + " is reserved for one of the listener's own endpoints");
         }
         places.add(new Place(pattern, endpoint));
       }

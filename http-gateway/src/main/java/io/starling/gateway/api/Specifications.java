@@ -217,9 +217,9 @@ final class Specifications implements DocumentHandler<Specification> {
                     + path
                     + (path.beginsWithWord()
                         ? " may belong to another realm"
-                        : " has to begin with a word, such as /shop")
+                        : " must begin with a fixed segment, such as /shop")
                     + "; only administrators of the master realm may load "
-                    + (path.beginsWithWord() ? "it" : "others"));
+                    + (path.beginsWithWord() ? "it" : "paths that do not"));
   }
 
   private static List<String> told(List<Taken> taken, Scope scope) {

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 record StatusCodes(Map<?, ?> byError) {
 
   /** What is wrong with a value that is no status. */
-  static final String FAULT = "status_code has to be a number from 200 to 599";
+  static final String FAULT = "status_code must be a number from 200 to 599";
 
   /** Subscribers have the event, and would get it twice if it was published again. */
   private static final Set<String> KAFKA_ALONE =

@@ -89,7 +89,7 @@ record Target(
     try {
       return PercentDecoder.parameters(queryString);
     } catch (IllegalArgumentException malformed) {
-      throw ApiError.invalid("the query has a malformed escape, or is not UTF-8");
+      throw ApiError.invalid("the query has a malformed percent escape, or is not UTF-8");
     }
   }
 

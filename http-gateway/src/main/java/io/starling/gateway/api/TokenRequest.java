@@ -140,7 +140,8 @@ final class TokenRequest {
     }
     throw new OAuthException(
         INVALID_CLIENT,
-        "the client has to log in by Basic, or by client_id and client_secret in the form");
+        "the client must authenticate with HTTP Basic, or with client_id and client_secret in the"
+            + " form");
   }
 
   /** Returns the name of who logs in; null when the router refuses that. */
@@ -162,7 +163,7 @@ final class TokenRequest {
 
   private Map<?, ?> form() {
     if (!isForm()) {
-      throw new OAuthException("invalid_request", "the body has to be a form");
+      throw new OAuthException("invalid_request", "the body must be a form");
     }
     return Bodies.form(body.octets(), memory);
   }

@@ -90,7 +90,7 @@ final class UriText {
     if (said.valueIn(context) instanceof String text) {
       return escaped(text);
     }
-    throw new ExpressionException("path and query_string have to be strings");
+    throw new ExpressionException("path and query_string must be strings");
   }
 
   private static String part(Expression part, Context context) {

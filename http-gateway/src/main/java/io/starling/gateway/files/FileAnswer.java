@@ -111,7 +111,7 @@ record FileAnswer(HttpResponseStatus status, HttpHeaders headers, FileRange part
     ByteBuffer octets = ByteBuffer.allocate((int) piece.length());
     while (octets.hasRemaining()) {
       if (opened.channel().read(octets, piece.from() + octets.position()) < 0) {
-        throw new EOFException("it was truncated");
+        throw new EOFException("the file was truncated while it was being read");
       }
     }
     return octets.flip();

@@ -24,7 +24,7 @@ public record FilesSettings(
   public FilesSettings {
     listeners = List.copyOf(listeners);
     if (!path.startsWith("/") || (path.endsWith("/") && !path.equals("/"))) {
-      throw ConfigException.of("path", "has to begin with a slash and not end with one");
+      throw ConfigException.of("path", "must begin with a slash, and must not end with one");
     }
   }
 

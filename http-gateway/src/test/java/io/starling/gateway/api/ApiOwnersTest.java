@@ -98,10 +98,10 @@ class ApiOwnersTest {
     for (String path : List.of("/", "/[...]", "/:any", "/:any/[...]")) {
       assertThat(outcome(shop, "starling.api.load", api("all", "com.shop", path)))
           .startsWith("wamp.error.invalid_argument")
-          .contains("has to begin with a word");
+          .contains("must begin with a fixed segment");
       assertThat(http.tells("POST", "/api_specs", api("all", "com.shop", path)))
           .startsWith("400 ")
-          .contains("has to begin with a word");
+          .contains("must begin with a fixed segment");
     }
     assertThat(outcome(bank, "starling.api.load", api("b", "com.bank", "/bank/[...]")))
         .startsWith("done");

@@ -24,6 +24,6 @@ class ArgumentsTest {
     assertThat(Arguments.publishOptions(Map.of()).receivers()).isEqualTo(Receivers.ALL);
     assertThatThrownBy(() -> Arguments.publishOptions(Map.of("eligible", List.of("1"))))
         .isInstanceOf(ExpressionException.class)
-        .hasMessage("options.eligible has to be a list of numbers");
+        .hasMessage("options.eligible must be a list of numbers");
   }
 }

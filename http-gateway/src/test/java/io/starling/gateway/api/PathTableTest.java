@@ -147,7 +147,13 @@ class PathTableTest {
   @Test
   void faultsOfPathsAreTold() {
     for (Map.Entry<String, String> wrong :
-        Map.of("/ws", "served by the listener", "/[a", "bracket", "/:/x", "a distinct name")
+        Map.of(
+                "/ws",
+                "reserved for one of the listener's own endpoints",
+                "/[a",
+                "bracket",
+                "/:/x",
+                "a unique name")
             .entrySet()) {
       assertThatThrownBy(() -> api("a", "r", "_", wrong.getKey()))
           .isInstanceOf(IllegalArgumentException.class)

@@ -137,8 +137,8 @@ class SpecificationsTest {
           "options"         | 15000        | "15000"          | a number of milliseconds
           "options"         | 15000        | null             | a number of milliseconds
           "options"         | 15000        | -5               | a number of milliseconds
-          "options"         | {"timeout"   | {"disclose_me"   | has to be true or false
-          "kwargs"          | {"a": 1}     | [1]              | kwargs has to be an object
+          "options"         | {"timeout"   | {"disclose_me"   | must be true or false
+          "kwargs"          | {"a": 1}     | [1]              | kwargs must be an object
           "wamp_call"       | "com.a"      | null             | procedure is missing
           "wamp_call"       | "com.a"      | ""               | the URI of the procedure
           """)
@@ -287,14 +287,14 @@ class SpecificationsTest {
     for (String host : List.of("_", "shop.example.com")) {
       String api = api("a", "r", path).replaceFirst("\\{", "{\"host\": \"" + host + "\", ");
       assertThatThrownBy(() -> node.load(1, api, of("r")))
-          .hasMessageContaining("has to begin with a word, such as /shop");
+          .hasMessageContaining("must begin with a fixed segment, such as /shop");
       assertThat(node.list("r")).isEmpty();
     }
     node.load(2, api("a", "r", path));
     node.load(3, api("a", "r", path, "other"), of("r"));
     assertThat(node.at("other")).as("who has such a path keeps it").isEqualTo("a");
     assertThatThrownBy(() -> node.load(4, api("b", "r", path), of("r")))
-        .hasMessageContaining("has to begin with a word");
+        .hasMessageContaining("must begin with a fixed segment");
   }
 
   @Test

@@ -63,7 +63,7 @@ final class EventMaker {
   IngressEvent event(ConsumerRecord<byte[], byte[]> read, Reservation memory) {
     Map<String, ?> context = records.context(read, memory);
     if (!(rule.topic().valueIn(context) instanceof String topic) || topic.isEmpty()) {
-      throw new ExpressionException("the topic of the event has to be a string");
+      throw new ExpressionException("the topic of the event must be a string");
     }
     PublishOptions options = hasOptions ? options(rule.options(), context) : PublishOptions.DEFAULT;
     TraceContext trace = trace(read);
@@ -113,7 +113,7 @@ final class EventMaker {
       case Boolean truth -> truth;
       case String text when text.equals("true") -> true;
       case String text when text.equals("false") -> false;
-      default -> throw new ExpressionException("retain has to be true or false");
+      default -> throw new ExpressionException("retain must be true or false");
     };
   }
 
@@ -126,8 +126,7 @@ final class EventMaker {
         list.forEach(one -> texts.add(ValueText.of(one)));
         yield texts;
       }
-      default ->
-          throw new ExpressionException("the event's receivers have to be a list of strings");
+      default -> throw new ExpressionException("the event's receivers must be a list of strings");
     };
   }
 }

@@ -295,8 +295,8 @@ public final class Reader implements AutoCloseable, ConsumerThread.Work {
       LOG.atWarn()
           .addKeyValue("partition", partition)
           .log(
-              "Kafka has lost records that were already read; reading continues with the"
-                  + " following records");
+              "Kafka has lost records that were already read; reading continues at the end of the"
+                  + " partition");
     }
   }
 

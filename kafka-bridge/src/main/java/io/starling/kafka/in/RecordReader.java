@@ -88,7 +88,7 @@ public final class RecordReader {
     return switch (value) {
       case null -> List.of();
       case List<?> list -> list;
-      default -> throw new ExpressionException("args has to be a list");
+      default -> throw new ExpressionException("args must be a list");
     };
   }
 
@@ -97,7 +97,7 @@ public final class RecordReader {
       return Map.of();
     }
     if (!(value instanceof Map<?, ?> map)) {
-      throw new ExpressionException("kwargs has to be an object");
+      throw new ExpressionException("kwargs must be an object");
     }
     Map<String, @Nullable Object> named = new LinkedHashMap<>();
     map.forEach((key, member) -> named.put(String.valueOf(key), member));

@@ -51,7 +51,7 @@ public final class Traffic {
         LossCause.live(
             "queue_full",
             "too many messages were waiting for Kafka",
-            "send less, or find out why Kafka is slow")),
+            "send fewer messages, or find out why Kafka is slow")),
     SKIPPED_ADDRESSED(KafkaMetrics.SKIPPED_ADDRESSED),
     SKIPPED_RELAYED(KafkaMetrics.SKIPPED_RELAYED),
     RECEIVED(KafkaMetrics.RECEIVED),

@@ -297,7 +297,7 @@ final class Handover {
     if (away) {
       isAway = true;
       String reason =
-          cause == null ? "Kafka does not confirm events" : connection.withoutPassword(cause);
+          cause == null ? "Kafka is not acknowledging events" : connection.withoutPassword(cause);
       if (reasons.add(reason)) {
         LOG.atWarn()
             .addKeyValue("connection", connection.name())

@@ -58,7 +58,7 @@ public final class Production {
         .findFirst()
         .ifPresent(
             key -> {
-              throw new IllegalArgumentException("unknown record key " + key);
+              throw new IllegalArgumentException("the record has the unknown field " + key);
             });
     Object topic = written.get("topic");
     String client = rights.connection(topic, written.get("client_id"));
@@ -95,7 +95,7 @@ public final class Production {
           case null -> null;
           case Number number when number.longValue() >= 0 && number.longValue() < 1 << 20 ->
               number.intValue();
-          default -> throw new IllegalArgumentException("the partition has to be a number");
+          default -> throw new IllegalArgumentException("the partition must be a number");
         };
     ProducerRecord<byte[], byte[]> made =
         new ProducerRecord<>(

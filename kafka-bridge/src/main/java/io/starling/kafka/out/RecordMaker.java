@@ -133,7 +133,7 @@ public final class RecordMaker {
   private ProducerRecord<byte[], byte[]> make(
       RecordTemplate template, Context all, Payload payload, long time) {
     if (!(template.topic().valueIn(all) instanceof String topic) || topic.isEmpty()) {
-      throw new ExpressionException("the topic has to be a string");
+      throw new ExpressionException("the topic must be a string");
     }
     if (topic.length() > TOPIC_MAX) { // The producer would ask for it, and fail, for ever.
       throw new ExpressionException("the topic has more than " + TOPIC_MAX + " characters");
@@ -161,7 +161,7 @@ public final class RecordMaker {
     return switch (expression == null ? null : expression.valueIn(context)) {
       case null -> null;
       case Long number when number >= 0 && number <= Integer.MAX_VALUE -> number.intValue();
-      default -> throw new ExpressionException("the partition has to be a whole number");
+      default -> throw new ExpressionException("the partition must be a whole number");
     };
   }
 

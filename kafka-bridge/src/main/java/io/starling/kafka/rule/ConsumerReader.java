@@ -23,7 +23,7 @@ final class ConsumerReader {
     Fields fields = Fields.of(parts.ofRecords().compile(rule, at), at, findings);
     List<String> topics = fields.texts("topics", List.of());
     if (topics.isEmpty()) {
-      findings.fault(fields.pointer("topics"), "has to list at least one Kafka topic");
+      findings.fault(fields.pointer("topics"), "must list at least one Kafka topic");
     }
     Fields action = fields.section("action");
     parts.choice(
@@ -52,7 +52,7 @@ final class ConsumerReader {
   private EventOptions options(Fields options) {
     Expression retain = options.find("retain");
     if (retain instanceof Constant constant && !(constant.value() instanceof Boolean)) {
-      findings.fault(options.pointer("retain"), "has to be true or false");
+      findings.fault(options.pointer("retain"), "must be true or false");
     }
     return new EventOptions(
         retain,

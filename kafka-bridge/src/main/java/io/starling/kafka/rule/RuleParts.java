@@ -66,7 +66,7 @@ final class RuleParts {
     Set<String> known = outside.get(names.getFirst());
     if (known == null) {
       return names.getFirst()
-          + " is not known; paths begin with "
+          + " is not known; an expression must begin with "
           + String.join(", ", new TreeSet<>(outside.keySet()))
           + " or kafka";
     }
@@ -108,7 +108,7 @@ final class RuleParts {
       return members.members();
     }
     if (found != null) {
-      findings.fault(action.pointer("headers"), "has to be an object");
+      findings.fault(action.pointer("headers"), "must be an object");
     }
     return Map.of();
   }
@@ -167,7 +167,7 @@ final class RuleParts {
           fields.pointer("client_id"),
           "there is no connection kafka.clients."
               + client
-              + " on this node; there are "
+              + " on this node; the configured connections are "
               + String.join(", ", new TreeSet<>(surroundings.clients())));
     }
     return client;
@@ -180,7 +180,7 @@ final class RuleParts {
   long number(Fields fields, String name, long usual, long max) {
     long number = fields.number(name, usual);
     if (number < 1 || number > max) {
-      findings.fault(fields.pointer(name), "has to be a number from 1 to " + max);
+      findings.fault(fields.pointer(name), "must be a number from 1 to " + max);
       return usual;
     }
     return number;

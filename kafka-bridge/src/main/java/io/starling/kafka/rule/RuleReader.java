@@ -76,7 +76,7 @@ public final class RuleReader {
   /** Reads a document; null when it has faults. */
   public @Nullable RuleDocument read(@Nullable Object value) {
     if (!(value instanceof Map<?, ?> object)) {
-      findings.fault("", "has to be an object with id and subscriptions or consumers");
+      findings.fault("", "must be an object with 'id', and with 'subscriptions' or 'consumers'");
       return null;
     }
     Map<String, @Nullable Object> outer = new LinkedHashMap<>();
@@ -130,11 +130,11 @@ public final class RuleReader {
         if (list.get(i) instanceof Map<?, ?> rule) {
           part.read(rule, at);
         } else {
-          findings.fault(at, "has to be an object");
+          findings.fault(at, "must be an object");
         }
       }
     } else if (value != null) {
-      findings.fault(pointer, "has to be a list");
+      findings.fault(pointer, "must be a list");
     }
   }
 
@@ -145,7 +145,7 @@ public final class RuleReader {
     String bridge = fields.text("bridge", BONDYS_NAME);
     if (!bridge.equals(BONDYS_NAME)) {
       findings.fault(
-          fields.pointer("bridge"), "has to be " + BONDYS_NAME + ", the only supported value");
+          fields.pointer("bridge"), "must be " + BONDYS_NAME + ", the only supported value");
     }
     fields.ignore("meta");
     Fields match = fields.section("match");

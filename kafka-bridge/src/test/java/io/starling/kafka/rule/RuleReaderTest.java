@@ -113,14 +113,14 @@ class RuleReaderTest {
         .contains(
             "there is no realm com.gone",
             "match: 'some' is not a supported value",
-            "headers: has to be an object",
+            "headers: must be an object",
             "encoding: 'bert' is not a supported value",
             "there is no connection kafka.clients.other",
-            "ack_timeout: has to be a number from 1 to",
-            "topics: has to list at least one Kafka topic",
+            "ack_timeout: must be a number from 1 to",
+            "topics: must list at least one Kafka topic",
             "start: 'middle' is not a supported value",
             "topic is missing",
-            "retain: has to be true or false");
+            "retain: must be true or false");
   }
 
   /** An event would go to everybody, and to a topic without the records of others. */

@@ -77,7 +77,7 @@ public final class Checks {
                 new RpcException(
                     RpcException.INTERNAL_ERROR,
                     503,
-                    "too many checks are waiting; try again",
+                    "too many schema validations are waiting; try again",
                     null)));
     return join(result);
   }

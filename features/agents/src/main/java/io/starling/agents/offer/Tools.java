@@ -86,7 +86,7 @@ final class Tools {
     try {
       return checks.run(agent.realm(), () -> tool.resultFaults(result));
     } catch (RpcException busy) {
-      return List.of("it could not be checked, because too many checks are waiting");
+      return List.of("the result could not be validated, because too many validations are waiting");
     }
   }
 

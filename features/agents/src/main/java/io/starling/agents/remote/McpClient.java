@@ -174,7 +174,7 @@ final class McpClient {
     throw new ServerFailure(
         WampUris.RUNTIME_ERROR,
         requests.isEmpty()
-            ? "the server answers with a result that cannot be used: " + type
+            ? "the server returned an unsupported result type: " + type
             : "the server requests user input, but there is no user: "
                 + String.join(", ", requests.keySet()));
   }

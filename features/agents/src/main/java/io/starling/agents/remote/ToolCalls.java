@@ -105,7 +105,7 @@ final class ToolCalls {
           WampUris.INVALID_ARGUMENT, String.valueOf(unsound.getMessage()));
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
-      return CallOutcome.Failure.of(WampUris.CANCELED, "the node stops");
+      return CallOutcome.Failure.of(WampUris.CANCELED, "the node is stopping");
     } catch (RuntimeException bug) {
       LOG.atError().setCause(bug).addKeyValue("uri", tool.uri()).log("a tool call failed");
       return CallOutcome.Failure.of(WampUris.INTERNAL_ERROR, "see the node's log for the cause");

@@ -48,10 +48,11 @@ final class ToolList {
       cursor = page.get("nextCursor");
       if (found.size() > settings.tools()) {
         throw ServerFailure.away(
-            "the server has more tools than agents.servers."
+            "the server has more than "
+                + settings.tools()
+                + " tools; raise agents.servers."
                 + server
-                + ".tools: "
-                + settings.tools());
+                + ".tools");
       }
     } while (cursor != null);
     return found;

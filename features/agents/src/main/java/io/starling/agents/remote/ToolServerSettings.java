@@ -49,8 +49,8 @@ public record ToolServerSettings(
             min = "1",
             max = "1000000",
             doc =
-                "Maximum number of tools. A server with more is not used, and the node logs"
-                    + " this.")
+                "Maximum number of tools. If the server has more tools, the node logs a warning and"
+                    + " does not use the server.")
         int tools) {
 
   /** Refuses what is no address. */

@@ -277,7 +277,7 @@ class ToolServersTest {
 
     register("storm", DESCRIPTION);
 
-    patiently().until(() -> warnings().contains("agents.servers.few.tools: 1"));
+    patiently().until(() -> warnings().contains("than 1 tools; raise agents.servers.few.tools"));
     assertThat(procedures()).contains("mcp.few.forecast").doesNotContain("mcp.few.storm");
   }
 

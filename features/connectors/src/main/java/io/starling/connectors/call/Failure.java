@@ -70,7 +70,7 @@ final class Failure extends RuntimeException {
     return switch (cause) {
       case Failure known -> known;
       case NoToken none ->
-          new Failure(WampUris.UNAVAILABLE, "no OAuth2 token: " + message, Dispatched.NO)
+          new Failure(WampUris.UNAVAILABLE, "cannot get an OAuth2 token: " + message, Dispatched.NO)
               .with("retry_after_ms", none.retryAfter().toMillis());
       case Unreachable _ ->
           new Failure(

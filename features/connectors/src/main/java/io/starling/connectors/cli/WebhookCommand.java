@@ -208,7 +208,10 @@ public final class WebhookCommand {
               paramLabel = "NAME",
               description = "Adds this named secret, instead of a generated key.")
           @Nullable String secret,
-      @Option(names = "--finish", description = "Adds no key, and removes all but the newest.")
+      @Option(
+              names = "--finish",
+              description =
+                  "Finishes the rotation: removes all keys except the newest, and adds none.")
           boolean isFinished) {
     if (isFinished && secret != null) {
       throw new CommandFailure(
@@ -229,11 +232,14 @@ public final class WebhookCommand {
 
   @Command(
       name = "remove",
-      description = "Deletes a webhook. The histories of its topic and its dead letters stay.")
+      description =
+          "Deletes a webhook. The histories of its topic and of its dead-letter topic are kept.")
   int remove(
       @Mixin AdminOptions admin,
       @Mixin Target webhook,
-      @Option(names = "--force", description = "Deletes it even if events have not been delivered.")
+      @Option(
+              names = "--force",
+              description = "Deletes the webhook even if events have not been delivered.")
           boolean isForced) {
     return edit(
         admin, webhook, editor -> editor.remove(isForced ? Map.of("force", true) : Map.of()));

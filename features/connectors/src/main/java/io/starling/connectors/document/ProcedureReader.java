@@ -221,7 +221,7 @@ final class ProcedureReader {
     }
     Section styled = all.section(name);
     if (styled.get("value") == null) {
-      styled.fault("value is missing");
+      styled.fault("the key 'value' is missing");
     }
     FieldStyle how = style(styled, styles);
     Expression value =

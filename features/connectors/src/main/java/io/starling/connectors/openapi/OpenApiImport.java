@@ -107,7 +107,7 @@ public final class OpenApiImport {
     addGeneralNotes();
     if (procedures.isEmpty()) {
       throw new IllegalArgumentException(
-          "it has no operation that can be imported"
+          "the description has no operation that can be imported"
               + notes.stream().map(note -> "\n" + note).collect(Collectors.joining()));
     }
     document.put("procedures", procedures);
@@ -129,7 +129,8 @@ public final class OpenApiImport {
               String.valueOf(object(variable.getValue()).get("default")));
     }
     if (!url.startsWith("http")) {
-      throw new IllegalArgumentException("it names no server with an absolute URL; add --base-url");
+      throw new IllegalArgumentException(
+          "the description names no server with an absolute URL; add --base-url");
     }
     return url;
   }
@@ -193,7 +194,7 @@ public final class OpenApiImport {
   private static void requireKnown(String what, String name, Set<String> known) {
     if (!known.contains(name)) {
       throw new IllegalArgumentException(
-          "it has no "
+          "the description has no "
               + what
               + " "
               + name

@@ -125,7 +125,8 @@ final class Schemas {
       }
       converted.put("$ref", "#/$defs/" + names.get(reference));
     } catch (Inexpressible unresolved) {
-      notes.accept("a value is not validated: " + unresolved.getMessage());
+      notes.accept(
+          "a part of the schema is left out, so it accepts any value: " + unresolved.getMessage());
     }
   }
 

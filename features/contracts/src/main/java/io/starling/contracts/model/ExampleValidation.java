@@ -52,7 +52,7 @@ final class ExampleValidation {
         procedure.positional().isEmpty() ? Set.of() : contract.shared().propertiesOf(arguments);
     for (int i = 0; i < procedure.positional().size(); i++) {
       if (!declared.contains(procedure.positional().get(i))) {
-        findings.fault(at + "/positional/" + i, "is not a property of arguments");
+        findings.fault(at + "/positional/" + i, "is not a property in the schema of 'arguments'");
       }
     }
   }
@@ -72,7 +72,7 @@ final class ExampleValidation {
     if (errorUri == null) {
       check(procedure.result(), example.result(), at + "/result");
       if (example.document().containsKey("details")) {
-        findings.fault(at + "/details", "has no effect without an error");
+        findings.fault(at + "/details", "has no effect unless the example has the key 'error'");
       }
       return;
     }

@@ -75,12 +75,15 @@ final class KeywordValidation {
     if (error != null) {
       fault(pointer, error);
     } else if (keyword.equals("nullable")) {
-      findings.mistake(pointer, "has no effect; add 'null' to the list in type");
+      findings.mistake(pointer, "has no effect; add 'null' to the list under 'type'");
     } else if (KNOWN.contains(keyword)) {
       checkType(keyword, pointer);
     } else if (!Subschemas.holdsSchemas(keyword) && !keyword.startsWith("x-")) {
       String unknown = "is not a JSON Schema keyword";
-      String hint = Values.object(value).containsKey("type") ? "; put fields in properties" : "";
+      String hint =
+          Values.object(value).containsKey("type")
+              ? "; put an object's fields under 'properties'"
+              : "";
       Suggestion.of(keyword, KNOWN)
           .ifPresentOrElse(
               meant -> findings.mistake(pointer, unknown + "; " + meant),

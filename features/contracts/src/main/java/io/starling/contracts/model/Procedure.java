@@ -43,7 +43,8 @@ public record Procedure(
     }
     for (String name : positional.subList(0, args.size())) {
       if (kwargs.containsKey(name)) {
-        return Violation.at(Compiler.pointer("", name), "is given by position and by keyword");
+        return Violation.at(
+            Compiler.pointer("", name), "is given both as a positional and as a keyword argument");
       }
     }
     return null;

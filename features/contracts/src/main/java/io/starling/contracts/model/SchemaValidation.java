@@ -61,7 +61,9 @@ final class SchemaValidation {
     if (isValid && ContractSchemas.size(contract) > ContractSchemas.SIZE_MAX) {
       fault(
           "",
-          "is too large: with shared types counted at every use, its schemas exceed " + limit());
+          "is too large: its schemas exceed "
+              + limit()
+              + ". A shared type counts each time it is used");
     }
     if (isValid) {
       references.forEach(this::checkCycle);
@@ -80,7 +82,7 @@ final class SchemaValidation {
       return;
     }
     if (depth > DEPTH_MAX) {
-      fault(at, "is nested in more than " + DEPTH_MAX + " schemas");
+      fault(at, "is nested more than " + DEPTH_MAX + " levels deep");
       return;
     }
     schemas.add(schema);
@@ -136,9 +138,10 @@ final class SchemaValidation {
     if (isValid && !ends(reference.schema, reference.root, 0)) {
       fault(
           reference.at,
-          "leads to a cycle of references, or to a chain of more than "
+          "starts a chain of references that is circular or longer than "
               + DEPTH_MAX
-              + "; a type can contain itself only in a property or an item");
+              + " references. A type can refer to itself only inside an object's property or an"
+              + " array's item");
     }
   }
 
@@ -169,7 +172,9 @@ final class SchemaValidation {
     Map<String, Object> own = Values.object(Values.object(schema).get("$defs"));
     for (String name : own.isEmpty() ? Set.<String>of() : contract.shared().usedBy(schema)) {
       if (own.containsKey(name)) {
-        fault(Compiler.pointer(at + "/$defs", name), "has the name of a shared type; rename one");
+        fault(
+            Compiler.pointer(at + "/$defs", name),
+            "has the same name as a shared type; rename one of the two");
       }
     }
   }

@@ -91,7 +91,9 @@ public final class ContractDiff {
   private void compare(Procedure old, Procedure next) {
     comparePositions(old, next);
     if (old.arguments() == null && next.arguments() != null) {
-      add(Verdict.UNKNOWN, "arguments: the old version does not describe them");
+      add(
+          Verdict.UNKNOWN,
+          "arguments: cannot be compared, because the old version does not describe them");
     } else {
       compare(
           new Part("arguments", old.arguments(), next.arguments(), NAMED_VALUES), Flow.OLD_TO_NEW);

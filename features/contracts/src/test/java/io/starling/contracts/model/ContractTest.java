@@ -40,7 +40,7 @@ class ContractTest {
           minimum: 1              | minimum: one              | /types/Item/properties/quantity/minimum (line
           type: integer, minimum  | type: int, minimum        | /quantity/type (line
           [string, 'null']        | [string, null]            | put quotes around 'null'
-          minLength: 1            | nullable: true            | add 'null' to the list in type
+          minLength: 1            | nullable: true            | add 'null' to the list under 'type'
           minLength: 1            | $id: other                | is not supported
           minLength: 1            | minLenght: 1              | did you mean 'minLength'?
           minLength: 1            | required: true            | add the field's name to the list 'required' of its object
@@ -74,7 +74,7 @@ class ContractTest {
                 Contract.read(
                     "{name: a, types: {A: {$ref: '#/types/B'}, B: {anyOf: [{$ref:"
                         + " '#/types/A'}]}}}"))
-        .hasMessageContaining("cycle of references");
+        .hasMessageContaining("chain of references that is circular");
   }
 
   @Test

@@ -47,7 +47,9 @@ final class Admission {
       throw new ApiError(
           403,
           "origin_not_allowed",
-          "to trust this web page, add it to listeners." + origin.listener() + ".origins");
+          "this web page's origin is not allowed; to allow it, add it to listeners."
+              + origin.listener()
+              + ".origins");
     }
   }
 

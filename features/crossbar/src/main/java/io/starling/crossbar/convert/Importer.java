@@ -52,7 +52,10 @@ public final class Importer {
     readController(root.section("controller"));
     root.sections("workers").forEach(importer::readWorker);
     if (!node.hasRealms()) {
-      root.omit("workers", "no router worker has a realm", "Import the router's configuration.");
+      root.omit(
+          "workers",
+          "no router worker has a realm",
+          "Import the configuration of the Crossbar.io node that runs the router.");
     }
     String yaml = HEADER + node.complete().toYaml();
     root.reportUnread();

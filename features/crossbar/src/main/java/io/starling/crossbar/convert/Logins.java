@@ -158,8 +158,8 @@ final class Logins {
     if (merged == null) {
       principal.omit(
           "a second principal named " + user.name() + ", with a different role or secret",
-          "A user has one role, one password and one set of keys in a realm. Rename the principal,"
-              + " or make both the same.");
+          "A user has one role, one password and one set of keys in a realm. Rename one principal,"
+              + " or give both the same role and secret.");
       return false;
     }
     realm.putUser(merged);
@@ -176,14 +176,15 @@ final class Logins {
       cookie.omit(
           "cookie logins on a second port that has different login settings",
           "A cookie from one port would also be valid on the other. To accept that, add this"
-              + " listener to openid.remember.listeners, and a source for the method cookie.");
+              + " listener to openid.remember.listeners, and add a source for the method cookie.");
       return;
     }
     cookie.skip("name", "length", "store", "secure", "http_strict", "same_site");
     cookie.note(
-        "only max_age is converted. Starling's cookie needs wss: or localhost, and users must log"
-            + " in once more. List pages from other hosts or ports in openid.remember.origins"
-            + " (docs/openid.md)");
+        "of the cookie settings, only max_age is converted. Crossbar.io's cookies are not valid in"
+            + " Starling, so users must log in again. Starling's cookie works only over wss:// or"
+            + " on localhost. If a web page comes from another host or port, add its origin to"
+            + " openid.remember.origins (docs/openid.md)");
     realms.forEach(realm -> realm.addSource("cookie", source("all", "cookie")));
   }
 

@@ -19,8 +19,8 @@ record Permission(Section source, String uri, MatchPolicy match, Set<String> all
     if (uri.contains("..") && uri.contains("<")) {
       throw entry.invalid(
           "uri",
-          "combines an empty component with a named one such as <id>; use only empty components, as"
-              + " in a..c");
+          "mixes an empty wildcard component with a named one such as <id>; write every wildcard as"
+              + " an empty component, as in a..c");
     }
     if (entry.has("match") || !uri.contains("*")) {
       return new Permission(entry, uri, match(entry, MatchPolicy.EXACT), allowed);

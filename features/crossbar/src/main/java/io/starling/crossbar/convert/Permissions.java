@@ -64,7 +64,8 @@ final class Permissions {
         replaced
             .source()
             .note(
-                "Crossbar.io replaces this permission with the later one for \""
+                "this permission was left out, because Crossbar.io replaces it with the later one"
+                    + " for \""
                     + entry.uri()
                     + "\"");
       }
@@ -158,8 +159,9 @@ final class Permissions {
           .source()
           .omit(
               "the access that the wildcard \"" + entry.uri() + "\" allows",
-              "Either a longer wildcard overrides part of this one in Crossbar.io, or"
-                  + " this one matches Starling's own procedures. Add the grants that you intend.");
+              "This wildcard could allow more in Starling: either Crossbar.io overrides part of it"
+                  + " with a longer wildcard, or it matches Starling's own procedures. Add the"
+                  + " grants that you intend.");
       deny(entry.allowed(), entry.uri(), WILDCARD);
     } else {
       add(entry.allowed(), entry.uri(), WILDCARD);

@@ -72,7 +72,8 @@ final class Principals {
     int length = principal.has("keylen") ? principal.number("keylen", 1, 1024) : 32;
     if (length < 16 || salt.isEmpty()) {
       principal.omit(
-          "a wampcra user with an empty salt, or a keylen below 16", "Derive a new secret.");
+          "a wampcra user with an empty salt, or a keylen below 16",
+          "Derive a new secret with a salt, and a keylen of at least 16.");
       return null;
     }
     // Before 25.12, Crossbar.io expects the derived key as the secret. Later it derives the key.

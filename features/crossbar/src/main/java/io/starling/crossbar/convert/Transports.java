@@ -77,7 +77,8 @@ final class Transports {
     options.omit(
         "payload_mapping",
         "Crossbar.io's conversion of MQTT payloads",
-        "Starling converts each payload by its content. Check WAMP clients against docs/mqtt.md.");
+        "Starling converts each payload by its content. Check that your WAMP clients accept the"
+            + " payloads that docs/mqtt.md describes.");
     List<ImportedRealm> joined = realms.stream().filter(it -> it.name().equals(realm)).toList();
     new Logins(node, joined, listener, null).read(options);
   }

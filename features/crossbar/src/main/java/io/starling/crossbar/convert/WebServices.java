@@ -132,7 +132,7 @@ final class WebServices {
       service.note(
           "anyone can download the working directory's files at "
               + path
-              + "; save the converted configuration outside it, or in a hidden folder");
+              + "; save the converted configuration outside that directory, or in a hidden folder");
     }
     Section options = service.section("options");
     options.ignoreTuning("cache_timeout", "mime_types", "allow_cross_origin");

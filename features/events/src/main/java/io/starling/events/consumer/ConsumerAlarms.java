@@ -79,7 +79,8 @@ final class ConsumerAlarms {
 
   static String pausedByWorker(Definition definition) {
     return definition.webhook() == null
-        ? "a worker has paused the consumer; see last_error, and then use consumer resume"
+        ? "a worker has paused the consumer; see last_error in 'starling consumer get', and then"
+              + " run 'starling consumer resume'"
         : definition.label()
             + " has paused itself; see its last error, and then run "
             + definition.command("resume");
@@ -110,7 +111,7 @@ final class ConsumerAlarms {
     }
     if (numbers.retrying() > 0 && numbers.rate() == 0) {
       return new Status(
-          subject, Status.State.BLOCKED, "events are waiting for a retry; see last_error");
+          subject, Status.State.BLOCKED, "events are waiting for a retry; see the last error");
     }
     return new Status(
         subject, numbers.oldestMillis() == 0 ? Status.State.IDLE : Status.State.FLOWING, letters);
@@ -142,7 +143,8 @@ final class ConsumerAlarms {
               : " cannot deliver an event; see " + definition.command("attempts"));
     }
     return error == null
-        ? "events arrive faster than they are processed; start more workers, or set window or key"
+        ? "events arrive faster than they are processed; start more workers, or set 'window' or"
+              + " 'key' to process events concurrently"
         : "an event keeps failing with "
             + ErrorText.withoutMessage(error)
             + (definition.document().deadLetter() == null

@@ -231,8 +231,8 @@ final class ConsumerEdits implements DocumentHandler<Definition> {
               + rival
               + " also calls "
               + procedure
-              + "; unless an administrator created that consumer, its creator now needs a grant of"
-              + " wamp.call on exactly that URI");
+              + ". That consumer's creator now needs a grant of wamp.call on exactly that URI,"
+              + " unless the creator is an administrator");
     } else if (!saved.protects() && rival == null) {
       edit.warn(
           procedure
@@ -259,8 +259,8 @@ final class ConsumerEdits implements DocumentHandler<Definition> {
       boolean wasProtecting = before != null && before.content().protects();
       if (next.protects() && !wasProtecting && !consumers.rightsOf(next).mayProtect()) {
         throw AdminException.invalid(
-            "procedure: another consumer has just started to protect this procedure; you need a"
-                + " grant of wamp.call on exactly its URI");
+            "procedure: another consumer has just reserved this procedure to protect it against"
+                + " forged events; you need a grant of wamp.call on exactly its URI");
       }
     }
   }

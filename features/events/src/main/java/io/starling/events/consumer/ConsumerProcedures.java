@@ -96,7 +96,9 @@ final class ConsumerProcedures {
     if (before != null) {
       access.checkEdit(call, before.content());
       if (fields.get("start") != null) {
-        call.warn("start: ignored, because the consumer exists; use consumer seek to move it");
+        call.warn(
+            "start: ignored, because the consumer exists; use 'starling consumer seek' to change"
+                + " its position");
       }
       fields = before.content().document().with(fields).write();
     }
@@ -144,7 +146,7 @@ final class ConsumerProcedures {
     if (document.deadLetter() != null && document.firstEvent() instanceof Start.AfterPublication) {
       call.warn(
           "the consumer continues after that publication, and repeats all later events; to retry a"
-              + " dead letter, use consumer dead-letters replay");
+              + " dead letter, use 'starling consumer dead-letters replay'");
     }
     return view(moved, consumers.count(moved), call);
   }

@@ -267,7 +267,9 @@ final class RepairProcedures {
     if (done == null || stuck == null) {
       throw AdminException.invalid(
           publication == 0
-              ? "no event of " + consumer.label() + " has failed; name a publication"
+              ? "no event of "
+                  + consumer.label()
+                  + " has failed; to skip another event, give its publication id"
               : "publication "
                   + publication
                   + " is already processed, or the consumer has not reached it yet");
@@ -314,7 +316,7 @@ final class RepairProcedures {
     access.checkOperation(call, consumer);
     if (consumers.hasLegacyNodes()) {
       throw AdminException.invalid(
-          "this needs the current version on all nodes; finish the upgrade first");
+          "this operation needs the current version on all nodes; finish the upgrade first");
     }
     return consumer;
   }

@@ -24,7 +24,7 @@ final class StartLookup {
   private final Scan.Target target;
   private final Start start;
   private final CompletableFuture<@Nullable Place> found = new CompletableFuture<>();
-  private volatile String obstacle = "the history does not answer";
+  private volatile String obstacle = "the history does not respond";
 
   private StartLookup(Scan.Target target, Start start) {
     this.target = target;

@@ -108,7 +108,9 @@ public final class EraseProcedure {
     Set<Long> found =
         FutureEvents.find(router.get(), call.realm(), topic, cutoff + FUTURE_MILLIS, MISDATED_MAX);
     if (found.size() > MISDATED_MAX) {
-      call.warn("many events are dated in the future; repeat the command to erase the rest");
+      call.warn(
+          "too many events have timestamps in the future to erase them all at once; repeat the"
+              + " command to erase the rest");
     }
     return found;
   }

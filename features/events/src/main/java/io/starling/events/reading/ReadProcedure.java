@@ -131,11 +131,11 @@ public final class ReadProcedure {
     Object after = call.call().kwargs().get("after");
     long last = call.numberKeyword("last", 0);
     if (last > 0 && after != null) {
-      throw AdminException.invalid("specify either after or last");
+      throw AdminException.invalid("specify either 'after' or 'last', not both");
     }
     if (last > LAST_MAX) {
       throw AdminException.invalid(
-          "last: at most " + LAST_MAX + "; to read more events, use after instead");
+          "last: at most " + LAST_MAX + " events; to read more, use 'after' instead");
     }
     Start start =
         last > 0

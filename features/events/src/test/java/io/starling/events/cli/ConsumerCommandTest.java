@@ -95,7 +95,7 @@ class ConsumerCommandTest extends NodeCommands {
       assertThat(first.get("args")).isEqualTo(List.of(-2L));
       assertThat(first.get("message")).isEqualTo("com.billing.error.negative: negative order");
       assertThat(run("consumer", "dead-letters", "replay", "realm1", "billing").err())
-          .contains("with all");
+          .contains("use only 'all'");
       assertThat(run("history", "delete", "realm1", "com.shop.", "--match", "prefix").err())
           .contains("3 unread events of consumer billing");
 
@@ -137,7 +137,7 @@ class ConsumerCommandTest extends NodeCommands {
     done("history", "set", "realm1", "com.shop.sold", "--durable");
     create("billing", "--backoff", "1h");
     assertThat(run("consumer", "skip", "realm1", "billing").err())
-        .contains("has failed; name a publication");
+        .contains("has failed; to skip another event, give its publication id");
     try (WampClient client = connect()) {
       List<Object> billed = work(client, "billing", new AtomicBoolean());
       List.of(-1L, 2L).forEach(order -> publish(client, order));

@@ -197,8 +197,8 @@ class ConsumersTest {
     await()
         .until(
             () ->
-                ("its creator ann was removed; run consumer create again as another user, who then"
-                        + " owns the consumer")
+                ("its creator ann was removed; run 'starling consumer create' again as another"
+                     + " user, who then owns the consumer")
                     .equals(
                         ((Map<?, ?>)
                                 root.call("starling.consumer.get", "shop", "billing")

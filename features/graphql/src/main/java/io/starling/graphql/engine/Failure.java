@@ -56,7 +56,8 @@ public final class Failure extends RuntimeException {
 
   /** Returns the failure for a limit, named by its key in the section {@code graphql}. */
   public static Failure limit(String key, String message) {
-    return of(WampUris.LIMIT_EXCEEDED, message + "; the limit is graphql." + key).atLimit(key);
+    return of(WampUris.LIMIT_EXCEEDED, message + "; the limit is set by graphql." + key)
+        .atLimit(key);
   }
 
   /** Returns this failure, to be counted under a limit's name. */

@@ -46,7 +46,7 @@ public final class Memory implements LongConsumer, AutoCloseable {
 
   /** Returns why the request cannot continue: memory was refused, or has been closed. */
   @Nullable Failure refusal() {
-    return closed.isDone() ? Failure.of(WampUris.CANCELED, "the client has left") : refusal;
+    return closed.isDone() ? Failure.of(WampUris.CANCELED, "the client has disconnected") : refusal;
   }
 
   /** Serializes a JSON value. A response can repeat a long string, so this is charged too. */

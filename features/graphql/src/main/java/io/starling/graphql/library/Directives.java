@@ -180,12 +180,15 @@ final class Directives {
         case PUBLISH ->
             isMutation && (is("Boolean") || is("ID") || is(Scalars.SAFE_INT))
                 ? null
-                : "@publish is only for mutations of the type Boolean, ID or SafeInt";
+                : "@publish is only for mutations that return Boolean, ID or SafeInt";
         case "" ->
             isRoot && !field.getName().equals("_empty")
                 ? "needs @call" + (isMutation ? " or @publish" : "")
                 : null;
-        default -> !isRoot && is("String") ? null : "@position is only for a String in an event";
+        default ->
+            !isRoot && is("String")
+                ? null
+                : "@position is only for a String field of an event's type";
       };
     }
 

@@ -21,7 +21,7 @@ final class EventLosses {
       LossCause.live(
           "expired",
           "the history had evicted the events, or was deleted, before the subscriber resumed",
-          "raise the history's time or size");
+          "raise the history's time or size limit");
 
   private EventLosses() {}
 }

@@ -34,7 +34,11 @@ public record KafkaClientSettings(
     }
     for (String key : properties.keySet()) {
       if (key.startsWith("sasl.") || key.contains("password") || key.startsWith("ssl.keystore")) {
-        throw ConfigException.of("properties", key + " is secret; use login and tls");
+        throw ConfigException.of(
+            "properties",
+            key
+                + " cannot be set here, because it may hold a secret; use the sections 'login' and"
+                + " 'tls'");
       }
     }
   }

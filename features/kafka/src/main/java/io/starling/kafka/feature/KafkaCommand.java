@@ -25,7 +25,7 @@ final class KafkaCommand extends DocumentCommand {
     return Map.of(
         "status", "Shows the rules' statistics, summed over all nodes.",
         "pause", "Pauses reading from Kafka for a rule document, on all nodes.",
-        "resume", "Resumes reading from Kafka where it was paused.");
+        "resume", "Resumes reading from Kafka at the position where it was paused.");
   }
 
   @Override

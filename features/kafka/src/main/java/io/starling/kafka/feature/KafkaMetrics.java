@@ -29,7 +29,9 @@ public final class KafkaMetrics {
       ALL.counterWithAlias("dropped", "Events dropped because the spool was full.", "rules");
   public static final Metric REFUSED =
       ALL.counterWithAlias(
-          "refused", "Publications and calls refused because too many were waiting.", "rules");
+          "refused",
+          "Publications and calls refused because too many were waiting for Kafka.",
+          "rules");
   public static final Metric SKIPPED_ADDRESSED =
       ALL.counter(
           "skipped.addressed",

@@ -11,8 +11,8 @@ public record KafkaSettings(
     @Key(
             fallback = "{}",
             doc =
-                "Kafka connections, by the names that [rules](kafka.md) use. Rules without a"
-                    + " name use `default`. Without a connection, the node does not load the"
+                "Kafka connections, by the names that [rules](kafka.md) use. A rule that names no"
+                    + " connection uses `default`. Without a connection, the node does not load the"
                     + " Kafka bridge.")
         Map<String, KafkaClientSettings> clients,
     @Key(fallback = "{}", doc = "Kafka topic names that rules can refer to as `kafka.topics.NAME`.")

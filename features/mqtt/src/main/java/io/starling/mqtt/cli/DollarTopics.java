@@ -59,9 +59,10 @@ final class DollarTopics {
             role
                 + " can read "
                 + named.getFirst()
-                + " and has a rule that starts with a wildcard, which together would allow all of "
+                + " and also has a rule that starts with a wildcard. In Starling, the two rules"
+                + " together would allow all of "
                 + ALL_SYSTEM_TOPICS
-                + "; replace the wildcard with its values, or allow "
+                + ". Replace the wildcard with the topic levels that it stands for, or allow "
                 + ALL_SYSTEM_TOPICS);
       } else {
         warnings.accept(

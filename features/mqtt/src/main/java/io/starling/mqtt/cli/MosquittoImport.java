@@ -196,7 +196,7 @@ final class MosquittoImport {
   private static Map<String, Object> resource(String uri, MatchPolicy match) {
     if (uri.equals("any") || uri.equals("*") || (uri.isEmpty() && match != MatchPolicy.PREFIX)) {
       throw new IllegalArgumentException(
-          "in a grant, this topic would mean all topics; use a longer topic");
+          "Starling would read this topic as a grant for all topics; use a more specific topic");
     }
     return ordered("uri", uri, "match", match.wireName());
   }

@@ -188,7 +188,7 @@ public final class QueueExplainer implements Explainer {
                 client
                     + " has a persistent session with "
                     + own.filter()
-                    + ", and queues QoS 1 and 2");
+                    + ", which queues QoS 1 and 2 messages");
       }
       return queue(record, check, "is queued for", isOnline(record) ? record.routerSession() : 0);
     }
@@ -219,7 +219,8 @@ public final class QueueExplainer implements Explainer {
     private Check admission(Mailbox mailbox, String owner, String success) {
       Boolean fits = hasRoom.get(mailbox.id());
       if (fits == null) {
-        return Check.fails("lists", owner + " is excluded by the options", Fate.NOT_LISTED);
+        return Check.fails(
+            "lists", owner + " is excluded by the publication's receiver lists", Fate.NOT_LISTED);
       }
       if (outage != null) {
         return outage;

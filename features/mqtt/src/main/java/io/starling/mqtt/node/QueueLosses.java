@@ -89,17 +89,20 @@ final class QueueLosses {
           LossCause.durable(
               "queue_full",
               "the queue of a persistent session or a group was full",
-              "find it with 'starling mqtt session list', or raise the limits in mqtt.sessions");
+              "find the queue with 'starling mqtt session list', or raise the limits in"
+                  + " mqtt.sessions");
       case OLDEST_DROPPED ->
           LossCause.durable(
               "oldest_dropped",
               "the full queue of a persistent session or a group dropped its oldest message",
-              "find it with 'starling mqtt session list', or raise mqtt.sessions.queue-size");
+              "find the queue with 'starling mqtt session list', or raise"
+                  + " mqtt.sessions.queue-size");
       case REFUSED ->
           LossCause.live(
               "queue_refused",
               "a message was refused because the queue of a session or a group was full",
-              "find it with 'starling mqtt session list', or raise the limits in mqtt.sessions");
+              "find the queue with 'starling mqtt session list', or raise the limits in"
+                  + " mqtt.sessions");
       case STORAGE_FAILED ->
           LossCause.live(
               "not_stored",
@@ -115,7 +118,8 @@ final class QueueLosses {
       case DAMAGED ->
           LossCause.durable(
               "damaged",
-              "the session journal is damaged, or all nodes that held a message were forgotten",
+              "the session journal is damaged, or all nodes that held a message were removed with"
+                  + " 'starling cluster forget'",
               "replace a damaged disk; remove running nodes with 'starling cluster leave'");
       case MESSAGE_EXPIRED ->
           LossCause.live(
@@ -132,7 +136,7 @@ final class QueueLosses {
       case NOT_AUTHORIZED ->
           LossCause.live(
               "not_authorized",
-              "the client lost the permission for a queued message",
+              "the client lost the permission to receive a queued message",
               "grant wamp.subscribe on the topic, and check the role lists of the publication");
       case TOO_LARGE ->
           LossCause.live(

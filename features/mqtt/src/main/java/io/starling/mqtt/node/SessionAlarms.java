@@ -15,8 +15,8 @@ public final class SessionAlarms {
 
   private static final String SUBJECT = "mqtt-sessions";
   private static final String UNREACHABLE =
-      "MQTT clients wait for queued messages that only missing nodes hold; start these nodes,"
-          + " because 'starling cluster forget' discards the messages";
+      "MQTT clients are waiting for queued messages that are stored only on missing nodes. Start"
+          + " these nodes. Removing them with 'starling cluster forget' would discard the messages";
   private static final String REMEDY =
       "; start the missing nodes, or run 'starling cluster forget' for those that will not return";
 

@@ -119,7 +119,9 @@ public final class SessionProcedures {
     CompletableFuture<Boolean> deleted = new CompletableFuture<>();
     long discarded = queries.ask(store -> store.delete(session.id(), deleted::complete));
     if (!StoreQueries.await(deleted)) {
-      call.warn("not all nodes have confirmed the deletion; they apply it when they return");
+      call.warn(
+          "not all nodes have confirmed the deletion; unreachable nodes delete the session when"
+              + " they return");
     }
     return Map.of("id", session.name(), "client_id", clientId, "discarded", discarded);
   }

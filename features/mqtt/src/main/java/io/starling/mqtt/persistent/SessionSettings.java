@@ -61,7 +61,8 @@ public record SessionSettings(
             min = "1",
             max = "4096",
             doc =
-                "Maximum number of unacknowledged messages of one member of a shared subscription.")
+                "Maximum number of unacknowledged messages sent to one member of a shared"
+                    + " subscription.")
         int groupWindow,
     @Key(
             fallback = "none",

@@ -90,7 +90,7 @@ final class Inbound {
         && session.encoder().version() == Version.V5) {
       throw new PacketException(
           ReasonCode.RECEIVE_MAXIMUM_EXCEEDED,
-          "more messages are in flight than the Receive Maximum");
+          "the client has more messages in flight than the Receive Maximum allows");
     }
     Pending entry = new Pending(packet.packetId(), packet.qos(), message.memory());
     entry.batch = openBatch();

@@ -335,7 +335,7 @@ final class MqttSession extends PacketConnection {
         .addKeyValue("client_id", clientId)
         .addKeyValue("reason", reason.label())
         .addKeyValue("error", text)
-        .log("an MQTT connection is closed");
+        .log("closing an MQTT connection");
     realm.statistics().disconnected(reason);
     ending = ClientEvents.Reason.of(reason, text);
     if (state == State.OPEN) {

@@ -124,7 +124,8 @@ public final class OlderNodes {
 
   private static String warning(String node) {
     return node
-        + " runs an older version and acknowledges events before MQTT queues have them, so a node"
-        + " failure can lose some: upgrade it, or move its publishers to another node";
+        + " runs an older version and acknowledges events before they are stored in MQTT queues, so"
+        + " a node failure can lose events. Upgrade that node, or move its publishers to another"
+        + " node";
   }
 }

@@ -36,12 +36,12 @@ public final class SessionOutlet implements Outlet {
   private static final Failure UNAVAILABLE =
       new Failure(
           WampUris.UNAVAILABLE,
-          "the disk for MQTT sessions has failed or does not keep up; see the alarms");
+          "the disk for MQTT sessions has failed or is too slow; see 'starling alarm list'");
   private static final Failure UNCONFIRMED =
       new Failure(
           WampUris.UNAVAILABLE,
-          "the message for MQTT sessions did not reach the disk or a second node in time; see the"
-              + " alarms");
+          "the message for MQTT sessions did not reach the disk or a second node in time; see"
+              + " 'starling alarm list'");
 
   private final StoreExecutor sessions;
   private final Predicate<Uri> isServed;

@@ -350,7 +350,7 @@ public final class DocumentEditor<T> {
       }
       return plan;
     }
-    throw new AdminException(CONFLICT, "other calls keep changing this document; try again");
+    throw new AdminException(CONFLICT, "this document is being changed concurrently; try again");
   }
 
   /**

@@ -204,7 +204,9 @@ final class DocumentSection<T> implements RealmSection {
       plan.edits().forEach(edit -> edit.warnings.forEach(call::warn));
     } catch (IllegalArgumentException | AdminException refused) {
       throw AdminException.invalid(
-          key() + ": not applied, although the realm's own settings were: " + refused.getMessage());
+          key()
+              + ": the realm's own settings were applied, but this section was not: "
+              + refused.getMessage());
     }
   }
 

@@ -240,7 +240,7 @@ public final class DocumentStore<T> {
       return document;
     } catch (IllegalArgumentException | UncheckedIOException unreadable) {
       String reason = reading.redact(String.valueOf(unreadable.getMessage()));
-      problems.put(key, "it cannot run: " + reason);
+      problems.put(key, "the document cannot run: " + reason);
       LOG.atWarn()
           .addKeyValue("kind", kind.name())
           .addKeyValue("realm", key.realm())

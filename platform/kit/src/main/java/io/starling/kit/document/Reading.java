@@ -54,7 +54,7 @@ public record Reading(
         && map.get("secret") instanceof String name)) {
       findings.fault(
           pointer,
-          "write {\"secret\": \"NAME\"}, and define secrets.NAME with its file or env in the"
+          "write {\"secret\": \"NAME\"}, and set secrets.NAME.file or secrets.NAME.env in the"
               + " node's configuration");
     } else if (secrets != null) {
       try {
@@ -82,7 +82,7 @@ public record Reading(
   /** Parses one document; null after reporting its errors. */
   <T> @Nullable T tryParse(DocumentKind<T> kind, @Nullable Object value) {
     if (!(value instanceof Map<?, ?> map)) {
-      findings.fault("", "has to be an object with " + kind.key() + " and other keys");
+      findings.fault("", "must be an object with keys such as '" + kind.key() + "'");
       return null;
     }
     Map<String, @Nullable Object> document = new LinkedHashMap<>();

@@ -97,8 +97,8 @@ final class Restoration {
       default -> {
         findings.fault(
             pointer,
-            "is redacted, and no stored document has the real value; write the secret,"
-                + " or export with --secrets");
+            "is redacted, and no stored document has the real value; fill in the secret, or export"
+                + " again with --secrets");
         yield value;
       }
     };

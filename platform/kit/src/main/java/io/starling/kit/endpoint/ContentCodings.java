@@ -41,7 +41,7 @@ public final class ContentCodings {
           throw new ApiError(
               415,
               "unsupported_media_type",
-              "the body is encoded with '" + coding + "', not with gzip or deflate",
+              "the body is encoded with '" + coding + "', but only gzip and deflate are supported",
               KNOWN);
     };
   }
@@ -78,7 +78,9 @@ public final class ContentCodings {
       for (int count = in.read(piece); count >= 0; count = in.read(piece)) {
         if (unpacked.size() + count > lengthMax) {
           throw new ApiError(
-              413, "payload_size_exceeded", "the decompressed body is longer than " + lengthMax);
+              413,
+              "payload_size_exceeded",
+              "the decompressed body is longer than " + lengthMax + " bytes");
         }
         memory.accept(count);
         unpacked.write(piece, 0, count);

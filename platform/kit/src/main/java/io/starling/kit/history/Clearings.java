@@ -21,7 +21,7 @@ public final class Clearings {
   public static final LossCause CAUSE =
       LossCause.durable(
           "history_cleared",
-          "an operator forced history clear before the events were read",
+          "an operator forced 'starling history clear' before the events were read",
           "let consumers and bridges catch up before you clear their history");
 
   /** A history, by the hash that positions have for it. */

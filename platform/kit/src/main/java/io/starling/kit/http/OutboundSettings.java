@@ -15,7 +15,7 @@ public record OutboundSettings(
             fallback = "[]",
             doc =
                 "Private networks that [outbound requests](outbound.md) can reach, in addition to"
-                    + " public addresses. Development mode includes this machine.")
+                    + " public addresses. In development mode, they can also reach this machine.")
         List<Cidr> allow,
     @Key(
             fallback = "[]",
@@ -49,7 +49,10 @@ public record OutboundSettings(
       if (!host.matches("[\\w-]+(\\.[\\w-]+)*") || host.matches("[\\d.]+")) {
         throw ConfigException.of(
             "allow-hosts",
-            "'" + host + "' is not a domain such as svc.cluster.local; addresses belong in allow");
+            "'"
+                + host
+                + "' is not a domain such as svc.cluster.local; put IP addresses in"
+                + " outbound.allow");
       }
     }
     try {

@@ -51,8 +51,8 @@ public record Upstream(boolean isTls, String host, int port, String basePath) {
     }
     boolean mayHaveSecrets = url.indexOf('@') >= 0 || url.indexOf('?') >= 0;
     throw new IllegalArgumentException(
-        "has to be a URL such as https://api.example.com, "
-            + (mayHaveSecrets ? "without a user and a query" : "found " + url));
+        "must be a URL such as https://api.example.com, "
+            + (mayHaveSecrets ? "without a user name or a query" : "found " + url));
   }
 
   /**

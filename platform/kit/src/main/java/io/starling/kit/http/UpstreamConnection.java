@@ -175,7 +175,8 @@ final class UpstreamConnection extends SimpleChannelInboundHandler<HttpObject> {
     return switch (cause) {
       case TooLongFrameException _ ->
           new NoAnswer(
-              "the service's response headers are longer than " + AnswerDecoder.HEAD_MAX, cause);
+              "the service's response headers are longer than " + AnswerDecoder.HEAD_MAX + " bytes",
+              cause);
       case PrematureChannelClosureException _ -> new NoAnswer(CLOSED, cause);
       default -> new NoAnswer("the service's response is malformed", cause);
     };

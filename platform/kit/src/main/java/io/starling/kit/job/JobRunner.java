@@ -227,7 +227,7 @@ public final class JobRunner<T, J extends Job> {
       } catch (InterruptedException _) {
         return;
       } catch (RuntimeException bug) {
-        LOG.atError().setCause(bug).log("cannot stop jobs");
+        LOG.atError().setCause(bug).log("cannot stop background jobs, such as bridges");
       }
     }
   }
@@ -291,7 +291,10 @@ public final class JobRunner<T, J extends Job> {
         running.put(key, new Run<>(key, stored, lease.epoch(), saved.originMillis(), job));
         stopped.remove(key);
       } catch (RuntimeException bug) {
-        LOG.atError().addKeyValue("document", key.id()).setCause(bug).log("cannot start a job");
+        LOG.atError()
+            .addKeyValue("document", key.id())
+            .setCause(bug)
+            .log("cannot start the background job for a document");
       }
     }
   }
@@ -314,7 +317,9 @@ public final class JobRunner<T, J extends Job> {
       }
       stopped.clear();
     } catch (RuntimeException full) {
-      LOG.atWarn().addKeyValue("error", full.getMessage()).log("cannot save the progress of jobs");
+      LOG.atWarn()
+          .addKeyValue("error", full.getMessage())
+          .log("cannot save the progress of background jobs, such as bridges");
     }
   }
 

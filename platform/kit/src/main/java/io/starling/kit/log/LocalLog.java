@@ -296,7 +296,9 @@ public final class LocalLog {
           return entries;
         }
       } catch (DamagedException damage) {
-        LOG.atError().addKeyValue("error", damage.getMessage()).log("skipping a damaged entry");
+        LOG.atError()
+            .addKeyValue("error", damage.getMessage())
+            .log("skipping a damaged event in a durable history");
         if (skipDamage(reader) == 0) {
           throw damage;
         }

@@ -246,7 +246,7 @@ public final class LocalLogs implements AutoCloseable {
       } catch (IOException unusable) { // The others stay readable.
         LOG.atError()
             .addKeyValue("error", FailureText.of(unusable))
-            .log("skipping a replica that cannot be opened");
+            .log("skipping a durable history's replica that cannot be opened");
       }
     }
   }
@@ -272,7 +272,7 @@ public final class LocalLogs implements AutoCloseable {
   }
 
   String closedReason() {
-    return "the " + kind + " has ended";
+    return "the " + kind + " has been closed";
   }
 
   // ------------------------------------------------------------------- other nodes' entries
@@ -464,7 +464,7 @@ public final class LocalLogs implements AutoCloseable {
         LOG.atWarn()
             .addKeyValue("folder", files.folder())
             .addKeyValue("error", FailureText.of(failure))
-            .log("a log cannot be closed");
+            .log("cannot close the files of a durable history");
       }
     }
   }

@@ -67,7 +67,8 @@ final class LogStarts {
     } catch (IOException full) { // Stored entries must stay readable on a full disk.
       LOG.atWarn()
           .addKeyValue("error", FailureText.of(full))
-          .log("the start of a log cannot be recorded");
+          .log(
+              "cannot record the position at which a durable history continues after it is opened");
       disk.delete(FILE);
       disk.syncDirectory();
       return UNKNOWN;
@@ -81,7 +82,9 @@ final class LogStarts {
       try (JournalReader reader = journal.read(journal.last())) {
         reader.next(1, 1).forEach(entry -> end.putLong(entry.id()).putLong(entry.millis()));
       } catch (DamagedException _) {
-        LOG.debug("the last entry is damaged, so a restore would repeat more entries");
+        LOG.debug(
+            "the last event of a durable history is damaged; after a restore from a backup, readers"
+                + " may get more events twice");
       }
     }
     return checksum(end, end.position()) & ((1L << TAG_BITS) - 1);

@@ -167,7 +167,7 @@ final class LogWriter<T> implements Replicator.Listener {
       measureRoom(log, batch.size());
       if (failure != null) {
         failure = null;
-        context.named(LOG.atInfo()).log("entries are written to disk again");
+        context.named(LOG.atInfo()).log("durable events can be written to disk again");
       }
       dequeue(batch.size(), log);
       continueWriting();
@@ -257,7 +257,7 @@ final class LogWriter<T> implements Replicator.Listener {
       context
           .named(LOG.atWarn())
           .addKeyValue("error", FailureText.of(unreadable))
-          .log("the size of the unread entries cannot be measured");
+          .log("cannot measure the size of a durable history's unread events");
     }
   }
 
@@ -294,7 +294,9 @@ final class LogWriter<T> implements Replicator.Listener {
       context
           .named(LOG.atError())
           .addKeyValue("error", reason)
-          .log("entries cannot be written to disk; new ones are refused until they can");
+          .log(
+              "durable events cannot be written to disk; new events are refused until writing works"
+                  + " again");
     }
     failure = reason;
     written.delayAll(reason);
@@ -385,7 +387,7 @@ final class LogWriter<T> implements Replicator.Listener {
       context
           .named(LOG.atWarn())
           .addKeyValue("error", FailureText.of(cause))
-          .log("replicas cannot be trimmed");
+          .log("cannot delete expired events from a durable history's replicas");
     }
     replicator.refresh();
   }

@@ -202,7 +202,7 @@ final class Repair {
       nextAttempt = context.scheduler().nanoTime() + RETRY_NANOS;
     }
     if (lacksReplicas) {
-      context.named(LOG.atInfo()).log("rebuilt lost replicas");
+      context.named(LOG.atInfo()).log("rebuilt lost replicas of a durable history");
     }
     lacksReplicas = false;
   }
@@ -214,7 +214,7 @@ final class Repair {
       context
           .named(LOG.atWarn())
           .addKeyValue("error", FailureText.of(failure))
-          .log("cannot rebuild lost replicas yet; retrying until it succeeds");
+          .log("cannot rebuild lost replicas of a durable history yet; retrying until it succeeds");
     }
   }
 

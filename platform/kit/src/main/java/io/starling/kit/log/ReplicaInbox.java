@@ -168,7 +168,7 @@ final class ReplicaInbox {
     context
         .named(LOG.atWarn())
         .addKeyValue("error", FailureText.of(cause))
-        .log("cannot write replicas of another node's entries");
+        .log("cannot write replicas of another node's durable events");
     return LogNetwork.REFUSED;
   }
 }

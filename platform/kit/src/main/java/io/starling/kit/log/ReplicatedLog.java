@@ -221,7 +221,7 @@ public final class ReplicatedLog<T> {
                 failure() == null
                     ? repair.handOver()
                     : CompletableFuture.failedFuture(
-                        new IOException("queued entries cannot be written: " + failure())),
+                        new IOException("queued events cannot be written to disk: " + failure())),
             host.scheduler()::maintain)
         .exceptionally(
             failure -> {

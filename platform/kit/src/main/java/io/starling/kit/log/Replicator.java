@@ -258,7 +258,10 @@ final class Replicator {
         stored(node, LogNetwork.REFUSED);
       }
     } catch (IOException | RuntimeException | OutOfMemoryError failure) {
-      context.named(LOG.atError()).setCause(failure).log("cannot replicate entries");
+      context
+          .named(LOG.atError())
+          .setCause(failure)
+          .log("cannot replicate durable events to another node");
       stored(node, LogNetwork.REFUSED);
     }
   }

@@ -71,7 +71,10 @@ final class Scrubber {
       }
       return left;
     } catch (IOException | RuntimeException failure) { // Writers and readers report a bad disk.
-      context.named(LOG.atDebug()).setCause(failure).log("a scrub step has failed");
+      context
+          .named(LOG.atDebug())
+          .setCause(failure)
+          .log("the periodic check of a durable history for damaged events failed");
       return bytes;
     }
   }
@@ -125,9 +128,11 @@ final class Scrubber {
       context
           .named(LOG.atError())
           .addKeyValue("entries", count)
-          .log("entries are damaged; requesting them from other nodes");
+          .log("a durable history has damaged events; requesting intact replicas from other nodes");
     } else if (count == 0) {
-      context.named(LOG.atInfo()).log("all damaged entries are replaced or expired");
+      context
+          .named(LOG.atInfo())
+          .log("all damaged events of a durable history have been repaired or have expired");
     }
   }
 

@@ -91,7 +91,9 @@ public final class MemberVersions {
       LOG.atWarn()
           .addKeyValue("node", member)
           .addKeyValue("error", FailureText.of(failure))
-          .log("the version of a member was not stored; the next link to it tries again");
+          .log(
+              "cannot store a cluster member's version; retrying at the next connection to that"
+                  + " member");
     }
   }
 

@@ -48,7 +48,7 @@ public final class CheckBudget {
         () -> {
           reached.run();
           return new IllegalArgumentException(
-              "takes more than " + size + " bytes to check (" + key + ")");
+              "needs more than " + size + " bytes of memory to validate (" + key + ")");
         });
   }
 

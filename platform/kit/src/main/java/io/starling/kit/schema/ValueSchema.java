@@ -123,7 +123,9 @@ public final class ValueSchema {
               .filter(each -> withoutEnd(each.getId()).equals(withoutEnd(named.toString())))
               .findFirst()
               .orElseThrow(
-                  () -> new IllegalArgumentException("is not a JSON Schema: $schema is not known"));
+                  () ->
+                      new IllegalArgumentException(
+                          "is not a JSON Schema: $schema names an unknown dialect"));
     }
     return DIALECTS.computeIfAbsent(version, ValueSchema::dialect);
   }

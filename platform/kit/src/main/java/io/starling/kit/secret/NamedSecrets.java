@@ -56,7 +56,11 @@ public final class NamedSecrets {
               + name
               + "' for this realm; "
               + Suggestion.of(name, byName.keySet())
-                  .orElse("define secrets." + name + " in its configuration, and list the realm"));
+                  .orElse(
+                      "define secrets."
+                          + name
+                          + " in the node's configuration, and add this realm to the secret's"
+                          + " 'realms'"));
     }
     return secret.value();
   }

@@ -34,7 +34,8 @@ public record LetterSelection(long publication, long sinceMillis, long untilMill
     LetterSelection selection = of(call);
     if (selection.equals(ALL) != call.flagKeyword("all")) {
       throw AdminException.invalid(
-          "select dead letters by publication, by since and until, or with all");
+          "select the dead letters with 'publication', or with 'since' and 'until'; to select every"
+              + " dead letter, use only 'all'");
     }
     return selection;
   }

@@ -148,8 +148,8 @@ public final class CreatorRights {
             case REMOVED ->
                 refused(
                     version,
-                    "was removed; run consumer create again as another user, who then owns the"
-                        + " consumer");
+                    "was removed; run 'starling consumer create' again as another user, who then"
+                        + " owns the consumer");
             case USER -> decideForUser(version);
           };
       last = known;

@@ -24,8 +24,8 @@ public final class Missed {
   public static final LossCause HISTORY_RESTORED =
       LossCause.durable(
           "history_restored",
-          "a node was restored from a backup that lacks events that the consumer had not processed"
-              + " yet",
+          "a node was restored from a backup, which lacks some of the consumer's unprocessed"
+              + " events",
           "republish the events that are newer than the backup; the events in the backup are still"
               + " delivered");
 
@@ -39,8 +39,8 @@ public final class Missed {
       LossCause.durable(
           "discarded",
           "an operator forced a seek, a change of topic or a deletion of the consumer",
-          "let the consumer catch up first; consumer seek can go back while the history has the"
-              + " events");
+          "let the consumer catch up first; while the history still has the events, 'starling"
+              + " consumer seek' can return to them");
 
   public static final LossCause SKIPPED =
       LossCause.durable(

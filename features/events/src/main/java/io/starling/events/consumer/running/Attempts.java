@@ -243,7 +243,7 @@ final class Attempts {
           delivery,
           "an event was rejected with "
               + failure.error()
-              + "; set dead_letter, or use consumer skip");
+              + "; set dead_letter, or use 'starling consumer skip'");
     }
     retry(delivery, failure);
   }

@@ -58,7 +58,8 @@ final class Dispatch implements Feed.Host, Attempts.Host {
           + " are processed";
 
   private static final String OVERDUE_CALL =
-      "a call has timed out, but the worker is still running it; later events with its key wait";
+      "a call has timed out, but the worker is still running it; later events with the same key"
+          + " wait for that call";
 
   /** Receives a dispatch's news on any thread, and must not block. */
   interface Listener {

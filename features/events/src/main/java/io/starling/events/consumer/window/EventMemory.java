@@ -17,7 +17,7 @@ public final class EventMemory {
   private static final long STEP = 64 << 10;
 
   public static final String EXHAUSTED =
-      "the realm's memory budget for consumers is in use; speed up or pause other consumers, or"
+      "the realm's memory budget for consumers is used up; speed up or pause other consumers, or"
           + " raise limits.memory-budget";
 
   private final MemoryAccount account;

@@ -61,7 +61,7 @@ final class Repair {
     }
     gap = null;
     if (isRestored) {
-      LOG.atInfo().log("the damaged MQTT sessions are restored from other nodes");
+      LOG.atInfo().log("the damaged MQTT sessions have been restored from other nodes");
     } else {
       table.history().clear();
       listener.unrecoverable(null, open.messages());

@@ -126,8 +126,8 @@ public final class Replica implements Closeable {
   public @Nullable String failure() {
     String reason = failure;
     return reason == null && repair.hasGap()
-        ? "the journal is damaged, and waits for an intact replica; start the other nodes, or run"
-            + " 'starling cluster forget' for those that will not return"
+        ? "the session journal is damaged, and must be restored from another node; start the other"
+              + " nodes, or run 'starling cluster forget' for those that will not return"
         : reason;
   }
 
