@@ -6,87 +6,17 @@ import io.starling.mqtt.packet.MessageProperties;
 import io.starling.mqtt.packet.MqttMessage;
 import io.starling.mqtt.persistent.SimulatedCluster.Node;
 import io.starling.mqtt.persistent.replica.SessionBackup;
-import io.starling.mqtt.persistent.state.SessionTable;
 import io.starling.mqtt.topic.Topic;
 import io.starling.wamp.message.Receivers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
-/** A cluster of eight nodes, of which three hold each message. */
-final class ReplicaPlacementTest {
-
-  private static final int MESSAGES = 40;
-
-  /** Is far below the time after which a node sends its changes unasked. */
-  private static final long PROMPT_MILLIS = 1500;
-
-  private SimulatedCluster cluster;
-  private SimulatedDevice reader;
-  private SimulatedDevice publisher;
-  private Node source;
-
-  private void start(Map<String, Object> settings) {
-    cluster = new SimulatedCluster(new Random(1), 8, settings);
-    cluster.runUntilStable();
-    source = cluster.nodes().getFirst();
-    reader = connected("reader", "t/#", cluster.nodes().getLast());
-    publisher = connected("publisher", "none", source);
-    reader.sleep(true);
-    cluster.run(40_000);
-  }
-
-  /** Starts a cluster in which the offline reader has messages, and all nodes know that. */
-  private void startWithBacklog() {
-    start(Map.of());
-    publish(publisher, MESSAGES, 0);
-    cluster.run(20_000);
-  }
-
-  private SimulatedDevice connected(String clientId, String filter, Node node) {
-    SimulatedDevice device = new SimulatedDevice(cluster, clientId, filter, 1);
-    device.connect(node);
-    cluster.run(PROMPT_MILLIS);
-    return device;
-  }
-
-  private void publish(SimulatedDevice device, int count, int padding) {
-    for (int i = 0; i < count; i++) {
-      device.publish("t/1", 1, padding);
-      do {
-        cluster.run(10);
-      } while (!device.isIdle() && device.isOnline());
-    }
-  }
-
-  private static long heldBytes(Node node) {
-    SessionTable table = node.store().table();
-    return table.total().bytes() - table.absentBytes();
-  }
-
-  private List<Node> holders() {
-    return cluster.nodes().stream()
-        .filter(it -> it.process() != null && heldBytes(it) > 0)
-        .toList();
-  }
-
-  private List<Node> others() {
-    return cluster.nodes().stream()
-        .filter(it -> it.process() != null && heldBytes(it) == 0)
-        .toList();
-  }
-
-  private void assertReaderGetsAllOn(Node node) {
-    reader.connect(node);
-    cluster.run(8000);
-    assertThat(reader.received()).isNotEmpty().isEqualTo(publisher.acknowledged());
-    assertThat(cluster.losses()).isEmpty();
-  }
+/** Which nodes store a message, and how the others deliver it. */
+final class ReplicaPlacementTest extends EightNodes {
 
   @Test
   void threeNodesHoldAMessageAndAnyNodeDeliversIt() {
@@ -328,103 +258,6 @@ final class ReplicaPlacementTest {
     cluster.run(PROMPT_MILLIS);
 
     assertThat(reader.received()).hasSize(300);
-  }
-
-  @Test
-  void messagesSurviveTheLossOfAllTheirHoldersInTurn() {
-    startWithBacklog();
-
-    for (Node holder : holders()) {
-      holder.wipe();
-      cluster.run(45_000);
-      assertThat(holders()).hasSize(3);
-    }
-
-    assertReaderGetsAllOn(others().getFirst());
-  }
-
-  @Test
-  void copiedMessagesSurviveARestart() {
-    startWithBacklog();
-    List<Node> first = holders();
-    first.subList(0, 2).forEach(cluster::remove);
-    cluster.run(15_000);
-
-    cluster.remove(first.getLast());
-    cluster.nodes().forEach(Node::kill);
-    cluster.nodes().forEach(Node::start);
-    cluster.run(10_000);
-
-    assertReaderGetsAllOn(cluster.anyNode());
-  }
-
-  @Test
-  void restartOfAHolderMovesNothing() {
-    startWithBacklog();
-    List<Node> before = holders();
-
-    for (Node holder : before) {
-      holder.kill();
-      cluster.run(15_000);
-      holder.start();
-      cluster.run(45_000);
-    }
-
-    assertThat(holders()).isEqualTo(before);
-  }
-
-  @Test
-  void allHoldersCanLeaveAtOnce() {
-    startWithBacklog();
-
-    for (Node holder : holders()) {
-      Consumer<Boolean> leave =
-          hasMoved -> {
-            assertThat(hasMoved).isTrue();
-            cluster.after(0, () -> cluster.remove(holder));
-          };
-      holder.process().execute(store -> store.handOver(leave));
-    }
-    cluster.run(30_000);
-
-    assertThat(cluster.nodes()).hasSize(5);
-    assertReaderGetsAllOn(cluster.anyNode());
-  }
-
-  @Test
-  void sideWithoutHoldersDeliversItsOwnMessagesFirst() {
-    startWithBacklog();
-    List<Node> side = others();
-    cluster.partition(Set.copyOf(side));
-    cluster.run(10_000);
-    SimulatedDevice local = connected("local", "none", side.getFirst());
-    publish(local, 3, 0);
-
-    reader.connect(side.getLast());
-    cluster.run(5000);
-    assertThat(reader.received()).hasSize(3).isEqualTo(local.acknowledged());
-    assertThat(side.getLast().store().hasUnreachableMessages()).isTrue();
-
-    cluster.partition(Set.of());
-    cluster.run(10_000);
-    assertThat(reader.received()).containsSubsequence(publisher.acknowledged());
-    assertThat(side.getLast().store().hasUnreachableMessages()).isFalse();
-    assertThat(cluster.losses()).isEmpty();
-  }
-
-  @Test
-  void lossOfAllHoldersAtOnceIsCounted() {
-    startWithBacklog();
-    holders().forEach(cluster::remove);
-    cluster.run(10_000);
-
-    reader.connect(cluster.anyNode());
-    cluster.run(15_000);
-
-    assertThat(cluster.losses()).isEqualTo(Map.of(Loss.DAMAGED, (long) MESSAGES));
-    publish(connected("later", "none", cluster.anyNode()), 1, 0);
-    cluster.run(PROMPT_MILLIS);
-    assertThat(reader.received()).containsExactly("q1 later 1");
   }
 
   @Test
