@@ -89,6 +89,14 @@ final class SessionSimulationTest {
     new Scenario(627, false, 3).run();
   }
 
+  /**
+   * In this seed, a node passes on a dead node's changes a second after it got them as a snapshot.
+   */
+  @Test
+  void aSnapshotOfRecentChangesHasThoseThatCameInAnotherSnapshot() {
+    new Scenario(120_312, false, largerSize(120_312)).run();
+  }
+
   private static final class Scenario {
     final Random random;
     final int minReplicas;

@@ -170,9 +170,20 @@ public final class Peers {
     if (now - pingMillis >= PING_MILLIS) {
       pingMillis = now;
       ping();
-      table.history().advance(table.seen());
+      advanceHistory();
       contents.tick();
       backfill.tick();
+    }
+  }
+
+  /**
+   * A snapshot's first pages change the sessions, and only its last one advances the position. Both
+   * must fall into one period, or a snapshot of recent changes would have the position without
+   * them.
+   */
+  private void advanceHistory() {
+    if (all.values().stream().noneMatch(Peer::awaitsSnapshot)) {
+      table.history().advance(table.seen());
     }
   }
 
