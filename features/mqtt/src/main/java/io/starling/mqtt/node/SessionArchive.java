@@ -82,9 +82,22 @@ public final class SessionArchive implements EventArchive {
         List.of(
             new Count("mqtt_sessions", backup.sessions()),
             new Count("mqtt_messages", backup.messages())),
-        sessions.host().isClusterComplete() && !backup.isIncomplete()
-            ? List.of()
-            : List.of("the backup omits MQTT messages that are stored only on unreachable nodes"));
+        warnings(backup));
+  }
+
+  private List<String> warnings(SessionBackup backup) {
+    if (backup.omitted() > 0) {
+      return List.of(
+          "the backup omits queued MQTT messages that are stored only on unreachable nodes: "
+              + backup.omitted()
+              + " of "
+              + (backup.omitted() + backup.messages()));
+    }
+    return sessions.host().isClusterComplete()
+        ? List.of()
+        : List.of(
+            "the backup has all MQTT messages that this node knows of, but an unreachable node may"
+                + " have queued others");
   }
 
   private byte[] nextChunk(SessionBackup backup) throws IOException {

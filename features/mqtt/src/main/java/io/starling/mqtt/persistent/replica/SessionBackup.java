@@ -32,7 +32,7 @@ public final class SessionBackup {
   private final Set<Long> queues = new HashSet<>();
   private long sessions;
   private long messages;
-  private boolean isIncomplete;
+  private long omitted;
 
   /** Starts a backup of what a replica has now. */
   public SessionBackup(Replica replica, Predicate<Owner> isWanted) {
@@ -56,9 +56,9 @@ public final class SessionBackup {
     return messages;
   }
 
-  /** Returns whether the chunks so far omit a message because its holders were unreachable. */
-  public boolean isIncomplete() {
-    return isIncomplete;
+  /** Returns how many messages the chunks so far omit because their holders were unreachable. */
+  public long omitted() {
+    return omitted;
   }
 
   /** Returns the next chunk, or null while a content is being fetched from another node. */
@@ -95,7 +95,7 @@ public final class SessionBackup {
   private void addMessage(Change.Enqueue enqueue, List<Change> to) {
     long[] targets = Arrays.stream(enqueue.targets()).filter(queues::contains).toArray();
     if (targets.length > 0 && !enqueue.hasContent()) {
-      isIncomplete = true;
+      omitted++;
     } else if (targets.length > 0) {
       messages++;
       to.add(new Change.Enqueue(enqueue.message(), targets));
