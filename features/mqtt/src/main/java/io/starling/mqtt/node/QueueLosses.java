@@ -88,9 +88,10 @@ final class QueueLosses {
       case QUEUE_FULL ->
           LossCause.durable(
               "queue_full",
-              "the queue of a persistent session or a group was full",
-              "find the queue with 'starling mqtt session list', or raise the limits in"
-                  + " mqtt.sessions");
+              "the queue of a persistent session or a group was full, or its realm, or a node that"
+                  + " stores its messages",
+              "find long queues with 'starling mqtt session list', or raise queue-size, realm-size"
+                  + " or node-size in mqtt.sessions");
       case OLDEST_DROPPED ->
           LossCause.durable(
               "oldest_dropped",
