@@ -233,6 +233,11 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations: {summary: "{{ $labels.instance }} lacks a replica for persistent MQTT sessions: start the missing nodes, and read the alarm before you forget one"}
+      - alert: StarlingMqttCopiesMissing
+        expr: starling_alarm{name="mqtt_copies_missing"} == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.instance }} has yet to copy queued MQTT messages: replace no other disk until it has"}
       - alert: StarlingMqttExpiryDelayed
         expr: starling_alarm{name="mqtt_expiry_delayed"} == 1
         for: 15m

@@ -136,6 +136,11 @@ final class MqttFeature implements Feature {
   }
 
   @Override
+  public boolean isReady() {
+    return !sessions.store().isRebuilding();
+  }
+
+  @Override
   public void handOver() throws IOException {
     sessions.handOver();
   }

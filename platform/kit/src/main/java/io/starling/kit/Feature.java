@@ -142,6 +142,14 @@ public interface Feature extends AutoCloseable {
   /** Starts, when the realms are there and before clients can connect. */
   default void start(Router router) {}
 
+  /**
+   * Returns false while a started feature still copies its share of the cluster's data. The node
+   * serves clients meanwhile, but {@code /ready} tells a rolling update to wait. It must not block.
+   */
+  default boolean isReady() {
+    return true;
+  }
+
   /** Returns the current values of the {@linkplain FeatureProvider#metrics declared metrics}. */
   default List<Measure> measures() {
     return List.of();

@@ -169,6 +169,11 @@ final class Features implements Feature {
   }
 
   @Override
+  public boolean isReady() {
+    return all.stream().allMatch(Feature::isReady);
+  }
+
+  @Override
   public void handOver() throws IOException {
     for (Feature feature : all) {
       feature.handOver();

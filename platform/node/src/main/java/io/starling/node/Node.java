@@ -197,9 +197,7 @@ public final class Node {
     DataDirectory data = DataDirectory.open(effective.configuration().node().dataDir());
     try {
       Node node = new Node(effective, version, data, needsTime);
-      node.readiness.open(
-          node.cluster == null ? () -> true : node.cluster::isReady,
-          node.listeners::isNodeSuspended);
+      node.readiness.open(node::hasClusterData, node.listeners::isNodeSuspended);
       return node;
     } catch (FeatureException e) {
       data.close();
@@ -208,6 +206,10 @@ public final class Node {
       data.close();
       throw e;
     }
+  }
+
+  private boolean hasClusterData() {
+    return (cluster == null || cluster.isReady()) && features.isReady();
   }
 
   /** Gives the features their part in administration, backups and diagnosis. */

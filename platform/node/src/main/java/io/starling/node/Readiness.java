@@ -6,14 +6,14 @@ import java.util.function.BooleanSupplier;
 /** How far the life of a node has come. Threads: safe for all. */
 final class Readiness {
   private State state = State.STARTING;
-  private BooleanSupplier hasRoutes = () -> true;
+  private BooleanSupplier hasData = () -> true;
   private BooleanSupplier isSuspended = () -> false;
 
   /** A part of a node's life. */
   enum State {
     /** Not all listeners are open. */
     STARTING,
-    /** Clients can connect, but the routes of other nodes are not all here. */
+    /** Clients can connect, but routes or replicas from other nodes are still missing. */
     JOINING,
     /** Clients can connect, and find what they would find elsewhere. */
     READY,
@@ -29,20 +29,20 @@ final class Readiness {
   }
 
   synchronized State state() {
-    if (state == State.JOINING && hasRoutes.getAsBoolean()) {
+    if (state == State.JOINING && hasData.getAsBoolean()) {
       state = State.READY;
     }
     return state == State.READY && isSuspended.getAsBoolean() ? State.SUSPENDED : state;
   }
 
   /**
-   * The listeners are open. The node is ready as soon as it has the routes of the others once; it
+   * The listeners are open. The node is ready as soon as it has the data of the others once; it
    * stays so when there are more nodes later.
    *
    * @param suspended whether it takes no new clients for a while
    */
-  synchronized void open(BooleanSupplier hasRoutesOfOthers, BooleanSupplier suspended) {
-    hasRoutes = hasRoutesOfOthers;
+  synchronized void open(BooleanSupplier hasDataOfOthers, BooleanSupplier suspended) {
+    hasData = hasDataOfOthers;
     isSuspended = suspended;
     state = State.JOINING;
   }

@@ -15,8 +15,8 @@ public final class SessionAlarms {
 
   private static final String SUBJECT = "mqtt-sessions";
   private static final String UNREACHABLE =
-      "MQTT clients are waiting for queued messages that are stored only on missing nodes. Start"
-          + " these nodes. Removing them with 'starling cluster forget' would discard the messages";
+      "some queued MQTT messages are stored only on missing nodes. Start these nodes."
+          + " Removing them with 'starling cluster forget' would discard the messages";
   private static final String REMEDY =
       "; start the missing nodes, or run 'starling cluster forget' for those that will not return";
 
@@ -32,6 +32,7 @@ public final class SessionAlarms {
     return List.of(
         alarm("mqtt_sessions_not_stored", Condition.Severity.CRITICAL, this::storageFailure),
         alarm("mqtt_replica_missing", Condition.Severity.CRITICAL, this::missingReplica),
+        alarm("mqtt_copies_missing", Condition.Severity.WARNING, this::missingCopies),
         alarm("mqtt_expiry_delayed", Condition.Severity.WARNING, this::delayedExpiry));
   }
 
@@ -67,6 +68,13 @@ public final class SessionAlarms {
     return sessions.hasOnlyLegacyPeers() && hasSessions()
         ? "the other nodes are too old to store MQTT sessions, so messages are stored"
             + " on only one disk; upgrade a second node"
+        : null;
+  }
+
+  private @Nullable String missingCopies() {
+    return sessions.store().lacksCopies()
+        ? "this node has yet to copy queued MQTT messages from other nodes, so they may have too"
+            + " few replicas; do not replace or forget another node until this alarm ends"
         : null;
   }
 

@@ -57,6 +57,8 @@ public final class SessionStore implements Closeable {
   private volatile boolean isAlone = true;
   private volatile boolean isIsolated;
   private volatile boolean hasUnreachableMessages;
+  private volatile boolean isRebuilding;
+  private volatile boolean lacksCopies;
 
   /**
    * Creates an empty store.
@@ -91,6 +93,7 @@ public final class SessionStore implements Closeable {
   public void start(Set<String> otherNodes) {
     replica.start();
     setNodes(otherNodes);
+    isRebuilding = replica.isRebuilding();
     publishView();
   }
 
@@ -124,6 +127,7 @@ public final class SessionStore implements Closeable {
       groups.tick();
       deletedOwners.tick();
       housekeeping.tick();
+      lacksCopies = replica.lacksCopies();
     }
     connections.router().run(intake.isIdle());
     trimmer.run();
@@ -132,7 +136,9 @@ public final class SessionStore implements Closeable {
     hints.run();
     memory.endTurn();
     publishView();
-    return replica.endTurn();
+    boolean hasMoreWork = replica.endTurn();
+    isRebuilding = replica.isRebuilding();
+    return hasMoreWork;
   }
 
   /** Lets the queue of a session or a group continue. */
@@ -269,7 +275,17 @@ public final class SessionStore implements Closeable {
     return isIsolated;
   }
 
-  /** Returns whether a queue waits for messages on missing nodes. Safe for all threads. */
+  /** See {@link Replica#isRebuilding}. Safe for all threads. */
+  public boolean isRebuilding() {
+    return isRebuilding;
+  }
+
+  /** See {@link Replica#lacksCopies}. Safe for all threads. */
+  public boolean lacksCopies() {
+    return lacksCopies;
+  }
+
+  /** Returns whether queued messages are only on missing nodes. Safe for all threads. */
   public boolean hasUnreachableMessages() {
     return hasUnreachableMessages;
   }

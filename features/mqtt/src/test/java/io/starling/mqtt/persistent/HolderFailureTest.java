@@ -26,6 +26,76 @@ final class HolderFailureTest extends EightNodes {
   }
 
   @Test
+  void messagesSurviveWhenEachDiskIsReplacedAsSoonAsThePreviousNodeIsReady() {
+    startWithBacklog();
+    cluster.loseMember();
+    long bytes = heldBytes(source);
+
+    for (Node holder : holders()) {
+      holder.wipe();
+      cluster.run(6000);
+      holder.start();
+      cluster.run(300);
+      for (int i = 0; i < 100 && holder.store().isRebuilding(); i++) {
+        cluster.run(100);
+      }
+      assertThat(holder.store().isRebuilding()).isFalse();
+      assertThat(heldBytes(holder)).isEqualTo(bytes);
+    }
+
+    assertReaderGetsAllOn(others().getFirst());
+  }
+
+  private List<SessionStore> stores() {
+    return cluster.nodes().stream().filter(it -> it.process() != null).map(Node::store).toList();
+  }
+
+  @Test
+  void newHolderReportsMissingCopiesUntilItHasThem() {
+    startWithBacklog();
+    assertThat(stores()).noneMatch(SessionStore::lacksCopies);
+
+    holders().getLast().kill();
+    cluster.run(10_000);
+    assertThat(stores()).filteredOn(SessionStore::lacksCopies).hasSize(1);
+
+    cluster.run(30_000);
+    assertThat(holders()).hasSize(3);
+    assertThat(stores()).noneMatch(SessionStore::lacksCopies);
+    assertThat(stores()).noneMatch(SessionStore::hasUnreachableMessages);
+  }
+
+  @Test
+  void failureOfAllHoldersIsReportedThoughNoClientWaits() {
+    startWithBacklog();
+    List<Node> failed = holders();
+
+    failed.forEach(Node::kill);
+    cluster.run(45_000);
+    assertThat(stores()).anyMatch(SessionStore::hasUnreachableMessages);
+
+    failed.getFirst().start();
+    cluster.run(15_000);
+    assertThat(stores()).noneMatch(SessionStore::hasUnreachableMessages);
+    assertReaderGetsAllOn(others().getFirst());
+  }
+
+  @Test
+  void longRunOfLostMessagesCostsNoRoundTripsForEach() {
+    int lost = 1000;
+    start(Map.of());
+    publish(publisher, lost, 0);
+    cluster.run(20_000);
+    holders().forEach(cluster::remove);
+    cluster.run(10_000);
+
+    reader.connect(cluster.anyNode());
+    cluster.run(20_000);
+
+    assertThat(cluster.losses()).isEqualTo(Map.of(Loss.DAMAGED, (long) lost));
+  }
+
+  @Test
   void copiedMessagesSurviveARestart() {
     startWithBacklog();
     List<Node> first = holders();

@@ -43,6 +43,7 @@ final class SimulatedCluster {
   private final List<Node> nodes = new ArrayList<>();
   private final SessionSettings settings;
   private final Map<Loss, Long> losses = new EnumMap<>(Loss.class);
+  private boolean hasLostMember;
   private long traffic;
   private long trafficBytes;
   private long now;
@@ -129,6 +130,11 @@ final class SimulatedCluster {
   void remove(Node node) {
     node.wipe();
     nodes.remove(node);
+  }
+
+  /** From now on, the cluster misses a member, such as the old identity of a replaced disk. */
+  void loseMember() {
+    hasLostMember = true;
   }
 
   /** Starts a new member with an empty disk. */
@@ -429,7 +435,8 @@ final class SimulatedCluster {
 
     @Override
     public boolean isClusterComplete() {
-      return nodes.stream().allMatch(each -> each.equals(node) || live.contains(each.name));
+      return !hasLostMember
+          && nodes.stream().allMatch(each -> each.equals(node) || live.contains(each.name));
     }
 
     @Override

@@ -30,8 +30,15 @@ final class Backfill {
   private final Contents contents;
   private final Queue<Gap> gaps = new ArrayDeque<>();
   private boolean isScanDue = true;
+  private boolean mayCopy;
   private long dueSinceMillis;
   private boolean hasCopied;
+  private boolean isRebuilding;
+
+  /** The messages that no responsive node has had since the last scan, and since when. */
+  private final Queue<StoredMessage> unobtainable = new ArrayDeque<>();
+
+  private long unobtainableMillis;
 
   Backfill(
       Environment environment, SessionTable table, SessionLog log, Peers peers, Contents contents) {
@@ -42,12 +49,21 @@ final class Backfill {
     this.contents = contents;
   }
 
+  /** This node has started without its data, so it copies its share without delay. */
+  void rebuild() {
+    isRebuilding = true;
+  }
+
   /** Schedules a search for the contents that this node should hold. */
   void scanSoon() {
-    if (!isScanDue) {
-      isScanDue = true;
+    if (!isScanDue && !isPostponed()) {
       dueSinceMillis = environment.uptimeMillis();
     }
+    isScanDue = true;
+  }
+
+  private boolean isPostponed() {
+    return !mayCopy && !gaps.isEmpty();
   }
 
   /** A sender with another view of the cluster can omit a content that this node should hold. */
@@ -64,13 +80,18 @@ final class Backfill {
 
   /** Called every second. */
   void tick() {
-    boolean isUrgent = peers.reachesAll() || peers.responsive().stream().anyMatch(Peer::isLeaving);
-    if (isScanDue
-        && gaps.isEmpty()
-        && peers.isCaughtUp()
-        && (isUrgent || environment.uptimeMillis() - dueSinceMillis >= RESTART_MILLIS)) {
+    if (isScanDue && (gaps.isEmpty() || isPostponed()) && peers.isCaughtUp()) {
       isScanDue = false;
+      mayCopy = false;
       scan();
+    }
+    mayCopy |=
+        isRebuilding
+            || peers.reachesAll()
+            || peers.responsive().stream().anyMatch(Peer::isLeaving)
+            || environment.uptimeMillis() - dueSinceMillis >= RESTART_MILLIS;
+    while (!unobtainable.isEmpty() && !isMissing(unobtainable.element())) {
+      unobtainable.remove();
     }
     // A checkpoint without absent contents is a journal that earlier versions can read again.
     if (hasCopied && table.absentBytes() == 0) {
@@ -79,7 +100,13 @@ final class Backfill {
     }
   }
 
+  private static boolean isMissing(StoredMessage message) {
+    return message.isQueued() && message.isAbsent() && !message.isLost();
+  }
+
   private void scan() {
+    gaps.clear();
+    unobtainable.clear();
     if (table.absentBytes() == 0) {
       return;
     }
@@ -88,7 +115,7 @@ final class Backfill {
       mailbox.forEachOf(
           peers::isHeldHere,
           message -> {
-            if (message.isAbsent() && !message.isLost() && found.add(message)) {
+            if (isMissing(message) && found.add(message)) {
               gaps.add(new Gap(message, mailbox.id()));
             }
           });
@@ -97,19 +124,49 @@ final class Backfill {
 
   /** Requests as many contents as leave room for the readers' requests. */
   void run() {
-    while (!gaps.isEmpty() && contents.hasSpareCapacity()) {
+    while (mayCopy && !gaps.isEmpty() && contents.hasSpareCapacity()) {
       Gap gap = gaps.remove();
-      if (gap.message().isQueued()
-          && gap.message().isAbsent()
-          && peers.isHeldHere(gap.message().origin())) {
+      if (isMissing(gap.message()) && peers.isHeldHere(gap.message().origin())) {
         hasCopied |= !peers.placement().isPartial();
         contents.copy(gap.message(), gap.queue());
       }
     }
   }
 
+  /** No responsive node has a content that this node should hold. */
+  void failed(StoredMessage message) {
+    if (unobtainable.isEmpty()) {
+      unobtainableMillis = environment.uptimeMillis();
+    }
+    unobtainable.add(message);
+  }
+
+  /** Everything that this node has fetched is on its disk. */
+  void synced() {
+    if (isRebuilding && (peers.isAlone() ? peers.isComplete() : peers.isCaughtUp())) {
+      isRebuilding = table.absentBytes() > 0 && !isFinished();
+    }
+  }
+
   /** Returns whether this node has all contents that it should hold and can get. */
   boolean isFinished() {
-    return !isScanDue && gaps.isEmpty() && !contents.isCopying();
+    return !isScanDue && !hasWork();
+  }
+
+  /** Returns whether this node is copying contents, or has found some that it will copy. */
+  boolean hasWork() {
+    return !gaps.isEmpty() || contents.isCopying();
+  }
+
+  /** Returns whether this node has started without its data, and is getting it from other nodes. */
+  boolean isRebuilding() {
+    return isRebuilding && !peers.isAlone();
+  }
+
+  /** Returns whether contents that this node should hold are only on missing nodes. */
+  boolean hasUnobtainable() {
+    return !unobtainable.isEmpty()
+        && !peers.reachesAll()
+        && environment.uptimeMillis() - unobtainableMillis >= Contents.DELIVERY_NEWS_MILLIS;
   }
 }

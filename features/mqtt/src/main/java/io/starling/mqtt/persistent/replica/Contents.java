@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class Contents {
 
   /** The other nodes lack a delivered message too, and this node needs time to learn of that. */
-  private static final long DELIVERY_NEWS_MILLIS = 3000;
+  static final long DELIVERY_NEWS_MILLIS = 3000;
 
   /** A node that takes longer to answer may be frozen, so another one is asked. */
   private static final long ANSWER_MILLIS = 1000;
@@ -56,6 +56,9 @@ final class Contents {
 
     /** Whether a queue or a snapshot waits for the content. */
     boolean isAwaited;
+
+    /** Whether the {@link Backfill} wants the content. */
+    boolean isCopied;
 
     /** The node that has the open request, and the round in which it was sent. */
     @Nullable Peer asked;
@@ -135,7 +138,8 @@ final class Contents {
   void copy(StoredMessage message, long queue) {
     Content cached = message.content();
     if (cached == null) {
-      fetch(message, queue, false);
+      wantedFor(message, queue).isCopied = true;
+      request();
     } else {
       log.restore(message, cached, queue);
     }
@@ -164,14 +168,24 @@ final class Contents {
   }
 
   private void fetch(StoredMessage message, long queue, boolean isAwaited) {
+    Wanted content = wantedFor(message, queue);
+    if (isAwaited && !content.isAwaited) {
+      content.isAwaited = true;
+      if (content.asked == null && !unrequested.contains(content)) {
+        ask(content); // It was read ahead in vain.
+      }
+    }
+    request();
+  }
+
+  private Wanted wantedFor(StoredMessage message, long queue) {
     Wanted content = wanted.get(Id.of(message));
     if (content == null) {
       content = new Wanted(message, queue, environment.uptimeMillis());
       wanted.put(Id.of(message), content);
       unrequested.add(content);
     }
-    content.isAwaited |= isAwaited;
-    request();
+    return content;
   }
 
   private void request() {
@@ -242,8 +256,15 @@ final class Contents {
   private void giveUp(Wanted content) {
     StoredMessage message = content.message;
     long now = environment.uptimeMillis();
-    if (!content.isAwaited || !message.isQueued()) {
+    if (!message.isQueued()) {
       finish(content);
+    } else if (!content.isAwaited) {
+      if (content.isCopied) {
+        peers.backfill().failed(message);
+        finish(content);
+      } else if (now >= lossRunEndMillis) { // In a run of losses, the reader soon needs the result.
+        finish(content);
+      }
     } else if (!peers.reachesAll()) {
       boolean mayBeDelivered = now - content.sinceMillis < ANSWER_MILLIS;
       if (message.isAbsent() && !mayBeDelivered && !peers.isLive(message.origin())) {

@@ -95,6 +95,9 @@ public final class Replica implements Closeable {
   /** Fills the table from the disk. */
   public void load() throws IOException {
     repair.replay();
+    if (!repair.isIntact()) {
+      peers.backfill().rebuild();
+    }
   }
 
   /** Starts the search for other nodes. */
@@ -127,7 +130,7 @@ public final class Replica implements Closeable {
     String reason = failure;
     return reason == null && repair.hasGap()
         ? "the session journal is damaged, and must be restored from another node; start the other"
-              + " nodes, or run 'starling cluster forget' for those that will not return"
+            + " nodes, or run 'starling cluster forget' for those that will not return"
         : reason;
   }
 
@@ -177,9 +180,19 @@ public final class Replica implements Closeable {
     return contents.isReachable(message);
   }
 
-  /** Returns whether a queue has recently waited for a message that only missing nodes hold. */
+  /** Returns whether this node has recently needed a message that only missing nodes hold. */
   public boolean hasUnreachableMessages() {
-    return contents.hasUnreachable();
+    return contents.hasUnreachable() || peers.backfill().hasUnobtainable();
+  }
+
+  /** Returns whether this node has started without its data, and is getting it from other nodes. */
+  public boolean isRebuilding() {
+    return failure == null && peers.backfill().isRebuilding();
+  }
+
+  /** Returns whether this node has yet to copy messages that it is a holder of. */
+  public boolean lacksCopies() {
+    return peers.backfill().hasWork() || (isRebuilding() && table.total().messages() > 0);
   }
 
   /** Sets the size of the queued and removed messages that any other node may be unaware of. */
@@ -311,6 +324,7 @@ public final class Replica implements Closeable {
       synced = sequence;
       recovered();
       peers.sendStatus();
+      peers.backfill().synced();
       peers.handOver().run();
       if (environment.uptimeMillis() - busyMillis > CACHE_IDLE_MILLIS) {
         busyMillis = environment.uptimeMillis();
