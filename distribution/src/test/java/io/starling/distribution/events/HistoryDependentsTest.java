@@ -9,6 +9,7 @@ import io.starling.client.CallResult;
 import io.starling.client.PublishRequest;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
+import io.starling.node.NodeInternals;
 import io.starling.node.testing.TestNode;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -159,6 +160,24 @@ class HistoryDependentsTest {
 
     forceSeekToNow();
     assertThat(missed()).isEqualTo(Map.of("history_deleted", 3L, "discarded", 2L));
+  }
+
+  /** The backlog of a removed history is counted a second after the directory's change. */
+  @Test
+  void aDeletionThatIsAppliedSlowlyIsNotCountedAsARemovalToo() {
+    addNarrowHistory();
+    addPausedConsumer();
+    publish(3);
+    NodeInternals.directory(node.node())
+        .onChange(_ -> await().pollDelay(Duration.ofSeconds(2)).until(() -> true));
+
+    root.call(
+            CallRequest.to("starling.history.delete")
+                .withArgs("shop", TOPIC)
+                .withKwargs(Map.of("force", true)))
+        .join();
+
+    assertThat(missed()).isEqualTo(Map.of("history_deleted", 3L));
   }
 
   @Test

@@ -164,7 +164,8 @@ final class HistoryLosses {
     AbandonedBacklog backlog =
         new AbandonedBacklog(
             history -> readersOf(realm, history, readers, left), lost -> countRemoved(realm, lost));
-    storage.removed().countBacklog(realm, names(realm, left), backlog);
+    Runnable awaitStore = () -> node.secrets().change(_ -> true);
+    storage.removed().countBacklog(realm, names(realm, left), backlog, awaitStore);
   }
 
   /**

@@ -174,18 +174,28 @@ final class RemovedHistories {
     return history == null ? List.of() : history.written().authored();
   }
 
-  /** Counts a backlog in the stored histories of a realm other than these, in a second. */
-  void countBacklog(Uri realm, Collection<Name> left, AbandonedBacklog backlog) {
+  /**
+   * Counts a backlog in the stored histories of a realm other than these, in a second.
+   *
+   * @param awaitStore returns when the store has reported all of its last commit. It reports the
+   *     generation of a deleted history only after the history's removal from the realm
+   */
+  void countBacklog(
+      Uri realm, Collection<Name> left, AbandonedBacklog backlog, Runnable awaitStore) {
     Set<Path> kept = left.stream().map(folders::of).collect(Collectors.toSet());
     List<Path> removed =
         folders.historiesOf(realm).stream().filter(folder -> !kept.contains(folder)).toList();
     if (!removed.isEmpty()) {
-      Runnable count = () -> removed.forEach(folder -> countBacklog(folder, backlog));
+      Runnable count =
+          () -> {
+            awaitStore.run();
+            removed.forEach(folder -> countBacklog(folder, backlog));
+          };
       work.readLater(() -> work.onRemoved(count));
     }
   }
 
-  /** The events of a deleted history are gone by now, and were counted by the deletion. */
+  /** A deletion has counted its events itself, so they are removed first. */
   private void countBacklog(Path folder, AbandonedBacklog backlog) {
     Predicate<Name> isHere = name -> folders.of(name).equals(folder);
     try {
@@ -193,7 +203,12 @@ final class RemovedHistories {
           open.keySet().stream().filter(isHere).findAny().map(open::get).orElse(null);
       if (inUse != null) {
         backlog.count(inUse.settings(), inUse.written().authored());
-      } else if (Files.isDirectory(folder)) {
+        return;
+      }
+      generations.keySet().stream()
+          .filter(isHere)
+          .forEach(name -> deleteOlder(name, generationOf(name)));
+      if (Files.isDirectory(folder)) {
         try (LocalLogs files = unused(folder)) {
           backlog.count(HistoryFolders.patternOf(folder), files.authored());
         }

@@ -2,6 +2,7 @@ package io.starling.node;
 
 import io.starling.administration.AdminProcedures;
 import io.starling.kit.Condition;
+import io.starling.security.directory.SecurityDirectory;
 import io.starling.store.Store;
 import java.util.List;
 
@@ -19,6 +20,10 @@ public final class NodeInternals {
 
   public static List<Condition> conditions(Node node) {
     return node.alarms().conditions();
+  }
+
+  public static SecurityDirectory directory(Node node) {
+    return node.administration().directory();
   }
 
   public static Store store(Node node) {
