@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param receivers who gets the events that the bridge publishes there
  * @param clock that of its router, as far as it has told
  * @param messageSize the largest message that its router accepts
+ * @param deduplicates whether its router drops an event whose deduplication id it knows
  * @param local null for the remote end
  */
 record End(
@@ -29,6 +30,7 @@ record End(
     Receivers receivers,
     InstantSource clock,
     long messageSize,
+    boolean deduplicates,
     @Nullable Local local) {
 
   /** Behind which event a subscription can begin again, in the details of events from disk. */
@@ -70,10 +72,11 @@ record End(
         session.details().get(Relay.MESSAGE_SIZE) instanceof Long announced
             ? Math.min(announced, messageSize)
             : messageSize;
+    boolean isLoggedIn = !session.authmethod().equals("anonymous");
     // A router without ids does not pass on x_via either, so the bridge excludes its own user.
     return id == null
-        ? new End(client, name, exceptFor(session.authid()), clock(session), size, local)
-        : new End(client, id, Receivers.ALL, clock(session), size, local);
+        ? new End(client, name, exceptFor(session.authid()), clock(session), size, false, local)
+        : new End(client, id, Receivers.ALL, clock(session), size, isLoggedIn, local);
   }
 
   /** Has the local router read a subscription's history only as fast as its events cross. */

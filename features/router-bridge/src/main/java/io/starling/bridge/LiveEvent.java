@@ -11,6 +11,11 @@ final class LiveEvent extends OutgoingEvent {
   }
 
   @Override
+  boolean awaitsStorage(End end) {
+    return false;
+  }
+
+  @Override
   public void accepted() {
     way.traffic().event();
   }

@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 /** An event on its way across a bridge. The subclasses decide what happens if it is refused. */
 abstract sealed class OutgoingEvent implements EventSender.Item permits LiveEvent, DurableEvent {
 
-  /** The receiver has the event, but has not yet written it to disk or Kafka. */
+  /** The receiver has delivered the event, but its history or Kafka has not stored it yet. */
   private static final String DEFERRED = "starling.error.deferred";
 
   /** Another serializer can triple a payload: a CBOR half float becomes a double. */
@@ -33,23 +33,40 @@ abstract sealed class OutgoingEvent implements EventSender.Item permits LiveEven
     return publish(way.to(), way.names().rename(event.topic()), options.inChain(way.to(), chain));
   }
 
+  /** Returns whether the event is repeated at an end that defers it, until it is stored there. */
+  abstract boolean awaitsStorage(End end);
+
   /** Publishes the event at an end. */
   final CompletableFuture<?> publish(End end, String topic, PublishOptions all) {
+    PublishRequest request = new PublishRequest(topic, all, event.args(), event.kwargs());
     CompletableFuture<Boolean> answer = new CompletableFuture<>();
+    send(end, request, false, answer);
+    return answer;
+  }
+
+  /**
+   * Sends a publication, and repeats it once if it is deferred. A router acknowledges a bridge's
+   * duplicate as soon as its history has the event, even while Kafka is unreachable. Only a second
+   * deferral reaches the outbox, whose pauses would slow the bridge for a whole Kafka outage.
+   */
+  private void send(
+      End end, PublishRequest request, boolean isRepetition, CompletableFuture<Boolean> answer) {
     CompletableFuture<?> _ =
         end.client()
-            .publishInline(new PublishRequest(topic, all, event.args(), event.kwargs()))
+            .publishInline(request)
             .whenComplete(
                 (_, failure) -> {
-                  if (failure == null
-                      || (failure instanceof WampException error && error.uri().equals(DEFERRED))) {
+                  boolean isDeferred =
+                      failure instanceof WampException error && error.uri().equals(DEFERRED);
+                  if (failure == null || (isDeferred && !awaitsStorage(end))) {
                     answer.complete(true);
+                  } else if (isDeferred && !isRepetition) {
+                    send(end, request, true, answer);
                   } else {
                     leaveIfBroken(end, failure);
                     answer.completeExceptionally(failure);
                   }
                 });
-    return answer;
   }
 
   /** The outbox closes after such a failure, so the span must reconnect. */

@@ -191,6 +191,67 @@ class DurableBridgeTest {
     assertThat(values).isEqualTo(numbers(100));
   }
 
+  /**
+   * Makes the centre's next write fail, until the returned file is deleted. The history's first
+   * segment is full, and a folder is in the way of that segment's index.
+   */
+  private Path breakDiskOfCentre() throws IOException {
+    centre.close();
+    String small = REALMS.replace("durable: true", "durable: true, size: 1MiB");
+    centre = TestNode.start(folder("small"), small, "listeners.http.bind=" + address);
+    PublishRequest filler = PublishRequest.to("com.other").withArgs("x".repeat(100_000));
+    join(centre).publish(filler.withAcknowledge()).join();
+    try (Stream<Path> files = Files.walk(folder("small").resolve("data/events/shop/prefix-com."))) {
+      Path segment =
+          files
+              .filter(file -> file.getFileName().toString().startsWith("log-"))
+              .findAny()
+              .orElseThrow();
+      String index = segment.getFileName().toString().replace("log-", "index-") + ".tmp";
+      return Files.createFile(Files.createDirectory(segment.resolveSibling(index)).resolve("file"));
+    }
+  }
+
+  /** Publishes ten events, and returns what a subscriber at the centre gets once they block. */
+  private List<Object> publishUntilBlocked() {
+    WampClient root = plant.join("starling.master", Authentication.wampCra("root", "secret"));
+    List<Object> live = new CopyOnWriteArrayList<>();
+    join(centre).subscribe("com.sold", event -> live.add(event.value())).join();
+    publish(plant, "com.sold", 0, 1);
+    await().until(() -> live.contains(0L));
+    publish(plant, "com.sold", 1, 10);
+    await().until(() -> status(root).toString().contains("is refused"));
+    return live;
+  }
+
+  @Test
+  void anEventThatTheReceiverHadNotStoredIsSentAgainAfterItsRestart() throws IOException {
+    Path obstacle = breakDiskOfCentre();
+    publishUntilBlocked();
+
+    centre.close();
+    Files.delete(obstacle);
+    centre = TestNode.start(folder("small"), REALMS, "listeners.http.bind=" + address);
+
+    List<Object> stored = follow(centre, "com.sold");
+    await().until(() -> stored.contains(9L));
+    assertThat(stored).isEqualTo(numbers(10));
+  }
+
+  @Test
+  void anEventThatTheReceiverStoresLateArrivesOnce() throws IOException {
+    Path obstacle = breakDiskOfCentre();
+    List<Object> live = publishUntilBlocked();
+
+    Files.delete(obstacle);
+
+    await().until(() -> live.contains(9L));
+    List<Object> stored = follow(centre, "com.sold");
+    await().until(() -> stored.contains(9L));
+    assertThat(live).isEqualTo(numbers(10));
+    assertThat(stored).isEqualTo(numbers(10));
+  }
+
   @Test
   void allEventsArriveInOrderAndOnceWhenTheOtherSideIsBack() throws IOException {
     publish(plant, "com.sold", 0, 10);
