@@ -126,7 +126,12 @@ class CommandLinesTest {
         wrong("Missing required parameter", "call"),
         wrong("expected a subcommand: check, show or reload", "config"),
         wrong("argument 1: '[1' is not JSON", "call", "com.example.add", "[1"),
-        wrong("--kwarg: 'x' does not have the form NAME=JSON", "call", "com.example.add", "--kwarg", "x"),
+        wrong(
+            "--kwarg: 'x' does not have the form NAME=JSON",
+            "call",
+            "com.example.add",
+            "--kwarg",
+            "x"),
         wrong("--kwargs: '[1]' is not a JSON object", "publish", "com.t", "--kwargs", "[1]"),
         wrong("'3' is not a duration", "call", "com.example.add", "--timeout", "3"),
         wrong(

@@ -170,7 +170,7 @@ final class MemberLinks implements Effects<MemberMessage> {
     Member own = table.get(self);
     return twin != null && own != null && own.life().isYoungerThan(twin)
         ? "the data directory is a copy of a running node's directory; start this node with an"
-              + " empty data directory"
+            + " empty data directory"
         : null;
   }
 

@@ -405,7 +405,8 @@ class ConfigurationsTest {
         .extracting(ConfigProblem::toString)
         .containsExactly(
             "--set listeners.http.bind: listeners.http.bind: other machines can connect, and in"
-                + " development mode anyone may do anything; to require logins, start the node with a configuration file");
+                + " development mode anyone may do anything; to require logins, start the node with"
+                + " a configuration file");
   }
 
   @Test

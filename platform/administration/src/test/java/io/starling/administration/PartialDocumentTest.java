@@ -200,7 +200,8 @@ class PartialDocumentTest {
             "warnings",
             List.of(
                 "com.shop: these settings are not in the document, and stay unchanged: aliases of"
-                    + " ann; authorized_keys of ann; enabled of ann; groups of ann, boss. To reset one, set it to null; to reset all of them, use the prune option"));
+                    + " ann; authorized_keys of ann; enabled of ann; groups of ann, boss. To reset"
+                    + " one, set it to null; to reset all of them, use the prune option"));
   }
 
   @Test

@@ -257,7 +257,9 @@ class TicketProceduresTest {
     assertThat(map(issued.get("scope"))).containsEntry("client_id", "app");
     assertThat(call("ann", "starling.ticket.issue", Map.of("client_ticket", issued.get("ticket"))))
         .asString()
-        .startsWith("wamp.error.invalid_argument: client_ticket: must be the client application's own ticket");
+        .startsWith(
+            "wamp.error.invalid_argument: client_ticket: must be the client application's own"
+                + " ticket");
     assertThat(call("app", "starling.ticket.issue", Map.of("client_ticket", apps)))
         .asString()
         .startsWith(

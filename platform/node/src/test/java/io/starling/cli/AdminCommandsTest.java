@@ -525,7 +525,10 @@ class AdminCommandsTest extends NodeCommands {
 
     assertThat(run.code()).isEqualTo(ExitCode.FAILED);
     assertThat(run.err())
-        .isEqualTo("starling: cannot connect to 127.0.0.1:" + port + ": nothing is listening at that address\n");
+        .isEqualTo(
+            "starling: cannot connect to 127.0.0.1:"
+                + port
+                + ": nothing is listening at that address\n");
   }
 
   @Test

@@ -102,7 +102,9 @@ class LoginCommandsTest {
     tellsWhy("rs://" + encrypted, encrypted + ": ", "rss://");
     tellsWhy(
         "rss://" + encrypted, "its certificate was not issued by a trusted certificate authority");
-    tellsWhy("ws://127.0.0.1:" + closed, "127.0.0.1:" + closed + ": nothing is listening at that address");
+    tellsWhy(
+        "ws://127.0.0.1:" + closed,
+        "127.0.0.1:" + closed + ": nothing is listening at that address");
   }
 
   private void tellsWhy(String url, String... reasons) {

@@ -44,7 +44,8 @@ class ListenerSourcesTest {
     try (TestNode node = TestNode.start(directory, REALMS)) {
       WampClient ann = node.join("shop", ANN);
 
-      assertThat(outcome(ann, "starling.source.add", checked)).contains("only sessions of the master realm can add an authenticator");
+      assertThat(outcome(ann, "starling.source.add", checked))
+          .contains("only sessions of the master realm can add an authenticator");
       assertThat(outcome(node.administrator(), "starling.source.add", "shop", checked))
           .startsWith("done");
       ann.call("starling.group.add", Map.of("name", "visitors")).join();

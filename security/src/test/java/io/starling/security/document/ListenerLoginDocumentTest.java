@@ -75,7 +75,8 @@ class ListenerLoginDocumentTest {
     assertThatThrownBy(() -> source(Map.of("listener", "web", "path", "ws")))
         .hasMessageContaining("write it like /ws");
     assertThatThrownBy(() -> source(Map.of("listener", "web", "role", "staff")))
-        .hasMessageContaining("is allowed only with the method anonymous or tls, or with an authenticator");
+        .hasMessageContaining(
+            "is allowed only with the method anonymous or tls, or with an authenticator");
     assertThatThrownBy(
             () -> source(Map.of("listener", "web", "authmethod", "tls", "role", "anonymous")))
         .hasMessageContaining("must be a group");

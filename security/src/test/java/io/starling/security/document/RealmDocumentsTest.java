@@ -204,9 +204,9 @@ class RealmDocumentsTest {
                     .containsExactlyInAnyOrder(
                         "[1].uri: com.example is defined twice",
                         "[0].prototype_uri: no realm 'com.nowhere'",
-                        "[1].authmethods[0]: 'magic' is not a login method; known: anonymous, trust,"
-                            + " password, ticket, wampcra, wamp-scram, scram, cryptosign, oauth2,"
-                            + " tls, cookie, oidcrp",
+                        "[1].authmethods[0]: 'magic' is not a login method; known: anonymous,"
+                            + " trust, password, ticket, wampcra, wamp-scram, scram, cryptosign,"
+                            + " oauth2, tls, cookie, oidcrp",
                         "[1].groups[0].groups: 'a' would be a member of itself",
                         "[1].groups[1].groups: 'b' would be a member of itself",
                         "[1].users[0].username: 'all' is reserved",

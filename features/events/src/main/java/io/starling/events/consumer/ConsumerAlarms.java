@@ -80,7 +80,7 @@ final class ConsumerAlarms {
   static String pausedByWorker(Definition definition) {
     return definition.webhook() == null
         ? "a worker has paused the consumer; see last_error in 'starling consumer get', and then"
-              + " run 'starling consumer resume'"
+            + " run 'starling consumer resume'"
         : definition.label()
             + " has paused itself; see its last error, and then run "
             + definition.command("resume");
@@ -144,7 +144,7 @@ final class ConsumerAlarms {
     }
     return error == null
         ? "events arrive faster than they are processed; start more workers, or set 'window' or"
-              + " 'key' to process events concurrently"
+            + " 'key' to process events concurrently"
         : "an event keeps failing with "
             + ErrorText.withoutMessage(error)
             + (definition.document().deadLetter() == null

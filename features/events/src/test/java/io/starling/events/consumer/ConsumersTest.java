@@ -198,7 +198,7 @@ class ConsumersTest {
         .until(
             () ->
                 ("its creator ann was removed; run 'starling consumer create' again as another"
-                     + " user, who then owns the consumer")
+                        + " user, who then owns the consumer")
                     .equals(
                         ((Map<?, ?>)
                                 root.call("starling.consumer.get", "shop", "billing")
