@@ -29,10 +29,9 @@ final class DurableEvent extends OutgoingEvent {
     return publish(deadLetters.end(), deadLetters.topic(), options.with(deadLetters.end(), why));
   }
 
-  /** Without deduplication, each repetition would be a new event, and could be deferred again. */
   @Override
-  boolean awaitsStorage(End end) {
-    return end.deduplicates();
+  boolean awaitsStorage() {
+    return true;
   }
 
   @Override

@@ -11,7 +11,7 @@ final class LiveEvent extends OutgoingEvent {
   }
 
   @Override
-  boolean awaitsStorage(End end) {
+  boolean awaitsStorage() {
     return false;
   }
 

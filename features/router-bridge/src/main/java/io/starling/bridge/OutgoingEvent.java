@@ -4,7 +4,9 @@ import io.starling.client.Event;
 import io.starling.client.PublishRequest;
 import io.starling.client.WampException;
 import io.starling.wamp.message.PublishOptions;
+import io.starling.wamp.message.Unstored;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /** An event on its way across a bridge. The subclasses decide what happens if it is refused. */
 abstract sealed class OutgoingEvent implements EventSender.Item permits LiveEvent, DurableEvent {
@@ -17,6 +19,13 @@ abstract sealed class OutgoingEvent implements EventSender.Item permits LiveEven
 
   /** Room for the topic and the options of a message. */
   private static final int ENVELOPE_BYTES = 4096;
+
+  /** What follows the answer to a publication. After FAIL, the outbox decides about a retry. */
+  private enum Step {
+    DONE,
+    REPEAT,
+    FAIL
+  }
 
   final Way way;
   final Event event;
@@ -33,8 +42,8 @@ abstract sealed class OutgoingEvent implements EventSender.Item permits LiveEven
     return publish(way.to(), way.names().rename(event.topic()), options.inChain(way.to(), chain));
   }
 
-  /** Returns whether the event is repeated at an end that defers it, until it is stored there. */
-  abstract boolean awaitsStorage(End end);
+  /** Returns whether the event is repeated until the receiver has stored it. */
+  abstract boolean awaitsStorage();
 
   /** Publishes the event at an end. */
   final CompletableFuture<?> publish(End end, String topic, PublishOptions all) {
@@ -44,11 +53,6 @@ abstract sealed class OutgoingEvent implements EventSender.Item permits LiveEven
     return answer;
   }
 
-  /**
-   * Sends a publication, and repeats it once if it is deferred. A router acknowledges a bridge's
-   * duplicate as soon as its history has the event, even while Kafka is unreachable. Only a second
-   * deferral reaches the outbox, whose pauses would slow the bridge for a whole Kafka outage.
-   */
   private void send(
       End end, PublishRequest request, boolean isRepetition, CompletableFuture<Boolean> answer) {
     CompletableFuture<?> _ =
@@ -56,17 +60,33 @@ abstract sealed class OutgoingEvent implements EventSender.Item permits LiveEven
             .publishInline(request)
             .whenComplete(
                 (_, failure) -> {
-                  boolean isDeferred =
-                      failure instanceof WampException error && error.uri().equals(DEFERRED);
-                  if (failure == null || (isDeferred && !awaitsStorage(end))) {
-                    answer.complete(true);
-                  } else if (isDeferred && !isRepetition) {
-                    send(end, request, true, answer);
-                  } else {
-                    leaveIfBroken(end, failure);
-                    answer.completeExceptionally(failure);
+                  switch (stepAfter(failure, end, isRepetition)) {
+                    case DONE -> answer.complete(true);
+                    case REPEAT -> send(end, request, true, answer);
+                    case FAIL -> {
+                      leaveIfBroken(end, failure);
+                      answer.completeExceptionally(failure);
+                    }
                   }
                 });
+  }
+
+  /**
+   * A deferral without the mark {@link Unstored} is about Kafka, or comes from an older router. One
+   * repetition tells which, because a router acknowledges a bridge's duplicate as soon as its
+   * history has the event. The outbox's pauses would slow the bridge for a whole Kafka outage.
+   */
+  private Step stepAfter(@Nullable Throwable failure, End end, boolean isRepetition) {
+    if (!(failure instanceof WampException error && error.uri().equals(DEFERRED))) {
+      return failure == null ? Step.DONE : Step.FAIL;
+    }
+    if (!awaitsStorage()) {
+      return Step.DONE;
+    }
+    if (isRepetition || Unstored.isMarked(error.kwargs())) {
+      return Step.FAIL;
+    }
+    return end.deduplicates() ? Step.REPEAT : Step.DONE;
   }
 
   /** The outbox closes after such a failure, so the span must reconnect. */

@@ -13,6 +13,7 @@ import io.starling.wamp.message.MessageType;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.Publish;
 import io.starling.wamp.message.Published;
+import io.starling.wamp.message.Unstored;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,17 +47,25 @@ class DeferredEventTest {
 
   @ParameterizedTest(name = "{0}")
   @CsvSource({
-    "Kafka is unreachable, wampcra, true, 1, 2",
-    "a replica is missing for a while, wampcra, true, 3, 4",
-    "the receiver would deliver a repetition again, anonymous, true, 1000, 1",
-    "a live event has no deduplication id, wampcra, false, 1000, 1"
+    "Kafka is unreachable, wampcra, true, false, 1, 2",
+    "Kafka is unreachable and a repetition would be a duplicate, anonymous, true, false, 1000, 1",
+    "a replica is missing for a while, wampcra, true, true, 2, 3",
+    "the same at an older receiver, wampcra, true, false, 3, 4",
+    "the same without a login, anonymous, true, true, 2, 3",
+    "a live event has no deduplication id, wampcra, false, true, 1000, 1"
   })
-  void anEventIsRepeatedUntilItIsStoredIfTheReceiverDropsDuplicates(
-      String situation, String authmethod, boolean isDurable, int deferrals, int sends)
+  void aDurableEventIsRepeatedUntilItsHistoryHasIt(
+      String situation,
+      String authmethod,
+      boolean isDurable,
+      boolean isUnstored,
+      int deferrals,
+      int sends)
       throws IOException {
     Map<String, Object> welcome = Map.of("x_realm_id", "centre", "authmethod", authmethod);
     try (StrangeRouter centre =
-            new StrangeRouter(welcome, (message, answer) -> take(message, answer, deferrals));
+            new StrangeRouter(
+                welcome, (message, answer) -> take(message, answer, deferrals, isUnstored));
         TestNode plant = startPlant(centre, isDurable)) {
       WampClient root = plant.administrator();
       WampClient client = plant.join("shop", Authentication.anonymous());
@@ -76,7 +85,7 @@ class DeferredEventTest {
     return (Long) out.get("events");
   }
 
-  private void take(Message message, Consumer<Message> answer, int deferrals) {
+  private void take(Message message, Consumer<Message> answer, int deferrals, boolean isUnstored) {
     if (message instanceof Publish publish) {
       Object id = publish.options().attributes().getOrDefault("x_id", "");
       ids.add(id);
@@ -88,7 +97,7 @@ class DeferredEventTest {
                   publish.request(),
                   ErrorDetails.DEFAULT,
                   Uri.of("starling.error.deferred"),
-                  Payload.of("later")));
+                  isUnstored ? Unstored.payload("later") : Payload.of("later")));
     }
   }
 

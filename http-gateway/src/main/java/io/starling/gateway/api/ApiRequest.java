@@ -423,7 +423,7 @@ final class ApiRequest {
         String uri = failure.error().text();
         int status =
             operation.action() instanceof Action.Publish
-                ? endpoint.statusCodes().ofPublication(uri)
+                ? endpoint.statusCodes().ofPublication(uri, failure.kwargs())
                 : endpoint.statusCodes().of(uri);
         told.put("error_uri", uri);
         told.put("status_code", (long) status);

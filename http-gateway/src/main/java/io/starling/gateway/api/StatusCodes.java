@@ -1,6 +1,7 @@
 package io.starling.gateway.api;
 
 import io.starling.kit.endpoint.ErrorStatus;
+import io.starling.wamp.message.Unstored;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -17,10 +18,11 @@ record StatusCodes(Map<?, ?> byError) {
   static final String FAULT = "status_code must be a number from 200 to 599";
 
   /** Subscribers have the event, and would get it twice if it was published again. */
-  private static final Set<String> KAFKA_ALONE =
+  private static final Set<String> DELIVERED =
       Set.of("starling.error.deferred", "starling.error.kafka_failed");
 
   private static final int ACCEPTED = 202;
+  private static final int UNAVAILABLE = 503;
   private static final Pattern TEXT = Pattern.compile("[0-9]{3}");
   private static final int FIRST = 200;
   private static final int LAST = 599;
@@ -30,9 +32,12 @@ record StatusCodes(Map<?, ?> byError) {
     return orElse(byError.get(error), ErrorStatus.OTHER);
   }
 
-  /** Returns the status of an error of a publication. */
-  int ofPublication(String error) {
-    return KAFKA_ALONE.contains(error) && !byError.containsKey(error) ? ACCEPTED : of(error);
+  /** Returns the status of an error of a publication. A sender takes any 2xx for stored. */
+  int ofPublication(String error, Map<String, ?> kwargs) {
+    if (!DELIVERED.contains(error) || byError.containsKey(error)) {
+      return of(error);
+    }
+    return Unstored.isMarked(kwargs) ? UNAVAILABLE : ACCEPTED;
   }
 
   /** Returns a value as the status of an answer, if it is one that an answer can have. */

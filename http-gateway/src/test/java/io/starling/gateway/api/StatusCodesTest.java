@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.HashMap;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -13,11 +14,19 @@ class StatusCodesTest {
   @ParameterizedTest
   @ValueSource(strings = {"starling.error.deferred", "starling.error.kafka_failed"})
   void anEventThatKafkaAloneLacksIsAccepted(String error) {
-    assertThat(new StatusCodes(Compatibility.STARLING.statusCodes()).ofPublication(error))
+    assertThat(new StatusCodes(Compatibility.STARLING.statusCodes()).ofPublication(error, Map.of()))
         .isEqualTo(202);
 
     Map<String, Long> chosen = new HashMap<>(Compatibility.STARLING.statusCodes());
     chosen.put(error, 502L);
-    assertThat(new StatusCodes(chosen).ofPublication(error)).isEqualTo(502);
+    assertThat(new StatusCodes(chosen).ofPublication(error, Map.of())).isEqualTo(502);
+  }
+
+  @Test
+  void anEventThatItsHistoryLacksIsNotAccepted() {
+    StatusCodes codes = new StatusCodes(Compatibility.STARLING.statusCodes());
+
+    assertThat(codes.ofPublication("starling.error.deferred", Map.of("stored", false)))
+        .isEqualTo(503);
   }
 }

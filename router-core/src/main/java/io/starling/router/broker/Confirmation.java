@@ -5,14 +5,17 @@ import io.starling.router.loop.Peer;
 import io.starling.router.port.Outlet.Failure;
 import io.starling.router.realm.Errors;
 import io.starling.wamp.message.MessageType;
+import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.Published;
+import io.starling.wamp.message.Unstored;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The answer to a publisher who wants one: PUBLISHED when all have the event that were to keep it,
- * else the first ERROR.
+ * else the first ERROR. A history's error also replaces an earlier one that asks for no retry, and
+ * has the keyword argument {@link Unstored#KEYWORD}.
  *
  * <p>Threads: belongs to the publisher's loop.
  */
@@ -27,6 +30,7 @@ final class Confirmation {
   private int missing = 1;
 
   private @Nullable Failure failure;
+  private boolean isUnstored;
 
   /**
    * Makes an answer that waits for nobody yet.
@@ -44,6 +48,20 @@ final class Confirmation {
   Consumer<@Nullable Failure> later() {
     Loop loop = publisher.loop();
     return late -> Loop.postFromOutside(loop, () -> confirmed(late), 0);
+  }
+
+  /** Like {@link #later}, for the histories of the event's topic. */
+  Consumer<@Nullable Failure> laterFromHistory() {
+    Loop loop = publisher.loop();
+    return late -> Loop.postFromOutside(loop, () -> confirmedByHistory(late), 0);
+  }
+
+  private void confirmedByHistory(@Nullable Failure late) {
+    if (late != null && !isUnstored && (failure == null || !failure.isRetryable())) {
+      failure = late;
+      isUnstored = true;
+    }
+    confirmed(late);
   }
 
   /** Waits for some of them. */
@@ -82,7 +100,11 @@ final class Confirmation {
       beforeSuccess.run();
       publisher.send(new Published(request, publication));
     } else {
-      publisher.send(Errors.of(MessageType.PUBLISH, request, failure.error(), failure.reason()));
+      Payload payload =
+          isUnstored && !failure.isRetryable()
+              ? Unstored.payload(failure.reason())
+              : Payload.of(failure.reason());
+      publisher.send(Errors.of(MessageType.PUBLISH, request, failure.error(), payload));
     }
   }
 }

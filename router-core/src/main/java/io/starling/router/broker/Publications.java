@@ -297,7 +297,7 @@ final class Publications implements MetaEvents {
   private void awaitStored(Publication publication, @Nullable Confirmation confirmation) {
     IngressBatch batch = publication.intake();
     if (confirmation != null) {
-      confirmation.await(recorder.whenStored(publication.topic(), confirmation.later()));
+      confirmation.await(recorder.whenStored(publication.topic(), confirmation.laterFromHistory()));
     } else if (batch != null) {
       new StoredIngress(loop, recorder, publication.topic(), batch).await();
     }

@@ -7,6 +7,7 @@ import io.starling.client.ClientConfig;
 import io.starling.client.PublishRequest;
 import io.starling.client.SubscribeRequest;
 import io.starling.client.WampClient;
+import io.starling.client.WampException;
 import io.starling.client.auth.Authentication;
 import io.starling.node.testing.Commands;
 import io.starling.node.testing.TestNode;
@@ -236,6 +237,22 @@ class DurableBridgeTest {
     List<Object> stored = follow(centre, "com.sold");
     await().until(() -> stored.contains(9L));
     assertThat(stored).isEqualTo(numbers(10));
+  }
+
+  @Test
+  void theReceiverMarksAnEventThatItHasNotStored() throws IOException {
+    breakDiskOfCentre();
+
+    assertThat(join(centre).publish(PublishRequest.to("com.sold").withArgs(1).withAcknowledge()))
+        .failsWithin(Duration.ofMinutes(1))
+        .withThrowableThat()
+        .havingCause()
+        .isInstanceOfSatisfying(
+            WampException.class,
+            error -> {
+              assertThat(error.uri()).isEqualTo("starling.error.deferred");
+              assertThat(error.kwargs()).isEqualTo(Map.of("stored", false));
+            });
   }
 
   @Test
