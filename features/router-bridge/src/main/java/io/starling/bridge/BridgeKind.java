@@ -113,7 +113,8 @@ final class BridgeKind implements DocumentKind<StoredBridge> {
     return stored.content().bridge().isEnabled() || stored.isPaused()
         ? List.of()
         : List.of(
-            "the bridge is running, although its document has enabled: false; pause the bridge to"
-                + " stop it, or resume it to clear this warning");
+            "the bridge is running, although its document has 'enabled: false'. To stop it, run"
+                + " 'starling bridge pause'. To keep it running, run 'starling bridge resume',"
+                + " which sets 'enabled: true'");
   }
 }

@@ -63,9 +63,10 @@ final class WhyReport {
     return silentNodes.isEmpty()
         ? text
         : text
-            + ", unless on "
-            + String.join(" or ", silentNodes)
-            + (silentNodes.size() == 1 ? ", which does not answer" : ", which do not answer");
+            + " ("
+            + (silentNodes.size() == 1 ? "node " : "nodes ")
+            + String.join(", ", silentNodes)
+            + " did not respond, and could not be checked)";
   }
 
   /** The verdict is the subject followed by one of the two predicates, or says what is unknown. */

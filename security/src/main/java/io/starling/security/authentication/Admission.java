@@ -48,9 +48,10 @@ final class Admission {
     InetAddress address = addressOf(origin);
     return origin.stranger() == null || address == null || !address.isLoopbackAddress()
         ? null
-        : "the local web page "
+        : "the web page "
             + origin.stranger()
-            + " must authenticate; to trust it, add it to listeners."
+            + " connects from this machine, but its origin is not trusted, so it must authenticate;"
+            + " to trust it, add it to listeners."
             + origin.listener()
             + ".origins";
   }

@@ -154,7 +154,7 @@ final class LoginPolicy {
     }
     String problem = "the authenticator assigns the realm " + assigned + ", ";
     if (claim.attempt().choice() == RealmChoice.FIXED) {
-      return problem + "but only a new WAMP session can be moved";
+      return problem + "but only the login of a new WAMP session can change the realm";
     }
     Origin origin = claim.attempt().origin();
     Realm realm = directory.realm(assigned);

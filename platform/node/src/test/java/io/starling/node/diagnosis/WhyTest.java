@@ -191,9 +191,11 @@ class WhyTest {
                     .asString()
                     .contains("node_down"));
     assertThat(verdictOnCall("com.shop.order", "ann"))
-        .endsWith("no callee has registered the procedure, unless on c, which does not answer");
+        .endsWith(
+            "no callee has registered the procedure (node c did not respond, and could not be"
+                + " checked)");
     assertThat(verdictOnEvent("com.shop.sold", "ann", "bob"))
-        .endsWith("bob has no open session, unless on c, which does not answer");
+        .endsWith("bob has no open session (node c did not respond, and could not be checked)");
     assertThat(administrator.call("starling.top").join().args())
         .asString()
         .contains("unreachable=[c]");

@@ -252,7 +252,9 @@ final class Attempts {
   private static String describe(Delivery delivery, Failure failure) {
     return delivery.isLoaded() && delivery.event().event().isUnrestricted()
         ? failure.text()
-        : failure.error() + ": (not shown, because the event has receiver lists)";
+        : failure.error()
+            + " (its message is hidden, because it could quote an event that only some receivers"
+            + " may see)";
   }
 
   private void retry(Delivery delivery, Failure failure) {
