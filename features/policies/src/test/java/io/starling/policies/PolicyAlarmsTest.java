@@ -56,7 +56,7 @@ class PolicyAlarmsTest {
   void anEjectedCalleeRaisesTheAlarmUntilItUnregisters() {
     AtomicBoolean isRegistered = new AtomicBoolean(true);
     counts.addEjection(4711, now, now + Duration.ofDays(1).toNanos(), isRegistered::get);
-    assertThat(alarms.ejectedCallees().get(SUBJECT)).contains("has ejected session 4711 for");
+    assertThat(alarms.ejectedCallees().get(SUBJECT)).contains("has ejected session 4711 because");
     isRegistered.set(false);
     assertThat(alarms.ejectedCallees()).isEmpty();
   }
