@@ -1,7 +1,6 @@
 package io.starling.mqtt.persistent.state;
 
 import java.util.IdentityHashMap;
-import java.util.Map;
 
 /**
  * The {@linkplain Batch#floor floor} of one batch, while the batch is applied or written. It is
@@ -20,8 +19,9 @@ final class Floor {
 
   private final VersionVector vector;
   private final SessionTable table;
-  private final Map<VersionVector, Merge> merges = new IdentityHashMap<>(1);
-  private final Map<VersionVector, VersionVector> differences = new IdentityHashMap<>(1);
+  private final IdentityHashMap<VersionVector, Merge> merges = new IdentityHashMap<>(1);
+  private final IdentityHashMap<VersionVector, VersionVector> differences =
+      new IdentityHashMap<>(1);
 
   Floor(VersionVector vector, SessionTable table) {
     this.vector = vector;
