@@ -16,6 +16,7 @@ import io.starling.security.model.Resource;
 import io.starling.security.model.Role;
 import io.starling.security.model.Source;
 import io.starling.security.model.User;
+import io.starling.testing.Seeds;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
@@ -37,7 +38,7 @@ import org.junit.jupiter.api.Test;
  */
 class DeclarationsSimulationTest {
 
-  private static final int RUNS = Integer.getInteger("seeds", 20);
+  private static final int RUNS = Seeds.count(20);
   private static final int NAMES = 4;
   private static final Uri SHOP = Uri.of("com.shop");
   private static final Duration A_WHILE = Duration.ofMinutes(1);

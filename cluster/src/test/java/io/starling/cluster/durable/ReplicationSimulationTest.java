@@ -16,6 +16,7 @@ import io.starling.store.Span;
 import io.starling.store.StoreCounter;
 import io.starling.store.Transaction;
 import io.starling.store.disk.SimulatedDisk;
+import io.starling.testing.Seeds;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
@@ -32,7 +33,7 @@ import org.junit.jupiter.api.Test;
  */
 class ReplicationSimulationTest {
 
-  private static final int RUNS = Integer.getInteger("seeds", 50);
+  private static final int RUNS = Seeds.count(50);
   private static final int STEPS = 60;
   private static final int NODES_MAX = 7;
   private static final Duration QUIET = Duration.ofMinutes(1);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.distribution.simulation.SimulatingClassLoader;
 import io.starling.distribution.simulation.Simulation;
+import io.starling.testing.Seeds;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,7 +48,7 @@ class AdministrationUnderLoadTest {
   void noAcknowledgedEventIsLostSilently() throws Exception {
     Long replayed = Long.getLong("seed");
     long first = replayed == null ? 1 : replayed;
-    int seeds = Integer.getInteger("seeds", replayed == null ? SEEDS : 1);
+    int seeds = Seeds.count(SEEDS);
     List<String> failures = new ArrayList<>();
     long acknowledged = 0;
     Outcome ofFirst = run(first);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.distribution.simulation.SimulatingClassLoader;
 import io.starling.distribution.simulation.Simulation;
+import io.starling.testing.Seeds;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -124,7 +125,7 @@ class ReplacementTest {
   private static void run(String scenario, int seedsByDefault) throws Exception {
     long first = Long.getLong("seed", 1);
     boolean hasSeed = Long.getLong("seed") != null;
-    int seeds = Integer.getInteger("seeds", hasSeed ? 1 : seedsByDefault);
+    int seeds = Seeds.count(seedsByDefault);
     List<String> failures = new ArrayList<>();
     for (long seed = first; seed < first + seeds; seed++) {
       Callable<?> run =

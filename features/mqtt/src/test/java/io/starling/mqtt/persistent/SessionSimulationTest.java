@@ -3,6 +3,7 @@ package io.starling.mqtt.persistent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.mqtt.persistent.replica.Replica;
+import io.starling.testing.Seeds;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -70,7 +71,7 @@ final class SessionSimulationTest {
 
   private static void runSeeds(int defaultCount, boolean rests, LongToIntFunction size) {
     long first = Long.getLong("seed", 1);
-    long count = Long.getLong("seeds", System.getProperty("seed") == null ? defaultCount : 1);
+    long count = Seeds.count(defaultCount);
     Map<Long, String> failures = new TreeMap<>();
     for (long seed = first; seed < first + count && failures.size() < 10; seed++) {
       Scenario scenario = new Scenario(seed, rests, size.applyAsInt(seed));

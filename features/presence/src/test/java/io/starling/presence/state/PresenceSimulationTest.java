@@ -2,6 +2,7 @@ package io.starling.presence.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.starling.testing.Seeds;
 import java.util.EnumSet;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -16,7 +17,7 @@ class PresenceSimulationTest {
   void afterQuietEveryWatcherHasExactlyTheTrueMembers() {
     long first = Long.getLong("seed", 0);
     Set<SimulatedCluster.Case> reached = EnumSet.noneOf(SimulatedCluster.Case.class);
-    for (long seed = first; seed < first + Long.getLong("seeds", 150); seed++) {
+    for (long seed = first; seed < first + Seeds.count(150); seed++) {
       SimulatedCluster cluster = new SimulatedCluster(seed, reached);
       try {
         for (int round = 0; round < 3; round++) {

@@ -2,6 +2,7 @@ package io.starling.kit.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.starling.testing.Seeds;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.LongFunction;
@@ -27,7 +28,7 @@ class LogSimulationTest {
 
   private static void runSeeds(int byDefault, LongFunction<LogSimulation> simulation) {
     long first = Long.getLong("seed", 1);
-    long seeds = Long.getLong("seeds", Long.getLong("seed") == null ? byDefault : 1);
+    long seeds = Seeds.count(byDefault);
 
     for (long seed = first; seed < first + seeds; seed++) {
       try {
