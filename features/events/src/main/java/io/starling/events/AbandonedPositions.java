@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -44,7 +43,7 @@ final class AbandonedPositions {
   }
 
   private void apply(SecretStore.Kept change) {
-    Entry entry = Objects.requireNonNull(change.after() == null ? change.before() : change.after());
+    Entry entry = change.latest();
     Place position = change.after() == null ? null : Place.of(entry.value());
     saved.compute(
         entry.realm(),

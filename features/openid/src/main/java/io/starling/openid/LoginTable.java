@@ -14,7 +14,6 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -237,7 +236,7 @@ final class LoginTable {
   }
 
   private static Key keyOf(SecretStore.Kept change) {
-    Entry entry = Objects.requireNonNull(change.after() == null ? change.before() : change.after());
+    Entry entry = change.latest();
     return new Key(entry.realm(), entry.id());
   }
 

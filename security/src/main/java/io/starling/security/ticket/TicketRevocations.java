@@ -195,8 +195,7 @@ final class TicketRevocations {
   private void takeLogins(List<SecretStore.Kept> together) {
     Map<Uri, Set<String>> ended = new HashMap<>();
     for (SecretStore.Kept change : together) {
-      SecretStore.Entry login =
-          Objects.requireNonNull(change.after() == null ? change.before() : change.after());
+      SecretStore.Entry login = change.latest();
       if (change.after() != null) {
         valid.putLogin(login.id(), TicketForm.expiryOfLogin(login.value()));
       } else {

@@ -4,6 +4,7 @@ import io.starling.security.directory.Change;
 import io.starling.wamp.uri.Uri;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +44,13 @@ public interface SecretStore {
    * @param before null when it is new
    * @param after null when it is gone
    */
-  record Kept(@Nullable Entry before, @Nullable Entry after) {}
+  record Kept(@Nullable Entry before, @Nullable Entry after) {
+
+    /** Returns the entry after the change, or the entry that was removed. */
+    public Entry latest() {
+      return Objects.requireNonNull(after == null ? before : after);
+    }
+  }
 
   /** Is told what is kept. */
   @FunctionalInterface

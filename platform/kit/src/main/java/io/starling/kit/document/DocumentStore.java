@@ -18,7 +18,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -283,7 +282,7 @@ public final class DocumentStore<T> {
     List<Change<T>> changes = new ArrayList<>();
     Set<Uri> disabledChanged = new HashSet<>();
     for (SecretStore.Kept kept : together) {
-      Entry entry = Objects.requireNonNull(kept.after() == null ? kept.before() : kept.after());
+      Entry entry = kept.latest();
       DocumentId key = new DocumentId(entry.realm(), entry.id());
       problems.remove(key);
       if (!isPauseOrResume(key, parsed.get(entry))) {

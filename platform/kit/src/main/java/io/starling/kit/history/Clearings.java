@@ -11,7 +11,6 @@ import io.starling.wamp.uri.Uri;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -42,8 +41,7 @@ public final class Clearings {
   }
 
   private void apply(SecretStore.Kept change) {
-    SecretStore.Entry entry =
-        Objects.requireNonNull(change.after() == null ? change.before() : change.after());
+    SecretStore.Entry entry = change.latest();
     Place end = Place.of(entry.value());
     if (end != null) {
       ends.compute(

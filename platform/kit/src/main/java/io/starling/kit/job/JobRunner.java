@@ -203,7 +203,7 @@ public final class JobRunner<T, J extends Job> {
   }
 
   private void claimChanged(SecretStore.Kept kept) {
-    Entry entry = Objects.requireNonNull(kept.after() == null ? kept.before() : kept.after());
+    Entry entry = kept.latest();
     Claim<Checkpoint> claim = StoredClaims.read(entry);
     if (kept.after() == null) {
       assignments.removeClaim(StoredClaims.key(entry), claim.node());
