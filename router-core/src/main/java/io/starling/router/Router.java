@@ -220,11 +220,6 @@ public final class Router {
     observers.add(observer);
   }
 
-  /** Ends that; from any thread. */
-  public void unobserve(Observer observer) {
-    observers.remove(observer);
-  }
-
   /** Says what other nodes and administrators are told of refused logins; from any thread. */
   public void tellRefusedLogins(Supplier<List<?>> views) {
     observers.setRefusedLogins(views);

@@ -210,11 +210,6 @@ public enum Quota {
     /** Bytes of memory. */
     MEMORY;
 
-    /** Returns whether it is a number of bytes. */
-    public boolean isBytes() {
-      return this == BYTES || this == SIZE || this == MEMORY;
-    }
-
     /** Returns whether it is counted in a second. */
     public boolean isRate() {
       return this == MESSAGES || this == BYTES;
