@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param procedure is called with the realm, the authid and details
  * @param realm where it is registered; null for the realm itself
  * @param methods for which it is asked instead of the realm's users: some of {@link #ALL_METHODS}
- * @param timeout how long it may take, up to {@link #TIMEOUT_MAX}
+ * @param timeout how long it may take
  */
 public record DynamicAuthenticator(
     Uri procedure, @Nullable Uri realm, List<AuthMethod> methods, Duration timeout) {
@@ -33,9 +33,6 @@ public record DynamicAuthenticator(
 
   /** How long it may take by default. */
   public static final Duration TIMEOUT = Duration.ofSeconds(5);
-
-  /** The longest that it may take. */
-  public static final Duration TIMEOUT_MAX = Duration.ofMinutes(1);
 
   /** Copies its arguments. */
   public DynamicAuthenticator {

@@ -144,11 +144,6 @@ public record RealmDefinition(
     return with(copy -> copy.authorizer = other);
   }
 
-  /** Returns this realm, with {@link #authorization} set. */
-  public RealmDefinition withAuthorization(Authorization other) {
-    return with(copy -> copy.authorization = other);
-  }
-
   private RealmDefinition with(Consumer<Copy> change) {
     Copy copy = new Copy(this);
     change.accept(copy);
