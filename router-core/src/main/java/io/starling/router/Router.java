@@ -4,23 +4,15 @@ import io.starling.router.diagnostics.traffic.SlowCalls;
 import io.starling.router.heap.NodeMemory;
 import io.starling.router.heap.RemoteRouteMemory;
 import io.starling.router.history.api.EventHistory;
-import io.starling.router.history.api.EventReader;
-import io.starling.router.history.api.Following;
 import io.starling.router.history.api.HistoryStorage;
-import io.starling.router.history.api.Place;
-import io.starling.router.history.api.Start;
 import io.starling.router.loop.Observers;
 import io.starling.router.loop.RoutingMemory;
 import io.starling.router.loop.WallClock;
 import io.starling.router.memory.RetainedEvents;
 import io.starling.router.node.OtherNodes;
 import io.starling.router.port.Authorizer;
-import io.starling.router.port.CallOutcome;
-import io.starling.router.port.CallRequest;
 import io.starling.router.port.CallTimes;
 import io.starling.router.port.ClusterNames;
-import io.starling.router.port.IngressEvent;
-import io.starling.router.port.IngressWait;
 import io.starling.router.port.Limits;
 import io.starling.router.port.MemoryBudget;
 import io.starling.router.port.MemoryPressure;
@@ -44,23 +36,15 @@ import io.starling.router.quota.Parties;
 import io.starling.router.session.LoadShedding;
 import io.starling.router.session.LocalRealm;
 import io.starling.router.session.Realm;
-import io.starling.wamp.message.Payload;
-import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;
-import java.util.OptionalLong;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -107,8 +91,7 @@ public final class Router {
   private final MemoryBudget budget;
   private final Validator validator;
   private final List<RouterLoop> loops = new ArrayList<>();
-  private final AtomicInteger nextCaller = new AtomicInteger();
-  private final AtomicLong intakes = new AtomicLong();
+  private final InternalClient client;
 
   /** Where random numbers come from. */
   public interface Randomness {
@@ -176,6 +159,7 @@ public final class Router {
     this.memory = new RoutingMemory(routing, loopCount);
     this.remoteRoutes =
         node.addPoolWithinTotal("remote_routes", Math.max(node.heap() / 2, 2 * routing.size()));
+    this.client = new InternalClient(loops, realms::get, validator);
     for (int i = 0; i < loopCount; i++) {
       loops.add(new RouterLoop(this, i, limits, ports, randomness, now));
     }
@@ -444,137 +428,9 @@ public final class Router {
       int detachedSessions,
       long detachedBytes) {}
 
-  /**
-   * Publishes an event of the router's own in a realm; without effect when there is no such realm.
-   * Events that one thread publishes arrive in their order.
-   *
-   * @param topic in one of the router's namespaces
-   */
-  public void publish(Uri realm, Uri topic, Payload payload) {
-    loops.getFirst().postEvent(realm, topic, payload);
-  }
-
-  /**
-   * Publishes an event of the router's own to this node's exact subscribers of a topic. The event
-   * is not dropped for slow subscribers. Publish the topic's next event only after {@code then}, or
-   * it can overtake this one. From any thread; never blocks.
-   *
-   * @param realm one of the {@link ClusterNames}
-   * @param payload is called only if there are subscribers. It must be encoded, and on the heap
-   * @param then runs on any thread, once the event is queued for all subscribers
-   */
-  public void publishLocally(Uri realm, Uri topic, Supplier<Payload> payload, Runnable then) {
-    Realm present = realms.get(ClusterNames.realm(realm));
-    if (present == null || !present.clusterName().equals(realm)) {
-      then.run();
-    } else {
-      present.publishLocally(topic, payload, then);
-    }
-  }
-
-  /**
-   * Publishes events that came from another system, in their order, as clients do; no right is
-   * asked. From any thread; never blocks.
-   *
-   * <p>They all reach the subscribers, however long the queues of these are. So there should be few
-   * at a time, and more only after {@code then}.
-   *
-   * @param lane events of one lane, of any number, keep their order
-   * @param patience how long to wait for a subscriber that is slow; it is then treated as {@link
-   *     Limits#slowReceiver} says, until it has caught up
-   * @param then is told when all are routed and the subscribers of all nodes keep up, on the thread
-   *     of a loop, which it must not block: for each event why it was not published, or null. It is
-   *     {@code wamp.error.unavailable} while the links to other nodes have no room
-   */
-  public void publish(
-      Uri realm,
-      int lane,
-      List<IngressEvent> events,
-      Duration patience,
-      Consumer<List<@Nullable Uri>> then) {
-    publish(realm, () -> true, lane, events, patience, then);
-  }
-
-  /**
-   * Like the other method, for a source that can outlive its realm.
-   *
-   * @param isSameRealm is asked on the loop, after the realm was looked up. If it returns false,
-   *     the events are refused with {@code wamp.error.unavailable}, so they cannot reach a new
-   *     realm of the same name
-   */
-  public void publish(
-      Uri realm,
-      BooleanSupplier isSameRealm,
-      int lane,
-      List<IngressEvent> events,
-      Duration patience,
-      Consumer<List<@Nullable Uri>> then) {
-    IngressWait ingressWait = new IngressWait(intakes.incrementAndGet(), patience.toMillis());
-    RouterLoop loop = loops.get(Math.floorMod(lane, loops.size()));
-    IngressValidation.publish(
-        validator.of(realm),
-        events,
-        (valid, done) -> loop.postIncoming(realm, isSameRealm, valid, ingressWait, done),
-        then);
-  }
-
-  /**
-   * Calls a procedure that a client has registered in a realm, or one of the meta API, as the
-   * router itself: no right is asked, and a callee that wants to know who calls is told {@code
-   * starling}. From any thread; never blocks.
-   *
-   * @param payload values, or one that nobody needs to release
-   * @param timeout positive; when it is over the call is cancelled and fails with {@code
-   *     wamp.error.timeout}
-   * @param then takes the one outcome, soon or later, on the thread of a loop, which it must not
-   *     block
-   */
-  public void call(
-      Uri realm, Uri procedure, Payload payload, Duration timeout, Consumer<CallOutcome> then) {
-    call(realm, CallRequest.of(procedure, payload, timeout), then);
-  }
-
-  /** Like {@link #call(Uri, Uri, Payload, Duration, Consumer)}, with options. */
-  public void call(Uri realm, CallRequest request, Consumer<CallOutcome> then) {
-    loops
-        .get(Math.floorMod(nextCaller.getAndIncrement(), loops.size()))
-        .postCall(realm, request, then);
-  }
-
-  /**
-   * Reads a durable topic for a part of the node itself, from all nodes, until that is closed. No
-   * right is asked. From any thread; never blocks.
-   *
-   * @param match how the topic is matched
-   * @param start with which event it begins
-   */
-  public Following follow(
-      Uri realm, MatchPolicy match, Uri topic, Start start, EventReader reader) {
-    return readerOf(topic).postFollowing(realm, match, topic, start, reader);
-  }
-
-  /**
-   * Finds the position at which {@link #follow} would begin now, without subscribing. The future
-   * completes on a loop; if it fails, the exception's message is the reason. From any thread.
-   */
-  public CompletableFuture<Place> findPosition(
-      Uri realm, MatchPolicy match, Uri topic, Start start) {
-    return readerOf(topic).postPositionLookup(realm, match, topic, start);
-  }
-
-  /**
-   * Reports the revision of a topic's durable history, without waiting for other nodes. A caller
-   * that asks regularly gets the same number until the history may have changed on any node, which
-   * is detected about a second later. It is empty if the topic has no such history. From any
-   * thread; never blocks.
-   */
-  public void historyRevision(
-      Uri realm, MatchPolicy match, Uri topic, Consumer<OptionalLong> then) {
-    readerOf(topic).postHistoryRevision(realm, match, topic, then);
-  }
-
-  private RouterLoop readerOf(Uri topic) {
-    return loops.get(Math.floorMod(topic.hashCode(), loops.size()));
+  /** Returns the client with which the node's own code publishes, calls and reads. */
+  public InternalClient client() {
+    return client;
   }
 
   // ---------------------------------------------------------------------------- other nodes

@@ -1,24 +1,14 @@
 package io.starling.router;
 
-import io.starling.router.broker.IngressBatch;
-import io.starling.router.history.api.EventReader;
-import io.starling.router.history.api.Following;
-import io.starling.router.history.api.Place;
-import io.starling.router.history.api.Start;
 import io.starling.router.loop.Loop;
 import io.starling.router.loop.Mail;
 import io.starling.router.loop.RoutingShare;
 import io.starling.router.loop.TimerWheel;
 import io.starling.router.loop.Work;
-import io.starling.router.meta.Refusal;
 import io.starling.router.node.NodeInbox;
-import io.starling.router.port.CallOutcome;
-import io.starling.router.port.CallRequest;
 import io.starling.router.port.Counter;
 import io.starling.router.port.Counters;
 import io.starling.router.port.DisconnectMode;
-import io.starling.router.port.IngressEvent;
-import io.starling.router.port.IngressWait;
 import io.starling.router.port.Limits;
 import io.starling.router.port.Link;
 import io.starling.router.port.NodeMessage;
@@ -32,19 +22,11 @@ import io.starling.router.session.LocalRealm;
 import io.starling.router.session.Realm;
 import io.starling.router.session.SessionHandle;
 import io.starling.router.session.Sessions;
-import io.starling.router.session.TopicReading;
 import io.starling.wamp.message.Message;
-import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.ProtocolViolation;
-import io.starling.wamp.message.WampUris;
-import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -102,7 +84,7 @@ public final class RouterLoop {
     this.batches = inbox::end;
   }
 
-  private @Nullable LocalRealm realm(Uri uri) {
+  @Nullable LocalRealm realm(Uri uri) {
     LocalRealm present = realms.get(uri);
     if (present == null) {
       Realm realm = router.realm(uri, loop.now());
@@ -265,7 +247,7 @@ public final class RouterLoop {
 
   /** The node is short of memory, or not any more; from any thread. */
   void relieve(LoadShedding loadShedding) {
-    Loop.postFromOutside(loop, () -> loadShedding.reach(sessions), 0);
+    post(() -> loadShedding.reach(sessions));
   }
 
   /**
@@ -443,203 +425,33 @@ public final class RouterLoop {
     return sessions.connections();
   }
 
-  /** Publishes an event of the router's own; from any thread. */
-  void postEvent(Uri realm, Uri topic, Payload payload) {
-    Loop.postFromOutside(
-        loop,
-        () -> {
-          LocalRealm local = realm(realm);
-          if (local != null) {
-            local.publish(topic, payload);
-          }
-        },
-        0);
+  Loop state() {
+    return loop;
   }
 
-  /** Publishes events of another system; from any thread. */
-  void postIncoming(
-      Uri realm,
-      BooleanSupplier isSameRealm,
-      List<IngressEvent> events,
-      IngressWait ingressWait,
-      Consumer<List<@Nullable Uri>> then) {
-    long bytes = 0;
-    for (IngressEvent event : events) {
-      bytes += event.payload().size();
-    }
-    Loop.postFromOutside(
-        loop,
-        new FromOutside(realm, isSameRealm, events, new IngressBatch(ingressWait), then),
-        bytes);
+  /** See {@link Router#nodesKeepUp}. */
+  boolean nodesKeepUp() {
+    return router.nodesKeepUp();
   }
 
-  private final class FromOutside implements Mail {
-
-    private final Uri realm;
-    private final BooleanSupplier isSameRealm;
-    private final List<IngressEvent> events;
-    private final IngressBatch ingressBatch;
-    private final Consumer<List<@Nullable Uri>> then;
-    private final List<@Nullable Uri> refusals = new ArrayList<>();
-
-    FromOutside(
-        Uri realm,
-        BooleanSupplier isSameRealm,
-        List<IngressEvent> events,
-        IngressBatch ingressBatch,
-        Consumer<List<@Nullable Uri>> then) {
-      this.realm = realm;
-      this.isSameRealm = isSameRealm;
-      this.events = events;
-      this.ingressBatch = ingressBatch;
-      this.then = then;
-    }
-
-    @Override
-    public Owner owner() {
-      return new Owner(realm, 0);
-    }
-
-    @Override
-    public void deliver() {
-      if (!router.nodesKeepUp()) {
-        return;
-      }
-      LocalRealm local = realm(realm);
-      if (!isSameRealm.getAsBoolean()) {
-        return;
-      }
-      for (IngressEvent event : events) {
-        Uri refusal = local == null ? WampUris.NO_SUCH_REALM : local.publish(event, ingressBatch);
-        loop.drainOutputs();
-        if (refusal != null && refusal.equals(WampUris.UNAVAILABLE)) {
-          return; // Those behind it have to come behind it.
-        }
-        refusals.add(refusal);
-      }
-    }
-
-    /** The events behind the one that has failed may be brought in again. */
-    @Override
-    public void failed() {
-      refusals.add(WampUris.INTERNAL_ERROR);
-    }
-
-    /** Called in any case; what was not reached is told to be so. */
-    @Override
-    public void discard() {
-      while (refusals.size() < events.size()) {
-        refusals.add(WampUris.UNAVAILABLE);
-      }
-      inbox.end(realm, ingressBatch, () -> then.accept(refusals));
-    }
+  SessionHandle.Batches batches() {
+    return batches;
   }
 
-  /** Calls a procedure as the router itself; from any thread. */
-  void postCall(Uri realm, CallRequest request, Consumer<CallOutcome> then) {
-    Loop.postFromOutside(loop, new CallFromInside(realm, request, then), 0);
-  }
-
-  private final class CallFromInside implements Mail {
-
-    private final Uri realm;
-    private final CallRequest request;
-    private @Nullable Consumer<CallOutcome> then;
-    private boolean delivered;
-
-    CallFromInside(Uri realm, CallRequest request, Consumer<CallOutcome> then) {
-      this.realm = realm;
-      this.request = request;
-      this.then = then;
-    }
-
-    @Override
-    public void deliver() {
-      delivered = true;
-      LocalRealm local = realm(realm);
-      if (local == null) {
-        answer(WampUris.NO_SUCH_REALM, "no such realm: " + realm);
-      } else {
-        local.call(request, this::answer);
-      }
-    }
-
-    @Override
-    public void failed() {
-      answer(WampUris.INTERNAL_ERROR, "the router failed while it handled the call");
-    }
-
-    /** Called in any case, and the answer may still come when it is under way. */
-    @Override
-    public void discard() {
-      if (!delivered) {
-        answer(WampUris.UNAVAILABLE, "the router is overloaded");
-      }
-    }
-
-    private void answer(Uri error, String text) {
-      answer(CallOutcome.Failure.of(error, text));
-    }
-
-    private void answer(CallOutcome outcome) {
-      Consumer<CallOutcome> waiting = then;
-      then = null;
-      if (waiting != null) {
-        waiting.accept(outcome);
-      }
-    }
-  }
-
-  /** Reads a durable topic for a part of the node; from any thread. */
-  Following postFollowing(
-      Uri realm, MatchPolicy match, Uri topic, Start start, EventReader reader) {
-    TopicReading reading = new TopicReading(loop, this::realm, realm, match, topic, start, reader);
-    Loop.postFromOutside(loop, reading::begin, 0);
-    return reading;
-  }
-
-  /** See {@link Router#findPosition}; from any thread. */
-  CompletableFuture<Place> postPositionLookup(
-      Uri realm, MatchPolicy match, Uri topic, Start start) {
-    CompletableFuture<Place> found = new CompletableFuture<>();
-    Loop.postFromOutside(
-        loop,
-        () -> {
-          LocalRealm local = realm(realm);
-          if (local == null) {
-            found.completeExceptionally(
-                new Refusal(WampUris.NO_SUCH_REALM, "there is no realm " + realm));
-          } else {
-            local.broker().findPosition(match, topic, start, found);
-          }
-        },
-        0);
-    return found;
-  }
-
-  /** See {@link Router#historyRevision}; from any thread. */
-  void postHistoryRevision(Uri realm, MatchPolicy match, Uri topic, Consumer<OptionalLong> then) {
-    Loop.postFromOutside(
-        loop,
-        () -> {
-          LocalRealm local = realm(realm);
-          then.accept(
-              local == null ? OptionalLong.empty() : local.broker().historyRevision(match, topic));
-        },
-        0);
+  /** Posts mail that holds no payload; from any thread. */
+  void post(Mail mail) {
+    Loop.postFromOutside(loop, mail, 0);
   }
 
   /** Does something with a realm that this loop has or had sessions of; from any thread. */
   void post(Uri realm, Consumer<LocalRealm> work) {
-    Loop.postFromOutside(
-        loop,
+    post(
         () -> {
           LocalRealm local = realms.get(realm);
           if (local != null) {
             work.accept(local);
           }
-        },
-        0);
+        });
   }
 
   /** Says GOODBYE to the sessions of some identities. */
@@ -652,8 +464,7 @@ public final class RouterLoop {
    * name cannot see them; from any thread.
    */
   void postClose(Uri realm, GoodbyeNotice goodbyeNotice) {
-    Loop.postFromOutside(
-        loop,
+    post(
         () -> {
           LocalRealm local = realms.remove(realm);
           if (local != null) {
@@ -661,8 +472,7 @@ public final class RouterLoop {
           }
           loop.losses().removeRealm(realm);
           loop.traffic().removeRealm(realm);
-        },
-        0);
+        });
   }
 
   private void close(LocalRealm local, GoodbyeNotice goodbyeNotice) {

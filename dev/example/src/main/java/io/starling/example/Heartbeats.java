@@ -105,6 +105,7 @@ final class Heartbeats implements Feature, DocumentHandler<Heartbeat> {
     beats.increment();
     router
         .join()
+        .client()
         .publish(
             document.realm(),
             TOPIC,

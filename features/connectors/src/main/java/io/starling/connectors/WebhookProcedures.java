@@ -199,7 +199,10 @@ final class WebhookProcedures {
     log.watch(id, attempt::complete);
     try {
       Uri procedure = connector.document().procedures().getFirst().uri();
-      router.join().call(call.realm().uri(), testEvent(procedure, publication), outcome::complete);
+      router
+          .join()
+          .client()
+          .call(call.realm().uri(), testEvent(procedure, publication), outcome::complete);
       if (outcome.join() instanceof CallOutcome.Failure failure && !attempt.isDone()) {
         throw AdminException.invalid("the test event was not sent: " + failure.text());
       }

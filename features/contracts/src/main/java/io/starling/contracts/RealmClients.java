@@ -157,7 +157,7 @@ final class RealmClients {
 
   private CompletableFuture<CallOutcome> call(String procedure, Payload payload) {
     CompletableFuture<CallOutcome> outcome = new CompletableFuture<>();
-    router.call(realm, Uri.of(procedure), payload, TIMEOUT, outcome::complete);
+    router.client().call(realm, Uri.of(procedure), payload, TIMEOUT, outcome::complete);
     return outcome;
   }
 }

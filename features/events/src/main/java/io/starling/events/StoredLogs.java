@@ -140,7 +140,7 @@ final class StoredLogs implements EventSource, Eraser.Target {
     Payload question =
         Payload.of(
             history.match().wireName(), history.uri().text(), after.text(), (long) PAGE_BYTES);
-    router.get().call(history.realm(), PARTS, question, TIMEOUT, outcome::complete);
+    router.get().client().call(history.realm(), PARTS, question, TIMEOUT, outcome::complete);
     if (outcome.join() instanceof CallOutcome.Failure failure) {
       throw new IOException("history " + history.uri() + " cannot be read: " + failure.text());
     }

@@ -138,7 +138,10 @@ final class GraphqlFeature implements Feature {
   private List<?> list(Uri realm, String procedure, Map<String, ?> kwargs) {
     CompletableFuture<CallOutcome> done = new CompletableFuture<>();
     Payload payload = Payload.of(List.of(), kwargs);
-    router.join().call(realm, Uri.of(procedure), payload, settings.callTimeout(), done::complete);
+    router
+        .join()
+        .client()
+        .call(realm, Uri.of(procedure), payload, settings.callTimeout(), done::complete);
     return switch (done.join()) {
       case CallOutcome.Result result -> (List<?>) Objects.requireNonNull(result.args().getFirst());
       case CallOutcome.Failure failed -> throw AdminException.invalid(failed.text());

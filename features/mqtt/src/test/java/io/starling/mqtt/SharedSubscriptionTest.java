@@ -215,7 +215,10 @@ class SharedSubscriptionTest {
     PublishOptions options = PublishOptions.DEFAULT;
     IngressEvent event = new IngressEvent(Uri.of("jobs.1"), Payload.of("secret"), options);
 
-    broker.router().publish(TestBroker.REALM, 0, List.of(event), Duration.ofSeconds(1), _ -> {});
+    broker
+        .router()
+        .client()
+        .publish(TestBroker.REALM, 0, List.of(event), Duration.ofSeconds(1), _ -> {});
     broker.settle();
 
     member.expectClosed("DISCONNECT 0x87");

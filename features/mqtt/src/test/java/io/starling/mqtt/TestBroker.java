@@ -211,8 +211,14 @@ final class TestBroker implements AutoCloseable {
   CompletableFuture<@Nullable Uri> bringIn(String topic, String argument) {
     CompletableFuture<@Nullable Uri> refusal = new CompletableFuture<>();
     var event = new IngressEvent(Uri.of(topic), Payload.of(argument), PublishOptions.DEFAULT);
-    router.publish(
-        REALM, 0, List.of(event), Duration.ofSeconds(1), all -> refusal.complete(all.getFirst()));
+    router
+        .client()
+        .publish(
+            REALM,
+            0,
+            List.of(event),
+            Duration.ofSeconds(1),
+            all -> refusal.complete(all.getFirst()));
     settle();
     return refusal;
   }

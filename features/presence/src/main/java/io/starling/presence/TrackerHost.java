@@ -107,11 +107,13 @@ final class TrackerHost {
     for (Batch batch : dueBatches()) {
       RoomId room = batch.room();
       batches.increment();
-      router.publishLocally(
-          room.realm(),
-          PresenceUris.eventTopic(room.topic()),
-          () -> ClientFormat.event(batch),
-          () -> update((state, now) -> state.delivered(room, now)));
+      router
+          .client()
+          .publishLocally(
+              room.realm(),
+              PresenceUris.eventTopic(room.topic()),
+              () -> ClientFormat.event(batch),
+              () -> update((state, now) -> state.delivered(room, now)));
     }
   }
 

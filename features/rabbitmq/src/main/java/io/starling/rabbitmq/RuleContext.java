@@ -65,7 +65,9 @@ record RuleContext(
    */
   List<@Nullable Uri> publish(int lane, List<IngressEvent> events) throws InterruptedException {
     BlockingQueue<List<@Nullable Uri>> answer = new ArrayBlockingQueue<>(1);
-    router.publish(realm(), () -> !isDeleted(), lane, events, SUBSCRIBER_PATIENCE, answer::add);
+    router
+        .client()
+        .publish(realm(), () -> !isDeleted(), lane, events, SUBSCRIBER_PATIENCE, answer::add);
     return answer.take();
   }
 

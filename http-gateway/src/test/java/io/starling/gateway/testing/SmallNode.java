@@ -233,7 +233,7 @@ public final class SmallNode implements FeatureContext, AutoCloseable {
                 ? loops
                 : 2,
             System.nanoTime());
-    authenticator.callBy(router::call);
+    authenticator.callBy(router.client()::call);
     router.setWallClock(System.currentTimeMillis(), System.nanoTime());
     Enforcement enforcement = new Enforcement(directory, router);
     directory.onChange(enforcement);
@@ -325,7 +325,9 @@ public final class SmallNode implements FeatureContext, AutoCloseable {
 
   private CallOutcome ask(Uri realm, Uri procedure, List<?> args, Map<String, ?> kwargs) {
     CompletableFuture<CallOutcome> outcome = new CompletableFuture<>();
-    router.call(realm, procedure, new ValuePayload(args, kwargs), ASK_TIMEOUT, outcome::complete);
+    router
+        .client()
+        .call(realm, procedure, new ValuePayload(args, kwargs), ASK_TIMEOUT, outcome::complete);
     return outcome.join();
   }
 

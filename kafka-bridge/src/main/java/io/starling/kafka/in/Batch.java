@@ -146,17 +146,19 @@ final class Batch {
       }
     }
     events = made;
-    router.publish(
-        rule.realm(),
-        servesRealm,
-        partition.hashCode(),
-        made,
-        rule.patience(),
-        told -> {
-          parsed.forEach(Reservation::close);
-          refusals = told;
-          then.run();
-        });
+    router
+        .client()
+        .publish(
+            rule.realm(),
+            servesRealm,
+            partition.hashCode(),
+            made,
+            rule.patience(),
+            told -> {
+              parsed.forEach(Reservation::close);
+              refusals = told;
+              then.run();
+            });
   }
 
   /** Takes up what came of them; false when a record has to be tried again later. */

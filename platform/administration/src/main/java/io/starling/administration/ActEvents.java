@@ -57,9 +57,9 @@ public final class ActEvents implements AdminAct.Witness {
   }
 
   private void publish(Uri realm, String topic, List<String> args, Map<String, Object> kwargs) {
-    router.publish(realm, Uri.of(OURS + topic), new ValuePayload(args, kwargs));
+    router.client().publish(realm, Uri.of(OURS + topic), new ValuePayload(args, kwargs));
     // Bondy tells the name alone here, and here only.
     List<String> bondyArgs = topic.equals("user.added") ? List.of(args.getLast()) : args;
-    router.publish(realm, Uri.of(BONDY + topic), new ValuePayload(bondyArgs, kwargs));
+    router.client().publish(realm, Uri.of(BONDY + topic), new ValuePayload(bondyArgs, kwargs));
   }
 }

@@ -241,6 +241,7 @@ final class Administration implements AutoCloseable {
     CompletableFuture<CallOutcome> outcome = new CompletableFuture<>();
     asked
         .join()
+        .client()
         .call(realm, procedure, new ValuePayload(args, kwargs), META_TIMEOUT, outcome::complete);
     return outcome.join();
   }

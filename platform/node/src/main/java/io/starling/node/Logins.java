@@ -67,7 +67,7 @@ final class Logins implements AutoCloseable {
 
   /** Connects the authenticator to a router, and ends sessions whose login is no longer valid. */
   void serve(Router router, CookieLogins cookies) {
-    authenticator.callBy(router::call);
+    authenticator.callBy(router.client()::call);
     authenticator.acceptCookies(cookies);
     router.tellRefusedLogins(authenticator.refused()::views);
     Enforcement enforcement = new Enforcement(administration.directory(), router);

@@ -90,10 +90,12 @@ final class MemberNews implements MemberListener {
             });
     Router present = router.getNow(null);
     if (isForAll && change != Change.GONE && present != null) {
-      present.publish(
-          masterRealm,
-          change == Change.UP ? UP : DOWN,
-          new ValuePayload(List.of(member.name()), Map.of("id", member.id().toString())));
+      present
+          .client()
+          .publish(
+              masterRealm,
+              change == Change.UP ? UP : DOWN,
+              new ValuePayload(List.of(member.name()), Map.of("id", member.id().toString())));
     }
   }
 

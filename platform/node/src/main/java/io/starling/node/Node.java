@@ -298,7 +298,8 @@ public final class Node {
   }
 
   private void connect(OperatorFeed feed) {
-    feed.publishWith((topic, event) -> router.publish(administration.masterRealm(), topic, event));
+    feed.publishWith(
+        (topic, event) -> router.client().publish(administration.masterRealm(), topic, event));
     router.reportTo(feed);
     logins.authenticator().reportTo(feed);
   }

@@ -54,7 +54,7 @@ public final class LocalFanOut extends Timer {
     }
   }
 
-  /** See {@link io.starling.router.Router#publishLocally}. From any thread. */
+  /** See {@link io.starling.router.InternalClient#publishLocally}. From any thread. */
   public static void start(
       Topics topics, Broker[] brokers, Uri topic, Supplier<Payload> source, Runnable then) {
     Subscription subscription = topics.find(MatchPolicy.EXACT, topic);

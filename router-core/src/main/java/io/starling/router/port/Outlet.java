@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Takes what clients of this node publish to another system as well, such as Kafka: the port of
  * bridges. It gets each publication once, on the node of its publisher, before the subscribers get
- * it. What a bridge has brought in itself, with {@link io.starling.router.Router#publish(Uri, int,
- * java.util.List, java.time.Duration, Consumer)}, comes only to an outlet that {@link
- * #wantsRelayed} it.
+ * it. What a bridge has brought in itself, with {@link
+ * io.starling.router.InternalClient#publish(Uri, int, java.util.List, java.time.Duration,
+ * Consumer)}, comes only to an outlet that {@link #wantsRelayed} it.
  *
  * <p>Threads: called from any loop; must not block.
  */

@@ -351,7 +351,7 @@ public final class Realm {
     return all;
   }
 
-  /** See {@link io.starling.router.Router#publishLocally}. */
+  /** See {@link io.starling.router.InternalClient#publishLocally}. */
   public void publishLocally(Uri topic, Supplier<Payload> payload, Runnable then) {
     LocalFanOut.start(topics, brokers, topic, payload, then);
   }

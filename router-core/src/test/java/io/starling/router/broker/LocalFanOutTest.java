@@ -149,6 +149,7 @@ class LocalFanOutTest {
     ValueCodec json = new ValueCodec(SerializerFormat.JSON);
     router
         .router()
+        .client()
         .publishLocally(
             realm, TOPIC, () -> json.argument(json.write("x".repeat(size))), () -> completions++);
     router.run();

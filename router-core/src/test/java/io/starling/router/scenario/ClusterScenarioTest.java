@@ -516,6 +516,7 @@ class ClusterScenarioTest extends ScriptedTest {
     scenario()
         .router()
         .router()
+        .client()
         .publish(Uri.of("realm1"), 0, List.of(event), Duration.ofSeconds(10), told::add);
     scenario().cluster().run();
     return told;

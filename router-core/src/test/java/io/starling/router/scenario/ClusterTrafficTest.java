@@ -75,6 +75,7 @@ class ClusterTrafficTest {
         scenario
             .router()
             .router()
+            .client()
             .call(
                 Uri.of("realm1"),
                 Uri.of("starling." + procedure),

@@ -156,6 +156,7 @@ class DrainScenarioTest extends ScenarioTest {
         .cluster()
         .router(0)
         .router()
+        .client()
         .call(
             Uri.of("realm1"),
             Uri.of("starling.nodes.drain"),

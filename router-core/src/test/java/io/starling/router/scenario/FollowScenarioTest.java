@@ -108,7 +108,11 @@ class FollowScenarioTest extends ScenarioTest {
 
   private Following follow(Uri topic, Start start, Reader reader) {
     Following following =
-        scenario().router().router().follow(REALM, MatchPolicy.EXACT, topic, start, reader);
+        scenario()
+            .router()
+            .router()
+            .client()
+            .follow(REALM, MatchPolicy.EXACT, topic, start, reader);
     scenario().cluster().run();
     return following;
   }
@@ -135,7 +139,11 @@ class FollowScenarioTest extends ScenarioTest {
 
   private CompletableFuture<Place> findNow(Uri realm, Uri topic) {
     CompletableFuture<Place> found =
-        scenario().router().router().findPosition(realm, MatchPolicy.EXACT, topic, new Start.Now());
+        scenario()
+            .router()
+            .router()
+            .client()
+            .findPosition(realm, MatchPolicy.EXACT, topic, new Start.Now());
     scenario().cluster().run();
     return found;
   }
@@ -262,6 +270,7 @@ class FollowScenarioTest extends ScenarioTest {
         scenario()
             .router()
             .router()
+            .client()
             .follow(Uri.of("later"), MatchPolicy.EXACT, TOPIC, new Start.Earliest(), reader);
     play("after 1100 ms");
     assertThat(reader.reasons).contains("there is no realm later");

@@ -34,6 +34,7 @@ class HistoryUpkeepScenarioTest extends ScenarioTest {
     scenario()
         .router()
         .router()
+        .client()
         .call(
             Uri.of("history"),
             Uri.of(procedure),

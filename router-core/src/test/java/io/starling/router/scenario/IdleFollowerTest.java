@@ -121,6 +121,7 @@ class IdleFollowerTest {
       scenario
           .router()
           .router()
+          .client()
           .historyRevision(Uri.of("durable"), MatchPolicy.EXACT, Uri.of("com.x"), revisions::add);
       pass(scenario, 1);
     }

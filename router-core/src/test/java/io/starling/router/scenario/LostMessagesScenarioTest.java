@@ -533,6 +533,7 @@ class LostMessagesScenarioTest extends ScenarioTest {
     scenario()
         .router()
         .router()
+        .client()
         .call(
             Uri.of("realm1"),
             Uri.of(procedure),

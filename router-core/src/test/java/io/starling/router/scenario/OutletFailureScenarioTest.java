@@ -32,6 +32,7 @@ class OutletFailureScenarioTest extends ScenarioTest {
     scenario()
         .router()
         .router()
+        .client()
         .publish(REALM, 1, events, Duration.ofSeconds(10), all -> refusal.complete(all.getFirst()));
     scenario().cluster().run();
     return refusal;

@@ -22,7 +22,11 @@ class OutletScenarioTest extends ScenarioTest {
   private final List<List<Uri>> routed = new ArrayList<>();
 
   private void bringIn(String realm, IngressEvent... events) {
-    scenario().router().router().publish(Uri.of(realm), 1, List.of(events), PATIENCE, routed::add);
+    scenario()
+        .router()
+        .router()
+        .client()
+        .publish(Uri.of(realm), 1, List.of(events), PATIENCE, routed::add);
     scenario().cluster().run();
   }
 

@@ -116,7 +116,11 @@ class PositionScenarioTest extends ScenarioTest {
 
   private Following follow(HistorySettings topics, Start start, Reader reader) {
     Following following =
-        scenario().router().router().follow(REALM, topics.match(), topics.uri(), start, reader);
+        scenario()
+            .router()
+            .router()
+            .client()
+            .follow(REALM, topics.match(), topics.uri(), start, reader);
     scenario().cluster().run();
     return following;
   }

@@ -23,6 +23,7 @@ class RouterCallScenarioTest extends ScenarioTest {
     scenario()
         .router()
         .router()
+        .client()
         .call(
             Uri.of(realm),
             Uri.of(procedure),
@@ -173,7 +174,7 @@ class RouterCallScenarioTest extends ScenarioTest {
             Duration.ofSeconds(60),
             () -> timeouts.add("com.p"),
             null);
-    scenario().cluster().router(0).router().call(Uri.of("realm1"), request, outcomes::add);
+    scenario().cluster().router(0).router().client().call(Uri.of("realm1"), request, outcomes::add);
     scenario().cluster().run();
     play(
         """
@@ -237,6 +238,7 @@ class RouterCallScenarioTest extends ScenarioTest {
     scenario()
         .router()
         .router()
+        .client()
         .call(
             Uri.of("realm1"),
             Uri.of("com.p"),

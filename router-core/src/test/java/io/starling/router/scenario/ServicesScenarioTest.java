@@ -187,6 +187,7 @@ class ServicesScenarioTest extends ScenarioTest {
     scenario()
         .router()
         .router()
+        .client()
         .publish(Uri.of(realm), Uri.of("starling.test.topic"), Payload.of(value));
   }
 }

@@ -71,6 +71,7 @@ class RouterCallSimulationTest {
           outcomes.add(outcome);
           router
               .router()
+              .client()
               .call(
                   REALM,
                   Uri.of("com.p"),

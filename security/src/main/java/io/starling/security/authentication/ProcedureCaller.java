@@ -6,7 +6,7 @@ import io.starling.wamp.uri.Uri;
 import java.time.Duration;
 import java.util.function.Consumer;
 
-/** Calls procedures of clients: {@code router::call}. */
+/** Calls procedures of clients: {@code router.client()::call}. */
 @FunctionalInterface
 public interface ProcedureCaller {
 

@@ -190,6 +190,7 @@ final class DurableEvents {
     long start = System.nanoTime();
     try (Following _ =
         node.router()
+            .client()
             .follow(MemoryNode.REALM, MatchPolicy.EXACT, TOPIC, new Start.Earliest(), reader)) {
       Peer.await(() -> taken.get() == events);
     }

@@ -257,6 +257,7 @@ public final class Watching {
     private void ask(Look look) {
       CompletableFuture<CallOutcome> outcome = new CompletableFuture<>();
       node.router()
+          .client()
           .call(
               MemoryNode.REALM,
               Uri.of(look.procedure),

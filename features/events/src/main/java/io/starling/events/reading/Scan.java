@@ -42,7 +42,8 @@ final class Scan implements AutoCloseable {
   private boolean isCaughtUp;
 
   Scan(Router router, Topic topic, Start start) {
-    this.following = router.follow(topic.realm, topic.match, topic.uri, start, new Callbacks());
+    this.following =
+        router.client().follow(topic.realm, topic.match, topic.uri, start, new Callbacks());
   }
 
   /** Returns whether a durable history covers a topic or pattern. */

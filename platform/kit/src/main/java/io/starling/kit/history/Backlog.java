@@ -43,7 +43,7 @@ public record Backlog(History history, MatchPolicy match, Uri topic, Start start
       Supplier<Router> router, Uri realm, MatchPolicy match, Uri topic, String position) {
     Start start = Start.of(position);
     return new Backlog(
-        (from, reader) -> router.get().follow(realm, match, topic, from, reader),
+        (from, reader) -> router.get().client().follow(realm, match, topic, from, reader),
         match,
         topic,
         start == null ? new Start.Earliest() : start);
@@ -82,7 +82,7 @@ public record Backlog(History history, MatchPolicy match, Uri topic, Start start
       return now;
     }
     Search search = new Search(_ -> false);
-    try (Following _ = router.follow(realm.uri(), match, topic, new Start.Now(), search)) {
+    try (Following _ = router.client().follow(realm.uri(), match, topic, new Start.Now(), search)) {
       return search
           .beginning
           .thenApply(Place::text)

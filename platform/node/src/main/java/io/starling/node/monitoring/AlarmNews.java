@@ -42,6 +42,6 @@ public record AlarmNews(Router router, Uri masterRealm, String node) implements 
     Map<String, Object> kwargs = new LinkedHashMap<>(alarm.view());
     List<?> args = List.of(kwargs.remove("name"), kwargs.remove("subject"));
     kwargs.put("node", node);
-    router.publish(masterRealm, topic, new ValuePayload(args, kwargs));
+    router.client().publish(masterRealm, topic, new ValuePayload(args, kwargs));
   }
 }

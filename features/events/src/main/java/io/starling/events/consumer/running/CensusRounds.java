@@ -194,6 +194,7 @@ final class CensusRounds implements AutoCloseable {
     CompletableFuture<OptionalLong> revision = new CompletableFuture<>();
     consumers
         .router()
+        .client()
         .historyRevision(target.realm(), target.match(), target.topic(), revision::complete);
     return revision
         .completeOnTimeout(OptionalLong.empty(), PAUSE_MIN.toNanos(), TimeUnit.NANOSECONDS)

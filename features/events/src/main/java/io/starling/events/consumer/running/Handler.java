@@ -74,17 +74,19 @@ final class Handler {
     Map<String, Object> attributes = new LinkedHashMap<>(traceOf(event));
     attributes.put(CallRequest.CALLER_RETRIES, !new RetryPolicy(document).isLastAttempt(delivery));
     CallOptions options = OPTIONS.withAttributes(attributes);
-    router.call(
-        definition.realm(),
-        new CallRequest(
-            document.procedure(),
-            options,
-            payload,
-            document.timeout(),
-            grace(delivery),
-            onOverdue,
-            rights.isAdministrator() ? keyword : null),
-        then);
+    router
+        .client()
+        .call(
+            definition.realm(),
+            new CallRequest(
+                document.procedure(),
+                options,
+                payload,
+                document.timeout(),
+                grace(delivery),
+                onOverdue,
+                rights.isAdministrator() ? keyword : null),
+            then);
   }
 
   private Duration grace(Delivery delivery) {
@@ -127,19 +129,21 @@ final class Handler {
     reason.put("message", ErrorText.shorten(failure.text()));
     Uri topic = Objects.requireNonNull(definition.document().deadLetter());
     KeptEvent event = delivery.event().event();
-    router.publish(
-        definition.realm(),
-        () -> surroundings.hasPositionOf(definition),
-        definition.name().hashCode(),
-        List.of(
-            new IngressEvent(
-                topic,
-                LastKeyword.shadow(event.payload(), DeadLetter.KEYWORD, reason),
-                PublishOptions.DEFAULT
-                    .withAcknowledge(true)
-                    .withReceivers(rights.receiversOf(event))
-                    .withAttributes(traceOf(event)))),
-        PATIENCE,
-        errors -> then.accept(errors.getFirst()));
+    router
+        .client()
+        .publish(
+            definition.realm(),
+            () -> surroundings.hasPositionOf(definition),
+            definition.name().hashCode(),
+            List.of(
+                new IngressEvent(
+                    topic,
+                    LastKeyword.shadow(event.payload(), DeadLetter.KEYWORD, reason),
+                    PublishOptions.DEFAULT
+                        .withAcknowledge(true)
+                        .withReceivers(rights.receiversOf(event))
+                        .withAttributes(traceOf(event)))),
+            PATIENCE,
+            errors -> then.accept(errors.getFirst()));
   }
 }

@@ -15,12 +15,12 @@ public record RouterSource(Router router) implements Surroundings.Source {
   @Override
   public Following follow(
       Uri realm, MatchPolicy match, Uri topic, Start start, EventReader reader) {
-    return router.follow(realm, match, topic, start, reader);
+    return router.client().follow(realm, match, topic, start, reader);
   }
 
   @Override
   public CompletableFuture<Place> findPosition(
       Uri realm, MatchPolicy match, Uri topic, Start start) {
-    return router.findPosition(realm, match, topic, start);
+    return router.client().findPosition(realm, match, topic, start);
   }
 }

@@ -29,7 +29,7 @@ public interface Surroundings {
     /** Reads the events of a topic until what it returns is closed. */
     Following follow(Uri realm, MatchPolicy match, Uri topic, Start start, EventReader reader);
 
-    /** See {@link Router#findPosition}. */
+    /** See {@link io.starling.router.InternalClient#findPosition}. */
     CompletableFuture<Place> findPosition(Uri realm, MatchPolicy match, Uri topic, Start start);
   }
 
