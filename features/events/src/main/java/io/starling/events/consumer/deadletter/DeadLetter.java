@@ -1,5 +1,6 @@
 package io.starling.events.consumer.deadletter;
 
+import io.starling.kit.delivery.LastKeyword;
 import io.starling.router.history.api.PlacedEvent;
 import io.starling.router.memory.KeptEvent;
 import io.starling.router.memory.NamedPublications.Name;

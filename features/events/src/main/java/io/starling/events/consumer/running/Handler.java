@@ -1,7 +1,6 @@
 package io.starling.events.consumer.running;
 
 import io.starling.events.consumer.deadletter.DeadLetter;
-import io.starling.events.consumer.deadletter.LastKeyword;
 import io.starling.events.consumer.definition.ConsumerDocument;
 import io.starling.events.consumer.definition.CreatorRights;
 import io.starling.events.consumer.definition.Definition;
@@ -9,6 +8,7 @@ import io.starling.events.consumer.progress.ErrorText;
 import io.starling.events.consumer.window.Delivery;
 import io.starling.events.consumer.window.EventRef;
 import io.starling.events.consumer.window.RetryPolicy;
+import io.starling.kit.delivery.LastKeyword;
 import io.starling.router.Router;
 import io.starling.router.memory.KeptEvent;
 import io.starling.router.memory.NamedPublications.Name;

@@ -3,6 +3,7 @@ package io.starling.events.consumer.deadletter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.Unpooled;
+import io.starling.kit.delivery.LastKeyword;
 import io.starling.wamp.message.EncodedPayload;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.SerializerFormat;

@@ -1,4 +1,4 @@
-package io.starling.events.consumer.deadletter;
+package io.starling.kit.delivery;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -115,7 +115,7 @@ public final class LastKeyword {
   }
 
   /** Returns the dict that {@link #append} has added; null if the payload does not end with it. */
-  static @Nullable Object value(Payload payload, String keyword) {
+  public static @Nullable Object value(Payload payload, String keyword) {
     return switch (payload) {
       case ValuePayload values -> values.kwargs().get(keyword);
       case EncodedPayload encoded -> {
@@ -126,7 +126,7 @@ public final class LastKeyword {
   }
 
   /** Undoes {@link #append}. The result does not need to be released. */
-  static Payload remove(Payload payload, String keyword) {
+  public static Payload remove(Payload payload, String keyword) {
     return switch (payload) {
       case ValuePayload values -> {
         Map<String, Object> keywords = new LinkedHashMap<>(values.kwargs());
