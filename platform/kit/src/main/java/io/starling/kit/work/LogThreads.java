@@ -1,0 +1,144 @@
+package io.starling.kit.work;
+
+import io.starling.kit.log.LogScheduler;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.random.RandomGenerator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The real threads and clocks of a feature's logs. Each thread starts with its first task.
+ *
+ * <p>Threads: safe for all.
+ */
+public class LogThreads implements LogScheduler, AutoCloseable {
+
+  private static final Logger LOG = LoggerFactory.getLogger(LogThreads.class);
+
+  /** Threads that wait for the same disk; more would not make it faster. */
+  private static final int THREADS = 4;
+
+  private static final long IDLE_SECONDS = 10;
+
+  private final ExecutorService writers;
+  private final ExecutorService readers;
+  private final ExecutorService repairs;
+  private final ScheduledExecutorService timer;
+
+  /** Creates the pools, whose threads' names start with a feature's name. */
+  public LogThreads(String feature) {
+    this.writers = pool(feature + "-write-", THREADS);
+    this.readers = pool(feature + "-read-", THREADS);
+    this.repairs = Executors.newSingleThreadExecutor(threads(feature + "-repair-"));
+    this.timer = Executors.newSingleThreadScheduledExecutor(threads(feature + "-time-"));
+  }
+
+  /** Returns a pool whose threads exit when they are idle. */
+  public static ExecutorService pool(String name, int size) {
+    ThreadPoolExecutor pool =
+        new ThreadPoolExecutor(
+            size, size, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), threads(name));
+    pool.allowCoreThreadTimeOut(true);
+    return pool;
+  }
+
+  private static ThreadFactory threads(String name) {
+    return Thread.ofPlatform().daemon().name(name, 0).factory();
+  }
+
+  /** Repeats a task that does not block, even if it throws. */
+  public void repeat(Runnable task, Duration delay, Duration pause) {
+    Runnable guarded =
+        () -> {
+          try {
+            task.run();
+          } catch (RuntimeException | OutOfMemoryError failure) {
+            if (!timer.isShutdown()) {
+              LOG.atError().setCause(failure).log("a periodic task of the storage failed");
+            }
+          }
+        };
+    Future<?> _ =
+        timer.scheduleWithFixedDelay(
+            guarded, delay.toMillis(), pause.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  @Override
+  public void write(Runnable task) {
+    writers.execute(task);
+  }
+
+  @Override
+  public void writeLater(Runnable task, Duration pause) {
+    Future<?> _ = timer.schedule(() -> write(task), pause.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  @Override
+  public void read(Runnable task) {
+    try {
+      readers.execute(task);
+    } catch (RejectedExecutionException _) {
+      LOG.debug("the storage has stopped");
+    }
+  }
+
+  /** Like {@link #read}, in a second. */
+  public void readLater(Runnable task) {
+    try {
+      Future<?> _ = timer.schedule(() -> read(task), 1, TimeUnit.SECONDS);
+    } catch (RejectedExecutionException _) {
+      LOG.debug("the storage has stopped");
+    }
+  }
+
+  /** Returns the threads of {@link #read}, which throw once they are closed. */
+  public Executor readers() {
+    return readers;
+  }
+
+  @Override
+  public void maintain(Runnable task) {
+    repairs.execute(task);
+  }
+
+  @Override
+  public <T> CompletableFuture<T> withTimeout(CompletableFuture<T> answer, Duration timeout) {
+    return answer.orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  @Override
+  public long nanoTime() {
+    return System.nanoTime();
+  }
+
+  @Override
+  public long expiryMillis(Duration retention) {
+    return System.currentTimeMillis();
+  }
+
+  @Override
+  public RandomGenerator random() {
+    return new SecureRandom();
+  }
+
+  /** Waits for the reads and writes that were submitted. */
+  @Override
+  public void close() {
+    timer.shutdownNow();
+    repairs.shutdown(); // Its last step ends with the files.
+    writers.close();
+    readers.close();
+  }
+}
