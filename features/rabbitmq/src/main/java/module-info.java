@@ -10,7 +10,6 @@ module io.starling.rabbitmq {
   requires transitive io.starling.settings;
   requires com.rabbitmq.client;
   requires info.picocli;
-  requires io.netty.handler;
   requires io.starling.administration;
   requires io.starling.cli;
   requires io.starling.client;

@@ -1,11 +1,11 @@
 package io.starling.rabbitmq;
 
+import io.starling.kit.http.ClientTls;
 import io.starling.settings.ConfigException;
 import io.starling.settings.Key;
 import io.starling.settings.Secret;
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -21,31 +21,12 @@ public record ConnectionSettings(
             doc = "The node's RabbitMQ credentials.")
         @Nullable Login login,
     @Key(unset = "Java's default authorities", doc = "Certificates for `amqps://` URLs.")
-        @Nullable Tls tls) {
+        @Nullable ClientTls tls) {
 
   /** The section {@code login}. */
   public record Login(
       @Key(doc = "The RabbitMQ user name.") String username,
       @Key(doc = "The user's password.") Secret password) {}
-
-  /** The section {@code tls}. */
-  public record Tls(
-      @Key(
-              unset = "Java's default authorities",
-              doc = "PEM file with the certificate authorities to trust for brokers.")
-          @Nullable Path ca,
-      @Key(unset = "none", doc = "PEM file with the node's client certificate.")
-          @Nullable Path certificate,
-      @Key(unset = "none", doc = "PEM file with the client certificate's private key.")
-          @Nullable Path key) {
-
-    /** Refuses half a pair. */
-    public Tls {
-      if ((certificate == null) != (key == null)) {
-        throw ConfigException.of("certificate", "set both certificate and key, or neither");
-      }
-    }
-  }
 
   /** Validates the URLs. The errors do not quote them, because they can contain a password. */
   public ConnectionSettings {

@@ -8,9 +8,7 @@ import com.rabbitmq.client.impl.AMQConnection;
 import com.rabbitmq.client.impl.ConnectionParams;
 import com.rabbitmq.client.impl.ForgivingExceptionHandler;
 import com.rabbitmq.client.impl.FrameHandler;
-import io.netty.handler.ssl.JdkSslContext;
-import io.netty.handler.ssl.SslContextBuilder;
-import io.netty.handler.ssl.SslProvider;
+import io.starling.kit.http.ClientTls;
 import io.starling.rabbitmq.AmqpChannel;
 import io.starling.rabbitmq.AmqpClient;
 import io.starling.rabbitmq.AmqpEvent;
@@ -25,7 +23,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -73,7 +70,7 @@ public final class JavaAmqpClient implements AmqpClient {
     factory.setExceptionHandler(new QuietHandler());
     setAddress(factory, URI.create(target.url()), target.settings().tls());
     ConnectionSettings.Login login = target.settings().login();
-    ConnectionSettings.Tls tls = target.settings().tls();
+    ClientTls tls = target.settings().tls();
     if (login != null) {
       factory.setUsername(login.username());
       factory.setPassword(login.password().reveal());
@@ -84,8 +81,7 @@ public final class JavaAmqpClient implements AmqpClient {
   }
 
   /** Does not use {@code setUri}, which can trust every certificate for {@code amqps}. */
-  private static void setAddress(
-      ConnectionFactory factory, URI url, ConnectionSettings.@Nullable Tls tls)
+  private static void setAddress(ConnectionFactory factory, URI url, @Nullable ClientTls tls)
       throws SSLException {
     String[] hostAndPort = url.getAuthority().split(":(?=\\d+$)", -1);
     factory.setHost(hostAndPort[0]);
@@ -96,21 +92,9 @@ public final class JavaAmqpClient implements AmqpClient {
       factory.setVirtualHost(url.getPath().substring(1));
     }
     if (url.getScheme().equals("amqps")) {
-      factory.useSslProtocol(context(tls));
+      factory.useSslProtocol(Objects.requireNonNullElse(tls, ClientTls.DEFAULT).context());
       factory.enableHostnameVerification();
     }
-  }
-
-  /** Reads the files for each connection, so renewed certificates need no restart. */
-  private static SSLContext context(ConnectionSettings.@Nullable Tls tls) throws SSLException {
-    SslContextBuilder builder = SslContextBuilder.forClient().sslProvider(SslProvider.JDK);
-    if (tls != null && tls.ca() != null) {
-      builder.trustManager(tls.ca().toFile());
-    }
-    if (tls != null && tls.certificate() != null && tls.key() != null) {
-      builder.keyManager(tls.certificate().toFile(), tls.key().toFile());
-    }
-    return ((JdkSslContext) builder.build()).context();
   }
 
   /** Delivers on the thread that reads the socket, so that a full buffer slows the broker down. */
