@@ -8,7 +8,6 @@ import io.starling.router.port.CallOutcome.Failure;
 import io.starling.router.port.CallRequest;
 import io.starling.router.port.CloseCause;
 import io.starling.router.port.Counter;
-import io.starling.router.port.Link;
 import io.starling.router.port.SendResult;
 import io.starling.router.port.SharedFrames;
 import io.starling.wamp.message.Call;
@@ -37,7 +36,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Threads: belongs to one loop.
  */
-final class RouterCall extends Timer implements Link {
+final class RouterCall extends Timer implements DirectLink {
 
   private static final Logger LOG = LoggerFactory.getLogger(RouterCall.class);
   private static final long REQUEST = 1;
@@ -144,17 +143,6 @@ final class RouterCall extends Timer implements Link {
       return Failure.of(WampUris.INVALID_ARGUMENT, "the callee's answer is malformed: " + e.text());
     }
   }
-
-  @Override
-  public long queuedBytes() {
-    return 0;
-  }
-
-  @Override
-  public void pauseReading() {}
-
-  @Override
-  public void resumeReading() {}
 
   @Override
   public void close(CloseCause cause) {
