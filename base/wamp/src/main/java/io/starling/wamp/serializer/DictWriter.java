@@ -16,6 +16,12 @@ final class DictWriter {
     this.tokens = tokens;
   }
 
+  void empty() {
+    isBare = false;
+    tokens.beginDict(0);
+    tokens.endDict();
+  }
+
   void begin() {
     isBare = false;
     tokens.openDict();

@@ -250,7 +250,6 @@ final class MessageReader {
   /** Passes over the positional arguments and returns whether there are any. */
   private boolean passArguments() {
     int start = tokens.at;
-    int depth = tokens.depth;
     ValueKind found = tokens.next();
     if (tokens.standsForEmpty(found, ValueKind.LIST)) {
       return false;
@@ -261,8 +260,9 @@ final class MessageReader {
     if (!tokens.more()) {
       return false;
     }
-    tokens.reset(start, depth);
-    tokens.skip();
+    do {
+      tokens.skip();
+    } while (tokens.more());
     return true;
   }
 

@@ -261,7 +261,12 @@ final class MessageWriter {
     }
   }
 
+  @SuppressWarnings("ReferenceEquality") // Most messages share the default instance.
   private <T> void dict(DictCodec<T> codec, T value) {
+    if (value == codec.absent) {
+      dicts.empty();
+      return;
+    }
     dicts.begin();
     codec.write(value, dicts);
     dicts.end();

@@ -341,6 +341,9 @@ abstract class TokenReader {
   }
 
   final long uint(int position, int width) {
+    if (position + Long.BYTES <= bytes.length) {
+      return Long.reverseBytes(Utf8.word(bytes, position)) >>> (Long.SIZE - Byte.SIZE * width);
+    }
     long value = 0;
     for (int i = 0; i < width; i++) {
       value = (value << 8) | (bytes[position + i] & 0xFF);

@@ -3,7 +3,10 @@ package io.starling.wamp.serializer;
 import io.netty.buffer.ByteBuf;
 import io.starling.wamp.message.SerializerFormat;
 import io.starling.wamp.uri.Uri;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.math.BigInteger;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
@@ -16,6 +19,12 @@ import java.util.Arrays;
  */
 abstract class TokenWriter {
 
+  private static final VarHandle SHORTS =
+      MethodHandles.byteArrayViewVarHandle(short[].class, ByteOrder.BIG_ENDIAN);
+  private static final VarHandle INTS =
+      MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
+  private static final VarHandle LONGS =
+      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
   private static final int KEPT_MAX = 1 << 20;
   private static final int INITIAL = 1024;
 
@@ -38,7 +47,11 @@ abstract class TokenWriter {
 
   /** Moves what was written to a buffer. */
   final void flushTo(ByteBuf out) {
-    out.writeBytes(bytes, 0, length);
+    if (length == 1) { // The bracket after a JSON payload. A bulk copy has a high fixed cost.
+      out.writeByte(bytes[0]);
+    } else if (length > 0) {
+      out.writeBytes(bytes, 0, length);
+    }
     length = 0;
   }
 
@@ -77,9 +90,14 @@ abstract class TokenWriter {
 
   final void putUint(long value, int width) {
     ensure(width);
-    for (int shift = 8 * (width - 1); shift >= 0; shift -= 8) {
-      bytes[length++] = (byte) (value >>> shift);
+    switch (width) {
+      case Byte.BYTES -> bytes[length] = (byte) value;
+      case Short.BYTES -> SHORTS.set(bytes, length, (short) value);
+      case Integer.BYTES -> INTS.set(bytes, length, (int) value);
+      case Long.BYTES -> LONGS.set(bytes, length, value);
+      default -> throw new IllegalArgumentException("no integer has " + width + " bytes");
     }
+    length += width;
   }
 
   /** Makes room for an element whose bytes the caller appends to the buffer itself. */

@@ -30,7 +30,7 @@ final class Utf8 {
     int i = from;
     while (i < to) {
       if (bytes[i] >= 0) {
-        i = asciiEnd(bytes, i + 1, to);
+        i = asciiEnd(bytes, i, to);
         continue;
       }
       int length = sequenceLength(bytes, i, to);
@@ -46,6 +46,9 @@ final class Utf8 {
     int i = from;
     while (i + BLOCK <= to && isAsciiBlock(bytes, i)) {
       i += BLOCK;
+    }
+    if (i > from && i + BLOCK > to && (i == to || isAsciiBlock(bytes, to - BLOCK))) {
+      return to; // The last block may overlap the previous one.
     }
     while (i + Long.BYTES <= to) {
       long high = word(bytes, i) & HIGH_BITS;
