@@ -2,6 +2,8 @@ package io.starling.transport.link;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import org.jspecify.annotations.Nullable;
@@ -65,7 +67,10 @@ final class WebSocketDecoder {
   private static final int CONTROL_MAX = 125;
 
   /** Longer runs are unmasked without asking the buffer about each place. */
-  private static final int RUN = 512;
+  private static final int RUN = 32;
+
+  private static final VarHandle WORDS =
+      MethodHandles.byteBufferViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
   private final Events events;
   private final ByteBufAllocator allocator;
@@ -351,7 +356,7 @@ final class WebSocketDecoder {
     long wide = ((long) mask << 32) | (mask & 0xFFFFFFFFL);
     int i = start;
     if (end - start >= RUN && buffer.nioBufferCount() == 1) {
-      i += unmask(buffer.nioBuffer(start, end - start), wide);
+      i += unmask(buffer.internalNioBuffer(start, end - start), wide);
     }
     for (; i <= end - Long.BYTES; i += Long.BYTES) {
       buffer.setLong(i, buffer.getLong(i) ^ wide);
@@ -363,13 +368,13 @@ final class WebSocketDecoder {
 
   /** Unmasks whole words and returns how many octets they are. */
   private static int unmask(ByteBuffer run, long wide) {
-    ByteBuffer octets = run.order(ByteOrder.LITTLE_ENDIAN);
+    int start = run.position();
+    int length = run.remaining() & -Long.BYTES;
     long mask = Long.reverseBytes(wide);
-    int end = octets.limit() & -Long.BYTES;
-    for (int i = 0; i < end; i += Long.BYTES) {
-      octets.putLong(i, octets.getLong(i) ^ mask);
+    for (int i = start; i < start + length; i += Long.BYTES) {
+      WORDS.set(run, i, (long) WORDS.get(run, i) ^ mask);
     }
-    return end;
+    return length;
   }
 
   // Control frames: they may come between the fragments of a message.
