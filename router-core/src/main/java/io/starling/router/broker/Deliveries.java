@@ -303,6 +303,7 @@ final class Deliveries {
     boolean mayBeReplaying = group.hasReplaying();
     boolean mayBeFollowing = group.hasFollowing() && publication.isForLater();
     boolean mayKeepFlag = publication.retained() != null && group.hasReplayed();
+    boolean isObserved = loop.isObserved(rules.settings().uri());
     Event kept = null;
     // Backwards: a slow receiver that is closed leaves the group, and the last takes its place.
     for (int i = group.size() - 1; i >= 0; i--) {
@@ -338,7 +339,7 @@ final class Deliveries {
           subscriber.replays().hold(replay, kept);
         }
       }
-      if (loop.isObserved(rules.settings().uri()) && (isSent || !isFor)) {
+      if (isObserved && (isSent || !isFor)) {
         Fate fate = isSent ? Fate.DELIVERED : publication.reason(peer);
         loop.tell(passage(publication, peer.party(), fate));
       }

@@ -148,7 +148,10 @@ record Publication(
   /** Returns whether a subscriber may receive it (WAMP, "Subscriber Black- and Whitelisting"). */
   boolean isFor(Peer subscriber) {
     return !(excludePublisher && subscriber.equals(publisher))
-        && receivers.include(
-            subscriber.id(), subscriber.principal().authid(), subscriber.principal().authrole());
+        && (receivers.equals(Receivers.ALL)
+            || receivers.include(
+                subscriber.id(),
+                subscriber.principal().authid(),
+                subscriber.principal().authrole()));
   }
 }

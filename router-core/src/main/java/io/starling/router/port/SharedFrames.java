@@ -1,6 +1,7 @@
 package io.starling.router.port;
 
 import io.netty.buffer.ByteBuf;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,7 +18,8 @@ public final class SharedFrames {
 
   private final @Nullable ByteBuf[] frames = new @Nullable ByteBuf[KINDS];
 
-  private boolean isEmpty = true;
+  /** Has a bit for each kind that has a frame. */
+  private long present;
 
   /** Makes it without frames. */
   public SharedFrames() {}
@@ -34,21 +36,17 @@ public final class SharedFrames {
   /** Adds the frame of a kind and takes over one reference to it. */
   public void put(int kind, ByteBuf frame) {
     frames[kind] = frame;
-    isEmpty = false;
+    present |= 1L << kind;
   }
 
   /** Releases all frames and begins anew for another message. */
   public void clear() {
-    if (isEmpty) {
-      return;
-    }
-    isEmpty = true;
-    for (int kind = 0; kind < KINDS; kind++) {
-      ByteBuf frame = frames[kind];
-      if (frame != null) {
-        frame.release();
-        frames[kind] = null;
-      }
+    while (present != 0) {
+      int kind = Long.numberOfTrailingZeros(present);
+      present &= present - 1;
+      ByteBuf frame = Objects.requireNonNull(frames[kind]);
+      frames[kind] = null;
+      frame.release();
     }
   }
 }

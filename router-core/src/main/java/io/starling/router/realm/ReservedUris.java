@@ -2,7 +2,6 @@ package io.starling.router.realm;
 
 import io.starling.router.port.PresenceUris;
 import io.starling.wamp.uri.Uri;
-import java.util.List;
 import java.util.Set;
 
 /**
@@ -19,9 +18,6 @@ public final class ReservedUris {
 
   /** Stops new calls to the caller's session, and returns when it has answered the open ones. */
   public static final Uri DRAIN_SELF = Uri.of("starling.session.drain_self");
-
-  private static final List<String> NAMESPACES =
-      List.of("wamp", "starling", "bondy", "com.bondy", "com.leapsight.bondy");
 
   /** They tell only of what the caller may use, and change only what the caller could replace. */
   private static final Set<Uri> FREE =
@@ -45,16 +41,11 @@ public final class ReservedUris {
 
   /** Returns whether a procedure may be called by everybody, without a right. */
   public static boolean isFree(Uri procedure) {
-    return FREE.contains(procedure);
+    return procedure.isReserved() && FREE.contains(procedure);
   }
 
   /** Returns whether a URI or pattern lies in a reserved namespace; whole components count. */
   public static boolean contain(Uri uri) {
-    for (String namespace : NAMESPACES) {
-      if (uri.isInNamespace(namespace)) {
-        return true;
-      }
-    }
-    return false;
+    return uri.isReserved();
   }
 }

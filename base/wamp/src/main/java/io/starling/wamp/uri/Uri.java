@@ -6,6 +6,7 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +26,9 @@ public final class Uri implements Comparable<Uri> {
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
   private static final long MIX = 0x9E3779B97F4A7C15L;
 
+  private static final List<String> RESERVED =
+      List.of("wamp", "starling", "bondy", "com.bondy", "com.leapsight.bondy");
+
   private final byte[] bytes;
 
   /** Null in a {@linkplain #compact() compact} URI. */
@@ -32,12 +36,14 @@ public final class Uri implements Comparable<Uri> {
 
   private final int hash;
   private final byte validity;
+  private final boolean isReserved;
 
   private Uri(byte[] bytes, String text, int hash) {
     this.bytes = bytes;
     this.text = text;
     this.hash = hash;
     this.validity = UriRules.validity(text);
+    this.isReserved = hasReservedNamespace();
   }
 
   private Uri(Uri other) {
@@ -45,6 +51,7 @@ public final class Uri implements Comparable<Uri> {
     this.text = null;
     this.hash = other.hash;
     this.validity = other.validity;
+    this.isReserved = other.isReserved;
   }
 
   /**
@@ -113,6 +120,20 @@ public final class Uri implements Comparable<Uri> {
     String whole = text();
     return whole.startsWith(component)
         && (whole.length() == component.length() || whole.charAt(component.length()) == '.');
+  }
+
+  /** Returns whether it is in a namespace that belongs to the router; constant time. */
+  public boolean isReserved() {
+    return isReserved;
+  }
+
+  private boolean hasReservedNamespace() {
+    for (int i = 0; i < RESERVED.size(); i++) {
+      if (isInNamespace(RESERVED.get(i))) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Returns the number of characters (UTF-16 units), which is what limits on URIs count. */
