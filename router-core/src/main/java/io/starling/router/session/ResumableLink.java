@@ -127,9 +127,7 @@ final class ResumableLink implements Link {
     if (message instanceof Welcome welcome) {
       return welcome(welcome);
     }
-    return message.type().isOfSession() && !ended
-        ? sendKept(message, frames != null)
-        : pass(message);
+    return message.type().isOfSession() && !ended ? sendKept(message, frames) : pass(message);
   }
 
   /** Sends what is neither counted nor kept. */
@@ -150,10 +148,10 @@ final class ResumableLink implements Link {
   }
 
   /** Keeps a message, and sends it if there is a transport; otherwise it waits for the next one. */
-  private SendResult sendKept(Message message, boolean shared) {
+  private SendResult sendKept(Message message, @Nullable SharedFrames frames) {
     EncodedMessage encoded;
     try {
-      encoded = encoder.encode(message, format, shared);
+      encoded = encoder.encode(message, format, frames != null);
     } catch (UnrepresentableException unrepresentable) {
       return SendResult.UNREPRESENTABLE;
     }
@@ -169,7 +167,7 @@ final class ResumableLink implements Link {
       overflowed = true;
     }
     if (welcomed && present != null) {
-      present.send(encoded, null);
+      present.send(encoded, frames);
     }
     return SendResult.SENT;
   }

@@ -95,6 +95,28 @@ class ArchitectureRulesTest {
     expectEvent(names, 1);
   }
 
+  @Test
+  void rule2ResumableSessionsShareAnEventsFrame() {
+    begin(Topology.ONE_LOOP_ENCODED);
+    List<String> names = List.of("A", "B", "C", "D", "E", "F");
+    for (String name : names) {
+      scenario.play(
+          """
+          X connects
+          X -> [1, 'realm1', {'x_resumable': true, 'roles': {'subscriber': {}}}]
+          X <- [2, *, {'x_resume_token': *, ...}]
+          X -> [32, 1, {}, 'com.topic']
+          X <- [33, 1, $sub]
+          """
+              .replace("X", name));
+    }
+    scenario.play("P joins");
+    int before = scenario.router().encodings();
+    scenario.play("P -> [16, 1, {}, 'com.topic', [1]]");
+    assertThat(scenario.router().encodings() - before).isEqualTo(SerializerFormat.values().length);
+    expectEvent(names, 1);
+  }
+
   private void expectEvent(List<String> names, int number) {
     names.forEach(name -> scenario.play(name + " <- [36, $sub, *, {}, [%d]]".formatted(number)));
   }
