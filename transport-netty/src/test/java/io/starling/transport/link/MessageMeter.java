@@ -23,18 +23,21 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.function.LongFunction;
 
 /**
- * Counts the heap bytes that a node allocates for a message, from the bytes that it reads to the
- * bytes that it writes. It uses the real framing, serializers, router and buffer pool, on embedded
- * channels in one thread whose clock stands still. The clients' work is not counted.
+ * Counts the heap bytes and the bytecodes that a node needs for a message, from the bytes that it
+ * reads to the bytes that it writes. It uses the real framing, serializers, router and buffer pool,
+ * on embedded channels in one thread whose clock stands still. The clients' work is not counted. It
+ * runs in a {@link BytecodeCounter}.
  */
-final class AllocationMeter {
+final class MessageMeter {
 
   private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
   private static final String PAYLOAD = "[\"" + "x".repeat(256) + "\"]";
@@ -67,7 +70,7 @@ final class AllocationMeter {
   private final Transport transport;
   private long allocated;
 
-  private AllocationMeter(Transport transport) {
+  private MessageMeter(Transport transport) {
     this.transport = transport;
     long now = System.nanoTime();
     RealmDirectory realms = RealmDirectory.of(List.of(RealmSettings.lenient(Uri.of("realm1"))));
@@ -86,26 +89,34 @@ final class AllocationMeter {
     }
   }
 
-  /** Writes one line for each transport and load to the file that the argument names. */
-  public static void main(String[] arguments)
-      throws IOException, InterruptedException, ExecutionException {
-    FutureTask<List<String>> table = new FutureTask<>(AllocationMeter::table);
+  /** Writes a report for each transport and load to the directory that the argument names. */
+  public static void main(String[] arguments) throws InterruptedException, ExecutionException {
+    FutureTask<Void> reports =
+        new FutureTask<>(
+            () -> {
+              writeReports(Path.of(arguments[0]));
+              return null;
+            });
     // Netty recycles buffers only on its own kind of thread.
-    new FastThreadLocalThread(table).start();
-    Files.write(Path.of(arguments[0]), table.get());
+    new FastThreadLocalThread(reports).start();
+    reports.get();
   }
 
-  private static List<String> table() {
-    List<String> lines = new ArrayList<>();
+  private static void writeReports(Path directory) throws IOException {
+    Files.createDirectories(directory);
     for (Transport transport : Transport.values()) {
       for (Load load : Load.values()) {
-        lines.add(transport + " " + load + " " + new AllocationMeter(transport).measure(load));
+        Files.write(report(directory, transport, load), new MessageMeter(transport).measure(load));
       }
     }
-    return lines;
   }
 
-  private long measure(Load load) {
+  static Path report(Path directory, Transport transport, Load load) {
+    return directory.resolve(transport + "-" + load + ".txt");
+  }
+
+  /** Returns lines with a count and a name: bytes, bytecodes, and the bytecodes of each method. */
+  private List<String> measure(Load load) {
     Runnable round =
         switch (load) {
           case CALL_ON_ONE_LOOP -> calls(new Client(0), new Client(0));
@@ -115,14 +126,30 @@ final class AllocationMeter {
         };
     // Early rounds load classes and fill pools. The cheapest of the later rounds has none of that.
     long least = Long.MAX_VALUE;
+    List<Map<String, Long>> profiles = new ArrayList<>();
     for (int i = 0; i < ROUNDS; i++) {
       allocated = 0;
       round.run();
+      Map<String, Long> profile = BytecodeCounter.take();
       if (i >= ROUNDS / 2) {
         least = Math.min(least, allocated);
+        profiles.add(profile);
       }
     }
-    return least / MESSAGES_PER_READ;
+    Map<String, Long> cheapest =
+        Collections.min(profiles, Comparator.comparingLong(MessageMeter::total));
+    List<String> lines =
+        new ArrayList<>(List.of(line(least, "bytes"), line(total(cheapest), "bytecodes")));
+    new TreeMap<>(cheapest).forEach((method, count) -> lines.add(line(count, method)));
+    return lines;
+  }
+
+  private static long total(Map<String, Long> profile) {
+    return profile.values().stream().mapToLong(Long::longValue).sum();
+  }
+
+  private static String line(long perRound, String name) {
+    return perRound / MESSAGES_PER_READ + " " + name;
   }
 
   private Runnable calls(Client caller, Client callee) {
@@ -240,8 +267,10 @@ final class AllocationMeter {
 
     private void deliver(ByteBuf frames) {
       long before = THREADS.getCurrentThreadAllocatedBytes();
+      BytecodeCounter.setCounting(true);
       channel.pipeline().fireChannelRead(frames);
       runLoops();
+      BytecodeCounter.setCounting(false);
       allocated += THREADS.getCurrentThreadAllocatedBytes() - before;
     }
 
