@@ -43,6 +43,7 @@ public final class LocalLog {
 
   private static final long SEGMENT_BYTES_MIN = 64 << 10;
   private static final int SEEK_BYTES = 1 << 10;
+  private static final int BATCH_ENDS_MAX = 8;
   private static final UUID UNUSED_IDENTITY = new UUID(0, 0);
   private static final Duration UNLIMITED_AGE = Duration.ofDays(1_000_000);
   private static final JournalEntry LOST = new JournalEntry(0, 0, new byte[0]);
@@ -84,8 +85,8 @@ public final class LocalLog {
   /** Null after a failure to evaluate it. */
   private @Nullable RetentionHold hold = RetentionHold.NONE;
 
-  /** Readers that have caught up check this entry at every read. */
-  private volatile @Nullable Header latestAppended;
+  /** The last entries of the latest batches. A reader that keeps up checks one at every read. */
+  private volatile List<Header> batchEnds = List.of();
 
   private volatile List<Long> times = List.of();
 
@@ -275,11 +276,12 @@ public final class LocalLog {
     return page.entries.isEmpty() || page.next != number + 1 ? null : page.entries.getFirst();
   }
 
-  /** Like {@link #get}, but needs no disk for the latest entry. */
+  /** Like {@link #get}, but needs no disk for the end of a recent batch. */
   public @Nullable Header header(long number) throws IOException {
-    Header latest = latestAppended;
-    if (latest != null && latest.number == number && has(number)) {
-      return latest;
+    for (Header end : batchEnds) {
+      if (end.number == number && has(number)) {
+        return end;
+      }
     }
     List<JournalEntry> found = only(number);
     return found.isEmpty() ? null : header(number, found.getFirst());
@@ -400,7 +402,13 @@ public final class LocalLog {
 
   private void appended(long last, List<JournalEntry> entries) {
     noteLost(last - entries.size() + 1, entries);
-    latestAppended = header(last, entries.getLast());
+    Header end = header(last, entries.getLast());
+    if (end != null) {
+      List<Header> ends = new ArrayList<>(BATCH_ENDS_MAX);
+      ends.add(end);
+      ends.addAll(batchEnds.subList(0, Math.min(batchEnds.size(), BATCH_ENDS_MAX - 1)));
+      batchEnds = ends;
+    }
     long first = times.isEmpty() ? entries.getFirst().millis() : times.getFirst();
     long before = times.isEmpty() ? first : times.getLast();
     long latest = entries.getLast().millis();
