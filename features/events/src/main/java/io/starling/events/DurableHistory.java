@@ -6,6 +6,7 @@ import io.starling.kit.log.LocalLogs;
 import io.starling.kit.log.LogPolicy;
 import io.starling.kit.log.ReplicatedLog;
 import io.starling.router.history.api.EventPage;
+import io.starling.router.history.api.EventRun;
 import io.starling.router.history.api.HistoryStorage;
 import io.starling.router.history.api.LogExtent;
 import io.starling.router.history.api.NumberedHistory;
@@ -181,8 +182,12 @@ final class DurableHistory implements NumberedHistory {
   public EventPage next(PageRequest request, List<byte[]> others, boolean isWhole) {
     List<DiskRun> runs = new ArrayList<>(runs(request));
     others.forEach(part -> runs.addAll(runsIn(part)));
-    return EventPage.of(
-        request.place(), DiskRun.readable(runs, isWhole || settings().copies() == 1), isWhole);
+    List<EventRun> readable = DiskRun.readable(runs, isWhole || settings().copies() == 1);
+    EventPage page = EventPage.of(request.place(), readable, isWhole);
+    // A log that was left out can have more events after its damaged ones.
+    return readable.size() == runs.size()
+        ? page
+        : new EventPage(page.start(), page.events(), page.missed());
   }
 
   @Override

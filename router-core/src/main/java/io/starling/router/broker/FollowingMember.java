@@ -189,6 +189,11 @@ final class FollowingMember extends Follower {
     }
   }
 
+  @Override
+  protected boolean isPassive() {
+    return gap.reaching(Long.MAX_VALUE).isNone();
+  }
+
   /** Reports a gap that no event follows. The topic may stay quiet for a long time. */
   @Override
   protected void caughtUp() {

@@ -96,6 +96,14 @@ public abstract class Follower extends Timer {
   /** Is told how far the history has come with other topics while it rests. */
   void passed(Place reached) {}
 
+  /**
+   * Returns whether it needs neither {@link #proceed} nor {@link #caughtUp} now. It can then rest
+   * after a page, while the tail reads for it.
+   */
+  protected boolean isPassive() {
+    return false;
+  }
+
   /** Has taken all events that are stored now. */
   protected void caughtUp() {}
 

@@ -25,10 +25,11 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A follower with a backlog reads only its own topics, through the history's index.
  *
- * <p>A follower that has caught up rests until a live event of its topic wakes it. Live events can
- * be dropped from full queues, and a node that returns from a partition sends none for the events
- * that it stored during it. So a sweep reads for all resting followers every five seconds, unless a
- * {@link HistoryWatch} shows that the history is unchanged on all nodes.
+ * <p>A follower that has caught up rests until a page has an event for it, even if the history is
+ * never quiet. A live event of its topic starts that read. Live events can be dropped from full
+ * queues, and a node that returns from a partition sends none for the events that it stored during
+ * it. So a sweep reads for all resting followers every five seconds, unless a {@link HistoryWatch}
+ * shows that the history is unchanged on all nodes.
  *
  * <p>Threads: belongs to one loop.
  */
@@ -55,6 +56,9 @@ public final class HistoryTail extends Timer {
   /** Those who rest hear how far they are once for each look, not for each event. */
   private boolean isTimeToTell;
 
+  /** Whether it has had passive followers. Others read for themselves when a live event comes. */
+  private boolean hasHadPassive;
+
   private boolean hasSkippedSweep;
   private boolean hasFailed;
   private boolean hasEnded;
@@ -69,6 +73,9 @@ public final class HistoryTail extends Timer {
     private final Place place;
     private final List<Follower> readers = new ArrayList<>();
     private long heardBefore;
+
+    /** Whether a follower has asked for it. That follower may have subscribed after it began. */
+    private boolean isRequested;
 
     Reading(Query query) {
       this.query = query;
@@ -104,7 +111,7 @@ public final class HistoryTail extends Timer {
       } else if (isEnd) {
         deliver(page, memory, _ -> rest(readers));
       } else { // Those who rest here need the events that were left out, so they stay.
-        deliver(page, memory, _ -> readers.forEach(Follower::proceed));
+        deliver(page, memory, _ -> readOn(page, false));
       }
     }
 
@@ -115,19 +122,26 @@ public final class HistoryTail extends Timer {
       List<Follower> others = new ArrayList<>();
       for (Follower woken :
           isSeamless ? resting.wakeFor(passed, page.events()) : resting.wakeAll(place)) {
-        woken.hasBacklog = !woken.place().numbers().equals(place.numbers());
-        (woken.place().equals(place) ? readers : others).add(woken);
+        boolean isReader =
+            isSeamless ? woken.place().readsLike(place) : woken.place().equals(place);
+        woken.hasBacklog = !isReader && !woken.place().numbers().equals(place.numbers());
+        (isReader ? readers : others).add(woken);
       }
-      Place movedTo = moveResting(passed, page);
+      boolean haveMoved = moveResting(passed, page);
       deliver(
           page,
           memory,
           bytes -> {
             if (isEnd) {
               rest(readers);
-            } else {
-              readOn(movedTo, bytes);
+              return;
             }
+            if (!haveMoved
+                && readers.size() < SHARERS_MIN
+                && bytes >= pages.memory().pageBytes() / 8) {
+              readers.forEach(reader -> reader.hasBacklog = true);
+            }
+            readOn(page, haveMoved);
           });
       others.forEach(Follower::proceed);
     }
@@ -136,29 +150,38 @@ public final class HistoryTail extends Timer {
      * Moves resting followers past a page that has no event for them. This precedes the delivery,
      * because between two slices others can come to rest at the same positions.
      *
-     * @return their new position, or null if there are none
+     * @return whether there were any
      */
-    private @Nullable Place moveResting(List<Place> groups, EventPage page) {
+    private boolean moveResting(List<Place> groups, EventPage page) {
       if (resting.isEmpty()) {
-        return null;
+        return false;
       }
       Place next = PageDelivery.positionAfter(page);
       boolean haveMoved = false;
       for (Place group : groups) {
         haveMoved |= resting.move(group, next);
       }
-      return haveMoved ? next : null;
+      return haveMoved;
     }
 
-    private void readOn(@Nullable Place restingMovedTo, long pageBytes) {
-      if (restingMovedTo == null) {
-        if (readers.size() < SHARERS_MIN && pageBytes >= pages.memory().pageBytes() / 8) {
-          readers.forEach(reader -> reader.hasBacklog = true);
-        }
-      } else if (readers.isEmpty()) {
-        reading(restingMovedTo);
+    /** Lets the passive readers rest after a page, and reads on if more events may follow it. */
+    private void readOn(EventPage page, boolean haveRestingMoved) {
+      Place end = PageDelivery.positionAfter(page);
+      List<Follower> passive = new ArrayList<>();
+      List<Follower> active = new ArrayList<>();
+      for (Follower reader : readers) {
+        boolean isCurrent = (page.isLast() || !reader.hasBacklog) && reader.place().readsLike(end);
+        (isCurrent && reader.isPassive() ? passive : active).add(reader);
       }
-      readers.forEach(Follower::proceed);
+      if (page.isLast() || !passive.isEmpty()) {
+        rest(passive);
+      }
+      boolean hasMore = !page.isLast() || heard > heardBefore;
+      boolean owesResting = haveRestingMoved && (hasHadPassive || active.isEmpty());
+      if (passive.isEmpty() ? owesResting && hasMore : hasMore || isRequested) {
+        readSoon(RestingFollowers.shared(end));
+      }
+      active.forEach(Follower::proceed);
     }
 
     /** Delivers a page to the readers, and then passes its size to a callback. */
@@ -174,7 +197,9 @@ public final class HistoryTail extends Timer {
             memory.close();
             failed(new Refusal(WampUris.INTERNAL_ERROR, "delivering the history failed"));
           };
-      new PageDelivery(loop, page, followers::contains, delivered, failed).start(readers);
+      new PageDelivery(
+              loop, page, page.start().equals(place), followers::contains, delivered, failed)
+          .start(readers);
     }
 
     private void failed(Refusal refusal) {
@@ -231,12 +256,20 @@ public final class HistoryTail extends Timer {
       boolean isNarrower = follower.match != history.match() || !follower.uri.equals(history.uri());
       TopicFilter topics =
           follower.hasBacklog && isNarrower ? new TopicFilter(follower.match, follower.uri) : null;
-      reading(new Query(follower.place(), topics)).readers.add(follower);
+      Reading reading = reading(new Query(follower.place(), topics));
+      reading.isRequested = true;
+      reading.readers.add(follower);
     }
   }
 
-  private Reading reading(Place place) {
-    return reading(new Query(place, null));
+  /** Reads for resting followers, once for all live events that the loop is handling now. */
+  private void readSoon(Place place) {
+    Query query = new Query(place, null);
+    if (!readings.containsKey(query)) {
+      Reading reading = new Reading(query);
+      readings.put(query, reading);
+      loop.post(loop, reading::begin, 0);
+    }
   }
 
   /** Returns the reading of a query; begins it, unless another follower has. */
@@ -251,12 +284,13 @@ public final class HistoryTail extends Timer {
   }
 
   private void rest(List<Follower> readers) {
+    resting.add(readers);
     for (Follower reader : readers) {
-      if (followers.contains(reader)) {
-        reader.hasBacklog = false;
-        resting.add(reader);
+      reader.hasBacklog = false;
+      if (!reader.isPassive() && followers.contains(reader)) {
         reader.caughtUp();
       }
+      hasHadPassive |= reader.isPassive();
     }
     if (isTimeToTell) {
       isTimeToTell = false;
@@ -276,7 +310,7 @@ public final class HistoryTail extends Timer {
     hasSkippedSweep = false;
     if (pages.watch().needsSweep(this::changed)) {
       isTimeToTell = true;
-      resting.sweep().forEach(this::reading);
+      resting.sweep().forEach(this::readSoon);
     } else {
       hasSkippedSweep = true;
       resting.tell();
@@ -301,7 +335,10 @@ public final class HistoryTail extends Timer {
   /** A live event of a follower's topic has come, and is on a disk. */
   public void wake(Follower follower) {
     heard++;
-    if (resting.wake(follower) || waiting.remove(follower)) {
+    Place shared = follower.isPassive() ? resting.readFrom(follower) : null;
+    if (shared != null) {
+      readSoon(shared);
+    } else if (resting.wake(follower) || waiting.remove(follower)) {
       follower.proceed();
     }
   }

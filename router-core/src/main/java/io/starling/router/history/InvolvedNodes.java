@@ -83,7 +83,7 @@ final class InvolvedNodes {
     boolean isSeamless =
         page.missed() == 0 && place.numbers().entrySet().containsAll(start.numbers().entrySet());
     // A long position has lost the sequences of the nodes that were not asked.
-    return isSeamless ? new EventPage(start.withNumbers(place.numbers()), page.events(), 0) : null;
+    return isSeamless ? page.withStart(start.withNumbers(place.numbers())) : null;
   }
 
   /** Returns a number that each change raises. Take it before a survey. */

@@ -20,16 +20,24 @@ public final class NextEvent {
 
   public final PlacedEvent placed;
   private final PlaceCursor reached;
+  private final long since;
   private @Nullable Event made;
 
   /**
    * Makes an event.
    *
    * @param reached the position after it, until the next event is taken
+   * @param since the start time of its receivers
    */
-  NextEvent(PlacedEvent placed, PlaceCursor reached) {
+  NextEvent(PlacedEvent placed, PlaceCursor reached, long since) {
     this.placed = placed;
     this.reached = reached;
+    this.since = since;
+  }
+
+  /** Returns the same event for followers with a start time. */
+  NextEvent withSince(long other) {
+    return other == since ? this : new NextEvent(placed, reached, other);
   }
 
   /**
@@ -39,11 +47,11 @@ public final class NextEvent {
    */
   public Event message(long subscription, MatchPolicy match, Gap gap) {
     if (!gap.isNone()) {
-      return placed.event().with(gap.details(reached.text()), subscription, match);
+      return placed.event().with(gap.details(reached.text(since)), subscription, match);
     }
     Event present = made;
     if (present == null || present.subscription() != subscription) {
-      present = placed.event().with(Map.of(PLACE, reached.text()), subscription, match);
+      present = placed.event().with(Map.of(PLACE, reached.text(since)), subscription, match);
       made = present;
     }
     return present;

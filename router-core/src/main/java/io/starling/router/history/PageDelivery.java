@@ -6,9 +6,14 @@ import io.starling.router.history.api.PlaceCursor;
 import io.starling.router.history.api.PlacedEvent;
 import io.starling.router.loop.Loop;
 import io.starling.router.loop.Mail;
+import io.starling.wamp.uri.MatchPolicy;
+import io.starling.wamp.uri.Uri;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 
@@ -32,6 +37,7 @@ final class PageDelivery implements Mail {
 
   private final Loop loop;
   private final EventPage page;
+  private final boolean isSeamless;
   private final Predicate<Follower> isFollowing;
   private final LongConsumer onDelivered;
   private final Runnable onFailure;
@@ -43,17 +49,21 @@ final class PageDelivery implements Mail {
   /**
    * Prepares a delivery.
    *
+   * @param isSeamless whether the page starts where its followers are, so that each keeps its start
+   *     time
    * @param onDelivered gets the size of the page after the last slice
    * @param onFailure runs if a deferred slice throws
    */
   PageDelivery(
       Loop loop,
       EventPage page,
+      boolean isSeamless,
       Predicate<Follower> isFollowing,
       LongConsumer onDelivered,
       Runnable onFailure) {
     this.loop = loop;
     this.page = page;
+    this.isSeamless = isSeamless;
     this.isFollowing = isFollowing;
     this.onDelivered = onDelivered;
     this.onFailure = onFailure;
@@ -62,8 +72,19 @@ final class PageDelivery implements Mail {
 
   /** Offers the page to followers, and delivers its first slice to those that accept it. */
   void start(List<Follower> followers) {
-    followers.stream().filter(follower -> follower.begin(page)).forEach(receivers::add);
-    deliverSlice(receivers.stream().allMatch(Follower::takesSlices));
+    boolean isSliced = true;
+    for (Follower follower : followers) {
+      if (follower.begin(page)) {
+        receivers.add(follower);
+        isSliced &= follower.takesSlices();
+      }
+    }
+    receivers.sort(Comparator.comparingLong(this::since)); // Neighbors share an encoded event.
+    deliverSlice(isSliced);
+  }
+
+  private long since(Follower follower) {
+    return (isSeamless ? follower.place() : page.start()).since();
   }
 
   @Override
@@ -79,25 +100,43 @@ final class PageDelivery implements Mail {
 
   /** Goes event by event, so that an event for several followers is encoded once. */
   private void deliverSlice(boolean isSliced) {
+    Map<Uri, List<Follower>> byTopic = new HashMap<>();
+    List<Follower> byPattern = new ArrayList<>();
+    for (Follower follower : receivers) {
+      if (follower.match == MatchPolicy.EXACT) {
+        byTopic.computeIfAbsent(follower.uri, _ -> new ArrayList<>()).add(follower);
+      } else {
+        byPattern.add(follower);
+      }
+    }
     List<PlacedEvent> events = page.events();
     long end = isSliced && !receivers.isEmpty() ? bytes + SLICE_BYTES : Long.MAX_VALUE;
     while (nextIndex < events.size() && bytes < end) {
       PlacedEvent event = events.get(nextIndex++);
       bytes += event.event().bytes();
       reached.advance(event);
-      NextEvent next = new NextEvent(event, reached);
-      for (Follower follower : receivers) {
-        if (follower.isFor(event)) {
-          follower.take(next);
-        }
-      }
+      offer(event, byTopic.getOrDefault(event.event().topic(), List.of()));
+      offer(event, byPattern);
     }
-    Place position = rounded(reached.place());
-    receivers.forEach(follower -> follower.end(position));
+    Place position = reached.place();
+    for (Follower follower : receivers) {
+      position = position.withSince(rounded(since(follower)));
+      follower.end(position);
+    }
     if (nextIndex < events.size()) {
       loop.defer(this);
     } else {
       onDelivered.accept(bytes);
+    }
+  }
+
+  private void offer(PlacedEvent event, List<Follower> followers) {
+    NextEvent next = new NextEvent(event, reached, page.start().since());
+    for (Follower follower : followers) {
+      if (follower.isFor(event)) {
+        next = next.withSince(since(follower));
+        follower.take(next);
+      }
     }
   }
 
@@ -109,6 +148,10 @@ final class PageDelivery implements Mail {
   }
 
   static Place rounded(Place position) {
-    return position.withSince(position.since() - Math.floorMod(position.since(), SINCE_MILLIS));
+    return position.withSince(rounded(position.since()));
+  }
+
+  private static long rounded(long since) {
+    return since - Math.floorMod(since, SINCE_MILLIS);
   }
 }

@@ -323,7 +323,7 @@ final class PageReads {
 
     private void deliver(EventPage page, boolean isWhole) {
       Place start = page.start().withSince(place.since());
-      then.accept(new EventPage(isWhole ? start.completed() : start, page.events(), page.missed()));
+      then.accept(page.withStart(isWhole ? start.completed() : start));
     }
   }
 

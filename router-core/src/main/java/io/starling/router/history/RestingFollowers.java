@@ -31,14 +31,26 @@ final class RestingFollowers {
     private final Set<Follower> followers = new LinkedHashSet<>();
     private Place place;
 
+    /** The position from which the tail reads for it. */
+    private Place readFrom;
+
+    /** The last result of {@link #placeIn}, which most of its followers share. */
+    private Place lastOwn;
+
     /** Whether it has moved since its followers were told where they are. */
     private boolean hasMoved;
 
     /** Whether the last sweep has left it to an earlier group, and it has not moved since. */
     private boolean isLeftOut;
 
-    private Group(Place place) {
-      this.place = place;
+    private Group(Place position) {
+      moveTo(position);
+    }
+
+    private void moveTo(Place position) {
+      place = key(position);
+      readFrom = shared(position);
+      lastOwn = position;
     }
   }
 
@@ -67,11 +79,28 @@ final class RestingFollowers {
     }
   }
 
-  /** Lets a follower rest at its place. */
-  void add(Follower follower) {
-    Group group = groups.computeIfAbsent(key(follower.place()), Group::new);
-    group.followers.add(follower);
-    groupOf.put(follower, group);
+  /** Lets followers rest at their positions. */
+  void add(List<Follower> followers) {
+    Group group = null;
+    for (Follower follower : followers) {
+      if (group == null || !group.lastOwn.equals(follower.place())) {
+        group = groups.computeIfAbsent(key(follower.place()), _ -> new Group(follower.place()));
+        group.lastOwn = follower.place();
+      }
+      group.followers.add(follower);
+      groupOf.put(follower, group);
+    }
+  }
+
+  /** Returns the position from which to read for a follower's group; null unless it rests. */
+  @Nullable Place readFrom(Follower follower) {
+    Group group = groupOf.get(follower);
+    return group == null ? null : group.readFrom;
+  }
+
+  /** Drops the start time of a position, unless it decides which events follow. */
+  static Place shared(Place position) {
+    return position.withSince(position.newSequencesSince());
   }
 
   boolean isEmpty() {
@@ -96,7 +125,7 @@ final class RestingFollowers {
       }
     }
     return earliest.stream()
-        .map(group -> placeIn(group, group.followers.iterator().next()))
+        .map(group -> shared(placeIn(group, group.followers.iterator().next())))
         .toList();
   }
 
@@ -139,7 +168,11 @@ final class RestingFollowers {
 
   private static Place placeIn(Group group, Follower follower) {
     Place own = follower.place();
-    return new Place(own.since(), group.place.numbers(), group.place.marks(), own.scope());
+    if (own.since() != group.lastOwn.since() || !own.scope().equals(group.lastOwn.scope())) {
+      group.lastOwn =
+          new Place(own.since(), group.place.numbers(), group.place.marks(), own.scope());
+    }
+    return group.lastOwn;
   }
 
   /** Returns the part of a position that the followers of a group share. */
@@ -202,7 +235,7 @@ final class RestingFollowers {
     }
     group.hasMoved |= !from.numbers().equals(to.numbers());
     Group joined = join(group, groups.get(key(to)));
-    joined.place = key(to);
+    joined.moveTo(to);
     joined.isLeftOut = false;
     groups.put(joined.place, joined);
     return true;

@@ -55,6 +55,7 @@ public final class SimulatedClient implements Link {
   private boolean tellsWritable;
   private int messageBytesMax = Integer.MAX_VALUE;
   private long queuedBytes;
+  private long queueChecks;
   private @Nullable RuntimeException sendFailure;
   private @Nullable RuntimeException queuedBytesFailure;
 
@@ -380,8 +381,14 @@ public final class SimulatedClient implements Link {
     return true;
   }
 
+  /** Returns how often the router has asked for {@link #queuedBytes()}. */
+  public long queueChecks() {
+    return queueChecks;
+  }
+
   @Override
   public long queuedBytes() {
+    queueChecks++;
     RuntimeException bug = queuedBytesFailure;
     if (bug != null) {
       queuedBytesFailure = null;

@@ -18,14 +18,20 @@ import org.jspecify.annotations.Nullable;
  * @param start the place, with a number for each sequence that there is
  * @param events none when there are no more now
  * @param missed how many events before these were forgotten before they could be read
+ * @param isLast whether it has events, and the logs had no later ones when they were read
  */
-public record EventPage(Place start, List<PlacedEvent> events, long missed) {
+public record EventPage(Place start, List<PlacedEvent> events, long missed, boolean isLast) {
 
   /**
    * How many sequences a position keeps although no log has them. Their nodes may be offline, but a
    * client can also invent them, and every event carries the position.
    */
   private static final int UNKNOWN_SEQUENCES_MAX = 64;
+
+  /** Creates a page that more events may follow. */
+  public EventPage(Place start, List<PlacedEvent> events, long missed) {
+    this(start, events, missed, false);
+  }
 
   /**
    * Puts together what the logs of all nodes have behind a place. Of each sequence it takes the log
@@ -42,6 +48,11 @@ public record EventPage(Place start, List<PlacedEvent> events, long missed) {
     Merge merge = new Merge(pruned(place, sequences.keySet()), isWhole);
     sequences.values().forEach(merge::add);
     return merge.page();
+  }
+
+  /** Returns the same events with another start. */
+  public EventPage withStart(Place other) {
+    return new EventPage(other, events, missed, isLast);
   }
 
   /** Returns about how much memory the events take. */
@@ -87,6 +98,7 @@ public record EventPage(Place start, List<PlacedEvent> events, long missed) {
     private final List<Positioned> events = new ArrayList<>();
     private Place start;
     private long missed;
+    private boolean hasMore;
 
     /** The last position up to which there are the events of all sequences. */
     private long end = Long.MAX_VALUE;
@@ -107,6 +119,7 @@ public record EventPage(Place start, List<PlacedEvent> events, long missed) {
       boolean isOwed = start.has(sequence) || start.scope().isComplete();
       long gap = isOwed ? next.from() - start.of(sequence) - 1 : 0;
       if (gap > 0 && !isWhole && logs.stream().noneMatch(EventRun::isOwn)) {
+        hasMore = true;
         return; // Who has written them is away, and may have them.
       }
       List<@Nullable Entry> entries = next.events();
@@ -136,7 +149,9 @@ public record EventPage(Place start, List<PlacedEvent> events, long missed) {
                       next.lineage())));
         }
       }
-      if (position > 0 && logs.stream().anyMatch(log -> log.last() > next.to())) {
+      boolean isPartial = logs.stream().anyMatch(log -> log.last() > next.to());
+      hasMore |= isPartial || (!entries.isEmpty() && entries.getLast() == null);
+      if (position > 0 && isPartial) {
         end = Math.min(end, position);
       }
     }
@@ -157,7 +172,8 @@ public record EventPage(Place start, List<PlacedEvent> events, long missed) {
               .sorted(Comparator.comparingLong(Positioned::position))
               .map(Positioned::event)
               .toList(),
-          missed);
+          missed,
+          !hasMore && !events.isEmpty());
     }
   }
 }

@@ -102,6 +102,14 @@ public record Place(
     return scope.isComplete ? 0 : since;
   }
 
+  /** Returns whether the same events follow both positions, whatever their start times are. */
+  public boolean readsLike(Place other) {
+    return newSequencesSince() == other.newSequencesSince()
+        && scope.equals(other.scope)
+        && numbers.equals(other.numbers)
+        && marks.equals(other.marks);
+  }
+
   /** Returns the latest time that the reader is known to have reached; 0 for none. */
   public long latestMillis() {
     return marks.values().stream().mapToLong(Mark::unixMillis).reduce(since, Math::max);
@@ -140,7 +148,7 @@ public record Place(
 
   /** Replaces the start time. */
   public Place withSince(long unixMillis) {
-    return new Place(unixMillis, numbers, marks, scope);
+    return unixMillis == since ? this : new Place(unixMillis, numbers, marks, scope);
   }
 
   /** Returns the position of a reader that has read what either has. */

@@ -41,6 +41,11 @@ public final class PlaceCursor {
 
   /** Returns the {@linkplain Place#text text} of {@link #place}, without copying the position. */
   public String text() {
-    return PlaceText.write(start.since(), numbers, marks, start.scope());
+    return text(start.since());
+  }
+
+  /** Like {@link #text()}, for a reader with another start time. */
+  public String text(long since) {
+    return PlaceText.write(since, numbers, marks, start.scope());
   }
 }
