@@ -54,6 +54,11 @@ record DiskRun(
     return new DiskRun(sequence, isOwn, from, last, entries, numbers, null, lineage);
   }
 
+  /** Returns the run of a replica that has no events left. */
+  static DiskRun empty(long sequence, long from, long last) {
+    return new DiskRun(sequence, false, from, last, List.of(), List.of(), null, 0);
+  }
+
   DiskRun withPrevious(@Nullable Mark mark) {
     return new DiskRun(sequence, isOwn, from, last, entries, numbers, mark, lineage);
   }

@@ -63,6 +63,11 @@ record Searches(LocalLogs files, TopicKeys keys, StampSearch byStamp) {
         runs.add(needsMark(place, run) ? run.withPrevious(events.mark(run.from() - 1)) : run);
       }
     }
+    files
+        .evictedSequences()
+        .forEach(
+            (sequence, last) ->
+                runs.add(DiskRun.empty(sequence, Math.max(last, place.of(sequence)) + 1, last)));
     return runs;
   }
 

@@ -156,7 +156,11 @@ class CopyingTest {
     other.leave();
     CopiedNode keeper = node(100);
     CopiedNode replaced = node(100);
-    replaced.publish(1, 50);
+    replaced.publish(1, 20);
+    assertThat(replaced.published()).isEmpty();
+    EventPage read = pageAfter(keeper, Place.START);
+    Place paused = read.start().after(read.events().getLast());
+    replaced.publish(21, 50);
     assertThat(replaced.published()).isEmpty();
     replaced.leave();
 
@@ -166,6 +170,15 @@ class CopyingTest {
     keeper.storage().tidy();
 
     awaitIds(keeper, 151, 250);
+    EventPage resumed = pageAfter(keeper, paused);
+    assertThat(resumed.missed()).isEqualTo(30);
+    assertThat(pageAfter(keeper, resumed.start()).missed()).isZero();
+    assertThat(pageAfter(keeper, Place.START).missed()).isZero();
+  }
+
+  private static EventPage pageAfter(CopiedNode node, Place place) {
+    return ((NumberedHistory) node.history())
+        .next(new PageRequest(place, 1 << 20), List.of(), true);
   }
 
   @Test

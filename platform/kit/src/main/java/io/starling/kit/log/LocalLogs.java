@@ -6,13 +6,15 @@ import io.starling.wamp.text.FailureText;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -32,6 +34,9 @@ public final class LocalLogs implements AutoCloseable {
 
   /** Up to one in so many bytes of a full log are free, because it evicts whole segments. */
   private static final int SPARE = 8;
+
+  /** Each sequence that readers learn of makes their positions longer. */
+  private static final int EVICTED_SEQUENCES_MAX = 16;
 
   /** What the files need of the log's user. */
   public interface Retention {
@@ -60,7 +65,7 @@ public final class LocalLogs implements AutoCloseable {
   private final AtomicInteger discoveredReplicas = new AtomicInteger();
 
   /** The last number of each sequence whose replica the limits have deleted. Guarded by this. */
-  private final Map<Long, Long> superseded = new HashMap<>();
+  private final SequencedMap<Long, Long> superseded = new LinkedHashMap<>();
 
   /** See {@link #proposeDeletion}. Guarded by {@link #repairing}. */
   private @Nullable LocalLog proposed;
@@ -142,6 +147,19 @@ public final class LocalLogs implements AutoCloseable {
     return spans;
   }
 
+  /**
+   * Returns the last numbers of the latest sequences that were evicted here as a whole since this
+   * node started. If their origins have left, nothing else shows readers what they have missed.
+   */
+  public synchronized Map<Long, Long> evictedSequences() {
+    return superseded.isEmpty()
+        ? Map.of()
+        : superseded.reversed().entrySet().stream()
+            .filter(end -> !hasOpen(end.getKey()))
+            .limit(EVICTED_SEQUENCES_MAX)
+            .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+  }
+
   /** Returns this node's own sequence, if it is open. */
   public Optional<LocalLog> ownIfOpen() {
     return Optional.ofNullable(own);
@@ -197,6 +215,7 @@ public final class LocalLogs implements AutoCloseable {
       requireNotClosed();
       closeLogs();
       retention.enterGeneration(next);
+      superseded.clear();
       generation = next;
       isPrepared = true;
     }
