@@ -140,10 +140,7 @@ final class Publications implements MetaEvents {
     }
     Failure failure = admit(publication, options, first, confirmation);
     if (failure != null) {
-      if (name != null && first != null) {
-        repetitions.refused(name);
-        first.refused();
-      }
+      release(name, first);
       refuse(publisher, request, failure);
       return;
     }
@@ -156,7 +153,20 @@ final class Publications implements MetaEvents {
           isWatched || isHeard(request.topic()) ? Fate.RECEIVED : Fate.NO_SUBSCRIPTION);
     }
     slowed.published(publisher);
-    carryOut(publication, options, name, confirmation);
+    try {
+      carryOut(publication, options, name, confirmation);
+    } catch (RuntimeException | OutOfMemoryError bug) {
+      release(name, first);
+      throw bug;
+    }
+  }
+
+  /** Frees the id of a publication that failed, so that its retry is not dropped as a duplicate. */
+  private void release(@Nullable Name name, @Nullable Named first) {
+    if (name != null && first != null) {
+      repetitions.refused(name);
+      first.refused();
+    }
   }
 
   /** Offers a publication to the outlet, unless it is refused. Returns the refusal, or null. */
@@ -286,7 +296,12 @@ final class Publications implements MetaEvents {
     }
     count(publication);
     outlet.relay(publication, ingressBatch, first);
-    deliveries.route(publication, remember(publication, name, options.attributes(), null));
+    try {
+      deliveries.route(publication, remember(publication, name, options.attributes(), null));
+    } catch (RuntimeException | OutOfMemoryError bug) {
+      release(name, first);
+      throw bug;
+    }
     return null;
   }
 

@@ -174,4 +174,27 @@ class FailureScenarioTest extends ScenarioTest {
         """);
     scenario().cluster().expectInternalErrors(1);
   }
+
+  @Test
+  void aRetryIsNoDuplicateOfAPublicationThatEndedInABug() {
+    play(
+        """
+        A joins realm1 as ann/user
+        A -> [32, 1, {}, 'com.topic']
+        A <- [33, 1, *]
+        """);
+    scenario().client("A").failQueuedBytes(new IllegalStateException("a bug for this test"));
+    play(
+        """
+        A -> [16, 2, {'exclude_me': false, 'x_id': 7}, 'com.topic', [1]]
+        A <- [3, {'message': *}, 'starling.error.internal_error']
+        A <- closed INTERNAL_ERROR
+        B joins realm1 as ann/user
+        B -> [32, 1, {}, 'com.topic']
+        B <- [33, 1, $sub]
+        B -> [16, 2, {'exclude_me': false, 'x_id': 7}, 'com.topic', [1]]
+        B <- [36, $sub, *, *, [1]]
+        """);
+    scenario().cluster().expectInternalErrors(1);
+  }
 }
