@@ -197,7 +197,7 @@ final class Publications implements MetaEvents {
       @Nullable Confirmation confirmation) {
     boolean isRemoval = RetainedWrites.isRemoval(options);
     boolean isStored = RetainedWrites.isStored(options);
-    long position = isRemoval ? 0 : remember(publication, name, options.attributes(), confirmation);
+    long position = isRemoval ? 0 : remember(publication, name, options, confirmation);
     if (confirmation != null && !isStored) {
       confirmation.end();
     }
@@ -297,7 +297,7 @@ final class Publications implements MetaEvents {
     count(publication);
     outlet.relay(publication, ingressBatch, first);
     try {
-      deliveries.route(publication, remember(publication, name, options.attributes(), null));
+      deliveries.route(publication, remember(publication, name, options, null));
     } catch (RuntimeException | OutOfMemoryError bug) {
       release(name, first);
       throw bug;
@@ -309,14 +309,13 @@ final class Publications implements MetaEvents {
    * Keeps what is to be retained or recorded, before anybody receives it.
    *
    * @param name that its publisher has given it, if any
-   * @param attributes the publisher's custom options
    * @param confirmation waits until it is recorded, if there is one
    * @return the position among the retained events, 0 when it is not retained
    */
   private long remember(
       Publication publication,
       @Nullable Name name,
-      Map<String, Object> attributes,
+      PublishOptions options,
       @Nullable Confirmation confirmation) {
     recorder.reportIfStranded(publication);
     boolean recorded = recorder.wants(publication);
@@ -327,9 +326,9 @@ final class Publications implements MetaEvents {
     KeptEvent event = publication.kept();
     if (recorded) {
       Name stored =
-          name != null && isKeptOnce(event.topic())
+          name != null && isKeptOnce(event.topic(), options)
               ? name
-              : Name.label(event.topic(), attributes, rules.settings().routing());
+              : Name.label(event.topic(), options.attributes(), rules.settings().routing());
       recorder.record(stored == null ? event : event.named(stored));
       awaitStored(publication, confirmation);
     }
@@ -340,7 +339,7 @@ final class Publications implements MetaEvents {
     if (position != 0) {
       loop.count(Counter.EVENTS_RETAINED);
     }
-    if (confirmation != null && attributes.containsKey(Told.MQTT)) {
+    if (confirmation != null && options.attributes().containsKey(Told.MQTT)) {
       awaitRetained(position != 0 || event.payload().isEmpty(), confirmation);
     }
     return position;
@@ -362,8 +361,10 @@ final class Publications implements MetaEvents {
    * Returns whether one history is all that promises to keep an event. Otherwise a crash may leave
    * the event in one place and not in another, and a repetition has to reach that one.
    */
-  private boolean isKeptOnce(Uri topic) {
-    return recorder.isOnDiskOnce(topic) && !outlet.wants(topic);
+  private boolean isKeptOnce(Uri topic, PublishOptions options) {
+    return recorder.isOnDiskOnce(topic)
+        && !outlet.wants(topic)
+        && !RetainedWrites.isStored(options);
   }
 
   /** Has those wait for a recorded event who rely on it: its publisher, or another system. */
@@ -564,7 +565,7 @@ final class Publications implements MetaEvents {
       writes.remove(publication);
       return;
     }
-    long position = remember(publication, null, Map.of(), null);
+    long position = remember(publication, null, PublishOptions.DEFAULT, null);
     topics.inWriteSection(() -> deliveries.postToAll(publication, position));
   }
 }

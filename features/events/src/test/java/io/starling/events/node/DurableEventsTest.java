@@ -133,6 +133,22 @@ class DurableEventsTest {
   }
 
   @Test
+  void aHistoryDoesNotAnswerForAStoredWriteWhoseValueMayBeLost() throws IOException {
+    PublishRequest write =
+        PublishRequest.to("com.shop.price")
+            .withArgs(7)
+            .withRetain()
+            .withAttributes(Map.of("x_id", "price 1", "x_retained_stored", true))
+            .withAcknowledge();
+    Authentication till = Authentication.wampCra("till", "secret");
+    long first = node.join("shop", till).publish(write).join().orElseThrow();
+    stop();
+    start();
+
+    assertThat(node.join("shop", till).publish(write).join().orElseThrow()).isNotEqualTo(first);
+  }
+
+  @Test
   void nobodyGetsAnEventThatTooFewNodesCanHave() {
     List<Object> received = new CopyOnWriteArrayList<>();
     WampClient subscriber = join();
