@@ -15,6 +15,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +39,7 @@ final class GuardedSessions {
   private long epoch;
   private boolean isFirst;
   private boolean isTelling;
+  private boolean hasHadSessions;
 
   GuardedSessions(Loop loop, Sessions sessions, NodeQuestions questions) {
     this.loop = loop;
@@ -47,6 +49,11 @@ final class GuardedSessions {
 
   /** Called when a session has begun or ended, or has other testaments. */
   void changed(long session) {
+    if (!hasHadSessions && candidates().anyMatch(this::isCloserThanGuardian)) {
+      // Every node's first link is to a seed, which would otherwise guard the whole cluster.
+      choose();
+    }
+    hasHadSessions = true;
     if (guardian != null) {
       untold.add(session);
       tell();
@@ -93,11 +100,7 @@ final class GuardedSessions {
 
   /** Chooses another guardian, which has to be told everything. */
   private void choose() {
-    guardian =
-        loop.nodes().nodes().stream()
-            .filter(node -> node.isReachable() && node.keepsEvents() && !node.equals(guardian))
-            .min(Comparator.comparingInt(this::distance))
-            .orElse(null);
+    guardian = candidates().min(Comparator.comparingInt(this::distance)).orElse(null);
     untold.clear();
     if (guardian != null) {
       epoch++;
@@ -105,6 +108,15 @@ final class GuardedSessions {
       sessions.forEachId(untold::add);
       tell();
     }
+  }
+
+  private Stream<RemoteNode> candidates() {
+    return loop.nodes().nodes().stream()
+        .filter(node -> node.isReachable() && node.keepsEvents() && !node.equals(guardian));
+  }
+
+  private boolean isCloserThanGuardian(RemoteNode node) {
+    return guardian != null && distance(node) < distance(guardian);
   }
 
   /** Spreads the sessions of all nodes and loops over all others. */
