@@ -4,6 +4,8 @@ import io.starling.router.loop.Loop;
 import io.starling.router.port.Span;
 import io.starling.router.port.Told;
 import io.starling.router.port.Tracer;
+import io.starling.wamp.message.Call;
+import io.starling.wamp.message.CallOptions;
 import io.starling.wamp.message.TraceContext;
 import io.starling.wamp.uri.Uri;
 
@@ -29,6 +31,17 @@ final class CallTrace {
         ? Span.NONE
         : loop.tracer()
             .beginCall(Span.Kind.SERVER, realm, procedure, TraceContext.of(told.attributes()));
+  }
+
+  /** Returns the request for a built-in callee, whose work belongs to the call's span. */
+  static Call within(Span span, Call request) {
+    CallOptions options = request.options();
+    TraceContext next = span.isRecorded() ? span.next(TraceContext.of(options.attributes())) : null;
+    if (next == null) {
+      return request;
+    }
+    CallOptions traced = options.withAttributes(next.addedTo(options.attributes()));
+    return new Call(request.request(), traced, request.procedure(), request.payload());
   }
 
   /** Begins a hop to another node, or an invocation, of a call that has a trace. */

@@ -290,7 +290,8 @@ final class Calls {
     if (call.options.timeoutMillis() > 0) {
       timeouts.start(call);
     }
-    meta.handle(call.caller.peer, request, new MetaAnswers(this, call));
+    Call traced = CallTrace.within(call.span(), request);
+    meta.handle(call.caller.peer, traced, new MetaAnswers(this, call));
   }
 
   private void refuse(Participant caller, Call request, Uri error, String text) {

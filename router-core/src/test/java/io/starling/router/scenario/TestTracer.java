@@ -14,6 +14,12 @@ final class TestTracer implements Tracer {
 
   private final List<String> ended = new ArrayList<>();
   private int open;
+  private @Nullable TraceContext ownTrace;
+
+  /** Gives all further work that has no trace this one. */
+  void sample(TraceContext trace) {
+    ownTrace = trace;
+  }
 
   /** Work that has begun and not ended. */
   int open() {
@@ -40,7 +46,7 @@ final class TestTracer implements Tracer {
 
       @Override
       public @Nullable TraceContext next(@Nullable TraceContext of) {
-        return of;
+        return of == null ? ownTrace : of;
       }
 
       @Override

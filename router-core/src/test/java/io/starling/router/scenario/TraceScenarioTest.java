@@ -2,6 +2,7 @@ package io.starling.router.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.starling.wamp.message.TraceContext;
 import org.junit.jupiter.api.Test;
 
 /** The place in a trace, which goes from a message to those that follow from it. */
@@ -30,6 +31,19 @@ class TraceScenarioTest extends ScenarioTest {
         A -> [70, 2, {}]
         B <- [50, 2, {}]
         """);
+  }
+
+  @Test
+  void aBuiltInCalleeContinuesATraceThatTheNodeHasStarted() {
+    TraceContext started = new TraceContext(PARENT, null);
+    scenario().tracer().sample(started);
+    play(
+        """
+        A joins
+        A -> [48, 1, {}, 'starling.test.later']
+        """);
+
+    assertThat(scenario().services().next().trace()).isEqualTo(started);
   }
 
   @Test
