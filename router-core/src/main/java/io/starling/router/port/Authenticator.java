@@ -2,7 +2,7 @@ package io.starling.router.port;
 
 import io.starling.wamp.message.HelloDetails;
 import io.starling.wamp.uri.Uri;
-import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -113,20 +113,25 @@ public interface Authenticator {
   /**
    * The client is let in.
    *
-   * @param validFor after which time the router ends the session; null for never
+   * @param expires when the router ends the session; null for never
    * @param realm the realm that the client joins in place of the attempt's, or null
    */
-  record Accept(Principal principal, @Nullable Duration validFor, @Nullable Uri realm)
+  record Accept(Principal principal, @Nullable Instant expires, @Nullable Uri realm)
       implements Step {
 
     /** The client is let into the realm of its attempt. */
-    public Accept(Principal principal, @Nullable Duration validFor) {
-      this(principal, validFor, null);
+    public Accept(Principal principal, @Nullable Instant expires) {
+      this(principal, expires, null);
     }
 
     /** The client is let in for as long as it likes. */
     public Accept(Principal principal) {
       this(principal, null);
+    }
+
+    /** Returns whether the credential has expired since the decision. */
+    public boolean hasExpired(long unixMillis) {
+      return expires != null && expires.toEpochMilli() <= unixMillis;
     }
   }
 

@@ -214,6 +214,8 @@ final class Joining extends Unjoined {
     } else if (accept.realm() != null && loop.shortage().refuses(accept.realm())) {
       loop.count(Counter.MEMORY_SESSIONS_REFUSED);
       connection.postpone();
+    } else if (accept.hasExpired(loop.unixMillis())) {
+      connection.postpone(); // The client reconnects with a new credential.
     } else {
       welcome(accept, assigned);
     }
@@ -237,7 +239,7 @@ final class Joining extends Unjoined {
       connection.refuse(Errors.uri(limitExceeded), limitExceeded.text());
       return;
     }
-    joined.expireAfter(accept.validFor());
+    joined.expireAt(accept.expires());
     memory.close();
     connection.opened(joined);
   }

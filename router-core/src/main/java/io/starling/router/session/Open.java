@@ -69,6 +69,11 @@ final class Open extends Phase {
   @Override
   void receive(Message message) {
     heardAt = now();
+    if (session.leftAt(heardAt) <= 0) { // The timer can be late.
+      credentialExpired();
+      connection.receive(message);
+      return;
+    }
     if (session.handle(message)) {
       acknowledge(message.payload().size());
       return;

@@ -134,6 +134,8 @@ final class Renewal {
     private void take(Step step) {
       switch (step) {
         case Challenge challenge -> answer(challenge);
+        case Accept accept when accept.hasExpired(session.loop().unixMillis()) ->
+            deny("the credential has expired");
         case Accept accept when isSameIdentity(accept.principal()) -> apply(accept);
         case Accept _ -> deny("the credential belongs to another identity");
         case Deny deny when deny.reason().equals(WampUris.AUTHENTICATION_FAILED) ->

@@ -33,7 +33,7 @@ import io.starling.wamp.message.Result;
 import io.starling.wamp.message.ResultDetails;
 import io.starling.wamp.message.Role;
 import io.starling.wamp.uri.Uri;
-import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -53,6 +53,9 @@ public final class Session extends Peer {
   private static final long WEIGHT_OF_ANY = 2 << 10;
 
   private static final long WEIGHT_MAX = 1L << 40;
+
+  /** Keeps a distant expiry within the range of the loop's nanoseconds. */
+  private static final long LIFETIME_MILLIS_MAX = TimeUnit.DAYS.toMillis(3_650);
 
   /** The key of WELCOME.Details that a shortened WELCOME does not have. */
   static final String AGENT = "agent";
@@ -120,10 +123,13 @@ public final class Session extends Peer {
     this.allowance = new Allowance(this, realm, loop);
   }
 
-  /** Sets the lifetime of the session's credential; null if it does not expire. */
-  void expireAfter(@Nullable Duration validFor) {
-    ends = validFor != null;
-    endAt = validFor == null ? 0 : loop().now() + validFor.toNanos();
+  /** Sets when the session's credential expires; null if it does not. */
+  void expireAt(@Nullable Instant expires) {
+    ends = expires != null;
+    if (expires != null) {
+      long left = Math.min(expires.toEpochMilli() - loop().unixMillis(), LIFETIME_MILLIS_MAX);
+      endAt = loop().now() + TimeUnit.MILLISECONDS.toNanos(left);
+    }
   }
 
   /** Returns the remaining lifetime of the session's credential; empty if it does not expire. */
@@ -153,7 +159,7 @@ public final class Session extends Peer {
     setPrincipal(clientId == null ? accept.principal() : accept.principal().withClientId(clientId));
     updateAuthrole();
     realm.changed(this);
-    expireAfter(accept.validFor());
+    expireAt(accept.expires());
     connection.phase().expiryChanged();
     realm.reviews().renewed(this);
   }

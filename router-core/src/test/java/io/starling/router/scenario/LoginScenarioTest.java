@@ -212,7 +212,8 @@ class LoginScenarioTest extends ScenarioTest {
     scenario()
         .authenticator()
         .takeWaiting()
-        .accept(new Authenticator.Accept(principal, Duration.ofSeconds(20)));
+        .accept(
+            new Authenticator.Accept(principal, scenario().cluster().instant().plusSeconds(20)));
     play(
         """
         A <- [2, *, {...}]

@@ -3,6 +3,7 @@ package io.starling.router.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.router.GoodbyeNotice;
+import io.starling.router.port.Authenticator.Step;
 import io.starling.router.port.Counter;
 import io.starling.router.port.DynamicAuthorizer;
 import io.starling.wamp.message.HelloDetails;
@@ -22,14 +23,18 @@ class RenewalScenarioTest extends ScenarioTest {
 
   /** Logs A in as ann, with a token that is valid for 20 seconds. */
   private void logIn(String moreDetails) {
+    logIn(moreDetails, "ann staff 20");
+  }
+
+  private void logIn(String moreDetails, String token) {
     play(
         """
         A connects
         A -> [1, 'lenient', {'authmethods': ['oauth2'], %s%s}]
         A <- [4, 'oauth2', {}]
-        A -> [5, 'ann staff 20', {}]
+        A -> [5, '%s', {}]
         """
-            .formatted(moreDetails, ROLES));
+            .formatted(moreDetails, ROLES, token));
   }
 
   private void join() {
@@ -91,6 +96,48 @@ class RenewalScenarioTest extends ScenarioTest {
         """);
     assertThat(count(Counter.SESSIONS_RENEWED)).isEqualTo(1);
     assertThat(count(Counter.SESSIONS_EXPIRED)).isEqualTo(1);
+  }
+
+  @Test
+  void aLateTimerAdmitsNoRequestAfterTheExpiry() {
+    join();
+    scenario().cluster().passWithoutTimers(Duration.ofSeconds(20));
+    play(
+        """
+        A -> [16, 1, {'acknowledge': true}, 'com.topic']
+        A <- [8, 16, 1, {...}, 'wamp.error.unavailable', [*]]
+        after 400 ms
+        A <- closed HANG_UP
+        """);
+    assertThat(count(Counter.SESSIONS_EXPIRED)).isEqualTo(1);
+  }
+
+  @Test
+  void aLateDecisionDoesNotExtendTheLifetime() {
+    logIn("", "slow");
+    acceptAfterFiveSeconds("ann staff 20");
+    play("A <- [2, *, {'x_expires_in': 15000, ...}]");
+  }
+
+  @Test
+  void aCredentialThatExpiresDuringTheLoginOpensNoSession() {
+    logIn("", "slow");
+    acceptAfterFiveSeconds("ann staff 5");
+    play("A <- closed POSTPONED");
+  }
+
+  @Test
+  void aCredentialThatExpiresDuringTheRenewalIsRefused() {
+    join();
+    play("A -> [48, 1, {}, 'starling.session.renew', ['slow']]");
+    acceptAfterFiveSeconds("ann staff 5");
+    play("A <- [8, 48, 1, {}, 'wamp.error.authentication_denied', [*]]");
+  }
+
+  private void acceptAfterFiveSeconds(String token) {
+    Step decision = scenario().authenticator().verify(token);
+    play("after 5000 ms");
+    scenario().authenticator().takeWaiting().accept(decision);
   }
 
   @Test

@@ -81,7 +81,7 @@ final class Scenario implements AutoCloseable {
   private static final java.util.regex.Pattern VARIABLE =
       java.util.regex.Pattern.compile("\\$(\\w+)");
 
-  private final TestAuthenticator authenticator = new TestAuthenticator();
+  private final TestAuthenticator authenticator = new TestAuthenticator(() -> cluster().instant());
   private final TestAuthorizer authorizer = new TestAuthorizer();
   private final TestServices services = new TestServices();
   private final TestOutlet outlet = new TestOutlet();

@@ -4,7 +4,7 @@ import io.starling.router.port.Authenticator;
 import io.starling.router.port.Principal;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.Uri;
-import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -26,11 +26,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class TestAuthenticator implements Authenticator {
 
+  private final InstantSource clock;
   private final Map<String, Principal.Rights> rights = new HashMap<>();
   private final Deque<Consumer<Step>> waiting = new ArrayDeque<>();
   private final List<String> loggedOut = new ArrayList<>();
   private @Nullable Accept acceptance;
   private @Nullable Attempt attempt;
+
+  TestAuthenticator(InstantSource clock) {
+    this.clock = clock;
+  }
 
   @Override
   public void begin(Attempt attempt, Consumer<Step> next) {
@@ -84,7 +89,7 @@ final class TestAuthenticator implements Authenticator {
     long seconds = Long.parseLong(words[2]);
     return new Accept(
         new Principal(words[0], words[1], "oauth2", "test", Map.of(), granted, token),
-        seconds == 0 ? null : Duration.ofSeconds(seconds));
+        seconds == 0 ? null : clock.instant().plusSeconds(seconds));
   }
 
   private Principal principal(Attempt attempt) {

@@ -6,6 +6,7 @@ import io.starling.router.port.Ports;
 import io.starling.router.port.RemoteRoutes;
 import io.starling.wamp.message.SerializerFormat;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -271,5 +272,10 @@ public final class SimulatedCluster implements AutoCloseable {
     if (expected != found) {
       left.add(found + " " + what + ", expected " + expected);
     }
+  }
+
+  /** Returns the time of day. */
+  public Instant instant() {
+    return Instant.ofEpochMilli(WALL_CLOCK_START).plus(passed());
   }
 }

@@ -107,7 +107,7 @@ final class CookieMethod implements Method {
         || claim.method() == AuthMethod.OAUTH2
         || !(step instanceof Accept accept)
         || accept.principal().credential() != null
-        || accept.validFor() != null
+        || accept.expires() != null
         || accept.realm() != null) {
       return step;
     }

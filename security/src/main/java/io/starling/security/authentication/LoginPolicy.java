@@ -320,7 +320,7 @@ final class LoginPolicy {
             directory.createdMillis(realm.uri(), user.username()),
             realm.compatibility().usesMetaAsAuthextra() ? user.meta() : Map.of(),
             proof.roles()),
-        proof.validFor());
+        proof.expires());
   }
 
   /** Lets somebody in who is no user, with the groups of the realm that an issuer vouches for. */
@@ -352,7 +352,7 @@ final class LoginPolicy {
             rights.ofVouched(realm.uri(), claim.authid(), found),
             proof.credential(),
             directory.createdMillis(realm.uri(), claim.authid())),
-        proof.validFor());
+        proof.expires());
   }
 
   private boolean isSamePassword(List<PasswordRecord> then, List<PasswordRecord> now) {

@@ -5,8 +5,6 @@ import io.starling.router.port.Authenticator.Step;
 import io.starling.security.oauth.AccessTokens;
 import io.starling.security.oauth.ClaimRules;
 import io.starling.security.token.TokenException;
-import java.time.Clock;
-import java.time.Duration;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +18,6 @@ final class OAuthMethod implements Method {
 
   private final LoginPool pool;
   private final AccessTokens tokens;
-  private final Clock clock;
   private final LoginPool issuers;
 
   /**
@@ -29,11 +26,10 @@ final class OAuthMethod implements Method {
    * @param pool judges signatures
    * @param issuers waits for the keys of issuers
    */
-  OAuthMethod(LoginPool pool, LoginPool issuers, AccessTokens tokens, Clock clock) {
+  OAuthMethod(LoginPool pool, LoginPool issuers, AccessTokens tokens) {
     this.pool = pool;
     this.issuers = issuers;
     this.tokens = tokens;
-    this.clock = clock;
   }
 
   @Override
@@ -93,7 +89,7 @@ final class OAuthMethod implements Method {
     }
     Proof proof =
         claim.realm().effectiveOAuth().closeOnExpiry()
-            ? Proof.by(bearer.credential(), Duration.between(clock.instant(), bearer.expires()))
+            ? Proof.by(bearer.credential(), bearer.expires())
             : Proof.by(bearer.credential());
     return identity == null ? of.vouched(bearer.groups(), proof) : of.proven(proof);
   }

@@ -193,8 +193,7 @@ public final class RealmAuthenticator implements Authenticator, AutoCloseable {
                 tickets.verifier(),
                 tickets.keys(),
                 loginServices.issuers(),
-                loginServices.revoked()),
-            clock));
+                loginServices.revoked())));
   }
 
   /** The counts of logins. */

@@ -88,7 +88,7 @@ final class TicketMethod implements Method {
   private Proof proof(Claim claim, Ticket ticket) {
     Proof proof =
         claim.realm().endsWithTickets()
-            ? Proof.by(ticket.id(), tickets.timeLeft(ticket))
+            ? Proof.by(ticket.id(), ticket.expires())
             : Proof.by(ticket.id());
     return proof.limitedTo(ticket.roles());
   }

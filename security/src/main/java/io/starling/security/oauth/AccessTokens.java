@@ -58,7 +58,7 @@ public final class AccessTokens {
    * @param groups groups of the realm that an issuer puts the user in; none for a realm's own
    *     tokens
    * @param credential what tells this token from others
-   * @param expires when the token ends
+   * @param expires when a session with this token expires
    * @param own the same of a realm's own token; null for those of issuers
    * @param hasGroupOverage see {@link ClaimRules#hasGroupOverage}
    */
@@ -126,7 +126,7 @@ public final class AccessTokens {
         name(token, issuer.authidClaim()),
         groups,
         id,
-        token.expires(),
+        verifier.sessionEnd(token),
         null,
         ClaimRules.hasGroupOverage(issuer, token));
   }

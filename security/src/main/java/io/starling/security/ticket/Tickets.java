@@ -174,11 +174,6 @@ public final class Tickets {
         () -> valid.find(ticket.issuer(), ticket.authid(), ticket.id()) != null, work);
   }
 
-  /** Returns how long a ticket is good from now on. */
-  public Duration timeLeft(Ticket ticket) {
-    return Duration.between(clock.instant(), ticket.expires());
-  }
-
   /** Returns a ticket of an id that is good in a realm, or null. */
   public @Nullable Ticket find(Uri realm, String id) {
     return valid.find(realm, id);

@@ -185,6 +185,17 @@ public final class TokenVerifier {
     return expires;
   }
 
+  /**
+   * Returns when a session with an external issuer's token expires. The session gets at least one
+   * second, as far as the leeway allows.
+   */
+  public Instant sessionEnd(Token token) {
+    long expires = token.expires().toEpochMilli();
+    return token
+        .expires()
+        .plusMillis(Math.clamp(clock.millis() + 1000 - expires, 0, leeway.toMillis()));
+  }
+
   private boolean isPast(@Nullable Date time, Instant now) {
     return time == null || !time.toInstant().isAfter(now.plus(leeway));
   }

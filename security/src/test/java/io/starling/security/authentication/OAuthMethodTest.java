@@ -157,8 +157,7 @@ class OAuthMethodTest {
       assertThat(principal.authmethod()).isEqualTo("oauth2");
       assertThat(principal.credential()).isEqualTo("7");
       assertThat(principal.rights().isVouched()).isFalse();
-      // The clock of the test stands at 600 ms.
-      assertThat(accept.validFor()).isEqualTo(Duration.ofMillis(59_400));
+      assertThat(accept.expires()).isEqualTo(NOW.plusSeconds(60));
     }
   }
 
@@ -228,10 +227,21 @@ class OAuthMethodTest {
   }
 
   @Test
+  void anExpiredTokenGetsOneSecondWithinTheLeeway() {
+    // The clock of the test stands at 600 ms.
+    assertThat(sessionEnd(NOW.minusSeconds(5))).isEqualTo(NOW.plusMillis(1600));
+    assertThat(sessionEnd(NOW.minusSeconds(29))).isEqualTo(NOW.plusSeconds(1));
+  }
+
+  private @Nullable Instant sessionEnd(Instant exp) {
+    return accepted("ann", issuer.sign(claims().expirationTime(Date.from(exp)).build())).expires();
+  }
+
+  @Test
   void sessionsOutliveTheirTokensWhereThatIsWanted() {
     trust(new Keys.At(URI.create(issuer.keysAddress())), false);
 
-    assertThat(accepted("ann", issuer.sign(claims().build())).validFor()).isNull();
+    assertThat(accepted("ann", issuer.sign(claims().build())).expires()).isNull();
   }
 
   @Test

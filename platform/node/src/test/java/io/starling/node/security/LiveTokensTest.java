@@ -25,7 +25,6 @@ import io.starling.wamp.uri.Uri;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,14 +45,11 @@ class LiveTokensTest {
       new RealmKeys(
           new MemorySecrets(new SecurityDirectory()), Duration.ofDays(30), Clock.systemUTC());
 
-  /** Stands still, so that no token expires before the login. */
-  private final Clock clock = Clock.fixed(Instant.now(), ZoneOffset.UTC);
-
   private final RealmAuthenticator authenticator =
       new RealmAuthenticator(
           directory,
           AuthenticationSettings.DEFAULT,
-          clock,
+          Clock.systemUTC(),
           LoginSecret.of(new byte[LoginSecret.BYTES]));
   private final EmbeddedRouter router =
       EmbeddedRouter.start(
@@ -109,7 +105,7 @@ class LiveTokensTest {
             "aud", "shop",
             "email", "zoe@example.com",
             "roles", List.of("employee"),
-            "exp", clock.instant().plus(life).getEpochSecond()));
+            "exp", Instant.now().plus(life).getEpochSecond()));
   }
 
   private record OAuth2(String token) implements Authentication {
@@ -156,7 +152,7 @@ class LiveTokensTest {
 
   @Test
   void sessionsEndWithTheirToken() throws Exception {
-    WampClient zoe = connect(Duration.ofSeconds(5));
+    WampClient zoe = connect(Duration.ofSeconds(15)); // It must outlast a slow login.
 
     zoe.closed().handle((nothing, failure) -> true).get(60, SECONDS);
   }
