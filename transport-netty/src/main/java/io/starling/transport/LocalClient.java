@@ -10,6 +10,7 @@ import io.starling.router.port.PageGate;
 import io.starling.router.port.SendResult;
 import io.starling.router.port.SharedFrames;
 import io.starling.router.session.Connection;
+import io.starling.router.session.SessionHandle;
 import io.starling.transport.link.NettyLoop;
 import io.starling.wamp.message.EncodedPayload;
 import io.starling.wamp.message.Message;
@@ -117,6 +118,11 @@ public final class LocalClient {
     Serializer serializer = new Serializers().of(SerializerFormat.CBOR);
     Message message = new Result(1, ResultDetails.DEFAULT, payload);
     return encoded(message, serializer, Unpooled.buffer()).message.payload();
+  }
+
+  /** Returns the router's side of the session, or null if there is no session. */
+  public @Nullable SessionHandle handle() {
+    return connection == null ? null : loop.core().handle(connection);
   }
 
   /** Returns the loop that it lives on. */

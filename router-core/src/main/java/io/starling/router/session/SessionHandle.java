@@ -69,6 +69,11 @@ public final class SessionHandle {
     return session.principal();
   }
 
+  /** Returns the nanoseconds until the session expires, or the largest value if it does not. */
+  public long leftAt(long now) {
+    return session.leftAt(now);
+  }
+
   /** Returns what the grants say about an action on a client's URI. */
   public Access decide(Action action, Uri uri) {
     return rules().isOpenToClients(uri, MatchPolicy.EXACT)

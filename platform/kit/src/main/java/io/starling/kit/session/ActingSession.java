@@ -10,6 +10,7 @@ import io.starling.kit.endpoint.ApiError;
 import io.starling.router.port.CallOutcome;
 import io.starling.router.port.Origin;
 import io.starling.router.port.ValueMemory;
+import io.starling.router.session.SessionHandle;
 import io.starling.transport.LocalClient;
 import io.starling.wamp.message.CallOptions;
 import io.starling.wamp.message.CancelMode;
@@ -49,8 +50,8 @@ public final class ActingSession {
   /** What an outcome takes that nobody else counts: the router's own are the largest. */
   private static final long OUTCOME_MAX = Runtime.getRuntime().maxMemory() / 4;
 
-  /** The call that a session was opened for is made in this time. */
-  private static final long SHORTEST_NANOS = 1_000_000_000;
+  /** The lifetime for a token that is accepted after its expiry, because clocks differ. */
+  private static final Duration GRACE = Duration.ofSeconds(1);
 
   /** Connects a client to the router. */
   @FunctionalInterface
@@ -72,13 +73,14 @@ public final class ActingSession {
   private final Times times;
   private final CompletableFuture<ActingSession> opened;
   private final SessionOwner owner;
+  private final boolean needsGrace;
   private final LocalSession local = new LocalSession(new Observer());
   private final ClientSession session = local.session();
   private volatile Map<String, Object> welcome = Map.of();
   private volatile String clientId = "";
   private volatile long id;
   private long used;
-  private long ends;
+  private volatile long ends;
   private final Watches watches = new Watches(this::answered);
   private boolean isHeard = true;
   private volatile boolean isRetired;
@@ -93,6 +95,7 @@ public final class ActingSession {
     this.times = times;
     this.opened = opened;
     this.owner = owner;
+    this.needsGrace = !credential.timeLeft(GRACE).isPositive();
   }
 
   /**
@@ -301,7 +304,16 @@ public final class ActingSession {
 
   /** Returns whether it makes calls, as far as is known. */
   public boolean isOpen() {
-    return !hasEnded && !isRetired;
+    return !hasEnded && !isRetired && ends - System.nanoTime() > 0;
+  }
+
+  /** Returns this session while it is open, and otherwise logs in again. */
+  CompletableFuture<ActingSession> current() {
+    if (isOpen()) {
+      return opened;
+    }
+    owner.forget();
+    return owner.successor();
   }
 
   /**
@@ -401,7 +413,9 @@ public final class ActingSession {
     clientId = credential.clientId();
     id = message.session();
     used = System.nanoTime();
-    ends = used + Math.max(SHORTEST_NANOS, credential.timeLeft(times.life()).toNanos());
+    long life = (needsGrace ? GRACE : credential.timeLeft(times.life())).toNanos();
+    SessionHandle handle = local.client().handle();
+    ends = used + (handle == null ? life : Math.min(life, handle.leftAt(used)));
     lookLater(Math.min(times.idle().toNanos(), ends - used));
     opened.complete(this);
   }

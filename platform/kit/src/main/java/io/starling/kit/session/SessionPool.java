@@ -122,16 +122,15 @@ public final class SessionPool {
   public CompletableFuture<ActingSession> session(Credential credential, Origin origin) {
     Key key = key(credential, origin);
     CompletableFuture<ActingSession> present = sessions.get(key);
-    if (present != null) {
-      return present;
+    if (present == null) {
+      Place mine = new Place(key, credential, origin);
+      present = sessions.putIfAbsent(key, mine.session);
+      if (present == null) {
+        open(mine);
+        return mine.session;
+      }
     }
-    Place mine = new Place(key, credential, origin);
-    present = sessions.putIfAbsent(key, mine.session);
-    if (present != null) {
-      return present;
-    }
-    open(mine);
-    return mine.session;
+    return present.thenCompose(ActingSession::current);
   }
 
   /**

@@ -15,6 +15,7 @@ import io.starling.router.port.RealmDirectory;
 import io.starling.router.port.RealmSettings;
 import io.starling.router.port.ValueLimits;
 import io.starling.router.port.ValueMemory;
+import io.starling.transport.LocalClient;
 import io.starling.transport.NettyTransport;
 import io.starling.transport.TransportSettings;
 import io.starling.wamp.message.CallOptions;
@@ -180,6 +181,28 @@ class SessionPoolTest {
     } while (outcome instanceof CallOutcome.Failure failure
         && failure.error().equals(WampUris.NO_SUCH_PROCEDURE));
     return outcome;
+  }
+
+  @Test
+  void anExpiredSessionIsNotReusedWhileItsTimerIsLate() {
+    CompletableFuture<Void> listening = new CompletableFuture<>();
+    SessionPool expiring =
+        new SessionPool(
+            (origin, receiver) -> {
+              LocalClient client = transport.connect(origin, receiver);
+              client.execute(listening::join);
+              return client;
+            },
+            new Times(Duration.ofMinutes(1), Duration.ZERO),
+            2);
+
+    CompletableFuture<ActingSession> first = expiring.session(ANYBODY, HERE);
+    // Runs on the session's loop, so no timer of the session can have fired.
+    CompletableFuture<ActingSession> second =
+        first.thenCompose(_ -> expiring.session(ANYBODY, HERE));
+    listening.complete(null);
+
+    assertThat(second.join()).isNotSameAs(first.join());
   }
 
   @Test
