@@ -118,7 +118,7 @@ class AccessChangeTest {
   void recreatedRealmStartsItsSystemTopicsAtZero() {
     broker.client(5).publish("a", "1").publish("a", "2").drop();
 
-    broker.store().deleteRealm();
+    broker.recreateRealm();
 
     assertThat(broker.client(5).request("$SYS/broker/publish/messages/received", 0).received())
         .endsWith("$SYS/broker/publish/messages/received q0 retained: 0");

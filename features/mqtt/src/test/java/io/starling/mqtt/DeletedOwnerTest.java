@@ -101,7 +101,7 @@ class DeletedOwnerTest {
     sleepWithOneMessage("ann", "a", "a", "for a session");
     sleepWithOneMessage("bob", "$share/g/b", "b", "for a group");
 
-    broker.store().deleteRealm();
+    broker.recreateRealm();
     broker.client(5).publish(2, 1, "a", "of the new realm");
     assertThat(journal()).doesNotContain("of the new realm");
     passSeconds(3);

@@ -12,8 +12,14 @@ import io.starling.mqtt.session.MqttService;
 import io.starling.mqtt.session.MqttSettings;
 import io.starling.mqtt.session.OlderNodes;
 import io.starling.mqtt.session.Statistics;
+import io.starling.router.GoodbyeNotice;
 import io.starling.router.Router;
 import io.starling.router.RouterLoop;
+import io.starling.router.history.api.EventHistory;
+import io.starling.router.history.api.HistoryStorage;
+import io.starling.router.loop.Stamps;
+import io.starling.router.memory.RetainedEvents;
+import io.starling.router.memory.RetainedStorage;
 import io.starling.router.port.AnonymousAuthenticator;
 import io.starling.router.port.Authenticator;
 import io.starling.router.port.Authorizer.Action;
@@ -21,6 +27,7 @@ import io.starling.router.port.ChannelBindings;
 import io.starling.router.port.Counter;
 import io.starling.router.port.DisconnectMode;
 import io.starling.router.port.DynamicAuthorizer;
+import io.starling.router.port.HistorySettings;
 import io.starling.router.port.IngressEvent;
 import io.starling.router.port.Limits;
 import io.starling.router.port.Ports;
@@ -59,6 +66,7 @@ import io.starling.wamp.uri.Uri;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -125,6 +133,7 @@ final class TestBroker implements AutoCloseable {
     Ports ports =
         new Ports(realms, new Logins(), _ -> new Rights(), Services.NONE, nodes, service.outlet());
     router = new Router(limits, ports, Router.Randomness.ofSeed(1), 2, now());
+    router.keepHistories(new Incarnations());
     LinkSettings links =
         new LinkSettings(
             allocator,
@@ -256,6 +265,13 @@ final class TestBroker implements AutoCloseable {
     deny(isDenied);
   }
 
+  /** Deletes the realm on this node, and creates it again. */
+  void recreateRealm() {
+    sessions.deleteRealm();
+    router.closeRealm(REALM, GoodbyeNotice.of(WampUris.CLOSE_REALM, "deleted"));
+    settle();
+  }
+
   long socketBufferBytes() {
     return allocator.metric().usedDirectMemory();
   }
@@ -384,6 +400,34 @@ final class TestBroker implements AutoCloseable {
     assertThat(statistics.clients().sum()).isZero();
     assertThat(socketBufferBytes()).isZero();
     assertThat(sessions.hasPower() ? sessions.budget().usage() : List.of()).isEmpty();
+  }
+
+  /** Stores no events, and gives the router the session store's incarnation of the realm. */
+  private final class Incarnations implements HistoryStorage, RetainedStorage {
+    @Override
+    public int incarnation(Uri realm) {
+      return sessions.incarnation(realm.text());
+    }
+
+    @Override
+    public RetainedStorage retained() {
+      return this;
+    }
+
+    @Override
+    public Collection<Uri> realms() {
+      return List.of();
+    }
+
+    @Override
+    public Consumer<Uri> open(Uri realm, RetainedEvents events, long now) {
+      return RetainedStorage.NONE.open(realm, events, now);
+    }
+
+    @Override
+    public EventHistory open(Uri realm, HistorySettings settings, Stamps stamps) {
+      return HistoryStorage.NONE.open(realm, settings, stamps);
+    }
   }
 
   private final class Logins implements Authenticator {

@@ -48,6 +48,7 @@ final class TestStore extends SimulatedHost implements StoreExecutor {
   private List<String> olderMembers = List.of();
   private int incarnation;
   private boolean hasPower = true;
+  private boolean isStalled;
   private boolean isClusterComplete = true;
 
   TestStore(
@@ -82,6 +83,14 @@ final class TestStore extends SimulatedHost implements StoreExecutor {
     return hasPower;
   }
 
+  /** Runs an action while the store takes no turns. */
+  void stallDuring(Runnable action) {
+    isStalled = true;
+    action.run();
+    isStalled = false;
+    execute(_ -> {});
+  }
+
   /** Sets the other live nodes, and whether no member is missing. */
   void follow(Set<String> others, boolean isComplete) {
     isClusterComplete = isComplete;
@@ -111,7 +120,7 @@ final class TestStore extends SimulatedHost implements StoreExecutor {
     return deletedMillis.getOrDefault(user, 0L);
   }
 
-  /** Deletes the realm, and creates it again. */
+  /** Deletes the realm, and creates it again. The router keeps the old one open. */
   void deleteRealm() {
     incarnation++;
   }
@@ -174,7 +183,7 @@ final class TestStore extends SimulatedHost implements StoreExecutor {
   }
 
   private void turn() {
-    if (commands.isEmpty() || !hasPower) {
+    if (commands.isEmpty() || !hasPower || isStalled) {
       return;
     }
     store.beginTurn();

@@ -122,6 +122,7 @@ final class TwoNodes implements AutoCloseable {
     final int tag;
     final List<Route> routes = new ArrayList<>();
     final TestBroker broker;
+    Uri clusterName = TestBroker.REALM;
     @Nullable Peer peer;
     boolean isOlder;
 
@@ -157,7 +158,9 @@ final class TwoNodes implements AutoCloseable {
     }
 
     @Override
-    public void opened(Uri realm) {}
+    public void opened(Uri realm) {
+      clusterName = realm;
+    }
 
     @Override
     public void closed(Uri realm) {}
@@ -181,8 +184,8 @@ final class TwoNodes implements AutoCloseable {
     void sendRoute(Route route, boolean there) {
       List<Route> come = there ? List.of(route) : List.of();
       List<Route> gone = there ? List.of() : List.of(route);
-      inTransit.add(
-          () -> to.broker.router().install(to.peer, TestBroker.REALM, come, gone, to.broker.now()));
+      Uri realm = from.clusterName;
+      inTransit.add(() -> to.broker.router().install(to.peer, realm, come, gone, to.broker.now()));
     }
 
     @Override

@@ -86,7 +86,7 @@ public final class Broker implements MetaEvents {
     this.siblings = siblings;
     LongMap<Members> members = new LongMap<>();
     this.deliveries = new Deliveries(loop, rules, topics, members, siblings);
-    this.outlet = new OutletFeed(loop, rules.settings().uri(), outlet);
+    this.outlet = new OutletFeed(loop, rules.settings().uri(), retained.incarnation(), outlet);
     this.publications =
         new Publications(loop, rules, topics, retained, histories, named, this.outlet, deliveries);
     this.subscriptions = new Subscriptions(loop, rules, topics, retained, members, publications);

@@ -28,12 +28,14 @@ final class OutletFeed {
 
   private final Loop loop;
   private final Uri realm;
+  private final int incarnation;
   private final Outlet outlet;
   private final OutletRetries retries;
 
-  OutletFeed(Loop loop, Uri realm, Outlet outlet) {
+  OutletFeed(Loop loop, Uri realm, int incarnation, Outlet outlet) {
     this.loop = loop;
     this.realm = realm;
+    this.incarnation = incarnation;
     this.outlet = outlet;
     this.retries = new OutletRetries(loop, outlet);
   }
@@ -147,6 +149,7 @@ final class OutletFeed {
         event.told(),
         isAcknowledged,
         event.receivers(),
-        source);
+        source,
+        incarnation);
   }
 }

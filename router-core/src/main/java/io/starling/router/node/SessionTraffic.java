@@ -2,6 +2,7 @@ package io.starling.router.node;
 
 import io.starling.router.loop.Loop;
 import io.starling.router.meta.NodeQuestions;
+import io.starling.router.port.ClusterNames;
 import io.starling.router.port.NodeMessage.Asked;
 import io.starling.router.port.NodeMessage.Replied;
 import io.starling.router.port.Principal;
@@ -63,8 +64,8 @@ final class SessionTraffic implements SessionPeers.Services {
   public void publishTestament(Uri realm, Principal client, Publish testament, Runnable then) {
     post(
         () -> {
-          LocalRealm local = realms.apply(realm);
-          if (local != null) {
+          LocalRealm local = realms.apply(ClusterNames.realm(realm));
+          if (local != null && local.clusterName().equals(realm)) {
             local.execute(new RouterPeer(Ids.MAX, loop, client), testament);
           }
           afterDelivery(then);

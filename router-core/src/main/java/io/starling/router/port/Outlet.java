@@ -73,6 +73,8 @@ public interface Outlet {
    * @param payload borrowed: it may be released when the call has returned
    * @param told what subscribers are told of it
    * @param isAcknowledged whether the publisher or the source system waits for an answer
+   * @param incarnation of the realm in which it was published. The node may already know of a later
+   *     one; see {@link ClusterNames}
    */
   record Outgoing(
       Uri realm,
@@ -83,7 +85,22 @@ public interface Outlet {
       Told told,
       boolean isAcknowledged,
       Receivers receivers,
-      Source source) {
+      Source source,
+      int incarnation) {
+
+    /** Creates a publication in a realm that was never deleted. */
+    public Outgoing(
+        Uri realm,
+        Uri topic,
+        long id,
+        long session,
+        Payload payload,
+        Told told,
+        boolean isAcknowledged,
+        Receivers receivers,
+        Source source) {
+      this(realm, topic, id, session, payload, told, isAcknowledged, receivers, source, 0);
+    }
 
     /** Creates a client's publication without receiver lists. */
     public Outgoing(

@@ -35,6 +35,8 @@ public interface SessionPeers {
     /**
      * Publishes the testament of a client without a session, if its permissions allow that.
      *
+     * @param realm one of the {@link ClusterNames}. If this node has another incarnation of the
+     *     realm, the testament is discarded
      * @param then runs on any loop, once the testament has reached all nodes
      */
     void publishTestament(Uri realm, Principal client, Publish testament, Runnable then);

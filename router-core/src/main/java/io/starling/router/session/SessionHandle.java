@@ -64,6 +64,11 @@ public final class SessionHandle {
     return session.id();
   }
 
+  /** Returns the {@linkplain Realm#incarnation incarnation} of the realm that the client joined. */
+  public int realmIncarnation() {
+    return session.realm().incarnation();
+  }
+
   /** Returns who the client is. */
   public Principal principal() {
     return session.principal();

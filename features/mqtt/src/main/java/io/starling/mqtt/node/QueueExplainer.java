@@ -50,7 +50,9 @@ public final class QueueExplainer implements Explainer {
       return List.of();
     }
     var sample = new MqttMessage(topic, 1, false, MessageProperties.NONE, new byte[SAMPLE_BYTES]);
-    var publication = new Publication(realm.text(), 0, sample, receivers, 0, false, null);
+    int incarnation = queries.sessions().host().incarnation(realm.text());
+    var publication =
+        new Publication(realm.text(), incarnation, 0, sample, receivers, 0, false, null);
     return queries.ask(
         store -> {
           Forecast forecast =

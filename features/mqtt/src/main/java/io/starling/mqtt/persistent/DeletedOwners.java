@@ -64,7 +64,7 @@ public final class DeletedOwners {
   }
 
   private boolean isDeleted(Owner owner) {
-    return isRealmDeleted(owner) || host.isUserDeleted(owner);
+    return isRealmDeleted(owner) || (host.knowsRealmOf(owner) && host.isUserDeleted(owner));
   }
 
   private boolean isRealmDeleted(Owner owner) {

@@ -69,7 +69,7 @@ final class EarlyMessages {
     journal.add(
         new EarlyMessage(
             realm,
-            host.incarnation(realm),
+            publication.incarnation(),
             replica.clock().current(),
             publication.id(),
             publication.message(),
@@ -136,12 +136,20 @@ final class EarlyMessages {
    */
   private boolean enqueue(EarlyMessage early) {
     String realm = early.realm();
+    int incarnation = host.incarnation(realm);
     Publication publication =
         new Publication(
-            realm, early.publication(), early.message(), early.receivers(), 0, false, null);
+            realm,
+            incarnation,
+            early.publication(),
+            early.message(),
+            early.receivers(),
+            0,
+            false,
+            null);
     long[] queues =
         Arrays.stream(match.apply(publication)).filter(id -> isOwed(early, id)).toArray();
-    if (early.incarnation() != host.incarnation(realm)) {
+    if (early.incarnation() != incarnation) {
       host.lost(realm, null, Loss.BEFORE_JOINING, queues.length);
     } else if (queues.length > 0) {
       if (!quotas.hasRoom(realm, publication.size())) {

@@ -31,6 +31,11 @@ public interface Host extends Environment {
   /** Returns how often a realm of this name was deleted. Safe for all threads. */
   int incarnation(String realm);
 
+  /** Returns false if an owner belongs to a recreated realm that this node has not heard of yet. */
+  default boolean knowsRealmOf(Owner owner) {
+    return owner.incarnation() <= incarnation(owner.realm());
+  }
+
   /** Returns the members that may run an older version, even if down. Safe for all threads. */
   default List<String> olderMembers() {
     return List.of();

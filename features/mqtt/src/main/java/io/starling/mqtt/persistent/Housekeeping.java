@@ -138,7 +138,7 @@ final class Housekeeping {
             && !replica.peers().isLive(record.version().writer());
     if (due > now && !isOrphan) {
       visitAt(due);
-    } else if (!isResponsible(id) || isBusy(id, record)) {
+    } else if (!host.knowsRealmOf(record.owner()) || !isResponsible(id) || isBusy(id, record)) {
       visitSoon();
     } else {
       SessionRecord.Version next = record.version().by(host.origin());

@@ -200,22 +200,21 @@ public final class Intake {
   }
 
   /**
-   * Returns the ids of the matching sessions and groups, sorted and each once. A realm can still
-   * have routes from a deleted realm with the same name.
+   * Returns the ids of the matching sessions and groups, sorted and each once. The routes are those
+   * of all incarnations of the realm.
    */
   private long[] match(Publication publication) {
     SessionTable.RealmSessions realm = replica.table().realms().get(publication.realm());
     LongStream.Builder ids = LongStream.builder();
     if (realm != null) {
-      int incarnation = host.incarnation(publication.realm());
       realm
           .routes()
           .match(
               publication.message().topic().uri(),
               (id, subscription) -> {
                 if (subscription.isShared()
-                    ? isForGroup(publication, incarnation, id)
-                    : isForSession(publication, incarnation, id, subscription)) {
+                    ? isForGroup(publication, id)
+                    : isForSession(publication, id, subscription)) {
                   ids.add(id);
                 }
               });
@@ -225,22 +224,21 @@ public final class Intake {
   }
 
   /** Any member can get a group's message, so a message with receiver lists is for no group. */
-  private boolean isForGroup(Publication publication, int incarnation, long id) {
+  private boolean isForGroup(Publication publication, long id) {
     Group group = Objects.requireNonNull(replica.table().group(id));
-    return group.owner().incarnation() == incarnation
+    return group.owner().incarnation() == publication.incarnation()
         && !publication.isLocalOnly()
         && publication.receivers().equals(Receivers.ALL)
         && (publication.message().qos() > 0 || quotas.isRead(replica.table().mailbox(id)))
         && group.members().anyMatch(member -> mayRead(member, publication));
   }
 
-  private boolean isForSession(
-      Publication publication, int incarnation, long id, Subscription subscription) {
+  private boolean isForSession(Publication publication, long id, Subscription subscription) {
     Mailbox mailbox = replica.table().mailbox(id);
     SessionRecord record = Objects.requireNonNull(mailbox.record());
     long session = record.routerSession();
     Owner owner = record.owner();
-    return owner.incarnation() == incarnation
+    return owner.incarnation() == publication.incarnation()
         && publication.message().qos() > 0
         && !(subscription.options().noLocal() && isOwn(publication, id, session))
         && (!publication.isLocalOnly() || connections.find(id) != null)

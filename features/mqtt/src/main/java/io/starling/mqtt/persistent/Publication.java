@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A message that may match stored subscriptions.
  *
+ * @param incarnation of the realm in which it was published, which may have been deleted since
  * @param id of the publication in the router, or 0
  * @param publisher the publisher's session id in the router, or 0
  * @param isLocalOnly whether it is only for clients of this node. That is the case for an older
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Publication(
     String realm,
+    int incarnation,
     long id,
     MqttMessage message,
     Receivers receivers,

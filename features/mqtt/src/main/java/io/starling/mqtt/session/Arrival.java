@@ -36,8 +36,8 @@ final class Arrival {
 
   static Owner ownerOf(MqttSession session) {
     return SessionCounterpart.ownerOf(
-        session.realm().service().sessions().host(),
         session.realm().uri(),
+        session.handle().realmIncarnation(),
         session.handle().principal(),
         session.clientId());
   }

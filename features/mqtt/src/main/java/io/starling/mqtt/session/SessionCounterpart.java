@@ -1,9 +1,9 @@
 package io.starling.mqtt.session;
 
-import io.starling.mqtt.persistent.Host;
 import io.starling.mqtt.persistent.StoreExecutor;
 import io.starling.mqtt.persistent.state.DelayedWill;
 import io.starling.mqtt.persistent.state.Owner;
+import io.starling.router.port.ClusterNames;
 import io.starling.router.port.Principal;
 import io.starling.router.port.SessionPeers;
 import io.starling.wamp.message.Ids;
@@ -40,18 +40,18 @@ public final class SessionCounterpart implements SessionPeers {
             Map.of(),
             user == null ? Principal.Rights.ANONYMOUS : rights);
     router.publishTestament(
-        Uri.of(owner.realm()),
+        ClusterNames.of(Uri.of(owner.realm()), owner.incarnation()),
         client.withClientId(owner.clientId()),
         Publications.of(Ids.MAX, will.message(), false, false),
         then);
   }
 
   /** Returns the owner of an MQTT client's session. */
-  static Owner ownerOf(Host host, Uri realm, Principal client, String clientId) {
+  static Owner ownerOf(Uri realm, int incarnation, Principal client, String clientId) {
     boolean isAnonymous = client.rights().shared().equals(Principal.Rights.ANONYMOUS);
     return new Owner(
         realm.text(),
-        host.incarnation(realm.text()),
+        incarnation,
         isAnonymous ? null : client.authid(),
         clientId,
         client.createdMillis(),
@@ -66,10 +66,11 @@ public final class SessionCounterpart implements SessionPeers {
   @Override
   public boolean isReplaced(Uri realm, long session, Principal client) {
     String clientId = client.rights().clientId();
+    int incarnation = sessions.host().incarnation(realm.text());
     return clientId != null
         && sessions
             .store()
             .claims()
-            .isReplaced(ownerOf(sessions.host(), realm, client, clientId).id(), session);
+            .isReplaced(ownerOf(realm, incarnation, client, clientId).id(), session);
   }
 }

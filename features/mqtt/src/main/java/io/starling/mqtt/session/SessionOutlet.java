@@ -134,6 +134,7 @@ public final class SessionOutlet implements Outlet {
     Publication publication =
         new Publication(
             realm,
+            event.incarnation(),
             event.id(),
             message,
             event.receivers(),
