@@ -96,7 +96,12 @@ final class KafkaBridge implements BrokerBridge, DocumentHandler<RuleDocument> {
             this::trafficOf,
             surroundings.directory(),
             surroundings.keys());
-    this.outgoing = new Outgoing(writers, surroundings.budget(), this::trafficOf);
+    this.outgoing =
+        new Outgoing(
+            writers,
+            surroundings.budget(),
+            this::trafficOf,
+            surroundings.documents().store()::incarnation);
     this.production = new Production(connections);
 
     this.rules = new DocumentStore<>(new RuleKind<>(this::parse), surroundings.documents(), this);

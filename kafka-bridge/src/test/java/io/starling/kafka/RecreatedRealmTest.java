@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.starling.kit.report.Status;
+import io.starling.router.port.Outlet;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.token.MemorySecrets;
 import io.starling.security.token.SecretStore;
@@ -14,6 +15,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -36,6 +38,18 @@ class RecreatedRealmTest {
   private static final Map<String, ?> EVENT = Map.of("realm", "realm1", "topic", "com.shop.sold");
 
   private final MemorySecrets store = new MemorySecrets(new SecurityDirectory());
+  private final AtomicInteger deletions = new AtomicInteger();
+
+  /** Counts deletions that the router has not heard of. */
+  private final SecretStore lagging =
+      (SecretStore)
+          Proxy.newProxyInstance(
+              getClass().getClassLoader(),
+              new Class<?>[] {SecretStore.class},
+              (_, method, args) ->
+                  method.getName().equals("incarnation")
+                      ? deletions.get()
+                      : method.invoke(store, args));
 
   /** Removes the realm's entries, as its deletion does. */
   private void deleteRealm() {
@@ -69,19 +83,22 @@ class RecreatedRealmTest {
     }
   }
 
+  /** A node that catches up can get the new realm's rules before its loops close the old realm. */
+  @Test
+  void aRuleOfTheNewRealmWritesNoEventOfTheOldOne(@TempDir Path spool) {
+    deletions.incrementAndGet();
+    try (BridgedRouter router =
+        new BridgedRouter(TestBroker.shared().address(), lagging, spool, 1 << 20, false)) {
+      router.load(RULES.replace("orders", "successor"));
+      Outlet.Outgoing old = BridgedRouter.event("com.shop.sold", List.of(), Map.of(), false);
+
+      assertThat(router.outlet().take(old, _ -> {})).isEqualTo(Outlet.Taken.REFUSED);
+    }
+  }
+
   /** The store knows of a deletion before its followers do, and they close readers later still. */
   @Test
   void noRecordOrCallPassesWhileTheReadersAreStillOpen(@TempDir Path spool) {
-    AtomicInteger deletions = new AtomicInteger();
-    SecretStore lagging =
-        (SecretStore)
-            Proxy.newProxyInstance(
-                getClass().getClassLoader(),
-                new Class<?>[] {SecretStore.class},
-                (_, method, args) ->
-                    method.getName().equals("incarnation")
-                        ? deletions.get()
-                        : method.invoke(store, args));
     String address = TestBroker.shared().address();
     try (OtherSide kafka = new OtherSide(address);
         BridgedRouter router = new BridgedRouter(address, lagging, spool, 1 << 20, false)) {

@@ -21,6 +21,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,12 +37,14 @@ public final class Outgoing implements Outlet {
 
   private record Table(
       Map<Uri, PatternTable<List<OutgoingRule>>> byRealm,
-      Map<Uri, ConcurrentHashMap<Uri, List<OutgoingRule>>> known) {}
+      Map<Uri, ConcurrentHashMap<Uri, List<OutgoingRule>>> known,
+      Map<Uri, Integer> incarnations) {}
 
   private final Writers writers;
   private final MemoryBudget budget;
   private final Function<String, Traffic> traffic;
-  private volatile Table table = new Table(Map.of(), Map.of());
+  private final ToIntFunction<Uri> incarnation;
+  private volatile Table table = new Table(Map.of(), Map.of(), Map.of());
 
   /**
    * Follows no rules yet.
@@ -49,8 +52,14 @@ public final class Outgoing implements Outlet {
    * @param writers take the events
    * @param budget is charged with the events until the writers have passed them on
    * @param traffic the counts of each document
+   * @param incarnation returns how often a realm of a name was deleted
    */
-  public Outgoing(Writers writers, MemoryBudget budget, Function<String, Traffic> traffic) {
+  public Outgoing(
+      Writers writers,
+      MemoryBudget budget,
+      Function<String, Traffic> traffic,
+      ToIntFunction<Uri> incarnation) {
+    this.incarnation = incarnation;
     this.budget = budget;
     this.traffic = traffic;
     this.writers = writers;
@@ -60,6 +69,7 @@ public final class Outgoing implements Outlet {
   public void follow(Collection<RuleDocument> documents) {
     Map<Uri, PatternTable<List<OutgoingRule>>> byRealm = new HashMap<>();
     Map<Uri, ConcurrentHashMap<Uri, List<OutgoingRule>>> known = new HashMap<>();
+    Map<Uri, Integer> incarnations = new HashMap<>();
     documents.forEach(document -> document.outgoing().forEach(writers::open));
     for (RuleDocument document : documents) {
       for (OutgoingRule rule : document.outgoing()) {
@@ -70,9 +80,10 @@ public final class Outgoing implements Outlet {
         more.add(rule);
         byRealm.put(rule.realm(), present.put(rule.match(), rule.pattern(), List.copyOf(more)));
         known.computeIfAbsent(rule.realm(), _ -> new ConcurrentHashMap<>());
+        incarnations.computeIfAbsent(rule.realm(), incarnation::applyAsInt);
       }
     }
-    table = new Table(byRealm, known);
+    table = new Table(byRealm, known, incarnations);
   }
 
   private static List<OutgoingRule> rules(Table table, Uri realm, Uri topic) {
@@ -145,6 +156,9 @@ public final class Outgoing implements Outlet {
     List<OutgoingRule> rules = rulesThatWrite(event);
     if (rules.isEmpty()) {
       return Taken.AT_ONCE;
+    }
+    if (event.incarnation() < table.incarnations.getOrDefault(event.realm(), 0)) {
+      return Taken.REFUSED; // The event's realm is deleted, and these are its successor's rules.
     }
     boolean hasRoom = true;
     long queued = 0;
