@@ -108,7 +108,8 @@ public final class Node {
             name,
             administration.masterRealm(),
             administration.procedures().ofAllNodes(administration::ask),
-            this::members);
+            this::members,
+            RealmIncarnations.of(administration.directory(), administration.secrets()));
     OperatorFeed operatorFeed = new OperatorFeed(name);
     LossReports losses =
         new LossReports(LossReports.open(name, administration), InstantSource.system());

@@ -84,14 +84,14 @@ record NodeContext(
 
   @Override
   public NodeAnswers ask(String report) {
-    return reports.ask(report);
+    return reports.askAboutRealms(report, Map.of());
   }
 
   @Override
   public Function<Map<String, Object>, NodeAnswers> addQuery(
       String name, Function<Map<?, ?>, Object> report) {
     reports.addQuery(name, report);
-    return query -> reports.ask(name, query);
+    return query -> reports.askAboutRealms(name, query);
   }
 
   @Override

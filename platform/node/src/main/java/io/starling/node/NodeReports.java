@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -36,14 +37,20 @@ final class NodeReports implements Reporter {
   private final Uri masterRealm;
   private final MetaApi allNodes;
   private final Supplier<List<ClusterMember>> members;
+  private final RealmIncarnations incarnations;
   private final Map<String, Function<Map<?, ?>, Object>> reports = new ConcurrentHashMap<>();
 
   NodeReports(
-      String node, Uri masterRealm, MetaApi allNodes, Supplier<List<ClusterMember>> members) {
+      String node,
+      Uri masterRealm,
+      MetaApi allNodes,
+      Supplier<List<ClusterMember>> members,
+      RealmIncarnations incarnations) {
     this.node = node;
     this.masterRealm = masterRealm;
     this.allNodes = allNodes;
     this.members = members;
+    this.incarnations = incarnations;
   }
 
   void add(Map<String, Supplier<Object>> added) {
@@ -90,10 +97,11 @@ final class NodeReports implements Reporter {
     return report == null
         ? null
         : () ->
-            report.apply(
+            incarnations.answer(
                 parts.length > 1 && Json.read(parts[1]) instanceof Map<?, ?> query
                     ? query
-                    : Map.of());
+                    : Map.of(),
+                report);
   }
 
   @Override
@@ -102,6 +110,26 @@ final class NodeReports implements Reporter {
     return report == null
         ? null
         : CompletableFuture.supplyAsync(report, Thread::startVirtualThread);
+  }
+
+  /**
+   * Collects a report that tenants can see. A node that has another incarnation of a realm counts
+   * as silent until both nodes have caught up.
+   */
+  NodeAnswers askAboutRealms(String name, Map<String, Object> query) {
+    NodeAnswers all = ask(name, incarnations.addTo(query));
+    Map<String, Object> byNode = new TreeMap<>();
+    Set<String> silent = new TreeSet<>(all.silent());
+    all.byNode()
+        .forEach(
+            (member, answer) -> {
+              if (!member.equals(node) && incarnations.differFrom(answer)) {
+                silent.add(member);
+              } else {
+                byNode.put(member, RealmIncarnations.reportOf(answer));
+              }
+            });
+    return new NodeAnswers(byNode, List.copyOf(silent), all.outdated(), all.offline());
   }
 
   /** Collects a report with parameters, which must be JSON values. */
