@@ -38,6 +38,11 @@ groups:
         for: 2m
         labels: {severity: critical}
         annotations: {summary: "Parts of {{ $labels.subject }} may be stored only on nodes that are down or were replaced"}
+      - alert: StarlingClusterNotJoined
+        expr: starling_alarm{name="cluster_not_joined"} == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.instance }} has an empty disk, and has not reached a node with data"}
       - alert: StarlingClusterSettingsMissing
         expr: starling_alarm{name="cluster_settings_missing"} == 1
         labels: {severity: critical}

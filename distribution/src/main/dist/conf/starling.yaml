@@ -23,6 +23,8 @@ node:
   # instance: i-0abc123
   # The id of a removed member that joins again with its data: docs/cluster.md.
   # rejoin: 5e21c7a4-90b3-4c1e-8f6d-2a7b9c0d1e3f
+  # Set it to false once the cluster runs, so that empty nodes never start a second one.
+  bootstrap: true
   # How long a stopping node may take to copy its data to other nodes; 0s to copy nothing.
   hand-over-on-stop: 0s
 

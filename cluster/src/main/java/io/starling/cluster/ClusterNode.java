@@ -232,6 +232,11 @@ public final class ClusterNode implements AutoCloseable {
     return others().stream().anyMatch(replicator::hasCaughtUpWith);
   }
 
+  /** Like {@link #hasCaughtUp}, for one node. */
+  public boolean hasCaughtUpWith(UUID node) {
+    return replicator.hasCaughtUpWith(node);
+  }
+
   /**
    * Sets the members that readers and the collection of tombstones do not wait for, while they are
    * down. One that returns replaces its store with the cluster's, as after a restored snapshot.

@@ -472,6 +472,7 @@ class ConfigurationsTest {
             node:
               name: n1 # environment STARLING__NODE__NAME
               data-dir: data
+              bootstrap: true
               hand-over-on-stop: off
             listeners:
               http:

@@ -116,6 +116,12 @@ final class Cluster {
     return host.backup(String.valueOf(((Map<?, ?>) call(host, request).value()).get("filename")));
   }
 
+  /** Returns whether the node has the state in which {@code /ready} returns 200. */
+  boolean isReady(Host host) {
+    Map<?, ?> status = (Map<?, ?>) call(host, CallRequest.to("starling.node.status")).value();
+    return status.get("state").equals("ready");
+  }
+
   /** Calls an administrative procedure that is refused if it finds nothing to work on. */
   void attempt(String procedure, Map<String, Object> kwargs, Object... args)
       throws InterruptedException {

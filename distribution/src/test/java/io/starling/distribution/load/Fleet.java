@@ -56,13 +56,8 @@ final class Fleet {
     return host;
   }
 
-  /** Returns whether the node has the state in which {@code /ready} returns 200. */
-  boolean isReady(Host host) {
-    return ((Map<?, ?>) call(host, "node.status")).get("state").equals("ready");
-  }
-
   void awaitReady(Host host) throws InterruptedException {
-    await(host + " is ready", () -> isReady(host));
+    await(host + " is ready", () -> cluster.isReady(host));
   }
 
   void awaitSafeToStop(Host host) throws InterruptedException {

@@ -74,6 +74,7 @@ public final class Replacement implements Callable<Void> {
       case "failed hand-over" -> failedHandOver();
       case "alone" -> alone();
       case "old disk" -> oldDisk();
+      case "no bootstrap" -> noBootstrap();
       case "stranded" -> stranded();
       default -> throw new IllegalArgumentException(scenario);
     }
@@ -212,11 +213,32 @@ public final class Replacement implements Callable<Void> {
     Host first = fleet.hosts.getFirst();
     Thread.sleep(Duration.ofSeconds(2)); // Retained events reach the disk once a second.
     first.kill();
-    Host empty = fleet.start(fleet.kill(fleet.add()));
+    waitsForTheReturnOf(first, fleet.start(fleet.kill(fleet.add())));
+  }
+
+  /** One empty node lists itself, and the two reach each other. */
+  private void noBootstrap() throws Exception {
+    start(1);
+    Host first = fleet.hosts.getFirst();
+    Thread.sleep(Duration.ofSeconds(2)); // Retained events reach the disk once a second.
+    first.kill();
+    Host empty = fleet.start(Host.member(folder, 1, 0, 1).with("bootstrap: false"));
+    fleet.start(Host.member(folder, 2, 0, 1).with("bootstrap: false"));
+    Thread.sleep(Duration.ofSeconds(10));
+    assertThat(fleet.call(empty, "alarm.list").toString()).contains("cluster_not_joined");
+    waitsForTheReturnOf(first, empty);
+    fleet.await("the alarm ends", () -> !fleet.hasAlarm("cluster_not_joined.*"));
+
+    fleet.awaitReady(fleet.start(Host.member(folder, 3, 1).with("bootstrap: false")));
+    List.copyOf(fleet.hosts).forEach(fleet::kill);
+    fleet.awaitReady(fleet.start(empty));
+  }
+
+  private void waitsForTheReturnOf(Host first, Host empty) throws Exception {
     fleet.call(empty, "realm.create", Deployment.realm(Application.USER));
     Thread.sleep(Duration.ofSeconds(20));
 
-    assertThat(fleet.isReady(empty)).isFalse();
+    assertThat(fleet.cluster.isReady(empty)).isFalse();
     try (WampClient client =
         fleet.cluster.join(empty, REALM, Application.USER, new SessionListener() {})) {
       PublishRequest command =

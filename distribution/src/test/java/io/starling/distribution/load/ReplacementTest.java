@@ -98,6 +98,11 @@ class ReplacementTest {
   }
 
   @Test
+  void emptyNodesThatMayNotBootstrapWaitForANodeWithData() throws Exception {
+    run("no bootstrap", 1);
+  }
+
+  @Test
   void theLastHolderIsForgottenOnlyByForceAndTheLossCountsOnce() throws Exception {
     run("forgotten", 1);
   }

@@ -38,6 +38,7 @@ final class DataAlarms implements Feature {
 
   private volatile Map<Subject, List<LostRange>> gaps = Map.of();
   private volatile Set<Subject> wereUnderReplicated = Set.of();
+  private volatile boolean awaitsCluster;
 
   /**
    * Creates the alarms.
@@ -66,6 +67,10 @@ final class DataAlarms implements Feature {
     }
   }
 
+  void setAwaitsCluster(boolean awaits) {
+    awaitsCluster = awaits;
+  }
+
   /** Returns what may have lost all replicas of some items with replaced disks. */
   Map<Subject, List<LostRange>> onLostDisks() {
     return !gaps.isEmpty() && members.all().stream().anyMatch(ClusterMember::replaced)
@@ -86,6 +91,10 @@ final class DataAlarms implements Feature {
             () -> texts(underReplicated, DataAlarms::underReplicatedText)),
         new Condition(
             "data_unreachable", Severity.CRITICAL, () -> texts(unreachable, this::unreachableText)),
+        new Condition(
+            "cluster_not_joined",
+            Severity.WARNING,
+            () -> awaitsCluster ? Map.of(node, ExistingCluster.WAITING) : Map.of()),
         new Condition("cluster_settings_missing", Severity.CRITICAL, this::abandonedCluster));
   }
 

@@ -45,6 +45,7 @@ final class DataMonitor {
   private final ClusterData data;
   private final DownMembers members;
   private final NewDisk disk;
+  private final ExistingCluster existing;
   private final DataAlarms alarms;
   private final CountDownLatch closed = new CountDownLatch(1);
 
@@ -61,19 +62,31 @@ final class DataMonitor {
   private long loggedNanos = System.nanoTime();
 
   DataMonitor(
-      ClusterNode cluster, ClusterData data, DownMembers members, NewDisk disk, DataAlarms alarms) {
+      ClusterNode cluster,
+      ClusterData data,
+      DownMembers members,
+      NewDisk disk,
+      ExistingCluster existing,
+      DataAlarms alarms) {
     this.cluster = cluster;
     this.data = data;
     this.members = members;
     this.disk = disk;
+    this.existing = existing;
     this.alarms = alarms;
+    this.wasStranded = existing.isRequired();
     this.mayBeCutOff = !disk.hasMetMember();
   }
 
   /** Waits for the first check, so that a node with nothing to rebuild is ready at once. */
   void start() {
-    wasStranded = disk.isNew() && cluster.isStranded();
-    if (wasStranded) {
+    if (existing.isRequired()) {
+      wasStranded = !existing.isReached(cluster);
+      if (wasStranded) {
+        LOG.atWarn().log(ExistingCluster.WAITING);
+      }
+    } else if (disk.isNew() && cluster.isStranded()) {
+      wasStranded = true;
       LOG.atWarn()
           .log(
               "this node has an empty data directory, and is not ready until it reaches a node in"
@@ -188,6 +201,7 @@ final class DataMonitor {
     // A new node often takes the place of a missing one, under another name.
     boolean mayRepair = now.allowsRepair || disk.isNew();
     boolean hasJoined = isReady || !wasStranded || joinsLate(now);
+    alarms.setAwaitsCluster(existing.isRequired() && !hasJoined);
     boolean isShort =
         !latest.underReplicated().isEmpty()
             && (disk.isNew() || latest.unknown().isEmpty() || !now.missing.isEmpty());
@@ -201,6 +215,9 @@ final class DataMonitor {
     if (!isReady && hasJoined && hasReplicas(mayRepair)) {
       disk.markFilled();
       isReady = true;
+      if (wasStranded) {
+        LOG.atInfo().log("this node has joined its cluster");
+      }
     } else if (!isReady && hasJoined && checkedNanos - loggedNanos >= PATIENCE.toNanos()) {
       loggedNanos = checkedNanos;
       LOG.atInfo()
@@ -213,6 +230,9 @@ final class DataMonitor {
 
   /** Repeats the last steps of {@link ClusterJoin}, which also fetch the retained events. */
   private boolean joinsLate(View now) {
+    if (existing.isRequired() && !existing.isReached(cluster)) {
+      return false;
+    }
     if (now.members.size() == 1) {
       // Its own address may have appeared in the DNS.
       return !cluster.isStranded() && cluster.members().size() == 1;

@@ -171,8 +171,11 @@ public final class Node {
       features.add(disk);
       readiness.follow(disk);
     }
+    ExistingCluster existing = new ExistingCluster(configuration.node(), newDisk, reports);
     this.dataMonitor =
-        cluster == null ? null : new DataMonitor(cluster, storedData, down, newDisk, dataAlarms);
+        cluster == null
+            ? null
+            : new DataMonitor(cluster, storedData, down, newDisk, existing, dataAlarms);
     this.router = router(limits);
     router.keepHistories(histories);
     router.keepIdsTo(administration.loginSecret().hmac("ids"));

@@ -37,6 +37,12 @@ public record NodeSettings(
                     + " data](cluster.md#recover-the-data-of-a-removed-node), under a new id.")
         @Nullable String rejoin,
     @Key(
+            fallback = "true",
+            doc =
+                "Whether a cluster node with an empty disk may [start a new"
+                    + " cluster](replacing-nodes.md#prevent-a-second-cluster).")
+        boolean bootstrap,
+    @Key(
             fallback = "0s",
             zero = "the data is not copied",
             min = "1s",
