@@ -419,6 +419,9 @@ public final class Replacement implements Callable<Void> {
     fleet.call(empty, "realm.create", Deployment.realm(Application.USER));
     fleet.call(empty, "history.set", REALM, Map.of("uri", Deployment.ORDERS, "durable", true));
     items.writeAt(empty);
+    CallRequest backup = CallRequest.to("starling.backup.create").withArgs(Map.of("events", true));
+    assertThat(fleet.cluster.call(empty, backup).kwargs().toString())
+        .contains("until it has joined them: 3");
 
     if (restarts) {
       Thread.sleep(Duration.ofSeconds(2));

@@ -20,12 +20,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -82,8 +84,19 @@ public final class SessionArchive implements EventArchive {
         List.of(
             new Count("mqtt_sessions", backup.sessions()),
             new Count("mqtt_messages", backup.messages())),
-        warnings(backup),
+        Stream.concat(warnings(backup).stream(), earlyWarning().stream()).toList(),
         backup.omitted() > 0 ? warnings(backup) : List.of());
+  }
+
+  /** This is no gap, because a restore creates new realms, which never meet those sessions. */
+  private Optional<String> earlyWarning() {
+    long messages = sessions.store().earlyMessages();
+    return messages == 0
+        ? Optional.empty()
+        : Optional.of(
+            "the backup omits the MQTT messages that this node keeps for the sessions of other"
+                + " nodes until it has joined them: "
+                + messages);
   }
 
   private List<String> warnings(SessionBackup backup) {
