@@ -345,6 +345,14 @@ class ContractsTest {
   }
 
   @Test
+  void loadingARuleReturnsTheNameThatOtherProceduresAccept() {
+    Map<String, String> rule = Map.of("uri", "shop.loose", "mode", "warn");
+
+    assertThat(TestNode.outcome(node.administrator(), "starling.validation.load", REALM, rule))
+        .contains("uri=shop.loose");
+  }
+
+  @Test
   void aRuleThatAppliesToNothingIsReported() {
     assertThat(run("validation", "set", REALM, "off", "shop.readings.hall"))
         .contains("has no effect", "use shop.readings.{room}");

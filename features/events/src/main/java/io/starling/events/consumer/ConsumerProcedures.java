@@ -78,7 +78,7 @@ final class ConsumerProcedures {
     call.about("");
     Plan<Definition> plan = documents.editor().load(call.value(0), Request.of(call));
     call.about(plan.documents().stream().map(Document::id).collect(Collectors.joining(", ")));
-    return plan.answer("name");
+    return plan.answer(documents.kind());
   }
 
   /** Creates a consumer, or changes the named fields of one and keeps its position. */

@@ -80,12 +80,12 @@ public final class DocumentEditor<T> {
           .toList();
     }
 
-    /** Returns the result of {@code load}: each document's id under a key, and its warnings. */
-    public Object answer(String key) {
+    /** Returns the result of {@code load}: each document's name and warnings. */
+    public Object answer(DocumentKind<T> kind) {
       List<Map<String, Object>> answers = new ArrayList<>();
       for (Edit<T> edit : edits) {
         Map<String, Object> answer = new LinkedHashMap<>();
-        answer.put(key, edit.document().id());
+        answer.put(kind.key(), kind.nameOf(edit.document().id()));
         answer.put("warnings", warningsWith(List.of(edit)));
         answers.add(answer);
       }

@@ -82,7 +82,7 @@ final class DocumentProcedures<T> {
     Plan<T> plan = editor.load(call.value(0), Request.of(call));
     List<String> ids = plan.documents().stream().map(Document::id).toList();
     call.about(String.join(", ", ids));
-    return plan.answer(kind.key());
+    return plan.answer(kind);
   }
 
   private Object check(AdminCall call) {

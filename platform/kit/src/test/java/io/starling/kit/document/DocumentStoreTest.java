@@ -156,7 +156,7 @@ class DocumentStoreTest {
   void eachDocumentOfAListGetsOnlyItsOwnWarnings() {
     prepare = edit -> edit.warn("about " + edit.document().id());
 
-    Object answer = hooks.editor().load("[{name: a}, {name: b}]", ASKED).answer("name");
+    Object answer = hooks.editor().load("[{name: a}, {name: b}]", ASKED).answer(hooks.kind());
 
     assertThat(answer)
         .isEqualTo(
