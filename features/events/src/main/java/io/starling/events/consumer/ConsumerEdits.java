@@ -277,6 +277,16 @@ final class ConsumerEdits implements DocumentHandler<Definition> {
   }
 
   @Override
+  public List<Document<Definition>> detachedFrom(Uri realm, String username) {
+    return consumers
+        .definitions()
+        .createdBy(realm, new Creator(Creator.Kind.USER, username))
+        .stream()
+        .map(it -> new Document<>(realm, it.name(), it.withoutCreator(), it.isPaused()))
+        .toList();
+  }
+
+  @Override
   public void calleeChanged(Document<Definition> document) {
     DurableConsumer consumer = consumers.find(document.realm(), document.id());
     if (consumer != null && consumer.local().isOwned()) {

@@ -82,6 +82,15 @@ public interface DocumentHandler<T> {
    */
   default void calleeChanged(Document<T> document) {}
 
+  /**
+   * Returns the documents that act as a user, changed so that they no longer do. They are stored in
+   * the transaction that deletes or creates a user of that name, so a new user inherits no
+   * document. It must not block.
+   */
+  default List<Document<T>> detachedFrom(Uri realm, String username) {
+    return List.of();
+  }
+
   /** Returns the columns that {@code status} adds to a document's id and pause state. */
   default Map<String, @Nullable Object> status(Document<T> document) {
     return Map.of();

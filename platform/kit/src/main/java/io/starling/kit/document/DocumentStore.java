@@ -6,6 +6,7 @@ import io.starling.documents.Packed;
 import io.starling.kit.document.DocumentEditor.Request;
 import io.starling.kit.document.DocumentHandler.Change;
 import io.starling.kit.document.DocumentMemory.Measured;
+import io.starling.security.directory.Change.UserChanged;
 import io.starling.security.token.SecretStore;
 import io.starling.security.token.SecretStore.Entry;
 import io.starling.wamp.text.FailureText;
@@ -72,6 +73,17 @@ public final class DocumentStore<T> {
   /** Passes the stored documents to the handler before it returns, and later changes afterwards. */
   public void open() {
     context.store().follow(kind.storeType(), this::take);
+    context
+        .store()
+        .alongWith(
+            (change, writing) -> {
+              if (change instanceof UserChanged user
+                  && (user.before() == null || user.after() == null)) {
+                handler
+                    .detachedFrom(user.realm(), user.username())
+                    .forEach(document -> writing.put(entry(document)));
+              }
+            });
   }
 
   /** Returns the declaration. */

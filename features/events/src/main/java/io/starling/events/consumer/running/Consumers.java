@@ -5,7 +5,6 @@ import io.starling.events.consumer.definition.ConsumerDocument;
 import io.starling.events.consumer.definition.CreatorRights;
 import io.starling.events.consumer.definition.Decisions;
 import io.starling.events.consumer.definition.Definition;
-import io.starling.events.consumer.definition.Definition.Creator;
 import io.starling.events.consumer.definition.Definitions;
 import io.starling.events.consumer.progress.Acknowledged;
 import io.starling.events.consumer.progress.FullName;
@@ -26,7 +25,6 @@ import io.starling.router.port.MemoryAccount;
 import io.starling.router.port.MemoryBudget;
 import io.starling.router.port.MemoryHolder;
 import io.starling.security.authorization.DirectoryAuthorizer;
-import io.starling.security.directory.Change;
 import io.starling.security.directory.Realm;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.token.SecretStore;
@@ -92,24 +90,12 @@ public final class Consumers implements Surroundings {
     this.abandonedLetters = new AbandonedLetters(store);
     store.follow(Report.KIND, this::takeReports);
     store.follow(Decisions.KIND, this::takeDecisions);
-    store.alongWith(this::follow);
     context.followNodes(
         live -> {
           hasLegacyNodes = live.hasLegacyNodes();
           clusterSize = live.all().size();
           scheduler.assign(assignments -> assignments.setNodes(live));
         });
-  }
-
-  /** Who has the name of a removed user has nothing of them. */
-  private void follow(Change change, SecretStore.Writing writing) {
-    if (change instanceof Change.UserChanged user
-        && (user.before() == null || user.after() == null)) {
-      Creator known = new Creator(Creator.Kind.USER, user.username());
-      definitions
-          .createdBy(user.realm(), known)
-          .forEach(each -> writing.put(each.withoutCreator().entry()));
-    }
   }
 
   /** Takes up a consumer's new definition, or its deletion if that is null. */
