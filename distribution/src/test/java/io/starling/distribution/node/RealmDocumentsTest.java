@@ -84,6 +84,41 @@ class RealmDocumentsTest {
   }
 
   @Test
+  void aNodeStartsWithAnAlarmIfItsFilesNameADeletedRealm(@TempDir Path folder) throws IOException {
+    String configuration =
+        """
+        realms: [{uri: gone}]
+        gateway: {specifications: ['%s']}
+        rabbitmq: {rules: ['%s']}
+        """
+            .formatted(
+                file(
+                    "{id: a, realm_uri: gone, versions: {v: {base_path: /a,"
+                        + " paths: {/x: {get: {action: {type: static, body: x}}}}}}}"),
+                file("{name: r, realm: gone, out: [{topic: com.sold, exchange: shop}]}"));
+    try (TestNode first = TestNode.start(folder, configuration)) {
+      first.administrator().call("starling.realm.delete", "gone").join();
+    }
+
+    try (TestNode restarted = TestNode.start(folder, configuration)) {
+      await()
+          .untilAsserted(
+              () ->
+                  assertThat(
+                          Commands.on(
+                              AllCommands.SET, restarted, folder, "alarm", "list", "--json"))
+                      .contains("gateway.specifications", "rabbitmq.rules", "no realm gone"));
+    }
+  }
+
+  @Test
+  void applyStoresNoDocumentInARealmThatDoesNotExist() throws IOException {
+    String master = REALM.replaceFirst("NAME", "starling.master").replace("NAME", "missing");
+
+    assertThat(run("apply", file(master))).contains("there is no realm missing");
+  }
+
+  @Test
   void anExportWithSecretsRecreatesADeletedRealm() throws IOException {
     create("again");
     String export = run("export", "again", "--secrets").substring(2);

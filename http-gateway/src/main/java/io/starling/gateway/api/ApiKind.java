@@ -125,7 +125,7 @@ final class ApiKind implements DocumentKind<Specification> {
         if (found != null && administers.test(found)) {
           return found;
         }
-        return administers.test(name) ? null : name;
+        return administers.test(name) && !reading.hasRealm().test(name) ? null : name;
       }
 
       @Override

@@ -40,7 +40,11 @@ class SpecificationsTest {
     Node() {
       specifications =
           new Specifications(
-              new DocumentContext(store, Uri.of("master"), _ -> true, NamedSecrets.NONE),
+              new DocumentContext(
+                  store,
+                  Uri.of("master"),
+                  Set.of(Uri.of("r"), Uri.of("s"))::contains,
+                  NamedSecrets.NONE),
               _ -> {},
               new SpecificationReader.Surroundings() {
                 @Override

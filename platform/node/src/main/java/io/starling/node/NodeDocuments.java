@@ -1,7 +1,6 @@
 package io.starling.node;
 
 import io.starling.administration.AdminCall;
-import io.starling.administration.AdminException;
 import io.starling.administration.AdminProcedure;
 import io.starling.kit.Condition;
 import io.starling.kit.document.Document;
@@ -10,7 +9,6 @@ import io.starling.kit.document.DocumentId;
 import io.starling.kit.document.DocumentKind;
 import io.starling.kit.document.DocumentStore;
 import io.starling.node.config.RealmEntry;
-import io.starling.store.StoreException;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -18,8 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Connects the documents of all features to administration and to the configuration.
@@ -27,8 +23,6 @@ import org.slf4j.LoggerFactory;
  * <p>Threads: safe for all.
  */
 final class NodeDocuments {
-
-  private static final Logger LOG = LoggerFactory.getLogger(NodeDocuments.class);
 
   private final List<DocumentStore<?>> stores;
 
@@ -91,15 +85,13 @@ final class NodeDocuments {
         List<Map<String, Object>> documents = realm.documents(store.kind().section());
         for (int j = 0; j < documents.size(); j++) {
           String key = "realms[" + i + "]." + store.kind().section() + "[" + j + "]";
-          try {
-            store.editor().loadDeclared(documents.get(j), Uri.of(realm.uri()), key);
-          } catch (IllegalArgumentException | AdminException | StoreException e) {
-            problems.put(key, key + " was not loaded: " + e.getMessage());
-            LOG.atError()
-                .addKeyValue("key", key)
-                .addKeyValue("error", e.getMessage())
-                .log("a document in the configuration was not loaded");
-          }
+          store
+              .editor()
+              .loadOrReport(
+                  documents.get(j),
+                  Uri.of(realm.uri()),
+                  key,
+                  reason -> problems.put(key, key + " was not loaded: " + reason));
         }
       }
     }

@@ -10,11 +10,13 @@ import io.starling.kit.work.RealmWorkers;
 import io.starling.kit.work.WorkRefusal;
 import io.starling.security.token.SecretStore;
 import io.starling.security.token.SecretStore.Entry;
+import io.starling.store.StoreException;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -146,9 +148,43 @@ public final class DocumentEditor<T> {
     return plan;
   }
 
-  /** Loads a file of the configuration; see {@link #loadDeclared}. */
+  /**
+   * Loads a file of the configuration; see {@link #loadDeclared}. A change at run time, such as a
+   * deleted realm, must not stop a node's start. A file that only the cluster's state refuses is
+   * therefore ignored, and gets a {@linkplain DocumentStore#problems problem}.
+   *
+   * @throws IllegalArgumentException if the file has errors of its own
+   */
   public Plan<T> loadFile(String text, String origin) {
-    return loadDeclared(text, context.masterRealm(), origin);
+    Uri master = context.masterRealm();
+    return loadOrReport(
+        text,
+        master,
+        origin,
+        reason -> {
+          parseNow(text, new Request(null, master, false, false), Findings.ofFile(), _ -> true);
+          store.report(new DocumentId(master, origin), "the file is ignored: " + reason);
+        });
+  }
+
+  /**
+   * Like {@link #loadDeclared}, but reports and logs a refusal instead of throwing it.
+   *
+   * @param report takes the reason for the refusal
+   */
+  public Plan<T> loadOrReport(
+      @Nullable Object input, Uri realm, String origin, Consumer<String> report) {
+    try {
+      return loadDeclared(input, realm, origin);
+    } catch (IllegalArgumentException | AdminException | StoreException refused) {
+      String reason = String.valueOf(refused.getMessage());
+      report.accept(reason);
+      LOG.atError()
+          .addKeyValue("key", origin)
+          .addKeyValue("error", reason)
+          .log("a document in the configuration was not loaded");
+      return new Plan<>(List.of(), List.of(reason), true);
+    }
   }
 
   /**
@@ -275,19 +311,23 @@ public final class DocumentEditor<T> {
     var client = new RealmWorkers.Client(request.realm(), call == null ? 0 : call.call().session());
     try {
       return RealmWorkers.shared()
-          .call(client, "the " + kind.noun(), () -> parseNow(input, request, findings));
+          .call(
+              client,
+              "the " + kind.noun(),
+              () -> parseNow(input, request, findings, context.hasRealm()));
     } catch (WorkRefusal refused) {
       throw new AdminException("limit_exceeded", refused.text());
     }
   }
 
-  private ParsedDocuments<T> parseNow(@Nullable Object input, Request request, Findings findings) {
+  private ParsedDocuments<T> parseNow(
+      @Nullable Object input, Request request, Findings findings, Predicate<Uri> hasRealm) {
     Reading reading =
         new Reading(
             Reading.Source.LOAD,
             findings,
             request.realm(),
-            realm -> realm.equals(request.realm()) || context.hasRealm().test(realm),
+            realm -> realm.equals(request.realm()) || hasRealm.test(realm),
             realmsOf(request),
             context.secretsOf(request.realm()),
             Long.MAX_VALUE);

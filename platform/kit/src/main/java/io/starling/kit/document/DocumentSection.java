@@ -97,7 +97,11 @@ final class DocumentSection<T> implements RealmSection {
           key() + ": can be defined only in the realm " + context.masterRealm());
     }
     Request request = new Request(call, realm, false, call.flagKeyword("force"));
-    DocumentEditor<T> editor = new DocumentEditor<>(store, acceptingLaterRealms(call), handler);
+    DocumentEditor<T> editor =
+        new DocumentEditor<>(
+            store,
+            kind.scope() == DocumentKind.Scope.CLUSTER ? acceptingLaterRealms(call) : context,
+            handler);
     Set<DocumentId> unlisted = new LinkedHashSet<>();
     store.in(realm).forEach(document -> unlisted.add(DocumentId.of(document)));
     List<Integer> edited = new ArrayList<>();
