@@ -62,10 +62,13 @@ public @interface Key {
 
   /**
    * Whether the keys of the component stand beside those of its record, and not below a key of
-   * their own. The component is a record, or a map with one key for each constant of an enum or for
-   * each {@link SectionProvider}.
+   * their own. The component is a record, or a map with one key for each constant of an enum, for
+   * each {@link SectionProvider}, or from a {@link #source}.
    */
   boolean inline() default false;
+
+  /** The source of an inline map's keys, if they are strings. */
+  Class<? extends KeySource> source() default KeySource.class;
 
   /** Whether a duration can also be a bare number of milliseconds, and is stored as one. */
   boolean millis() default false;

@@ -93,9 +93,24 @@ public record KeySpec(
         : List.copyOf(constants().values());
   }
 
+  /** Returns what supplies the keys of an inline map at run time, if anything does. */
+  public List<KeySource> sources() {
+    return key.source() == KeySource.class ? List.of() : List.of(key.source().getEnumConstants());
+  }
+
   /** Returns the keys of an inline map by the constants or providers that they stand for. */
   public Map<Object, KeySpec> constants() {
-    Type keys = ((ParameterizedType) type).getActualTypeArguments()[0];
+    Type[] arguments = ((ParameterizedType) type).getActualTypeArguments();
+    if (!sources().isEmpty()) {
+      Map<Object, KeySpec> specs = new LinkedHashMap<>();
+      for (KeySource source : sources()) {
+        source
+            .keys()
+            .forEach(it -> specs.put(it.name(), of(it.name(), arguments[1], it, document)));
+      }
+      return specs;
+    }
+    Type keys = arguments[0];
     if (isOptional()) { // A document overrides some of the settings, and reads them itself.
       Map<Object, KeySpec> specs = ofConstants((Class<?>) keys);
       specs.replaceAll(

@@ -50,7 +50,12 @@ class NumbersAsTextTest {
   void theConfigurationKeepsLeadingZeros() {
     String yaml = "realms: [{uri: a, policies: [{name: 007}]}]";
 
-    assertThat(Configurations.parse("c", yaml).configuration().realms().getFirst().policies())
+    assertThat(
+            Configurations.parse("c", yaml)
+                .configuration()
+                .realms()
+                .getFirst()
+                .documents("policies"))
         .containsExactly(Map.of("name", "007"));
   }
 }

@@ -6,8 +6,11 @@ import static org.awaitility.Awaitility.await;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.distribution.cli.AllCommands;
+import io.starling.kit.RealmFormat;
+import io.starling.kit.document.DocumentKind;
 import io.starling.node.testing.Commands;
 import io.starling.node.testing.TestNode;
+import io.starling.settings.Key;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -84,6 +87,16 @@ class RealmDocumentsTest {
   }
 
   @Test
+  void configShowHidesTheSecretsOfADeclaredDocument() throws IOException {
+    String configuration = file("realms:\n  -\n" + REALM.replace("NAME", "shown").indent(4));
+
+    assertThat(Commands.offline("config", "show", "--config", configuration))
+        .startsWith("0 ")
+        .contains("billing.example")
+        .doesNotContain("s3cret");
+  }
+
+  @Test
   void aNodeStartsWithAnAlarmIfItsFilesNameADeletedRealm(@TempDir Path folder) throws IOException {
     String configuration =
         """
@@ -116,6 +129,14 @@ class RealmDocumentsTest {
     String master = REALM.replaceFirst("NAME", "starling.master").replace("NAME", "missing");
 
     assertThat(run("apply", file(master))).contains("there is no realm missing");
+  }
+
+  @Test
+  void everyListInTheConfigurationIsTheSectionOfAKind() {
+    assertThat(RealmFormat.DeclaredLists.INSTALLED.keys())
+        .extracting(Key::name)
+        .contains("consumers", "apis", "tools", "policies")
+        .isSubsetOf(RealmFormat.kinds().stream().map(DocumentKind::section).toList());
   }
 
   @Test

@@ -21,6 +21,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Administrators' descriptions of procedures and topics, as a kind of document. */
+@Key(
+    name = "tools",
+    fallback = "[]",
+    doc = "[Descriptions for AI agents](agents.md) to load at each start.")
 final class ToolKind implements DocumentKind<ToolKind.Tool> {
 
   private static final String PROCEDURE = "procedure";

@@ -3,6 +3,7 @@ package io.starling.policies;
 import io.starling.kit.document.DocumentKind;
 import io.starling.kit.document.Reading;
 import io.starling.router.policy.CallPolicy;
+import io.starling.settings.Key;
 import io.starling.settings.binding.Spelling;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,6 +11,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The call policy as a kind of document. */
+@Key(
+    name = "policies",
+    fallback = "[]",
+    doc = "[Call policies](call-policies.md) to load at each start.")
 final class PolicyKind implements DocumentKind<PolicyKind.Stored> {
 
   record Stored(CallPolicy policy, Map<String, Object> document) {}

@@ -7,6 +7,7 @@ import io.starling.kit.document.DocumentKind;
 import io.starling.kit.document.Reading;
 import io.starling.kit.http.WebhookSignature;
 import io.starling.kit.report.Subject;
+import io.starling.settings.Key;
 import io.starling.settings.Secret;
 import io.starling.wamp.uri.Uri;
 import java.util.LinkedHashMap;
@@ -18,6 +19,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** API specifications as a kind of document. */
+@Key(name = "apis", fallback = "[]", doc = "[APIs](gateway.md) to load at each start.")
 final class ApiKind implements DocumentKind<Specification> {
 
   private static final Set<String> USUAL_PATHS = Set.of("/ws", "/wamp/longpoll", "/wamp/sse");

@@ -1,12 +1,17 @@
 package io.starling.kit;
 
 import io.starling.kit.document.DocumentKind;
+import io.starling.kit.document.Redaction;
 import io.starling.security.document.RealmDeclaration;
+import io.starling.settings.Key;
+import io.starling.settings.KeySource;
 import io.starling.settings.Schema;
 import io.starling.settings.SectionProvider;
 import io.starling.settings.binding.TextKeys;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The keys of a realm's definition, including the lists of documents that features add. */
 public final class RealmFormat {
@@ -19,6 +24,25 @@ public final class RealmFormat {
         SectionProvider.load(FeatureProvider.class).stream()
             .<DocumentKind<?>>flatMap(it -> ((FeatureProvider<?>) it).kinds().stream())
             .toList();
+  }
+
+  /** The lists of documents that a realm in the node's configuration can have. */
+  public enum DeclaredLists implements KeySource {
+    INSTALLED;
+
+    @Override
+    public List<Key> keys() {
+      return kinds().stream()
+          .flatMap(kind -> Stream.ofNullable(kind.getClass().getAnnotation(Key.class)))
+          .toList();
+    }
+
+    @Override
+    public Object withoutSecrets(String key, Object value) {
+      DocumentKind<?> kind =
+          kinds().stream().filter(it -> it.section().equals(key)).findFirst().orElseThrow();
+      return ((List<?>) value).stream().map(it -> Redaction.hide(kind, (Map<?, ?>) it)).toList();
+    }
   }
 
   private RealmFormat() {}

@@ -1,6 +1,7 @@
 package io.starling.settings.binding;
 
 import io.starling.settings.ByteSize;
+import io.starling.settings.KeySource;
 import io.starling.settings.KeySpec;
 import io.starling.settings.Origin;
 import io.starling.settings.Schema;
@@ -51,7 +52,8 @@ final class Renderer {
           case Record inline when spec.key().inline() -> section(inline, path, lead, indent);
           case Map<?, ?> inline when spec.key().inline() ->
               spec.constants()
-                  .forEach((constant, key) -> entry(key, inline.get(constant), path, indent));
+                  .forEach(
+                      (constant, key) -> member(spec, key, inline.get(constant), path, indent));
           default -> {
             KeyPath child = path.child(spec.name());
             boolean isComment = spec.key().countsWhenWritten() && isDefault(child);
@@ -63,9 +65,14 @@ final class Renderer {
     }
   }
 
-  private void entry(KeySpec spec, @Nullable Object value, KeyPath path, String indent) {
+  private void member(
+      KeySpec map, KeySpec spec, @Nullable Object value, KeyPath path, String indent) {
     if (value != null) {
-      entry(spec.name(), shown(spec, value), path.child(spec.name()), indent, indent);
+      Object shown = shown(spec, value);
+      for (KeySource source : map.sources()) {
+        shown = source.withoutSecrets(spec.name(), shown);
+      }
+      entry(spec.name(), shown, path.child(spec.name()), indent, indent);
     }
   }
 

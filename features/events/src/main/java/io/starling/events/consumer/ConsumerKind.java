@@ -17,6 +17,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Declares consumers as documents. {@link ConsumerEdits} completes each parsed definition. */
+@Key(
+    name = "consumers",
+    fallback = "[]",
+    doc = "[Durable consumers](consumers.md) to load at each start.")
 final class ConsumerKind implements DocumentKind<Definition> {
 
   /** An exported consumer names its user, so that it gains no permissions when it is applied. */

@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  * running node, so commands use it to check files. A new kind implements the abstract methods; most
  * defaults exist to be overridden by kinds whose names or stored form were released earlier.
  *
+ * <p>To let realms in the node's configuration list these documents, annotate the class with a
+ * {@link io.starling.settings.Key} whose name is the {@link #section}.
+ *
  * @param <T> a parsed document; immutable
  */
 public interface DocumentKind<T> {

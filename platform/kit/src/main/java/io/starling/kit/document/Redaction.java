@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Hides the inline secrets of a document. {@link Restoration} puts them back. */
-final class Redaction {
+public final class Redaction {
 
   static final String HIDDEN = Secret.of("").toString();
 
@@ -49,7 +49,7 @@ final class Redaction {
   }
 
   /** Returns a document without its inline secrets. It has the same keys and lists. */
-  static Map<String, @Nullable Object> hide(DocumentKind<?> kind, Map<?, ?> document) {
+  public static Map<String, @Nullable Object> hide(DocumentKind<?> kind, Map<?, ?> document) {
     Redaction redaction = new Redaction(kind);
     Map<String, @Nullable Object> shown = redaction.members("", document, Exposure.ORDINARY);
     if (redaction.privateVariables.isEmpty()) {

@@ -1,5 +1,6 @@
 package io.starling.node.config;
 
+import io.starling.kit.RealmFormat;
 import io.starling.router.port.RealmSettings;
 import io.starling.router.port.RoutingSettings;
 import io.starling.security.document.RealmDeclaration;
@@ -26,14 +27,8 @@ public record RealmEntry(
     @Key(doc = "The realm's URI, which clients send in HELLO.") String uri,
     @Key(inline = true, doc = "Routing settings.") RoutingSettings routing,
     @Key(inline = true) RealmDeclaration keys,
-    @Key(fallback = "[]", doc = "[Durable consumers](consumers.md) to load at each start.")
-        List<Map<String, Object>> consumers,
-    @Key(fallback = "[]", doc = "[APIs](gateway.md) to load at each start.")
-        List<Map<String, Object>> apis,
-    @Key(fallback = "[]", doc = "[Descriptions for AI agents](agents.md) to load at each start.")
-        List<Map<String, Object>> tools,
-    @Key(fallback = "[]", doc = "[Call policies](call-policies.md) to load at each start.")
-        List<Map<String, Object>> policies) {
+    @Key(inline = true, source = RealmFormat.DeclaredLists.class)
+        Map<String, List<Map<String, Object>>> sections) {
   private static final Pattern URI = Pattern.compile("[^\\s.#]+(?:\\.[^\\s.#]+)*");
 
   /** Refuses what is not a URI. */
@@ -53,8 +48,7 @@ public record RealmEntry(
 
   /** Returns the declared documents of a kind, by its section. */
   public List<Map<String, Object>> documents(String section) {
-    return Map.of("consumers", consumers, "apis", apis, "tools", tools, "policies", policies)
-        .getOrDefault(section, List.of());
+    return sections.getOrDefault(section, List.of());
   }
 
   /** Returns the document of this realm, without what only the router has to know. */

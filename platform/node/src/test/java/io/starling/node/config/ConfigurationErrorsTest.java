@@ -270,13 +270,12 @@ class ConfigurationErrorsTest {
             + ":2:37: realms[0].oidc: unknown key; known here: uri, conformance, request_ids,"
             + " role_check, uri_strictness, disclosure, relay_custom_attributes,"
             + " call_timeout_maximum, trust_levels_by_authid, trust_levels_by_authrole,"
-            + " event_history, deduplicate_by_transaction_hash, circuit_breakers,"
-            + " compatibility, description,"
-            + " is_prototype, prototype_uri, is_sso_realm, sso_realm_uri, allow_connections,"
-            + " security_enabled, authmethods, oauth2_issuers, oauth2_close_on_expiry,"
-            + " ticket_close_on_expiry, dynamic_authenticator, dynamic_authorizer,"
-            + " dynamic_authorizers, grant_precedence, limits, users,"
-            + " groups, sources, grants, unresolved, consumers, apis, tools, policies";
+            + " event_history, deduplicate_by_transaction_hash, circuit_breakers, compatibility,"
+            + " description, is_prototype, prototype_uri, is_sso_realm, sso_realm_uri,"
+            + " allow_connections, security_enabled, authmethods, oauth2_issuers,"
+            + " oauth2_close_on_expiry, ticket_close_on_expiry, dynamic_authenticator,"
+            + " dynamic_authorizer, dynamic_authorizers, grant_precedence, limits, users, groups,"
+            + " sources, grants, unresolved, apis";
 
     assertThat(load(file).warnings()).extracting(ConfigProblem::toString).containsExactly(message);
     assertThatThrownBy(
