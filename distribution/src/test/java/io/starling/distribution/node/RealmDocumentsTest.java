@@ -200,6 +200,39 @@ class RealmDocumentsTest {
   }
 
   @Test
+  void aPrototypeWarnsOfWhatItDoesNotPassOn() throws IOException {
+    String realms =
+        """
+        realms:
+          - {uri: child, prototype_uri: parent}
+          - uri: parent
+            is_prototype: true
+            event_history: [{uri: com.news}]
+            policies: [{name: patient, uri: com.price, wait: 5s}]
+        """;
+    String contract = file("{name: shop, procedures: {com.price: {}}}");
+
+    assertThat(run("apply", file(realms)))
+        .startsWith("0 ")
+        .containsOnlyOnce("realms do not inherit 'event_history' from the prototype parent")
+        .containsOnlyOnce("do not inherit 'policies'");
+    assertThat(run("history", "set", "parent", "com.sales")).contains("inherit 'event_history'");
+    assertThat(run("contract", "load", "parent", contract)).contains("inherit 'contracts'");
+    assertThat(run("validation", "set", "parent", "enforce")).contains("do not inherit");
+    assertThat(run("export", "child")).doesNotContain("com.news", "com.price");
+    assertThat(run("contract", "load", "child", contract))
+        .startsWith("0 ")
+        .doesNotContain("inherit");
+
+    assertThat(
+            Commands.offline(
+                "config", "check", "--strict", file(realms + "    disclosure: never\n")))
+        .startsWith("0 ")
+        .contains("inherit 'event_history'", "inherit 'policies'", "inherit 'disclosure'")
+        .doesNotContain("'request_ids'", "'tools'");
+  }
+
+  @Test
   void anExportLeavesOutWhatItsCallerMayNotList() {
     WampClient ann = node.join("declared", Authentication.wampCra("ann", "old-secret-1"));
 

@@ -13,6 +13,7 @@ import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.document.DocumentProblem;
 import io.starling.security.document.ObjectForms;
 import io.starling.security.model.Histories;
+import io.starling.security.model.RealmDefinition;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
@@ -90,6 +91,9 @@ final class HistoryProcedures {
       dependents(call).warnOfUnprotected(call, saved);
     } else if (!saved.durable()) {
       dependents(call).warnOfStranded(call, saved);
+    }
+    if (call.realm().definition().prototype()) {
+      call.warn(RealmDefinition.notInherited(call.realm().uri().text(), "event_history"));
     }
     return ObjectForms.history(saved);
   }

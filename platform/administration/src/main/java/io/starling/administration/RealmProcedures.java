@@ -204,7 +204,13 @@ final class RealmProcedures {
       throw AdminException.invalid(read.warnings().getFirst().toString());
     }
     read.remarks().forEach(call::remark);
-    return read.realms().getFirst();
+    RealmContent content = read.realms().getFirst();
+    if (content.definition().prototype()
+        && said.get("event_history") instanceof List<?> histories
+        && !histories.isEmpty()) {
+      call.warn(RealmDefinition.notInherited(uri.text(), "event_history"));
+    }
+    return content;
   }
 
   /**

@@ -17,6 +17,7 @@ import io.starling.router.port.Origin;
 import io.starling.router.port.Tracer;
 import io.starling.router.port.ValueMemory;
 import io.starling.security.authentication.LoginSecret;
+import io.starling.security.directory.Realm;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.oauth.OAuthSettings;
 import io.starling.security.oauth.RevokedTokens;
@@ -112,7 +113,15 @@ public interface FeatureContext {
   /** Returns what a {@link io.starling.kit.document.DocumentStore} needs of the node. */
   default DocumentContext documents() {
     return new DocumentContext(
-        secrets(), masterRealm(), realm -> directory().realm(realm) != null, namedSecrets());
+        secrets(),
+        masterRealm(),
+        realm -> directory().realm(realm) != null,
+        uri -> {
+          Realm realm = directory().realm(uri);
+          return realm != null && realm.definition().prototype();
+        },
+        namedSecrets(),
+        null);
   }
 
   /** Returns what encrypts journals of the feature in its {@linkplain #keep folder}. */

@@ -104,6 +104,15 @@ public record RealmDefinition(
     return with(copy -> copy.authmethods = List.of(methods));
   }
 
+  /** Returns the warning for something in a prototype that other realms do not inherit. */
+  public static String notInherited(String prototype, String key) {
+    return "realms do not inherit '"
+        + key
+        + "' from the prototype "
+        + prototype
+        + "; define it in each realm that needs it";
+  }
+
   /** Returns this realm, with {@link #prototypeUri} set. */
   public RealmDefinition withPrototype(Uri realm) {
     return with(copy -> copy.prototypeUri = realm);

@@ -19,18 +19,19 @@ public record DocumentContext(
     SecretStore store,
     Uri masterRealm,
     Predicate<Uri> hasRealm,
+    Predicate<Uri> isPrototype,
     NamedSecrets secrets,
     @Nullable Path data) {
 
-  /** Creates a context without a data folder. */
+  /** Creates a context without prototypes or a data folder. */
   public DocumentContext(
       SecretStore store, Uri masterRealm, Predicate<Uri> hasRealm, NamedSecrets secrets) {
-    this(store, masterRealm, hasRealm, secrets, null);
+    this(store, masterRealm, hasRealm, _ -> false, secrets, null);
   }
 
   /** Returns this context with a data folder. */
   public DocumentContext withData(Path folder) {
-    return new DocumentContext(store, masterRealm, hasRealm, secrets, folder);
+    return new DocumentContext(store, masterRealm, hasRealm, isPrototype, secrets, folder);
   }
 
   /** Returns the reading of a realm's stored document. */

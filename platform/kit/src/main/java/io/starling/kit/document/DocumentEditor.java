@@ -8,6 +8,7 @@ import io.starling.kit.document.DocumentMemory.Measured;
 import io.starling.kit.document.Edit.Action;
 import io.starling.kit.work.RealmWorkers;
 import io.starling.kit.work.WorkRefusal;
+import io.starling.security.model.RealmDefinition;
 import io.starling.security.token.SecretStore;
 import io.starling.security.token.SecretStore.Entry;
 import io.starling.store.StoreException;
@@ -348,6 +349,12 @@ public final class DocumentEditor<T> {
     }
     List<Edit<T>> edits = parsed.items().stream().map(item -> edit(item, request)).toList();
     handler.prepareAll(edits);
+    for (Edit<T> edit : edits) {
+      Uri realm = edit.document().realm();
+      if (context.isPrototype().test(realm)) {
+        edit.warn(RealmDefinition.notInherited(realm.text(), kind.section()));
+      }
+    }
     return new Plan<>(new ArrayList<>(edits), new ArrayList<>(parsed.warnings()), parsed.isList());
   }
 

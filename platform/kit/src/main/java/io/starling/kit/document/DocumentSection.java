@@ -170,7 +170,9 @@ final class DocumentSection<T> implements RealmSection {
           }
           return true;
         },
-        context.secrets());
+        context.isPrototype(),
+        context.secrets(),
+        null);
   }
 
   /** Parses the documents at some indexes. */

@@ -3,6 +3,7 @@ package io.starling.node.config;
 import io.starling.kit.document.DocumentKind;
 import io.starling.kit.document.ParsedDocuments;
 import io.starling.kit.secret.NamedSecrets;
+import io.starling.security.model.RealmDefinition;
 import io.starling.settings.ConfigException;
 import io.starling.settings.ConfigProblem;
 import io.starling.settings.Origin;
@@ -46,6 +47,7 @@ public final class EffectiveConfiguration {
     all.addAll(bound.mistakes());
     all.addAll(unknownInRealms);
     warnOfClosedRealms(all);
+    warnOfUninheritedKeys(all);
     warnOfUnnamedPages(all);
     warnOfGuessedProxies(all);
     if (developmentMode()) {
@@ -182,6 +184,20 @@ public final class EffectiveConfiguration {
       sections.remove("realms");
       return sections;
     };
+  }
+
+  private void warnOfUninheritedKeys(List<ConfigProblem> warnings) {
+    List<RealmEntry> realms = configuration().realms();
+    for (int i = 0; i < realms.size(); i++) {
+      RealmEntry realm = realms.get(i);
+      if (realm.keys().isPrototype()) {
+        for (String name : realm.uninheritedKeys()) {
+          String key = "realms[" + i + "]." + name;
+          warnings.add(
+              new ConfigProblem(origin(key), key, RealmDefinition.notInherited(realm.uri(), name)));
+        }
+      }
+    }
   }
 
   /** Realms whose security is on, as it is by default, and that no source lets anybody into. */

@@ -14,6 +14,7 @@ import java.net.URI;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
 
 /**
@@ -49,6 +50,17 @@ public record RealmEntry(
   /** Returns the declared documents of a kind, by its section. */
   public List<Map<String, Object>> documents(String section) {
     return sections.getOrDefault(section, List.of());
+  }
+
+  /** Returns the keys that this entry sets, and that a prototype does not pass on. */
+  List<String> uninheritedKeys() {
+    Map<String, Object> defaults = Spelling.export(RoutingSettings.LENIENT);
+    Map<String, Object> own = new LinkedHashMap<>(Spelling.export(routing));
+    own.putAll(sections);
+    return own.keySet().stream()
+        .filter(key -> !Objects.equals(own.get(key), defaults.getOrDefault(key, List.of())))
+        .sorted()
+        .toList();
   }
 
   /** Returns the document of this realm, without what only the router has to know. */
