@@ -244,8 +244,9 @@ final class Proposal implements Edits, SecretStore.Writing {
     return !definitions.isEmpty();
   }
 
+  /** Returns whether the change writes a metered entry with an expiry time. */
   boolean hasExpiringEntries() {
-    return entries.values().stream().anyMatch(value -> value.expires != null);
+    return entries.keySet().stream().anyMatch(key -> expires(key) && isMetered(key));
   }
 
   /** Returns whether the change writes an entry with an expiry time under a key. */
