@@ -55,15 +55,16 @@ final class TicketIssuer {
     this.clock = clock;
   }
 
-  Tickets.Issued issue(SecretStore.Writing writing, TicketRequest request) {
+  Tickets.Issued issue(SecretStore.Writing writing, TicketRequest request, String idSuffix) {
     Uri issuer = issuerOf(request);
     SigningKey key = keys.signing(issuer);
     Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
     TicketParent parent = parentOf(request);
     Instant wanted = now.plus(lifeOf(request));
+    String id = drawId() + idSuffix;
     Ticket ticket =
         new Ticket(
-            parent == null ? drawId() : parent.childId(drawId()),
+            parent == null ? id : parent.childId(id),
             issuer,
             request.realm(),
             request.authid(),

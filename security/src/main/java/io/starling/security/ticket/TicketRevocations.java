@@ -22,13 +22,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,8 +44,14 @@ final class TicketRevocations {
 
   private static final Logger LOG = LoggerFactory.getLogger(Tickets.class);
 
-  /** Tells all nodes to close a user's sessions whose tickets were replaced or have expired. */
-  private static final String ALL_REVOKED = SecretStore.UNARCHIVED + "tickets_revoked";
+  /**
+   * Tells all nodes to close a user's sessions whose tickets were replaced or have expired. Its
+   * value is a <i>generation</i>, which rises with each notice. Later tickets have it in their ids,
+   * so a notice that arrives late spares them.
+   */
+  private static final String ALL_REVOKED = SecretStore.UNARCHIVED + "ticket_generation";
+
+  private static final Pattern ID_SUFFIX = Pattern.compile("\\.([0-9a-z]{1,12})$");
 
   private final TicketTable table;
   private final ValidTickets valid;
@@ -102,16 +109,43 @@ final class TicketRevocations {
           List<Ticket> good = valid.of(realm, authid);
           good.forEach(ticket -> end(writing, ticket));
           if (!realmsOfUser(realm, authid).isEmpty()) {
+            long next = Math.max(clock.millis(), generation(realm, authid) + 1);
             writing.putUnmetered(
                 new SecretStore.Entry(
                     realm,
                     ALL_REVOKED,
                     authid,
-                    "{\"id\":\"" + UUID.randomUUID() + "\"}",
+                    Long.toString(next),
                     clock.instant().plus(settings.maxExpiryTime())));
           }
           return good.size();
         });
+  }
+
+  /** Returns the end of a new ticket's id; empty if the user has no notice. */
+  String idSuffix(Uri realm, String authid) {
+    long generation = generation(realm, authid);
+    return generation == 0 ? "" : "." + Long.toString(generation, Character.MAX_RADIX);
+  }
+
+  /** Returns whether the notice of a generation ends a ticket, given its user's valid tickets. */
+  static boolean isEndedBy(long generation, String ticket, Supplier<List<Ticket>> valid) {
+    return generationOf(ticket) < generation
+        && valid.get().stream().noneMatch(it -> it.id().equals(ticket));
+  }
+
+  private static long generationOf(String ticket) {
+    Matcher suffix = ID_SUFFIX.matcher(ticket);
+    return suffix.find() ? Long.parseLong(suffix.group(1), Character.MAX_RADIX) : 0;
+  }
+
+  private long generation(Uri realm, String authid) {
+    return Stream.concat(
+            realmsOfUser(realm, authid).stream(), Stream.ofNullable(valid.ssoOf(realm)))
+        .flatMap(each -> Stream.ofNullable(secrets.find(each, ALL_REVOKED, authid)))
+        .mapToLong(notice -> Long.parseLong(notice.value()))
+        .max()
+        .orElse(0);
   }
 
   /** Takes what was changed at once. Who gets a ticket and loses others has them replaced. */
@@ -181,12 +215,13 @@ final class TicketRevocations {
   private void takeAllRevoked(SecretStore.Kept change) {
     SecretStore.Entry notice = change.after();
     if (notice != null) {
+      long generation = Long.parseLong(notice.value());
       for (Uri realm : realmsOfUser(notice.realm(), notice.id())) {
         closeSessions(
             realm,
             (user, ticket) ->
                 user.equals(notice.id())
-                    && valid.of(realm, user).stream().noneMatch(it -> it.id().equals(ticket)));
+                    && isEndedBy(generation, ticket, () -> valid.of(realm, user)));
       }
     }
   }

@@ -138,7 +138,10 @@ public final class Tickets {
    * @throws TicketRefused if the credential of the session does not allow it
    */
   public Issued issue(TicketRequest request) {
-    return secrets.change(writing -> issuer.issue(writing, request));
+    return secrets.change(
+        writing ->
+            issuer.issue(
+                writing, request, revocations.idSuffix(request.realm(), request.authid())));
   }
 
   /** Returns whether a text has the form of a ticket; nothing is verified. */

@@ -557,6 +557,33 @@ class TicketsTest {
   }
 
   @Test
+  void aLateNoticeOfRevokeAllEndsOnlyOlderTickets() {
+    for (Uri realm : List.of(SHOP, BANK, SSO)) { // The clock stands still.
+      Tickets.Issued older = issue("ann", TicketScope.SSO);
+      tickets.revokeAll(realm, "ann");
+      Tickets.Issued newer = issue("ann", TicketScope.SSO);
+      issue("ann", TicketScope.SSO); // Replaces it.
+      AtomicBoolean isOlderClosed = watchSession(older);
+      AtomicBoolean isNewerClosed = watchSession(newer);
+
+      SecretStore.Entry notice = secrets.find(realm, "unarchived_ticket_generation", "ann");
+      secrets.change(
+          writing -> {
+            writing.remove(realm, notice.kind(), notice.id());
+            return true;
+          });
+      secrets.change(
+          writing -> {
+            writing.put(notice);
+            return true;
+          });
+
+      assertThat(isOlderClosed).isTrue();
+      assertThat(isNewerClosed).isFalse();
+    }
+  }
+
+  @Test
   void aLimitedTicketDisplacesNoWiderOne() {
     Ticket first = tickets.issue(forDevice("bob", "first")).ticket();
     Ticket second = tickets.issue(forDevice("bob", "second")).ticket();
@@ -584,17 +611,17 @@ class TicketsTest {
             opener != null && !opener.roles().isEmpty()));
   }
 
+  private static Principal session(String user, String method, String credential) {
+    return new Principal(
+        user, "", method, "", Map.of(), new Principal.Rights(user, Set.of("all")), credential);
+  }
+
+  private static Principal session(Tickets.Issued issued) {
+    return session(issued.ticket().authid(), "ticket", issued.ticket().id());
+  }
+
   private AtomicBoolean watchSession(Tickets.Issued issued) {
-    String user = issued.ticket().authid();
-    Principal session =
-        new Principal(
-            user,
-            "",
-            "ticket",
-            "",
-            Map.of(),
-            new Principal.Rights(user, Set.of("all")),
-            issued.ticket().id());
+    Principal session = session(issued);
     AtomicBoolean isClosed = new AtomicBoolean();
     tickets.onSessionsRevoked(
         (realm, which) -> isClosed.compareAndSet(false, realm.equals(SHOP) && which.test(session)));
