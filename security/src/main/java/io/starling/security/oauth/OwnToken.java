@@ -25,6 +25,11 @@ public record OwnToken(String keyId, String id) {
         : new OwnToken(credential.substring(0, space), credential.substring(space + 1));
   }
 
+  /** Returns the id of the login that the token belongs to. */
+  public String login() {
+    return RevokedTokens.login(id);
+  }
+
   /** Returns what a session remembers of it. */
   String credential() {
     return keyId + " " + id;

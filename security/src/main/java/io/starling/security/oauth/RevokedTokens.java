@@ -14,6 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
@@ -40,6 +41,8 @@ public final class RevokedTokens {
   private final SecretStore secrets;
   private final Clock clock;
   private final List<Listener> listeners = new CopyOnWriteArrayList<>();
+  private final List<BiConsumer<SecretStore.Entry, SecretStore.Writing>> consequences =
+      new CopyOnWriteArrayList<>();
 
   /** Logins with tokens read; who ends tokens writes, so that no login is in the middle then. */
   private final ReadWriteLock lock = new ReentrantReadWriteLock();
@@ -71,7 +74,7 @@ public final class RevokedTokens {
             tell(realm, token -> ids.contains(token.id()) || ids.contains(login(token.id()))));
   }
 
-  private static String login(String id) {
+  static String login(String id) {
     int dot = id.indexOf('.');
     return dot > 0 ? id.substring(0, dot) : id;
   }
@@ -84,6 +87,11 @@ public final class RevokedTokens {
   /** Tells what ends from now on. */
   public void onEnded(Listener listener) {
     listeners.add(listener);
+  }
+
+  /** Extends each change on this node that revokes a token or a login, whose id the entry has. */
+  public void alongWith(BiConsumer<SecretStore.Entry, SecretStore.Writing> consequence) {
+    consequences.add(consequence);
   }
 
   private void tell(Uri realm, Predicate<OwnToken> which) {
@@ -131,7 +139,9 @@ public final class RevokedTokens {
   /** The same as a part of a change. */
   public void revoke(SecretStore.Writing writing, Uri realm, String id, Instant expires) {
     if (expires.isAfter(clock.instant())) {
-      writing.put(new SecretStore.Entry(realm, KIND, id, expires.toString(), expires));
+      SecretStore.Entry entry = new SecretStore.Entry(realm, KIND, id, expires.toString(), expires);
+      writing.put(entry);
+      consequences.forEach(consequence -> consequence.accept(entry, writing));
     }
   }
 }

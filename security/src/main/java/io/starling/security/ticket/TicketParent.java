@@ -7,6 +7,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The ticket or browser login from which a ticket is derived.
@@ -29,12 +31,14 @@ record TicketParent(String id, Instant expires) {
 
   /** Returns whether a ticket, or one of its ancestors, has one of the ids. */
   static boolean isInLineOf(String ticket, Set<String> ids) {
-    for (int end = ticket.length(); end > 0; end = ticket.lastIndexOf(SEPARATOR, end - 1)) {
-      if (ids.contains(ticket.substring(0, end))) {
-        return true;
-      }
-    }
-    return false;
+    return lineOf(ticket).anyMatch(ids::contains);
+  }
+
+  /** Returns the ids of a ticket and of its ancestors. */
+  static Stream<String> lineOf(String ticket) {
+    return IntStream.iterate(
+            ticket.length(), end -> end > 0, end -> ticket.lastIndexOf(SEPARATOR, end - 1))
+        .mapToObj(end -> ticket.substring(0, end));
   }
 
   /** Like {@link #isInLineOf}. A ticket from an older node names its login only as its opener. */

@@ -55,6 +55,7 @@ final class TicketRevocations {
 
   private final TicketTable table;
   private final ValidTickets valid;
+  private final RevokedCredentials records;
   private final SecurityDirectory directory;
   private final TicketSettings settings;
   private final SecretStore secrets;
@@ -65,12 +66,14 @@ final class TicketRevocations {
   TicketRevocations(
       TicketTable table,
       ValidTickets valid,
+      RevokedCredentials records,
       SecurityDirectory directory,
       TicketSettings settings,
       SecretStore secrets,
       Clock clock) {
     this.table = table;
     this.valid = valid;
+    this.records = records;
     this.directory = directory;
     this.settings = settings;
     this.secrets = secrets;
@@ -108,8 +111,11 @@ final class TicketRevocations {
         writing -> {
           List<Ticket> good = valid.of(realm, authid);
           good.forEach(ticket -> end(writing, ticket));
-          if (!realmsOfUser(realm, authid).isEmpty()) {
+          List<Uri> realms = realmsOfUser(realm, authid);
+          if (!realms.isEmpty()) {
             long next = Math.max(clock.millis(), generation(realm, authid) + 1);
+            realms.forEach(
+                each -> records.add(writing, each, RevokedCredentials.USER + authid, next));
             writing.putUnmetered(
                 new SecretStore.Entry(
                     realm,
@@ -200,6 +206,7 @@ final class TicketRevocations {
   }
 
   private void closeLines(Uri realm, Set<String> ids) {
+    records.addLater(realm, ids.stream().map(id -> RevokedCredentials.TICKET + id), 0);
     closeSessions(realm, (_, ticket) -> TicketParent.isInLineOf(ticket, ids));
   }
 
@@ -217,6 +224,7 @@ final class TicketRevocations {
     if (notice != null) {
       long generation = Long.parseLong(notice.value());
       for (Uri realm : realmsOfUser(notice.realm(), notice.id())) {
+        records.addLater(realm, Stream.of(RevokedCredentials.USER + notice.id()), generation);
         closeSessions(
             realm,
             (user, ticket) ->
@@ -249,14 +257,22 @@ final class TicketRevocations {
 
   /** Its tickets, however many they are, are not removed one by one: they expire some day. */
   private void keyRevoked(Uri issuer, String keyId) {
+    records.addLater(issuer, Stream.of(RevokedCredentials.KEY + keyId), 0);
     tellRevoked(
         table.removeIf(ticket -> ticket.issuer().equals(issuer) && ticket.keyId().equals(keyId)));
   }
 
   /** Removes a ticket with those that were issued in its sessions. */
   private void end(SecretStore.Writing writing, Ticket ticket) {
-    TicketForm.remove(writing, ticket);
+    removeAndRecord(writing, ticket);
     issuedBy(ticket).forEach(issued -> end(writing, issued));
+  }
+
+  private void removeAndRecord(SecretStore.Writing writing, Ticket ticket) {
+    TicketForm.remove(writing, ticket);
+    for (Uri realm : realmsOfUser(ticket.issuer(), ticket.authid())) {
+      records.add(writing, realm, RevokedCredentials.TICKET + ticket.id(), 0);
+    }
   }
 
   /** Returns the tickets that were issued in the sessions of one. */
@@ -322,24 +338,28 @@ final class TicketRevocations {
    */
   private void follow(Change change, SecretStore.Writing writing) {
     if (change instanceof Change.UserChanged user && !isAsTrustworthy(user)) {
-      remove(writing, user.realm(), user.username(), ticket -> true);
       User before = user.before();
       User after = user.after();
-      if (after == null || !after.enabled()) {
+      boolean isOut = after == null || !after.enabled();
+      // A disabled user's work only pauses, so their tickets leave no records.
+      Consumer<Ticket> remove =
+          isOut
+              ? ticket -> TicketForm.remove(writing, ticket)
+              : ticket -> removeAndRecord(writing, ticket);
+      table.of(user.realm(), user.username()).forEach(remove);
+      if (isOut) {
         table.ofClient(user.username()).stream()
             .filter(ticket -> isClient(user.realm(), user.username(), ticket))
             .forEach(ticket -> end(writing, ticket));
       }
       if (before != null) {
         for (Realm other : directory.relyingOn(user.realm(), user.username())) {
-          remove(writing, other.uri(), user.username(), ticket -> true);
+          table.of(other.uri(), user.username()).forEach(remove);
         }
         if (before.ssoRealmUri() != null) {
-          remove(
-              writing,
-              before.ssoRealmUri(),
-              user.username(),
-              ticket -> ticket.realm().equals(user.realm()));
+          table.of(before.ssoRealmUri(), user.username()).stream()
+              .filter(ticket -> ticket.realm().equals(user.realm()))
+              .forEach(remove);
         }
       }
     }
@@ -354,13 +374,6 @@ final class TicketRevocations {
     User namesake = in == null ? null : in.user(username);
     return Objects.equals(realm, ValidTickets.ssoUri(in))
         && (namesake == null || Objects.equals(realm, namesake.ssoRealmUri()));
-  }
-
-  private void remove(
-      SecretStore.Writing writing, Uri issuer, String authid, Predicate<Ticket> which) {
-    table.of(issuer, authid).stream()
-        .filter(which)
-        .forEach(ticket -> TicketForm.remove(writing, ticket));
   }
 
   private static boolean isAsTrustworthy(Change.UserChanged change) {

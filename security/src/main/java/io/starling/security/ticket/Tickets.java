@@ -55,6 +55,7 @@ public final class Tickets {
   private final TicketTable table = new TicketTable();
   private final ValidTickets valid;
   private final TicketIssuer issuer;
+  private final RevokedCredentials revoked;
   private final TicketRevocations revocations;
 
   /**
@@ -83,7 +84,9 @@ public final class Tickets {
     this.secrets = secrets;
     this.clock = clock;
     this.valid = new ValidTickets(table, directory, keys, clock);
-    this.revocations = new TicketRevocations(table, valid, directory, settings, secrets, clock);
+    this.revoked = new RevokedCredentials(directory, valid, secrets, clock);
+    this.revocations =
+        new TicketRevocations(table, valid, revoked, directory, settings, secrets, clock);
     this.issuer = new TicketIssuer(table, valid, directory, keys, settings, clock);
     revocations.start(keys);
   }
@@ -123,6 +126,11 @@ public final class Tickets {
   /** Reports the sessions of a realm that a revocation ends. The listener must not block. */
   public void onSessionsRevoked(BiConsumer<Uri, Predicate<Principal>> listener) {
     revocations.onSessionsRevoked(listener);
+  }
+
+  /** Returns the records of revoked tickets, and of the tokens that this object follows. */
+  public RevokedCredentials revoked() {
+    return revoked;
   }
 
   /** Returns the realms where a ticket can be used. */
@@ -211,6 +219,7 @@ public final class Tickets {
    * Lets access tokens that are revoked take the tickets along that were issued in their sessions.
    */
   public void follow(RevokedTokens tokens) {
+    revoked.follow(tokens);
     if (settings.allows(AuthMethod.OAUTH2)) {
       revocations.follow(tokens);
     }

@@ -2,6 +2,7 @@ package io.starling.security.ticket;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.starling.router.port.Principal;
 import io.starling.router.port.RealmSettings;
@@ -11,6 +12,7 @@ import io.starling.security.model.PasswordRecord;
 import io.starling.security.model.RealmContent;
 import io.starling.security.model.RealmDefinition;
 import io.starling.security.model.User;
+import io.starling.security.oauth.RevokedTokens;
 import io.starling.security.password.PasswordSettings;
 import io.starling.security.password.Passwords;
 import io.starling.security.token.BreakableSecrets;
@@ -31,6 +33,8 @@ import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -593,6 +597,78 @@ class TicketsTest {
     issueWith("ticket", limited.id(), Set.of("readers"));
 
     assertThat(tickets.of(SHOP, "bob")).hasSize(3).contains(first, second);
+  }
+
+  @Test
+  void recordsTellRevokedCredentialsFromOthersAfterARestartAndManyRevocations() {
+    RevokedTokens tokens = new RevokedTokens(secrets, clock);
+    tickets.follow(tokens);
+    tickets.revoked().recordIn(SHOP::equals);
+    Principal replaced = session(issue("bob", TicketScope.LOCAL));
+    Tickets.Issued parent = issue("bob", TicketScope.LOCAL);
+    Principal replacedChild = session(issueWith("ticket", parent.ticket().id(), Set.of()));
+    issueWith("ticket", parent.ticket().id(), Set.of());
+    tickets.revoke(parent.ticket());
+    Principal beforeAll = session(issue("ann", TicketScope.SSO));
+    issue("ann", TicketScope.SSO);
+    tickets.revokeAll(BANK, "ann");
+    Principal afterAll = session(issue("ann", TicketScope.SSO));
+    for (int login = 0; login < 1_500; login++) {
+      tokens.revoke(SHOP, "login" + login, clock.instant().plusSeconds(60));
+    }
+    clock.advance(Duration.ofDays(8));
+
+    RevokedCredentials records = open(keys).revoked();
+
+    assertThat(
+            List.of(
+                session(parent),
+                replacedChild,
+                beforeAll,
+                session("bob", "oauth2", "key login0.a")))
+        .allMatch(who -> records.contains(SHOP, who));
+    assertThat(List.of(replaced, afterAll, session("bob", "oauth2", "key other.a")))
+        .noneMatch(who -> records.contains(SHOP, who));
+    assertThat(records.contains(BANK, beforeAll)).as("in a realm that wants no records").isFalse();
+  }
+
+  @Test
+  void anOlderNodesRevocationAndARevokedKeyAreRecorded() {
+    tickets.revoked().recordIn(SHOP::equals);
+    Tickets.Issued removed = issue("bob", TicketScope.LOCAL);
+    Tickets.Issued signed = issue("ann", TicketScope.LOCAL);
+    String key = signed.ticket().keyId();
+
+    secrets.change(
+        writing -> {
+          TicketForm.remove(writing, removed.ticket());
+          return true;
+        });
+    keys.revoke(SHOP, key);
+
+    for (Principal who :
+        List.of(session(removed), session(signed), session("bob", "oauth2", key + " a"))) {
+      await().until(() -> tickets.revoked().contains(SHOP, who));
+    }
+  }
+
+  @Test
+  void aDeletionSparesNeededAndLaterRecords() {
+    RevokedCredentials records = tickets.revoked();
+    records.recordIn(SHOP::equals);
+    List<Tickets.Issued> issued =
+        Stream.of("unused", "needed", "later")
+            .map(device -> tickets.issue(forDevice("bob", device)))
+            .toList();
+    tickets.revoke(issued.get(0).ticket());
+    tickets.revoke(issued.get(1).ticket());
+    Consumer<Stream<Principal>> deletion = records.planDeletion(SHOP);
+    tickets.revoke(issued.get(2).ticket());
+
+    deletion.accept(Stream.of(session(issued.get(1))));
+
+    await().until(() -> !records.contains(SHOP, session(issued.get(0))));
+    assertThat(issued.subList(1, 3)).allMatch(each -> records.contains(SHOP, session(each)));
   }
 
   private Tickets.Issued issueWith(String method, @Nullable String credential, Set<String> roles) {

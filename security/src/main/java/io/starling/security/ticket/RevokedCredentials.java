@@ -1,0 +1,190 @@
+package io.starling.security.ticket;
+
+import io.starling.router.port.Principal;
+import io.starling.security.directory.SecurityDirectory;
+import io.starling.security.oauth.OwnToken;
+import io.starling.security.oauth.RevokedTokens;
+import io.starling.security.token.SecretStore;
+import io.starling.store.Insistence;
+import io.starling.wamp.text.FailureText;
+import io.starling.wamp.uri.Uri;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Stored records of revoked tickets and tokens, for work that outlives its session. Without them, a
+ * revoked ticket looks like a replaced one, and a revoked token soon looks like an expired one.
+ *
+ * <p>No quota refuses a record. Records count like tickets, so the quota refuses new tickets
+ * instead.
+ *
+ * <p>Threads: safe for all. No public method waits.
+ */
+public final class RevokedCredentials {
+
+  private static final Logger LOG = LoggerFactory.getLogger(RevokedCredentials.class);
+
+  private static final String KIND = SecretStore.UNARCHIVED + "revocation";
+  private static final Duration KEPT_MAX = Duration.ofDays(30);
+  private static final int RECORDS_PER_CHANGE = 1_000;
+
+  // The starts of the records' names.
+  static final String TICKET = "ticket ";
+  static final String USER = "user ";
+  static final String KEY = "key ";
+  private static final String TOKEN = "token ";
+
+  private final SecurityDirectory directory;
+  private final ValidTickets valid;
+  private final SecretStore secrets;
+  private final Clock clock;
+
+  /** A user's record has the first generation of tickets that it spares. Other records have 0. */
+  private final Map<Uri, Map<String, Long>> records = new ConcurrentHashMap<>();
+
+  private volatile Predicate<Uri> isWanted = _ -> false;
+
+  RevokedCredentials(
+      SecurityDirectory directory, ValidTickets valid, SecretStore secrets, Clock clock) {
+    this.directory = directory;
+    this.valid = valid;
+    this.secrets = secrets;
+    this.clock = clock;
+    secrets.follow(KIND, changes -> changes.forEach(this::take));
+  }
+
+  private void take(SecretStore.Kept change) {
+    SecretStore.Entry entry = change.latest();
+    Map<String, Long> ofRealm =
+        records.computeIfAbsent(entry.realm(), _ -> new ConcurrentHashMap<>());
+    if (change.after() != null) {
+      ofRealm.put(entry.id(), Long.parseLong(entry.value()));
+    } else {
+      ofRealm.remove(entry.id());
+      records.remove(entry.realm(), Map.of());
+    }
+  }
+
+  private Map<String, Long> of(Uri realm) {
+    return records.getOrDefault(realm, Map.of());
+  }
+
+  /** Records the revocations of some realms from now on. The predicate must not wait. */
+  public void recordIn(Predicate<Uri> realms) {
+    isWanted = realms;
+  }
+
+  /** Returns whether a record says that a session's ticket or token was revoked. */
+  public boolean contains(Uri realm, Principal who) {
+    return recordsAbout(realm, who).findAny().isPresent();
+  }
+
+  private Stream<String> recordsAbout(Uri realm, Principal who) {
+    Map<String, Long> present = of(realm);
+    Stream<String> names = Stream.empty();
+    OwnToken token = OwnToken.of(who);
+    String ticket = Ticket.idOf(who);
+    if (token != null) {
+      names = Stream.of(TOKEN + token.id(), TOKEN + token.login(), KEY + token.keyId());
+    } else if (ticket != null) {
+      String user = USER + who.authid();
+      names = TicketParent.lineOf(ticket).map(id -> TICKET + id);
+      if (TicketRevocations.isEndedBy(
+          present.getOrDefault(user, 0L), ticket, () -> valid.of(realm, who.authid()))) {
+        names = Stream.concat(names, Stream.of(user));
+      }
+    }
+    return names.filter(present::containsKey);
+  }
+
+  /**
+   * Notes a realm's present records.
+   *
+   * @return deletes these records soon, except those about the sessions that it is given
+   */
+  public Consumer<Stream<Principal>> planDeletion(Uri realm) {
+    Map<String, Long> noted = new HashMap<>(of(realm));
+    return needed -> {
+      if (!noted.isEmpty()) {
+        needed.flatMap(who -> recordsAbout(realm, who)).forEach(noted::remove);
+        changeLater(
+            List.copyOf(noted.entrySet()),
+            (writing, old) -> {
+              if (old.getValue().equals(of(realm).get(old.getKey()))) {
+                writing.remove(realm, KIND, old.getKey());
+              }
+            });
+      }
+    };
+  }
+
+  void follow(RevokedTokens tokens) {
+    tokens.alongWith(
+        (revocation, writing) -> add(writing, revocation.realm(), TOKEN + revocation.id(), 0));
+  }
+
+  /** Records a revocation in the change that makes it. */
+  void add(SecretStore.Writing writing, Uri realm, String name, long generation) {
+    if (lacks(realm, name, generation)) {
+      writing.putUnmetered(
+          new SecretStore.Entry(
+              realm, KIND, name, Long.toString(generation), clock.instant().plus(KEPT_MAX)));
+    }
+  }
+
+  /** Records revocations that were stored without a record, for example by an older node. */
+  void addLater(Uri realm, Stream<String> names, long generation) {
+    changeLater(
+        names.filter(name -> lacks(realm, name, generation)).toList(),
+        (writing, name) -> add(writing, realm, name, generation));
+  }
+
+  private boolean lacks(Uri realm, String name, long generation) {
+    if (directory.realm(realm) == null || !isWanted.test(realm)) {
+      return false;
+    }
+    SecretStore.Entry stored = secrets.find(realm, KIND, name); // The map follows a moment later.
+    return stored == null || Long.parseLong(stored.value()) < generation;
+  }
+
+  private <T> void changeLater(List<T> items, BiConsumer<SecretStore.Writing, T> change) {
+    if (!items.isEmpty()) {
+      Thread.startVirtualThread(
+          () -> {
+            try {
+              items.stream()
+                  .gather(Gatherers.windowFixed(RECORDS_PER_CHANGE))
+                  .forEach(
+                      some -> Insistence.run(() -> change(some, change), RevokedCredentials::warn));
+            } catch (RuntimeException notStored) {
+              warn(notStored);
+            }
+          });
+    }
+  }
+
+  private <T> void change(List<T> items, BiConsumer<SecretStore.Writing, T> change) {
+    secrets.change(
+        writing -> {
+          items.forEach(item -> change.accept(writing, item));
+          return true;
+        });
+  }
+
+  private static void warn(RuntimeException reason) {
+    LOG.atWarn()
+        .addKeyValue("error", FailureText.of(reason))
+        .log("cannot update the records of revoked tickets and tokens");
+  }
+}
