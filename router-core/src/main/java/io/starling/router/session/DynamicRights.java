@@ -19,10 +19,8 @@ import io.starling.wamp.message.ProtocolViolation;
 import io.starling.wamp.message.Publish;
 import io.starling.wamp.message.Register;
 import io.starling.wamp.message.Subscribe;
-import io.starling.wamp.serializer.ValueBound;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,8 +30,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Threads: belongs to one loop.
  */
 final class DynamicRights implements DynamicPermissions {
-
-  private static final long ARGUMENTS_MEMORY_MAX = 2 << 20;
 
   /** The message that is being handled, if an authorizer has decided on it. */
   private record Current(Peer sender, AccessRequest request, Decision decision) {}
@@ -133,8 +129,7 @@ final class DynamicRights implements DynamicPermissions {
 
   private @Nullable String firstString(Payload payload) {
     try {
-      List<Object> args = loop.payloads().args(payload, new ValueBound(ARGUMENTS_MEMORY_MAX));
-      return !args.isEmpty() && args.getFirst() instanceof String first ? first : null;
+      return loop.payloads().firstString(payload);
     } catch (ProtocolViolation _) {
       return null; // The procedure refuses such arguments.
     }

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Makes values of payloads of any format; see {@link ValuePayload} for their types.
@@ -123,6 +124,43 @@ public final class PayloadReader {
       case EncodedPayload encoded ->
           encoded.argsLength() > 0 && hasOneElement(encoded) && !hasPairs(encoded);
     };
+  }
+
+  /** Returns the first positional argument if it is a string, without parsing the others. */
+  public @Nullable String firstString(Payload payload) {
+    if (payload instanceof EncodedPayload encoded && encoded.argsLength() > 0) {
+      TokenReader in = begin(encoded, encoded.argsIndex(), encoded.argsLength());
+      try {
+        return in.more() && in.next() == ValueKind.STRING && !in.isBinaryText()
+            ? in.string()
+            : null;
+      } finally {
+        in.end();
+      }
+    }
+    return payload instanceof ValuePayload values
+            && !values.args().isEmpty()
+            && values.args().getFirst() instanceof String first
+        ? first
+        : null;
+  }
+
+  /** Returns whether a payload has a keyword argument, without parsing any value. */
+  public boolean hasKeyword(Payload payload, String keyword) {
+    if (payload instanceof EncodedPayload encoded && encoded.kwargsLength() > 0) {
+      TokenReader in = begin(encoded, encoded.kwargsIndex(), encoded.kwargsLength());
+      try {
+        while (in.more()) {
+          if (ValueReader.key(in).equals(keyword)) {
+            return true;
+          }
+          in.skip();
+        }
+      } finally {
+        in.end();
+      }
+    }
+    return payload instanceof ValuePayload values && values.kwargs().containsKey(keyword);
   }
 
   private boolean hasOneElement(EncodedPayload payload) {
