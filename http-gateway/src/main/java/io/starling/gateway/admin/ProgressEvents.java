@@ -6,9 +6,11 @@ import io.starling.kit.endpoint.Answer;
 import io.starling.router.port.CallOutcome;
 import io.starling.transport.http.HttpExchange;
 import io.starling.transport.http.SentEvents;
+import io.starling.wamp.message.EncodedValue;
+import io.starling.wamp.message.SerializerFormat;
 import io.starling.wamp.serializer.ValueCodec;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,12 +41,17 @@ final class ProgressEvents {
     if (progress.args().isEmpty()) {
       present.keepAlive();
     } else {
-      // A relayed event keeps its arguments encoded until it is written.
-      Object value = progress.args().getFirst();
-      present.send(
-          null,
-          Json.write(value instanceof Map<?, ?> fields ? ValueCodec.decodeValues(fields) : value));
+      present.send(null, line(progress.args().getFirst()));
     }
+  }
+
+  /** Embedded payloads are copied without parsing, so they can have line breaks between tokens. */
+  private static String line(@Nullable Object value) {
+    if (!EncodedValue.occursIn(value)) {
+      return Json.write(value);
+    }
+    byte[] json = new ValueCodec(SerializerFormat.JSON).write(value);
+    return new String(json, StandardCharsets.UTF_8).replace('\n', ' ').replace('\r', ' ');
   }
 
   /** Runs something when the client goes. */

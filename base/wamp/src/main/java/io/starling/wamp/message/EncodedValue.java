@@ -1,6 +1,9 @@
 package io.starling.wamp.message;
 
 import io.starling.wamp.message.EncodedPayload.Transcodings.Part;
+import java.util.Collection;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Arguments that were received, as one value among those of a {@link ValuePayload}: a router
@@ -19,6 +22,18 @@ public record EncodedValue(EncodedPayload payload, Part part) {
       case ValuePayload values when part == Part.ARGS -> values.args();
       case ValuePayload values -> values.kwargs();
     };
+  }
+
+  /** Returns whether a value is or contains one, so that only a WAMP serializer can write it. */
+  public static boolean occursIn(@Nullable Object value) {
+    if (value instanceof Collection<?> elements) {
+      for (Object element : elements) {
+        if (occursIn(element)) {
+          return true;
+        }
+      }
+    }
+    return value instanceof Map<?, ?> map ? occursIn(map.values()) : value instanceof EncodedValue;
   }
 
   /** Returns where they begin in the payload's buffer. */

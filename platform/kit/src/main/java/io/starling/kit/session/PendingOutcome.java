@@ -6,11 +6,14 @@ import io.starling.client.session.SessionEnd;
 import io.starling.kit.endpoint.ApiError;
 import io.starling.router.port.CallOutcome;
 import io.starling.router.port.ValueMemory;
+import io.starling.transport.LocalClient;
+import io.starling.wamp.message.EncodedValue;
 import io.starling.wamp.message.Error;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.ProtocolViolation;
 import io.starling.wamp.message.Published;
 import io.starling.wamp.message.Result;
+import io.starling.wamp.message.ValuePayload;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.serializer.PayloadReader;
 import io.starling.wamp.serializer.Serializers;
@@ -72,11 +75,24 @@ record PendingOutcome(
       BiFunction<List<@Nullable Object>, Map<String, @Nullable Object>, CallOutcome> made,
       UnaryOperator<ApiError> unread) {
     ended.run();
-    if (payload.size() <= LARGE) {
-      attempt(() -> read(payload, made), unread);
-    } else {
-      attempt(() -> readElsewhere(payload, made, unread), unread);
-    }
+    attempt(
+        () -> {
+          Payload readable = readable(payload);
+          if (readable.size() <= LARGE) {
+            read(readable, made);
+          } else {
+            readElsewhere(readable, made, unread);
+          }
+        },
+        unread);
+  }
+
+  /** The router's own results can embed stored payloads. Those are parsed and charged like any. */
+  private static Payload readable(Payload payload) {
+    return payload instanceof ValuePayload values
+            && (EncodedValue.occursIn(values.args()) || EncodedValue.occursIn(values.kwargs()))
+        ? LocalClient.encoded(payload)
+        : payload;
   }
 
   /** What a callee has sent that cannot be read fails its call alone. */
