@@ -34,7 +34,55 @@ final class AccessReviews extends Timer {
   private static final Backoff RETRIES =
       Backoff.doubling(Duration.ofMillis(250), Duration.ofSeconds(5));
 
-  private record Review(Session session, AccessRequest request) {}
+  /** A permission that is in use. */
+  interface Review {
+
+    /** Returns the decision, or null if the authorizer has to be asked. */
+    @Nullable Decision known();
+
+    /** Asks the authorizer. A later turn passes the decision, or null if it is outdated. */
+    void ask(Consumer<@Nullable Decision> then);
+
+    /** Returns whether a failed check leaves the holder without access. */
+    default boolean failsClosed() {
+      return false;
+    }
+
+    void apply(Decision decision);
+  }
+
+  private record SessionReview(Session session, AccessRequest request) implements Review {
+
+    @Override
+    public @Nullable Decision known() {
+      return session.isOpen()
+          ? session.realm().authorizer().known(session, request)
+          : Decision.REFUSED;
+    }
+
+    @Override
+    public void ask(Consumer<@Nullable Decision> then) {
+      session
+          .realm()
+          .authorizer()
+          .ask(
+              session,
+              request,
+              (question, outcome) -> () -> then.accept(question.answered(outcome)));
+    }
+
+    @Override
+    public boolean failsClosed() {
+      return session.lacksConsent(request);
+    }
+
+    @Override
+    public void apply(Decision decision) {
+      if (session.isOpen()) {
+        session.reviewed(request, decision);
+      }
+    }
+  }
 
   private final LocalRealm realm;
   private final Loop loop;
@@ -99,11 +147,7 @@ final class AccessReviews extends Timer {
                   case ALLOW -> false;
                   case DENY -> true;
                   case ASK -> {
-                    Review review = new Review(session, held);
-                    if (failed.remove(review)) {
-                      due.add(review);
-                    }
-                    add(session, held, checks);
+                    addWithoutBackoff(new SessionReview(session, held), checks);
                     yield false;
                   }
                 };
@@ -118,9 +162,19 @@ final class AccessReviews extends Timer {
     return session.revoke(isRevoked);
   }
 
+  void add(Session session, AccessRequest held) {
+    add(new SessionReview(session, held), null);
+  }
+
+  private void addWithoutBackoff(Review review, @Nullable Confirmations checks) {
+    if (failed.remove(review)) {
+      due.add(review);
+    }
+    add(review, checks);
+  }
+
   /** Queues a review. One that a reauthorization waits for goes first. */
-  void add(Session session, AccessRequest held, @Nullable Confirmations checks) {
-    Review review = new Review(session, held);
+  private void add(Review review, @Nullable Confirmations checks) {
     if (!open.containsKey(review)) {
       due.add(review);
     }
@@ -147,16 +201,12 @@ final class AccessReviews extends Timer {
     isPosted = false;
     for (int room = AT_ONCE - running; room > 0 && !due.isEmpty(); room--) {
       Review next = due.removeFirst();
-      Decision known =
-          next.session.isOpen() ? authorizer.known(next.session, next.request) : Decision.REFUSED;
+      Decision known = next.known();
       if (known != null) {
         conclude(next, known);
       } else {
         running++;
-        authorizer.ask(
-            next.session,
-            next.request,
-            (question, outcome) -> () -> answered(next, question.answered(outcome)));
+        next.ask(decision -> answered(next, decision));
       }
     }
     proceedLater();
@@ -174,8 +224,8 @@ final class AccessReviews extends Timer {
 
   private void conclude(Review review, Decision decision) {
     List<Confirmations> waiting = Objects.requireNonNull(open.remove(review));
-    boolean hasFailed = review.session.isOpen() && decision.isFailure();
-    boolean isHarmless = hasFailed && review.session.lacksConsent(review.request);
+    boolean hasFailed = decision.isFailure();
+    boolean isHarmless = hasFailed && review.failsClosed();
     boolean givesUp =
         isHarmless
             && decision.isInvalidAnswer()
@@ -188,9 +238,7 @@ final class AccessReviews extends Timer {
       }
     } else {
       invalidAnswers.remove(review);
-      if (review.session.isOpen()) {
-        review.session.reviewed(review.request, decision);
-      }
+      review.apply(decision);
     }
     if (open.isEmpty()) {
       retries.reset();

@@ -187,7 +187,7 @@ final class DynamicRights implements DynamicPermissions {
 
   @Override
   public void review(Peer peer, AccessRequest held) {
-    reviews.add((Session) peer, held, null);
+    reviews.add((Session) peer, held);
   }
 
   @Override

@@ -290,6 +290,10 @@ public final class LocalRealm {
     return call::cancel;
   }
 
+  AuthorizerCalls authorizer() {
+    return authorizer;
+  }
+
   void insideCallEnded() {
     insideCalls--;
   }
