@@ -23,7 +23,11 @@ public final class CallPolicies {
   /** A deleted policy that calls are still waiting under. */
   public record Deleted(Uri realm, String name, PolicyCounts counts) {}
 
-  private record OfRealm(PatternTable<Active> byUri, Map<String, Active> byName, long version) {}
+  private record OfRealm(
+      PatternTable<Active> byUri,
+      PatternTable<TaskPolicy> pausedTasks,
+      Map<String, Active> byName,
+      long version) {}
 
   private volatile PersistentMap<Uri, OfRealm> realms = PersistentMap.empty();
   private final List<Deleted> deleted = new ArrayList<>();
@@ -45,11 +49,14 @@ public final class CallPolicies {
    */
   public synchronized void set(Uri realm, List<CallPolicy> policies, Set<String> paused) {
     PatternTable<Active> byUri = PatternTable.empty();
+    PatternTable<TaskPolicy> pausedTasks = PatternTable.empty();
     Map<String, Active> byName = new HashMap<>();
     for (CallPolicy policy : policies.reversed()) {
       Active active = activate(realm, policy);
       if (!paused.contains(policy.name())) {
         byUri = byUri.put(policy.match(), policy.uri(), active);
+      } else if (policy.tasks() != null) {
+        pausedTasks = pausedTasks.put(policy.match(), policy.uri(), policy.tasks());
       }
       byName.put(policy.name(), active);
     }
@@ -57,7 +64,7 @@ public final class CallPolicies {
     realms =
         byName.isEmpty()
             ? realms.remove(realm)
-            : realms.put(realm, new OfRealm(byUri, byName, ++changes));
+            : realms.put(realm, new OfRealm(byUri, pausedTasks, byName, ++changes));
   }
 
   /** An unchanged policy keeps its identity, so that its waiting calls are left alone. */
@@ -117,5 +124,32 @@ public final class CallPolicies {
   public @Nullable Active find(Uri realm, String name) {
     OfRealm policies = realms.get(realm);
     return policies == null ? null : policies.byName.get(name);
+  }
+
+  /** Returns how a procedure's tasks run, or null if it is not durable. */
+  public @Nullable TaskPolicy tasks(Uri realm, Uri procedure) {
+    Active active = match(realm, procedure);
+    return active == null || procedure.isInNamespace("wamp") || procedure.isInNamespace("starling")
+        ? null
+        : active.policy.tasks();
+  }
+
+  /** Returns the settings of the paused durable policy that matches a procedure best, or null. */
+  public @Nullable TaskPolicy pausedTasks(Uri realm, Uri procedure) {
+    PersistentMap<Uri, OfRealm> all = realms;
+    OfRealm policies = all.isEmpty() ? null : all.get(realm);
+    return policies == null ? null : policies.pausedTasks.matchBest(procedure);
+  }
+
+  /** Returns whether a procedure can be started as a task. */
+  public boolean isDurable(Uri realm, Uri procedure) {
+    return tasks(realm, procedure) != null;
+  }
+
+  /** Returns whether any policy of a realm is durable, even a paused one. */
+  public boolean hasDurable(Uri realm) {
+    OfRealm policies = realms.get(realm);
+    return policies != null
+        && policies.byName.values().stream().anyMatch(it -> it.policy.tasks() != null);
   }
 }

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param idempotent whether a call may run twice; null leaves that to the description and the call
  * @param slowStart the time in which a new callee reaches its full share of calls; zero for none
+ * @param tasks null unless the procedures are durable
  */
 public record CallPolicy(
     String name,
@@ -21,7 +22,22 @@ public record CallPolicy(
     Retries retries,
     @Nullable Split split,
     Duration slowStart,
-    @Nullable Ejection ejection) {
+    @Nullable Ejection ejection,
+    @Nullable TaskPolicy tasks) {
+
+  /** Creates a policy for procedures that are not durable. */
+  public CallPolicy(
+      String name,
+      MatchPolicy match,
+      Uri uri,
+      @Nullable Waiting waiting,
+      @Nullable Boolean idempotent,
+      Retries retries,
+      @Nullable Split split,
+      Duration slowStart,
+      @Nullable Ejection ejection) {
+    this(name, match, uri, waiting, idempotent, retries, split, slowStart, ejection, null);
+  }
 
   /**
    * A CALL option. If it is true, CANCEL ends the call only while it waits. A callee that has the

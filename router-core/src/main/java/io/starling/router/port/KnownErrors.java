@@ -58,6 +58,7 @@ public final class KnownErrors {
                   """
                   active_users
                   already_exists
+                  attempts_exhausted
                   audit_failed
                   backup_failed
                   clocks_differ
@@ -66,11 +67,13 @@ public final class KnownErrors {
                   bad_password
                   command_failed
                   conflict
+                  deadline_exceeded
                   deferred
                   events_forgotten
                   internal_error
                   invalid_ticket
                   kafka_failed
+                  key_conflict
                   limit_exceeded
                   no_kafka
                   no_such_api
@@ -90,11 +93,13 @@ public final class KnownErrors {
                   no_such_schema
                   no_such_session
                   no_such_source
+                  no_such_task
                   no_such_tool
                   no_such_contract
                   no_such_policy
                   no_such_validation
                   no_such_user
+                  not_durable
                   not_found
                   not_resumable
                   not_sent
@@ -105,6 +110,7 @@ public final class KnownErrors {
                   retry
                   stale_revision
                   storage_failed
+                  unavailable
                   wrong_payload
                   """))
           .toList();

@@ -50,7 +50,16 @@ public enum MemoryHolder {
   AUTHORIZATIONS(25),
 
   /** The Bloom filters and the newest keys of durable histories' topic indexes. */
-  HISTORY_INDEXES(25);
+  HISTORY_INDEXES(25),
+
+  /** The index of a realm's stored tasks. */
+  TASKS(100),
+
+  /** The arguments of running tasks, and their latest output. */
+  TASK_ATTEMPTS(50),
+
+  /** The output and results of tasks, until they are replicated. */
+  TASK_OUTPUT(50);
 
   private final int percent;
 
@@ -72,6 +81,7 @@ public enum MemoryHolder {
         || this == DEDUPLICATION_IDS
         || this == AUTHORIZATIONS
         || this == HISTORY_INDEXES
+        || this == TASKS
         || this == PRESENCE;
   }
 

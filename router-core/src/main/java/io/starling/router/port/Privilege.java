@@ -9,9 +9,20 @@ public enum Privilege {
   /** Subscribers always learn who the publisher is. */
   DISCLOSE_PUBLISHER,
   /** A registration with {@code force_reregister} replaces a conflicting one. */
-  FORCE_REREGISTER;
+  FORCE_REREGISTER,
 
-  private final String permission = "starling." + name().toLowerCase(Locale.ROOT);
+  /** The session can read all users' tasks of a procedure. */
+  READ_TASKS("starling.task.read");
+
+  private final String permission;
+
+  Privilege() {
+    this.permission = "starling." + name().toLowerCase(Locale.ROOT);
+  }
+
+  Privilege(String permission) {
+    this.permission = permission;
+  }
 
   /** Returns its name in grants. */
   public String permission() {

@@ -75,6 +75,11 @@ public interface RemoteNode {
     return true;
   }
 
+  /** Returns whether the node stores and runs tasks. */
+  default boolean runsTasks() {
+    return knowsRevisions();
+  }
+
   /** Returns how many milliseconds the node's clock is ahead of this one; 0 while unknown. */
   default long clockOffsetMillis() {
     return 0;

@@ -48,6 +48,7 @@ public final class Permission {
           Privilege.DISCLOSE_CALLER.permission(),
           Privilege.DISCLOSE_PUBLISHER.permission(),
           Privilege.FORCE_REREGISTER.permission(),
+          Privilege.READ_TASKS.permission(),
           "wamp.cancel",
           "wamp.unregister",
           "wamp.unsubscribe",

@@ -38,6 +38,7 @@ public final class ErrorStatus {
     put(403, 403, "wamp.error.not_authorized", "wamp.error.authorization_failed");
     put(403, OTHER, "starling.error.bad_password");
     put(404, 400, "wamp.error.no_such_role");
+    put(404, 404, "starling.error.no_such_task");
     put(404, 501, "wamp.error.no_such_procedure");
     put(404, 502, "wamp.error.no_such_realm", "wamp.error.no_such_registration");
     put(404, 502, "wamp.error.no_such_subscription");
@@ -47,6 +48,8 @@ public final class ErrorStatus {
     put(429, 429, "starling.error.limit_exceeded", "starling.error.rate_limited");
     put(OTHER, 400, "bondy.error.badarg", "wamp.error.option_disallowed.disclose_me");
     put(OTHER, 404, "bondy.error.not_found");
+    put(OTHER, 422, "starling.error.key_conflict");
+    put(OTHER, 501, "starling.error.not_durable");
     put(OTHER, 502, "bondy.error.bad_gateway", "wamp.error.network_failure");
     put(OTHER, 502, "wamp.error.no_eligible_callee");
     put(503, OTHER, "starling.error.audit_failed", "starling.error.storage_failed");
