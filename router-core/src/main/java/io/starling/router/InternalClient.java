@@ -13,9 +13,11 @@ import io.starling.router.port.ClusterNames;
 import io.starling.router.port.IngressEvent;
 import io.starling.router.port.IngressWait;
 import io.starling.router.port.Limits;
+import io.starling.router.port.TaskCall;
 import io.starling.router.port.Validator;
 import io.starling.router.session.LocalRealm;
 import io.starling.router.session.Realm;
+import io.starling.router.session.TaskCaller;
 import io.starling.router.session.TopicReading;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.WampUris;
@@ -152,6 +154,17 @@ public final class InternalClient {
   public void call(Uri realm, CallRequest request, Consumer<CallOutcome> then) {
     RouterLoop loop = loop(nextCaller.getAndIncrement());
     loop.post(new InternalCall(loop, realm, request, then));
+  }
+
+  /**
+   * Starts the attempt of a task, and returns the action that interrupts it. The calls of one
+   * procedure keep their order.
+   */
+  public Runnable call(TaskCall call) {
+    RouterLoop loop = loop(call.procedure().hashCode());
+    TaskCaller caller = new TaskCaller(call, loop::realm);
+    loop.post(caller);
+    return () -> loop.post(caller::cancel);
   }
 
   /**

@@ -24,6 +24,7 @@ import io.starling.router.port.Ports;
 import io.starling.router.port.Principal;
 import io.starling.router.port.Quota;
 import io.starling.router.port.RealmDirectory;
+import io.starling.router.port.RealmRights;
 import io.starling.router.port.RealmSettings;
 import io.starling.router.port.RemoteNode;
 import io.starling.router.port.RemoteRoutes;
@@ -431,6 +432,11 @@ public final class Router {
   /** Returns the client with which the node's own code publishes, calls and reads. */
   public InternalClient client() {
     return client;
+  }
+
+  /** Returns the permissions by which the router decides in a realm. From any thread. */
+  public RealmRights rights(Uri realm) {
+    return authorizer.in(realm);
   }
 
   // ---------------------------------------------------------------------------- other nodes

@@ -46,6 +46,7 @@ final class CallRerouting {
     return !call.options.progress()
         && !call.progressed
         && !call.killed
+        && !call.caller.peer.runsTask()
         && (callee.has(Feature.CALL_REROUTE)
             || call.isIdempotent()
             || callee.options.isLastResort());

@@ -31,6 +31,7 @@ import io.starling.wamp.message.InvocationPolicy;
 import io.starling.wamp.message.Message;
 import io.starling.wamp.message.MessageType;
 import io.starling.wamp.message.Payload;
+import io.starling.wamp.message.ProtocolViolation;
 import io.starling.wamp.message.Role;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.MatchPolicy;
@@ -201,7 +202,8 @@ final class Calls {
    */
   void callFromInside(Participant caller, Call request) {
     Uri procedure = request.procedure();
-    if (meta.isOfTheCore(procedure) || meta.isInternalService(procedure)) {
+    if (!caller.peer.runsTask()
+        && (meta.isOfTheCore(procedure) || meta.isInternalService(procedure))) {
       answerItself(open(caller, request), request);
     } else if (!rules.isOpenToClients(procedure, MatchPolicy.EXACT)) {
       refuse(
@@ -223,7 +225,14 @@ final class Calls {
       return;
     }
     Active policy = reserved ? null : lookup.find(procedure, registration);
-    if (policy != null) {
+    if (forgesTask(caller.peer, lookup.detailsArg(procedure, policy), request.payload())) {
+      caller.peer.leave(Resource.CALLS, CallSize.of(procedure, request.options()));
+      refuse(
+          caller,
+          request,
+          WampUris.INVALID_ARGUMENT,
+          "only the router can set the keyword argument that the call policy names in details_arg");
+    } else if (policy != null) {
       policies().begin(open(caller, request), policy, request.payload());
     } else if (registration == null) {
       caller.peer.leave(Resource.CALLS, CallSize.of(procedure, request.options()));
@@ -234,6 +243,16 @@ final class Calls {
       refuse(caller, request, WampUris.INVALID_ARGUMENT, ROUTING_KEY_MISSING);
     } else {
       offers.offer(open(caller, request), registration, request.payload());
+    }
+  }
+
+  private boolean forgesTask(Peer caller, @Nullable String keyword, Payload arguments) {
+    try {
+      return keyword != null
+          && !caller.runsTask()
+          && loop.payloads().hasKeyword(arguments, keyword);
+    } catch (ProtocolViolation _) {
+      return true; // The callee's parser may be more lenient.
     }
   }
 
@@ -265,7 +284,7 @@ final class Calls {
             null,
             rules.trustLevel(caller.peer),
             options.passthru(),
-            rules.relayed(options.attributes()));
+            caller.peer.runsTask() ? options.attributes() : rules.relayed(options.attributes()));
     Span span = trace.call(request.procedure(), told);
     PendingCall call =
         new PendingCall(

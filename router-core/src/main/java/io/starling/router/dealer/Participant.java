@@ -2,6 +2,7 @@ package io.starling.router.dealer;
 
 import io.starling.router.loop.LongMap;
 import io.starling.router.loop.Peer;
+import io.starling.router.port.TaskUris;
 import io.starling.wamp.message.CallOptions;
 import io.starling.wamp.message.Ids;
 import io.starling.wamp.uri.Uri;
@@ -128,6 +129,12 @@ public final class Participant {
   public @Nullable Uri invokedProcedure(long id) {
     OfferedCall call = invocation(id);
     return call == null ? null : call.procedure;
+  }
+
+  /** Returns whether an open invocation is the attempt of a task. */
+  public boolean isInvokedForTask(long id) {
+    OfferedCall call = invocation(id);
+    return call != null && call.told.attributes().containsKey(TaskUris.DETAILS);
   }
 
   /** Returns whether calls have moved to other callees since the session was detached. */

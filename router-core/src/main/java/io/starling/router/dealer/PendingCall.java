@@ -115,7 +115,8 @@ final class PendingCall extends OfferedCall {
   }
 
   boolean isRetriedByCaller() {
-    return Boolean.TRUE.equals(options.attributes().get(CallRequest.CALLER_RETRIES));
+    return caller.peer.runsTask()
+        || Boolean.TRUE.equals(options.attributes().get(CallRequest.CALLER_RETRIES));
   }
 
   boolean isCancelableOnlyWhileWaiting() {

@@ -83,7 +83,7 @@ final class PolicyCall extends Timer {
     this.call = call;
     this.matched = active;
     this.policy = active.policy();
-    this.waiting = policy.waiting();
+    this.waiting = call.caller.peer.runsTask() ? null : policy.waiting();
     this.counts = active.counts();
     this.number = number;
   }

@@ -8,6 +8,7 @@ import io.starling.router.policy.CallPolicy;
 import io.starling.router.policy.CallPolicy.Retries;
 import io.starling.router.policy.PolicyCounts;
 import io.starling.router.policy.Split;
+import io.starling.router.policy.TaskPolicy;
 import io.starling.router.port.Descriptions;
 import io.starling.router.realm.Rules;
 import io.starling.wamp.message.InvocationPolicy;
@@ -73,6 +74,15 @@ final class PolicyLookup {
       return null;
     }
     return forIdempotentCalls();
+  }
+
+  /** Returns the keyword that workers trust, even while their policy is paused; null for none. */
+  @Nullable String detailsArg(Uri procedure, @Nullable Active active) {
+    TaskPolicy tasks = active == null ? null : active.policy().tasks();
+    if (tasks == null || tasks.detailsArg() == null) {
+      tasks = policies.pausedTasks(rules.settings().uri(), procedure);
+    }
+    return tasks == null ? null : tasks.detailsArg();
   }
 
   /** Returns the policy of the idempotent calls that no administrator's policy matches. */

@@ -101,6 +101,16 @@ public abstract class Peer implements Account {
         || (isAutobahn && passthru.encryption() != null);
   }
 
+  /** Returns what others are told about this session; on the home loop. */
+  public Map<String, @Nullable Object> details() {
+    return Map.of();
+  }
+
+  /** Returns whether this is the caller of a {@link io.starling.router.port.TaskCall}. */
+  public boolean runsTask() {
+    return false;
+  }
+
   /** Returns whether the client needs the {@link AutobahnDialect}. */
   final boolean isAutobahn() {
     return isAutobahn;

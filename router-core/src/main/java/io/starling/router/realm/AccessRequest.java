@@ -9,6 +9,7 @@ import io.starling.router.port.Told;
 import io.starling.wamp.message.CallOptions;
 import io.starling.wamp.message.InvocationPolicy;
 import io.starling.wamp.message.Passthru;
+import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.PublishOptions;
 import io.starling.wamp.message.Receivers;
 import io.starling.wamp.message.RegisterOptions;
@@ -18,6 +19,7 @@ import io.starling.wamp.message.TraceContext;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -117,6 +119,20 @@ public record AccessRequest(
     return action == Action.PUBLISH || action == Action.SUBSCRIBE
         ? PresenceUris.guardedRoom(uri, match)
         : null;
+  }
+
+  /**
+   * Returns the arguments with which an authorizer is asked about the session with these details.
+   */
+  public Payload toArguments(Map<String, @Nullable Object> session) {
+    Uri room = room();
+    String verb = action.name().toLowerCase(Locale.ROOT);
+    if (room != null) {
+      verb = action == Action.PUBLISH ? "presence.join" : "presence.watch";
+    }
+    Map<String, Object> all = new HashMap<>(options);
+    all.put("match", match.wireName());
+    return Payload.of(session, (room == null ? uri : room).text(), verb, all);
   }
 
   /** Returns about how many bytes the options take. */

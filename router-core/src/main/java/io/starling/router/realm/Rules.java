@@ -11,6 +11,7 @@ import io.starling.router.port.Quota;
 import io.starling.router.port.Quotas;
 import io.starling.router.port.RealmSettings;
 import io.starling.router.port.RealmSettings.Disclosure;
+import io.starling.router.port.TaskUris;
 import io.starling.router.port.Told;
 import io.starling.wamp.message.Message;
 import io.starling.wamp.message.Passthru;
@@ -314,6 +315,7 @@ public final class Rules {
         || name.equals(Told.MCP_RESULT)
         || name.equals(RETAINED_TTL)
         || (settings.routing().relayCustomAttributes().contains(name)
+            && !name.equals(TaskUris.DETAILS)
             && !name.equals(SubscribeOptions.GAP)
             && !name.equals(SubscribeOptions.RETAINED_END));
   }

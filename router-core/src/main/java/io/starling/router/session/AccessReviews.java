@@ -18,7 +18,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks again what sessions hold: subscriptions, registrations, presence and testaments.
+ * Checks again the permissions of subscriptions, registrations, presence, testaments and tasks.
  *
  * <p>A refusal revokes. A failed check is repeated until the authorizer answers, and revokes
  * nothing, because a restart of the authorizer would otherwise end every subscription. A testament
@@ -95,6 +95,7 @@ final class AccessReviews extends Timer {
   private final LinkedHashSet<Review> due = new LinkedHashSet<>();
   private final Set<Review> failed = new LinkedHashSet<>();
   private final Map<Review, Integer> invalidAnswers = new HashMap<>();
+  private final Set<TaskPermission> tasks = new LinkedHashSet<>();
   private int running;
   private boolean isPosted;
 
@@ -106,13 +107,14 @@ final class AccessReviews extends Timer {
   }
 
   /**
-   * Drops the decisions in a scope, and checks this loop's sessions.
+   * Drops the decisions in a scope, and checks this loop's sessions and tasks.
    *
    * @param then is told whether every check got an answer
    */
   void reauthorize(AccessScope scope, Consumer<Boolean> then) {
     authorizer.evict(scope);
     Confirmations checks = new Confirmations(then);
+    checkTasks(scope, checks);
     new Sweep(
             realm,
             session ->
@@ -126,6 +128,23 @@ final class AccessReviews extends Timer {
       session.access().outdate(scope);
     }
     return check(session, scope, checks);
+  }
+
+  void watch(TaskPermission task) {
+    tasks.add(task);
+  }
+
+  void unwatch(TaskPermission task) {
+    tasks.remove(task);
+  }
+
+  void checkTasks(AccessScope scope, @Nullable Confirmations checks) {
+    for (TaskPermission task : tasks) {
+      if (task.isIn(scope)) {
+        task.outdate();
+        addWithoutBackoff(task, checks);
+      }
+    }
   }
 
   /** Checks a session that has a new credential. */

@@ -4,7 +4,6 @@ import io.starling.router.heap.HeapSize;
 import io.starling.router.loop.Loop;
 import io.starling.router.loop.Mail;
 import io.starling.router.loop.Peer;
-import io.starling.router.port.Authorizer.Action;
 import io.starling.router.port.CallOutcome;
 import io.starling.router.port.CallRequest;
 import io.starling.router.port.Counter;
@@ -20,10 +19,8 @@ import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.Uri;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -194,29 +191,31 @@ final class AuthorizerCalls {
       post.accept(new CallOutcome.Result(List.of(false), Map.of()));
       return;
     }
-    realm.loop().count(Counter.AUTHORIZATIONS_ASKED);
-    LocalRealm where = realm.other(authorizer.realm());
-    if (where == null) {
-      post.accept(CallOutcome.Failure.of(WampUris.NO_SUCH_REALM, "no such realm"));
+    question.cancel = call(authorizer, request.toArguments(session.details()), post);
+  }
+
+  /** Repeats the question with which a task was started. The decision arrives in a later turn. */
+  void askAgain(Principal who, Payload question, Consumer<Decision> then) {
+    DynamicAuthorizer authorizer = rights.dynamic(who.rights());
+    Consumer<Decision> post = decision -> realm.loop().defer(() -> then.accept(decision));
+    if (authorizer == null) {
+      post.accept(Decision.REFUSED);
     } else {
-      question.cancel =
-          where.startCall(
-              CallRequest.of(
-                  authorizer.procedure(), arguments(session, request), authorizer.timeout()),
-              post);
+      var _ = call(authorizer, question, outcome -> post.accept(read(who, outcome)));
     }
   }
 
-  private static Payload arguments(Session session, AccessRequest request) {
-    Uri room = request.room();
-    String action = request.action().name().toLowerCase(Locale.ROOT);
-    if (room != null) {
-      action = request.action() == Action.PUBLISH ? "presence.join" : "presence.watch";
+  /** Returns the action that cancels the call. */
+  private Runnable call(
+      DynamicAuthorizer authorizer, Payload arguments, Consumer<CallOutcome> then) {
+    realm.loop().count(Counter.AUTHORIZATIONS_ASKED);
+    LocalRealm where = realm.other(authorizer.realm());
+    if (where == null) {
+      then.accept(CallOutcome.Failure.of(WampUris.NO_SUCH_REALM, "no such realm"));
+      return () -> {};
     }
-    Map<String, Object> options = new HashMap<>(request.options());
-    options.put("match", request.match().wireName());
-    return Payload.of(
-        session.details(), (room == null ? request.uri() : room).text(), action, options);
+    return where.startCall(
+        CallRequest.of(authorizer.procedure(), arguments, authorizer.timeout()), then);
   }
 
   private Decision read(Principal who, CallOutcome outcome) {

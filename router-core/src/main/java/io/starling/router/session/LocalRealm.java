@@ -371,6 +371,7 @@ public final class LocalRealm {
   public void rightsChanged() {
     lookOutside();
     rightsSweep.begin();
+    reviews.checkTasks(AccessScope.ALL, null);
   }
 
   /** Who is asked may be another one now, or nobody. */

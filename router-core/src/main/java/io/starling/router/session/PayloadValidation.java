@@ -4,6 +4,7 @@ import io.starling.router.broker.RetainedWrites;
 import io.starling.router.loop.Loop;
 import io.starling.router.loop.Peer;
 import io.starling.router.port.Authorizer.Action;
+import io.starling.router.port.TaskProgress;
 import io.starling.router.port.Told;
 import io.starling.router.port.Validator;
 import io.starling.router.port.Validator.Check;
@@ -17,6 +18,8 @@ import io.starling.wamp.message.Call;
 import io.starling.wamp.message.Error;
 import io.starling.wamp.message.Message;
 import io.starling.wamp.message.Passthru;
+import io.starling.wamp.message.Payload;
+import io.starling.wamp.message.ProtocolViolation;
 import io.starling.wamp.message.Publish;
 import io.starling.wamp.message.Yield;
 import io.starling.wamp.uri.Uri;
@@ -41,8 +44,8 @@ final class PayloadValidation {
 
   private record Task(Check check, Uri uri, @Nullable Passthru passthru) {
 
-    Input input(Peer sender, Message message) {
-      return new Input(uri, message.payload(), passthru != null, sender.party());
+    Input input(Peer sender, Payload payload) {
+      return new Input(uri, payload, passthru != null, sender.party());
     }
   }
 
@@ -56,11 +59,12 @@ final class PayloadValidation {
   boolean defers(Session session, Message message) {
     session.verdict = null;
     Task task = task(session, message);
-    if (task == null) {
+    Payload payload = task == null ? null : withoutCheckpoint(session, message);
+    if (task == null || payload == null) {
       return false;
     }
     CompletableFuture<Verdict> later = new CompletableFuture<>();
-    session.verdict = task.check.validate(task.input(session, message), later::complete);
+    session.verdict = task.check.validate(task.input(session, payload), later::complete);
     if (session.verdict != null) {
       return false;
     }
@@ -73,11 +77,25 @@ final class PayloadValidation {
     return true;
   }
 
+  /** A task's checkpoint is not part of any contract. Returns null if there is nothing else. */
+  private static @Nullable Payload withoutCheckpoint(Session session, Message message) {
+    try {
+      return message instanceof Yield result
+              && result.options().progress()
+              && session.participant().isInvokedForTask(result.request())
+          ? TaskProgress.of(result.payload(), session.loop().payloads()).output()
+          : message.payload();
+    } catch (ProtocolViolation _) {
+      return message.payload(); // The check reports it.
+    }
+  }
+
   /** Validates a testament, which cannot wait because its session has ended. */
   boolean acceptsTestament(Peer testator, Publish testament) {
     Checks checks = validator.of(realm);
     Task task = checks == null ? null : ofEvent(checks, testator, testament);
-    return task == null || task.check.validateNow(task.input(testator, testament)).error() == null;
+    return task == null
+        || task.check.validateNow(task.input(testator, testament.payload())).error() == null;
   }
 
   private @Nullable Task task(Session session, Message message) {

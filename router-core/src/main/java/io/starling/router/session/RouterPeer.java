@@ -7,6 +7,7 @@ import io.starling.router.port.Link;
 import io.starling.router.port.Origin;
 import io.starling.router.port.Principal;
 import io.starling.router.port.SendResult;
+import io.starling.router.port.TaskCall;
 import io.starling.wamp.message.Message;
 import io.starling.wamp.message.PeerRoles;
 import java.util.Map;
@@ -42,6 +43,11 @@ public final class RouterPeer extends Peer {
     super(loop.drawSessionId(), loop, link, principal(trustedKeyword), PeerRoles.NONE);
   }
 
+  /** Creates the caller of a task's attempt. */
+  RouterPeer(Loop loop, TaskCall call, TaskCaller link) {
+    super(loop.drawSessionId(), loop, link, call.caller(), PeerRoles.NONE);
+  }
+
   private static Principal principal(@Nullable String trustedKeyword) {
     if (trustedKeyword == null) {
       return ITSELF;
@@ -59,6 +65,11 @@ public final class RouterPeer extends Peer {
   public RouterPeer(long session, Loop loop, Principal principal) {
     super(session, loop, NoLink.INSTANCE, principal, PeerRoles.NONE);
     markClosed();
+  }
+
+  @Override
+  public boolean runsTask() {
+    return link() instanceof TaskCaller;
   }
 
   @Override

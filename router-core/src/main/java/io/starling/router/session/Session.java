@@ -411,8 +411,8 @@ public final class Session extends Peer {
 
   // ------------------------------------------------------------------------------- meta API
 
-  /** Returns what others are told about this session. */
-  Map<String, @Nullable Object> details() {
+  @Override
+  public Map<String, @Nullable Object> details() {
     return details.of(this);
   }
 

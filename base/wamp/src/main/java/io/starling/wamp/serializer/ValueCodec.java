@@ -9,6 +9,7 @@ import io.starling.wamp.message.ProtocolViolation;
 import io.starling.wamp.message.SerializerFormat;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -121,5 +122,13 @@ public final class ValueCodec {
       in.end();
     }
     return new EncodedPayload(format, buffer, 0, list.length, list.length, 0);
+  }
+
+  /** Encodes arguments as a payload that needs no release. */
+  public EncodedPayload payload(List<?> args, Map<?, ?> kwargs) {
+    byte[] list = args.isEmpty() ? new byte[0] : write(args);
+    byte[] dict = kwargs.isEmpty() ? new byte[0] : write(kwargs);
+    return new EncodedPayload(
+        format, Unpooled.copiedBuffer(list, dict), 0, list.length, list.length, dict.length);
   }
 }

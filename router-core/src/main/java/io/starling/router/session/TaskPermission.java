@@ -1,0 +1,88 @@
+package io.starling.router.session;
+
+import io.starling.router.loop.Peer;
+import io.starling.router.port.Authorizer.Action;
+import io.starling.router.realm.AccessRequest;
+import io.starling.router.realm.Decision;
+import io.starling.wamp.message.Payload;
+import io.starling.wamp.uri.Uri;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The permission of one attempt of a task that a dynamic authorizer has approved.
+ *
+ * <p>Threads: belongs to one loop.
+ */
+final class TaskPermission implements AccessReviews.Review {
+
+  private final LocalRealm realm;
+  private final Peer caller;
+  private final Uri procedure;
+  private final Payload question;
+  private final Runnable onRevoked;
+  private long version;
+  private boolean isReleased;
+
+  TaskPermission(
+      LocalRealm realm, Peer caller, Uri procedure, Payload question, Runnable onRevoked) {
+    this.realm = realm;
+    this.caller = caller;
+    this.procedure = procedure;
+    this.question = question;
+    this.onRevoked = onRevoked;
+  }
+
+  /** Decides on the attempt, and has it reviewed until {@link #release}. */
+  void acquire(Consumer<Decision> then) {
+    realm.reviews().watch(this);
+    Decision known = known();
+    if (known == null) {
+      realm.authorizer().askAgain(caller.principal(), question, then);
+    } else {
+      then.accept(known);
+    }
+  }
+
+  void release() {
+    isReleased = true;
+    realm.reviews().unwatch(this);
+  }
+
+  boolean isIn(AccessScope scope) {
+    return scope.includes(caller.principal())
+        && scope.includes(AccessRequest.of(Action.CALL, procedure));
+  }
+
+  /** Discards the answer to an open review, for which the authorizer may have read older data. */
+  void outdate() {
+    version++;
+  }
+
+  @Override
+  public @Nullable Decision known() {
+    return switch (realm.rules().decide(caller, Action.CALL, procedure)) {
+      case ALLOW -> Decision.ALLOWED;
+      case DENY -> Decision.REFUSED;
+      case ASK -> isReleased ? Decision.REFUSED : null;
+    };
+  }
+
+  @Override
+  public void ask(Consumer<@Nullable Decision> then) {
+    long asked = version;
+    realm
+        .authorizer()
+        .askAgain(
+            caller.principal(),
+            question,
+            decision -> then.accept(asked == version ? decision : null));
+  }
+
+  @Override
+  public void apply(Decision decision) {
+    if (decision.refusal() != null && !isReleased) {
+      onRevoked.run();
+    }
+  }
+}
