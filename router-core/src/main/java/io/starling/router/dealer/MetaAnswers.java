@@ -1,6 +1,8 @@
 package io.starling.router.dealer;
 
 import io.starling.router.heap.HeapSize;
+import io.starling.router.loop.Loop;
+import io.starling.router.loop.Timer;
 import io.starling.router.meta.MetaCall;
 import io.starling.router.realm.Errors;
 import io.starling.wamp.message.Error;
@@ -13,6 +15,7 @@ import io.starling.wamp.message.WampUris;
 import io.starling.wamp.message.Yield;
 import io.starling.wamp.message.YieldOptions;
 import io.starling.wamp.uri.Uri;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Passes the answers of one of the router's own procedures to the call that has asked.
@@ -20,6 +23,8 @@ import io.starling.wamp.uri.Uri;
  * <p>Threads: belongs to the caller's loop.
  */
 final class MetaAnswers implements MetaCall.Answers {
+
+  private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
   private final Calls calls;
   private final PendingCall call;
@@ -65,6 +70,26 @@ final class MetaAnswers implements MetaCall.Answers {
     calls.answered(
         call, new Answer.Success(new Yield(call.request, YieldOptions.of(true, null), payload)));
     return !call.done;
+  }
+
+  @Override
+  public void whenWritable(Runnable action) {
+    if (call.done) {
+      return;
+    }
+    Loop loop = calls.loop();
+    if (!call.caller.peer.link().isAbove(loop.limits().outboundSoft() / 4)) {
+      action.run();
+      return;
+    }
+    Timer poll =
+        new Timer() {
+          @Override
+          public void expired(long nowNanos) {
+            whenWritable(action);
+          }
+        };
+    loop.timers().schedule(poll, loop.now() + POLL_NANOS);
   }
 
   @Override

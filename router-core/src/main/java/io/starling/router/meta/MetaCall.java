@@ -42,6 +42,11 @@ public final class MetaCall {
       return false;
     }
 
+    /** See {@link io.starling.router.port.ServiceCall#whenWritable}. */
+    default void whenWritable(Runnable action) {
+      action.run();
+    }
+
     /** Runs an action when the call ends, answered or not, or at once if it has ended. */
     default void onEnd(Runnable action) {}
 

@@ -83,6 +83,11 @@ final class ServiceArguments {
     memory.close();
   }
 
+  synchronized @Nullable String firstString() {
+    return new PayloadReader(Serializers.NESTING_LIMIT)
+        .firstString(unread == null ? Payload.of(args, Map.of()) : unread);
+  }
+
   List<@Nullable Object> args() {
     return read().args;
   }

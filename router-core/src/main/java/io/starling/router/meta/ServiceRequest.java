@@ -7,8 +7,11 @@ import io.starling.router.port.ClusterNames;
 import io.starling.router.port.Origin;
 import io.starling.router.port.Principal;
 import io.starling.router.port.ServiceCall;
+import io.starling.router.realm.AccessRequest;
+import io.starling.router.realm.Inquiry;
 import io.starling.router.realm.Rules;
 import io.starling.wamp.message.Call;
+import io.starling.wamp.message.CallOptions;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.TraceContext;
 import io.starling.wamp.message.ValuePayload;
@@ -18,6 +21,7 @@ import io.starling.wamp.uri.Uri;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A call that a module around the core answers, from whatever thread. */
@@ -33,6 +37,7 @@ final class ServiceRequest implements ServiceCall {
   private final MetaCall.Answers answers;
   private final long answerSizeMax;
   private final boolean takesProgress;
+  private final CallOptions options;
   private final AtomicBoolean answered = new AtomicBoolean();
 
   ServiceRequest(
@@ -48,6 +53,7 @@ final class ServiceRequest implements ServiceCall {
     this.procedure = request.procedure();
     this.trace = TraceContext.of(request.options().attributes());
     this.caller = caller;
+    this.options = request.options();
     this.origin = origin;
     this.arguments = arguments;
     this.answers = answers;
@@ -106,6 +112,38 @@ final class ServiceRequest implements ServiceCall {
   @Override
   public Map<String, @Nullable Object> kwargs() {
     return arguments.kwargs();
+  }
+
+  @Override
+  public @Nullable String firstString() {
+    return arguments.firstString();
+  }
+
+  @Override
+  public boolean isDisclosedTo(Uri other) {
+    return rules.discloses(caller, Action.CALL, other, options.discloseMe());
+  }
+
+  @Override
+  public @Nullable Payload authorizerQuestion(Uri other) {
+    return rules.currentDecision(caller, Action.CALL, other, MatchPolicy.EXACT) == null
+        ? null
+        : AccessRequest.of(other, options).toArguments(caller.details());
+  }
+
+  @Override
+  public void authorize(Uri other, long bytes, Consumer<@Nullable Uri> then) {
+    Inquiry inquiry =
+        Inquiry.of(
+            AccessRequest.of(Action.CALL, other),
+            () -> bytes + answers.optionBytes(),
+            decision -> then.accept(decision.refusal()));
+    Loop.postFromOutside(caller.loop(), () -> rules.authorize(caller, inquiry), 0);
+  }
+
+  @Override
+  public void whenWritable(Runnable action) {
+    Loop.postFromOutside(caller.loop(), () -> answers.whenWritable(action), 0);
   }
 
   @Override

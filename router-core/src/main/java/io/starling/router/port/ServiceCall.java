@@ -1,10 +1,12 @@
 package io.starling.router.port;
 
+import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.TraceContext;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +36,33 @@ public interface ServiceCall {
    */
   default @Nullable Uri refusal(Authorizer.Action action, Uri uri) {
     return WampUris.NOT_AUTHORIZED;
+  }
+
+  /**
+   * Returns whether a call of another procedure would disclose the caller. Call it only from {@link
+   * Services.Service#handle}.
+   */
+  default boolean isDisclosedTo(Uri procedure) {
+    return false;
+  }
+
+  /**
+   * Returns the arguments with which a dynamic authorizer was just asked about a call of another
+   * procedure, or null if it was not. Call it only from {@link Services.Service#handle}.
+   */
+  default @Nullable Payload authorizerQuestion(Uri procedure) {
+    return null;
+  }
+
+  /**
+   * Decides whether the caller may call another procedure, with its dynamic authorizer if
+   * necessary.
+   *
+   * @param bytes the memory that {@code then} holds
+   * @param then takes the refusal or null, on the caller's loop, unless the session ends first
+   */
+  default void authorize(Uri procedure, long bytes, Consumer<@Nullable Uri> then) {
+    then.accept(WampUris.NOT_AUTHORIZED);
   }
 
   /** Returns the procedure as it was called. */
@@ -72,6 +101,11 @@ public interface ServiceCall {
    */
   List<@Nullable Object> args();
 
+  /** Returns the first positional argument if it is a string. Long arguments stay unread. */
+  default @Nullable String firstString() {
+    return !args().isEmpty() && args().getFirst() instanceof String first ? first : null;
+  }
+
   /** Returns the keyword arguments, as {@link #args}. */
   Map<String, @Nullable Object> kwargs();
 
@@ -105,6 +139,14 @@ public interface ServiceCall {
    * caller's loop, and must not block.
    */
   default void onEnd(Runnable action) {}
+
+  /**
+   * Runs an action on the caller's loop once its connection has room for another progressive
+   * result. The action does not run if the call ends first.
+   */
+  default void whenWritable(Runnable action) {
+    action.run();
+  }
 
   /** Answers with RESULT. */
   void result(

@@ -1,6 +1,7 @@
 package io.starling.router.realm;
 
 import io.starling.router.port.PresenceUris;
+import io.starling.router.port.TaskUris;
 import io.starling.wamp.uri.Uri;
 import java.util.Set;
 
@@ -28,6 +29,11 @@ public final class ReservedUris {
           PresenceUris.JOIN,
           PresenceUris.LEAVE,
           PresenceUris.GET,
+          TaskUris.START,
+          TaskUris.GET,
+          TaskUris.FOLLOW,
+          TaskUris.CANCEL,
+          TaskUris.LIST,
           Uri.of("starling.procedure.list"),
           Uri.of("starling.procedure.describe"),
           Uri.of("starling.procedure.set_description"),

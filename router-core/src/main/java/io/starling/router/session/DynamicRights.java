@@ -5,6 +5,7 @@ import io.starling.router.loop.Peer;
 import io.starling.router.port.Authorizer.Action;
 import io.starling.router.port.CallOutcome;
 import io.starling.router.port.PresenceUris;
+import io.starling.router.port.TaskUris;
 import io.starling.router.realm.AccessRequest;
 import io.starling.router.realm.Decision;
 import io.starling.router.realm.DynamicPermissions;
@@ -95,6 +96,7 @@ final class DynamicRights implements DynamicPermissions {
   /** Returns what the authorizer has to decide about a message, or null if nothing. */
   private @Nullable AccessRequest question(Session session, Message message) {
     return switch (message) {
+      case Call m when m.procedure().equals(TaskUris.START) -> taskQuestion(session, m);
       case Call m when ReservedUris.isFree(m.procedure()) -> presenceQuestion(session, m);
       case Call m when asks(session, Action.CALL, m.procedure(), MatchPolicy.EXACT) ->
           AccessRequest.of(m.procedure(), m.options());
@@ -125,6 +127,14 @@ final class DynamicRights implements DynamicPermissions {
     }
     Uri topic = PresenceUris.eventTopic(Uri.of(room));
     return asks(session, action, topic, MatchPolicy.EXACT) ? AccessRequest.of(action, topic) : null;
+  }
+
+  /** The start of a task is a question about the procedure in its first argument. */
+  private @Nullable AccessRequest taskQuestion(Session session, Call start) {
+    String procedure = firstString(start.payload());
+    return procedure != null && asks(session, Action.CALL, Uri.of(procedure), MatchPolicy.EXACT)
+        ? AccessRequest.of(Uri.of(procedure), start.options())
+        : null;
   }
 
   private @Nullable String firstString(Payload payload) {
