@@ -4,6 +4,7 @@ import io.starling.router.policy.CallPolicy;
 import io.starling.router.policy.CallPolicy.Ejection;
 import io.starling.router.policy.CallPolicy.Waiting;
 import io.starling.router.policy.Split;
+import io.starling.router.policy.TaskPolicy;
 import io.starling.router.port.UriPatterns;
 import io.starling.settings.DocumentKeys;
 import io.starling.settings.Key;
@@ -58,7 +59,54 @@ record PolicyDocument(
         @Nullable Duration slowStart,
     @Key(unset = "none", needsValue = true, doc = "Stops calls to a callee that keeps failing.")
         @Nullable Eject eject,
+    @Key(unset = "false", doc = "Whether the procedures can be started as tasks.")
+        @Nullable Boolean durable,
+    @Key(doc = "Settings for the tasks of a durable policy.") @Nullable Tasks tasks,
     Location at) {
+
+  record Tasks(
+      @Key(
+              fallback = "5",
+              min = "1",
+              max = "1000",
+              doc = "A task fails when this many attempts have lost their worker.")
+          int attempts,
+      @Key(
+              fallback = "24h",
+              min = "1s",
+              max = "365d",
+              doc = "A task fails if it has not ended this long after it was due.")
+          Duration deadline,
+      @Key(
+              unset = "none",
+              min = "1s",
+              max = "365d",
+              doc = "A worker counts as lost if it sends no progress for this long.")
+          @Nullable Duration timeout,
+      @Key(
+              fallback = "100",
+              min = "1",
+              max = "100000",
+              doc = "Maximum running tasks of each procedure, in the whole cluster.")
+          int concurrency,
+      @Key(
+              fallback = "24h",
+              min = "1s",
+              max = "365d",
+              doc = "How long a finished task, its output and its key are kept.")
+          Duration keep,
+      @Key(
+              unset = "none",
+              pattern = "[A-Za-z_][A-Za-z0-9_]{0,63}",
+              expected = "a name of up to 64 letters, digits and underscores",
+              doc =
+                  "The keyword argument that passes the id, attempt and checkpoint to the worker.")
+          @Nullable String detailsArg) {
+
+    TaskPolicy build() {
+      return new TaskPolicy(attempts, deadline, timeout, concurrency, keep, detailsArg);
+    }
+  }
 
   record Retries(
       @Key(fallback = "2", min = "0", max = "10", doc = "Maximum number of retries of one call.")
@@ -182,9 +230,14 @@ record PolicyDocument(
   }
 
   PolicyDocument {
-    if (Stream.of("wait", "idempotent", "retries", "split", "slow_start", "eject")
+    if (Stream.of("wait", "idempotent", "retries", "split", "slow_start", "eject", "durable")
         .noneMatch(at::has)) {
-      at.error("the policy has no effect; add wait, idempotent, split or eject");
+      at.error("the policy has no effect; add wait, idempotent, split, eject or durable");
+    }
+    if (!Boolean.TRUE.equals(durable)) {
+      at.refuse("has no effect without durable: true", "tasks");
+      durable = null;
+      tasks = null;
     }
     if (!at.has("wait")) {
       at.refuse("has no effect without wait", "max_waiting");
@@ -223,6 +276,7 @@ record PolicyDocument(
         new CallPolicy.Retries(retries.attempts, retries.budgetPercent, retries.minPerSecond),
         split == null ? null : split.build(),
         slowStart == null ? Duration.ZERO : slowStart,
-        eject == null ? null : eject.build());
+        eject == null ? null : eject.build(),
+        tasks == null ? null : tasks.build());
   }
 }

@@ -50,13 +50,16 @@ final class PolicyFeature implements Feature, DocumentHandler<Stored> {
   private final PolicySettings settings;
   private final FeatureContext node;
   private final CallPolicies policies = new CallPolicies();
+  private final TaskSections taskSections;
   private final DocumentStore<Stored> store;
 
   PolicyFeature(PolicySettings settings, FeatureContext node) {
     this.settings = settings;
     this.node = node;
-    this.store = new DocumentStore<>(new PolicyKind(), node.documents(), this);
+    this.taskSections = new TaskSections(node.documents().store());
+    this.store = new DocumentStore<>(new PolicyKind(taskSections), node.documents(), this);
     store.open();
+    taskSections.applyChangesTo(store);
   }
 
   @Override
@@ -76,6 +79,7 @@ final class PolicyFeature implements Feature, DocumentHandler<Stored> {
 
   @Override
   public void commit(List<Edit<Stored>> edits, SecretStore.Writing writing) {
+    edits.forEach(edit -> taskSections.write(edit, writing));
     if (edits.stream().noneMatch(edit -> edit.action() == Edit.Action.LOAD)) {
       return;
     }

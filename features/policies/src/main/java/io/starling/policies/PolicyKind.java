@@ -1,13 +1,16 @@
 package io.starling.policies;
 
+import io.starling.kit.document.Document;
 import io.starling.kit.document.DocumentKind;
 import io.starling.kit.document.Reading;
 import io.starling.router.policy.CallPolicy;
 import io.starling.settings.Key;
 import io.starling.settings.binding.Spelling;
+import io.starling.wamp.uri.Uri;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** The call policy as a kind of document. */
@@ -18,6 +21,19 @@ import org.jspecify.annotations.Nullable;
 final class PolicyKind implements DocumentKind<PolicyKind.Stored> {
 
   record Stored(CallPolicy policy, Map<String, Object> document) {}
+
+  static final String TASKS = "tasks";
+
+  private final BiFunction<Uri, String, @Nullable Object> taskSections;
+
+  /** Creates the kind for use without a store. */
+  PolicyKind() {
+    this.taskSections = (_, _) -> null;
+  }
+
+  PolicyKind(TaskSections stored) {
+    this.taskSections = stored::find;
+  }
 
   @Override
   public String name() {
@@ -63,6 +79,28 @@ final class PolicyKind implements DocumentKind<PolicyKind.Stored> {
   @Override
   public Map<String, @Nullable Object> write(Stored stored) {
     return new LinkedHashMap<>(stored.document());
+  }
+
+  /** Omits the keys that {@link TaskSections} stores. */
+  @Override
+  public String encode(Document<Stored> document) {
+    Map<String, Object> known = new LinkedHashMap<>(document.content().document());
+    known.remove("durable");
+    known.remove(TASKS);
+    return DocumentKind.super.encode(document.with(new Stored(document.content().policy(), known)));
+  }
+
+  @Override
+  public Document<Stored> decode(String id, String value, Reading reading) {
+    Document<Stored> document = DocumentKind.super.decode(id, value, reading);
+    Object tasks = taskSections.apply(document.realm(), id);
+    if (tasks == null) {
+      return document;
+    }
+    Map<String, @Nullable Object> keys = write(document.content());
+    keys.put("durable", true);
+    keys.put(TASKS, tasks);
+    return document.with(Reading.offline().parse(this, keys));
   }
 
   @Override

@@ -3,10 +3,14 @@ package io.starling.policies;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.starling.documents.Packed;
+import io.starling.kit.document.Document;
 import io.starling.kit.document.ParsedDocuments;
 import io.starling.router.policy.CallPolicy;
+import io.starling.wamp.uri.Uri;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class PolicyKindTest {
@@ -63,5 +67,28 @@ class PolicyKindTest {
                 assertThatThrownBy(() -> parse("name: p\n" + text))
                     .as(text)
                     .hasMessageContaining(error));
+  }
+
+  @Test
+  void aDurablePolicyIsStoredWithoutKeysThatOlderNodesRefuse() {
+    PolicyKind kind = new PolicyKind();
+    PolicyKind.Stored durable =
+        ParsedDocuments.offline(kind, "name: a\nuri: a.b\ndurable: true\ntasks: {attempts: 7}")
+            .contents()
+            .getFirst();
+
+    String value = kind.encode(new Document<>(Uri.of("realm1"), "a", durable, false));
+
+    Map<?, ?> stored = (Map<?, ?>) Packed.read(value, 1 << 20);
+    assertThat(((Map<?, ?>) stored.get("document")).keySet())
+        .isEqualTo(Set.of("name", "uri", "match", "retries"));
+    assertThat(durable.policy().tasks().attempts()).isEqualTo(7);
+  }
+
+  @Test
+  void taskSettingsNeedADurablePolicy() {
+    assertThatThrownBy(
+            () -> new PolicyKind().check("name: a\nuri: a.b\nwait: 1s\ntasks: {attempts: 7}"))
+        .hasMessageContaining("has no effect without durable: true");
   }
 }

@@ -271,6 +271,18 @@ public final class DocumentStore<T> {
     }
   }
 
+  /** Decodes stored documents again, for a kind that also reads other entries of the store. */
+  public synchronized void reload(List<DocumentId> keys) {
+    apply(
+        keys.stream()
+            .flatMap(
+                key ->
+                    Stream.ofNullable(
+                        context.store().find(key.realm(), kind.storeType(), key.id())))
+            .map(entry -> new SecretStore.Kept(entry, entry))
+            .toList());
+  }
+
   private synchronized void take(List<SecretStore.Kept> together) {
     apply(together);
     Map.copyOf(disabled).forEach(this::retry);
@@ -279,10 +291,7 @@ public final class DocumentStore<T> {
   /** Loading is slow, so a disabled document is retried only after its room has clearly grown. */
   private void retry(DocumentId key, long earlierRoom) {
     if (roomFor(key) - earlierRoom > earlierRoom / 8) {
-      Entry entry = context.store().find(key.realm(), kind.storeType(), key.id());
-      if (entry != null) {
-        apply(List.of(new SecretStore.Kept(entry, entry)));
-      }
+      reload(List.of(key));
     }
   }
 
