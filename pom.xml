@@ -188,6 +188,13 @@
       </dependency>
       <dependency>
         <groupId>io.starling</groupId>
+        <artifactId>starling-kit</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.starling</groupId>
         <artifactId>starling-security</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>

@@ -530,6 +530,10 @@ public final class LocalLog {
     return journal.failure() == null;
   }
 
+  long cutEntries() {
+    return journal.cutEntries();
+  }
+
   boolean isClosed() {
     return isClosed;
   }

@@ -48,6 +48,9 @@ public final class LocalLogs implements AutoCloseable {
 
     /** Deletes the folder if it has entries of an older generation. None of its files is open. */
     default void enterGeneration(long generation) throws IOException {}
+
+    /** Takes the number of entries that were cut off with the own sequence's damaged end. */
+    default void cutOff(long entries) {}
   }
 
   private final String kind;
@@ -226,6 +229,7 @@ public final class LocalLogs implements AutoCloseable {
     ownSequence.finishEnding();
     LocalLog opened = openLog(files, Numbering.OWN);
     try {
+      retention.cutOff(opened.cutEntries());
       if (OwnSequence.record(opened)) {
         return opened;
       }

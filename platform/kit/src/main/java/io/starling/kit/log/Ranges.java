@@ -10,12 +10,16 @@ import java.util.TreeMap;
  *
  * <p>Threads: safe for all.
  */
-final class Ranges {
+public final class Ranges {
+
+  /** Creates an empty set. */
+  public Ranges() {}
 
   /** The numbers from first to last, inclusive. */
-  record Range(long first, long last) {
+  public record Range(long first, long last) {
 
-    long size() {
+    /** Returns how many numbers it has. */
+    public long size() {
       return last - first + 1;
     }
   }
@@ -24,7 +28,7 @@ final class Ranges {
   private final NavigableMap<Long, Long> ranges = new TreeMap<>();
 
   /** Adds the numbers from first to last. */
-  synchronized void add(long first, long last) {
+  public synchronized void add(long first, long last) {
     if (first > last) {
       return;
     }
@@ -49,7 +53,7 @@ final class Ranges {
   }
 
   /** Returns the ranges in ascending order. */
-  synchronized List<Range> list() {
+  public synchronized List<Range> list() {
     return ranges.entrySet().stream()
         .map(range -> new Range(range.getKey(), range.getValue()))
         .toList();

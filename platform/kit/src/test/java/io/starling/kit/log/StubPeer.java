@@ -6,7 +6,7 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
 /** A link to a healthy node. Like a real one, it equals only itself. */
-final class StubPeer implements RemoteNode {
+public final class StubPeer implements RemoteNode {
 
   private final int tag;
   private final UUID process;
@@ -14,11 +14,11 @@ final class StubPeer implements RemoteNode {
   private final String localZone;
   private final long roundTripMillis;
 
-  StubPeer(int tag) {
+  public StubPeer(int tag) {
     this(tag, new UUID(0, tag), "", "", 0);
   }
 
-  StubPeer(int tag, UUID process, String zone, String localZone, long roundTripMillis) {
+  public StubPeer(int tag, UUID process, String zone, String localZone, long roundTripMillis) {
     this.roundTripMillis = roundTripMillis;
     this.zone = zone;
     this.localZone = localZone;

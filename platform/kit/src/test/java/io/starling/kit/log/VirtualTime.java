@@ -11,7 +11,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.random.RandomGenerator;
 
 /** Runs tasks in one thread, in the order of their virtual times. */
-final class VirtualTime {
+public final class VirtualTime {
 
   private record Task(long millis, long order, Runnable action) {}
 
@@ -21,24 +21,24 @@ final class VirtualTime {
   private long millis = 1_000_000;
   private long submitted;
 
-  VirtualTime(RandomGenerator random) {
+  public VirtualTime(RandomGenerator random) {
     this.random = random;
   }
 
-  long millis() {
+  public long millis() {
     return millis;
   }
 
   /** Runs a task after a random delay, which is mostly short. */
-  void soon(Runnable action) {
+  public void soon(Runnable action) {
     after(random.nextInt(random.nextInt(50) == 0 ? 200 : 3), action);
   }
 
-  void after(long delayMillis, Runnable action) {
+  public void after(long delayMillis, Runnable action) {
     tasks.add(new Task(millis + delayMillis, submitted++, action));
   }
 
-  void advance(long byMillis) {
+  public void advance(long byMillis) {
     long end = millis + byMillis;
     while (!tasks.isEmpty() && tasks.peek().millis <= end) {
       Task next = tasks.remove();
@@ -49,7 +49,7 @@ final class VirtualTime {
   }
 
   /** Returns a scheduler whose tasks pass through a process, which drops them when it is dead. */
-  LogScheduler schedulerOf(Executor process) {
+  public LogScheduler schedulerOf(Executor process) {
     return new LogScheduler() {
       @Override
       public void write(Runnable task) {
