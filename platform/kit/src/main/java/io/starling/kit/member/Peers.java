@@ -1,0 +1,132 @@
+package io.starling.kit.member;
+
+import io.starling.router.port.NodeChannel;
+import io.starling.router.port.RemoteNode;
+import io.starling.wamp.uri.Uri;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/**
+ * Exchanges questions and answers with a feature's counterparts on other nodes. A linked node
+ * becomes a peer with its first message, because it ignores the channel while it starts.
+ *
+ * <p>Threads: safe for all.
+ */
+public final class Peers implements NodeChannel.Listener {
+
+  /** Answers the questions of other nodes. */
+  @FunctionalInterface
+  public interface Handler {
+
+    /** Runs on an event loop, which it must not block. Any thread can pass the answer. */
+    void serve(RemoteNode asker, Uri realm, List<?> message, Consumer<List<?>> answer);
+  }
+
+  private static final String HELLO = "hello";
+  private static final String QUESTION = "question";
+  private static final String ANSWER = "answer";
+
+  private record Question(RemoteNode to, long deadline, Consumer<List<?>> answer) {}
+
+  private final NodeChannel channel;
+  private final Predicate<RemoteNode> hasFeature;
+  private final Handler handler;
+  private final Set<RemoteNode> linked = new CopyOnWriteArraySet<>();
+  private final Set<RemoteNode> listening = new CopyOnWriteArraySet<>();
+  private final Map<Long, Question> open = new ConcurrentHashMap<>();
+  private final AtomicLong numbers = new AtomicLong();
+
+  /** Creates the listener of a channel. Nodes without the feature get no message. */
+  public Peers(NodeChannel channel, Predicate<RemoteNode> hasFeature, Handler handler) {
+    this.channel = channel;
+    this.hasFeature = hasFeature;
+    this.handler = handler;
+  }
+
+  /** Returns the reachable nodes that listen. */
+  public List<RemoteNode> all() {
+    return listening.stream().filter(RemoteNode::isReachable).toList();
+  }
+
+  /** Returns those of some nodes that could have the feature, but are not peers. */
+  public Set<String> missingOf(Set<String> names) {
+    Set<String> missing = new HashSet<>(names);
+    all().forEach(peer -> missing.remove(peer.name()));
+    linked.stream().filter(hasFeature.negate()).forEach(older -> missing.remove(older.name()));
+    return missing;
+  }
+
+  /**
+   * Passes a message to the {@link Handler} of a peer.
+   *
+   * @param answer is called once, on any thread. It gets an empty list if the peer does not answer
+   */
+  public void ask(
+      RemoteNode to, Uri realm, List<?> message, long timeoutMillis, Consumer<List<?>> answer) {
+    long number = numbers.incrementAndGet();
+    open.put(
+        number,
+        new Question(to, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis), answer));
+    channel.send(to, List.of(QUESTION, number, realm.text(), message));
+  }
+
+  /** Ends the questions that will get no answer in time. Call it regularly. */
+  public void expire() {
+    long now = System.nanoTime();
+    open.forEach(
+        (number, question) -> {
+          if (now - question.deadline >= 0 || !question.to.isReachable()) {
+            complete(number, List.of());
+          }
+        });
+  }
+
+  private void complete(long number, List<?> answer) {
+    Question question = open.remove(number);
+    if (question != null) {
+      question.answer.accept(answer);
+    }
+  }
+
+  @Override
+  public void linked(RemoteNode node) {
+    linked.add(node);
+    if (hasFeature.test(node) && !listening.contains(node)) {
+      channel.send(node, List.of(HELLO));
+    }
+  }
+
+  @Override
+  public void received(RemoteNode node, List<?> values) {
+    if (listening.add(node)) {
+      channel.send(node, List.of(HELLO));
+    }
+    switch ((String) values.getFirst()) {
+      case QUESTION -> {
+        Object number = values.get(1);
+        handler.serve(
+            node,
+            Uri.of((String) values.get(2)),
+            (List<?>) values.get(3),
+            answer -> channel.send(node, List.of(ANSWER, number, answer)));
+      }
+      case ANSWER -> complete(((Number) values.get(1)).longValue(), (List<?>) values.get(2));
+      default -> {}
+    }
+  }
+
+  @Override
+  public void lost(RemoteNode node) {
+    linked.remove(node);
+    listening.remove(node);
+    expire();
+  }
+}

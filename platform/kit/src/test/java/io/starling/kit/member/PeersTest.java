@@ -1,0 +1,65 @@
+package io.starling.kit.member;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.starling.kit.log.StubPeer;
+import io.starling.router.port.NodeChannel;
+import io.starling.router.port.RemoteNode;
+import io.starling.wamp.uri.Uri;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** The channel returns each message to its sender, so one instance plays both nodes. */
+class PeersTest implements NodeChannel {
+
+  private final RemoteNode older = new StubPeer(1);
+  private final RemoteNode current = new StubPeer(2);
+  private final Queue<Runnable> inFlight = new ArrayDeque<>();
+  private final Peers peers =
+      new Peers(this, current::equals, (_, _, message, answer) -> answer.accept(message));
+
+  @Test
+  void aNodeWithTheFeatureIsMissingUnlessItListens() {
+    Set<String> members = Set.of(older.name(), current.name());
+    peers.linked(older);
+    peers.linked(current);
+    assertThat(peers.missingOf(members)).containsExactly(current.name());
+
+    deliver();
+    assertThat(peers.all()).containsExactly(current);
+    assertThat(peers.missingOf(members)).isEmpty();
+
+    peers.lost(current);
+    assertThat(peers.missingOf(members)).containsExactly(current.name());
+  }
+
+  @Test
+  void eachQuestionGetsOneAnswer() {
+    List<List<?>> answers = new ArrayList<>();
+    peers.ask(current, Uri.of("shop"), List.of("patient"), 600_000, answers::add);
+    peers.ask(current, Uri.of("shop"), List.of("late"), 0, answers::add);
+
+    peers.expire();
+    deliver();
+
+    assertThat(answers).containsExactly(List.of(), List.of("patient"));
+  }
+
+  private void deliver() {
+    while (!inFlight.isEmpty()) {
+      inFlight.remove().run();
+    }
+  }
+
+  @Override
+  public void listen(Listener listener) {}
+
+  @Override
+  public void send(RemoteNode node, List<?> values) {
+    inFlight.add(() -> peers.received(node, values));
+  }
+}
