@@ -47,6 +47,7 @@
     <module>features/crossbar</module>
     <module>features/rabbitmq</module>
     <module>features/router-bridge</module>
+    <module>features/tasks</module>
     <module>features/connectors</module>
     <module>features/telemetry</module>
     <module>clients/java-testkit</module>
@@ -264,6 +265,11 @@
       <dependency>
         <groupId>io.starling</groupId>
         <artifactId>starling-presence</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.starling</groupId>
+        <artifactId>starling-tasks</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

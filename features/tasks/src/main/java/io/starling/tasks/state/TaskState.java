@@ -1,0 +1,236 @@
+package io.starling.tasks.state;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.UUID;
+
+/**
+ * A task without its payloads. Times are in milliseconds since 1970.
+ *
+ * @param round rises when the task starts over, after an operator's retry or the reuse of its key
+ * @param createdMicros also orders the tasks
+ * @param attempt the highest number that a worker may have received
+ * @param failures the number of attempts that have lost their worker
+ * @param due when the task may run; 0 for now
+ * @param expires the deadline of an unfinished task, or the end of a finished task's retention
+ * @param outcome a random id that tells the outcomes of different runners apart; 0 if unfinished
+ * @param isSeen whether a client may have seen the outcome
+ */
+public record TaskState(
+    UUID id,
+    Mandate mandate,
+    int round,
+    long createdMicros,
+    Phase phase,
+    int attempt,
+    int failures,
+    long due,
+    long expires,
+    long updated,
+    Lineage output,
+    int outcome,
+    boolean isSeen) {
+
+  /** Oldest first. */
+  public static final Comparator<TaskState> BY_AGE =
+      Comparator.comparingLong(TaskState::createdMicros).thenComparing(TaskState::id);
+
+  /**
+   * The greater state wins a merge. Between equal ones, the later revision does. A crashed runner
+   * can return with updates that no other node has had, so a seen outcome wins over other outcomes,
+   * and a higher attempt over other unfinished states.
+   */
+  static final Comparator<TaskState> PRECEDENCE =
+      Comparator.comparingInt(TaskState::round)
+          .thenComparing(TaskState::isSeen)
+          .thenComparing(state -> state.phase.isFinal() ? state.phase : Phase.WAITING)
+          .thenComparingLong(state -> state.phase.isFinal() ? -state.updated : state.attempt)
+          .thenComparingInt(TaskState::outcome);
+
+  /** Creates the state of an unfinished task. */
+  public TaskState(
+      UUID id,
+      Mandate mandate,
+      int round,
+      long createdMicros,
+      Phase phase,
+      int attempt,
+      int failures,
+      long due,
+      long expires,
+      long updated,
+      Lineage output) {
+    this(
+        id,
+        mandate,
+        round,
+        createdMicros,
+        phase,
+        attempt,
+        failures,
+        due,
+        expires,
+        updated,
+        output,
+        0,
+        false);
+  }
+
+  /** Returns this state with the number of the next attempt. */
+  public TaskState reserved() {
+    return new TaskState(
+        id,
+        mandate,
+        round,
+        createdMicros,
+        Phase.WAITING,
+        attempt + 1,
+        failures,
+        0,
+        expires,
+        updated,
+        output);
+  }
+
+  public TaskState running(Lineage produced, long now) {
+    return new TaskState(
+        id,
+        mandate,
+        round,
+        createdMicros,
+        Phase.RUNNING,
+        attempt,
+        failures,
+        0,
+        expires,
+        now,
+        produced);
+  }
+
+  public TaskState waiting(int failed, long until, long now) {
+    return new TaskState(
+        id,
+        mandate,
+        round,
+        createdMicros,
+        Phase.WAITING,
+        attempt,
+        failed,
+        until,
+        expires,
+        now,
+        output);
+  }
+
+  public TaskState ended(Phase end, int outcomeId, long keptUntil, long now) {
+    return new TaskState(
+        id,
+        mandate,
+        round,
+        createdMicros,
+        end,
+        attempt,
+        failures,
+        0,
+        keptUntil,
+        now,
+        output,
+        outcomeId,
+        false);
+  }
+
+  /** Returns this finished state as one that clients can see. */
+  public TaskState seen() {
+    return new TaskState(
+        id,
+        mandate,
+        round,
+        createdMicros,
+        phase,
+        attempt,
+        failures,
+        due,
+        expires,
+        updated,
+        output,
+        outcome,
+        true);
+  }
+
+  public boolean hasUnseenOutcome() {
+    return phase.isFinal() && !isSeen;
+  }
+
+  /** Returns the slot with the result or error of a finished task. */
+  public Slot outcomeSlot() {
+    return Slot.ofOutcome(outcome);
+  }
+
+  /** Returns the first state of the next round. */
+  public TaskState restarted(long deadline, long now) {
+    return new TaskState(
+        id,
+        mandate,
+        round + 1,
+        createdMicros,
+        Phase.WAITING,
+        attempt,
+        0,
+        0,
+        deadline,
+        now,
+        Lineage.EMPTY);
+  }
+
+  /** Returns an equal state that refers to objects that are in memory already. */
+  TaskState sharing(UUID sameId, Mandate sameMandate) {
+    return new TaskState(
+        sameId,
+        sameMandate,
+        round,
+        createdMicros,
+        phase,
+        attempt,
+        failures,
+        due,
+        expires,
+        updated,
+        output,
+        outcome,
+        isSeen);
+  }
+
+  List<?> toValues() {
+    return List.of(
+        Fields.of(id),
+        mandate.toValues(),
+        round,
+        createdMicros,
+        phase.label(),
+        attempt,
+        failures,
+        due,
+        expires,
+        updated,
+        output.toValues(),
+        outcome,
+        isSeen);
+  }
+
+  static TaskState from(Fields in) {
+    return new TaskState(
+        in.id(),
+        Mandate.from(in.nested()),
+        in.count(),
+        in.number(),
+        Phase.of(in.text()),
+        in.count(),
+        in.count(),
+        in.number(),
+        in.number(),
+        in.number(),
+        Lineage.from(in.nested()),
+        in.count(),
+        in.flag());
+  }
+}
