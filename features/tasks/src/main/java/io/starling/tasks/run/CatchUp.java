@@ -1,0 +1,80 @@
+package io.starling.tasks.run;
+
+import io.starling.router.port.RemoteNode;
+import io.starling.tasks.log.Coverage;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Compares this node's entries with those that its peers have reported. */
+final class CatchUp {
+
+  /** A node stops waiting for entries if none of them arrives in this time. */
+  private static final long PATIENCE_MILLIS = 15_000;
+
+  private final RealmContext context;
+  private Coverage wanted = new Coverage();
+  private @Nullable List<RemoteNode> sources;
+  private Set<RemoteNode> polled = Set.of();
+  private long missing;
+  private long progressAt;
+  private boolean isInformed;
+  private volatile boolean hasCaughtUp;
+  private volatile boolean isStalled;
+
+  CatchUp(RealmContext context) {
+    this.context = context;
+  }
+
+  /** Takes the result of a poll, which some of the asked peers have answered. */
+  void expect(Coverage reported, Set<RemoteNode> asked, List<RemoteNode> from) {
+    update();
+    isStalled = missing > 0;
+    wanted = reported;
+    polled = Set.copyOf(asked);
+    sources = from;
+    update();
+  }
+
+  /** Notes that the reports include the runner's, or that no more of them can be expected. */
+  void markInformed() {
+    isInformed = true;
+    update();
+  }
+
+  void update() {
+    long before = missing;
+    missing = context.log().missingOf(wanted);
+    if (before == 0 || missing < before) {
+      progressAt = context.machine().uptime();
+    }
+    if (isInformed && !isBehind()) {
+      hasCaughtUp = true;
+    }
+  }
+
+  /** Returns whether entries are missing, and can still be expected. */
+  boolean isBehind() {
+    return missing > 0 && context.machine().uptime() - progressAt < PATIENCE_MILLIS;
+  }
+
+  /** Returns whether a peer has appeared since the last poll. It may have newer entries. */
+  boolean hasNewPeer() {
+    return !polled.containsAll(context.machine().peers());
+  }
+
+  /** Returns whether every peer has reported, and this node has all their entries. */
+  boolean isComplete() {
+    return missing == 0 && sources != null && sources.containsAll(context.machine().peers());
+  }
+
+  /** Returns whether entries were missing from one report to the next. Any thread can call it. */
+  boolean isStalled() {
+    return isStalled;
+  }
+
+  /** Returns whether the first catch-up has ended. Any thread can call it. */
+  boolean hasCaughtUp() {
+    return hasCaughtUp;
+  }
+}

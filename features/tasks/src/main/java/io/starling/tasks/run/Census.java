@@ -1,0 +1,107 @@
+package io.starling.tasks.run;
+
+import io.starling.kit.report.Status;
+import io.starling.tasks.state.Mandate;
+import io.starling.tasks.state.Phase;
+import io.starling.tasks.state.Task;
+import io.starling.tasks.state.TaskState;
+import java.util.EnumMap;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The counts of a realm's tasks at one moment. It is not changed after {@link #take}.
+ *
+ * @param expiredShare the part of the table or of its bytes that a compaction would free
+ * @param lacksRoom whether a task waits for room
+ */
+public record Census(
+    SortedMap<String, Row> procedures, long bytes, double expiredShare, boolean lacksRoom) {
+
+  /** The census of a node that is not the runner. */
+  static final Census NONE = new Census(new TreeMap<>(), 0, 0, false);
+
+  /** The tasks of one procedure. */
+  public static final class Row {
+
+    private final Map<Phase, Long> counts = new EnumMap<>(Phase.class);
+    private String problem = "";
+    private long blockedMillis;
+
+    public long count(Phase phase) {
+      return counts.getOrDefault(phase, 0L);
+    }
+
+    /** Returns why tasks are blocked; empty if none is. */
+    public String problem() {
+      return problem;
+    }
+
+    /** Returns how long the oldest blocked task has been due. */
+    public long blockedMillis() {
+      return blockedMillis;
+    }
+
+    public Status.State state() {
+      if (!problem.isEmpty()) {
+        return Status.State.BLOCKED;
+      }
+      return count(Phase.WAITING) + count(Phase.RUNNING) > 0
+          ? Status.State.FLOWING
+          : Status.State.IDLE;
+    }
+
+    Map<String, Object> view(String procedure, String node) {
+      Map<String, Object> view = new LinkedHashMap<>();
+      view.put("procedure", procedure);
+      view.put("state", state().label());
+      for (Phase phase : Phase.values()) {
+        view.put(phase.label(), count(phase));
+      }
+      view.put("node", node);
+      if (!problem.isEmpty()) {
+        view.put("problem", problem);
+      }
+      return view;
+    }
+  }
+
+  static Census take(RealmContext context, Dispatcher dispatcher) {
+    SortedMap<String, Row> rows = new TreeMap<>();
+    IdentityHashMap<Mandate, Obstacle> obstacles = new IdentityHashMap<>();
+    long now = context.now();
+    long slowestNow = context.slowestNow();
+    double expired = 0;
+    double expiredBytes = 0;
+    for (Task task : context.table().all()) {
+      if (!task.isKept(slowestNow)) {
+        expired++;
+        expiredBytes += task.bytes();
+        continue;
+      }
+      TaskState state = task.state();
+      Phase phase = dispatcher.phaseOf(task);
+      Row row = rows.computeIfAbsent(task.procedure().text(), _ -> new Row());
+      row.counts.merge(phase, 1L, Long::sum);
+      if (phase == Phase.WAITING && state.due() <= now) {
+        Obstacle obstacle =
+            obstacles.computeIfAbsent(state.mandate(), _ -> dispatcher.obstacleOf(state));
+        if (obstacle.isBlocking()) {
+          row.problem = obstacle.message;
+          row.blockedMillis =
+              Math.max(row.blockedMillis, now - Math.max(state.due(), state.updated()));
+        }
+      }
+    }
+    long bytes = context.table().usage().disk();
+    return new Census(
+        rows,
+        bytes,
+        Math.max(
+            expired / Math.max(1, context.table().all().size()), expiredBytes / Math.max(1, bytes)),
+        obstacles.containsValue(Obstacle.NO_ROOM));
+  }
+}

@@ -1,0 +1,127 @@
+package io.starling.tasks.run;
+
+import io.starling.tasks.log.TaskLog;
+import io.starling.tasks.state.LogEntry.Floor;
+import io.starling.tasks.state.Task;
+import io.starling.wamp.text.FailureText;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Frees the start of the log. It notes where the log ends, appends the kept tasks again, and then
+ * declares everything up to the noted end obsolete. Nothing else deletes a task.
+ */
+final class Compactor {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Compactor.class);
+
+  private static final long STEP_BYTES = 256 << 10;
+  private static final long GROWTH_MIN = 16 << 20;
+  private static final long PAUSE_MILLIS = 5_000;
+  private static final long FAILURE_PAUSE_MILLIS = 600_000;
+  private static final long DAY_MILLIS = Duration.ofDays(1).toMillis();
+
+  private record Pass(Floor end, Deque<Task> tasks, long foreignEntries, long gaps) {}
+
+  private final RealmContext context;
+  private final TaskLog log;
+  private final BooleanSupplier hasAllEntries;
+  private long notBefore;
+  private boolean isRunning;
+  private int unreplicatedRound = Integer.MAX_VALUE;
+
+  Compactor(RealmContext context, BooleanSupplier hasAllEntries) {
+    this.context = context;
+    this.log = context.log();
+    this.hasAllEntries = hasAllEntries;
+    this.notBefore = context.machine().uptime() + PAUSE_MILLIS;
+  }
+
+  /** Starts a pass if it would free enough. */
+  void consider(Census census, boolean isFull) {
+    long idleMillis = context.machine().uptime() - notBefore;
+    if (isRunning || idleMillis < 0 || !mayDelete()) {
+      return;
+    }
+    boolean isWhole = context.machine().missingMembers() == 0;
+    long gaps = log.coverage().gaps();
+    boolean isWorthwhile =
+        census.expiredShare() >= (isFull ? 1.0 / 32 : 1.0 / 4)
+            || (census.expiredShare() > 0 && idleMillis > DAY_MILLIS)
+            || log.bytesSinceFloor() > 2 * census.bytes() + GROWTH_MIN;
+    // A missing member may have the entries of a gap.
+    if (gaps > 0 ? isWhole : isWorthwhile) {
+      isRunning = true;
+      step(
+          new Pass(
+              new Floor(0, log.coverage().ends()),
+              new ArrayDeque<>(context.table().all()),
+              log.foreignEntries(),
+              gaps));
+    }
+  }
+
+  /** Returns whether the table has a floor that the other nodes may lack. */
+  boolean hasUnreplicatedFloor() {
+    return context.table().floor().round() >= unreplicatedRound;
+  }
+
+  private boolean mayDelete() {
+    return hasAllEntries.getAsBoolean() && !context.isMinority();
+  }
+
+  private void step(Pass pass) {
+    if (!mayDelete() || log.foreignEntries() != pass.foreignEntries) {
+      finish(PAUSE_MILLIS); // A task that was skipped may be needed now.
+    } else if (pass.tasks.isEmpty()) {
+      unreplicatedRound = context.table().highestRound() + 1;
+      log.put(new Floor(unreplicatedRound, pass.end.numbers()));
+      context.application().countLoss(TaskLosses.UNREADABLE, pass.gaps, null);
+      log.afterCommit(() -> finish(PAUSE_MILLIS));
+    } else {
+      try {
+        copySome(pass);
+        log.afterCommit(() -> step(pass));
+      } catch (IOException unreadable) {
+        LOG.atWarn()
+            .addKeyValue("realm", context.realm())
+            .addKeyValue("error", FailureText.of(unreadable))
+            .log("cannot delete expired tasks yet");
+        finish(FAILURE_PAUSE_MILLIS);
+      }
+    }
+  }
+
+  private void copySome(Pass pass) throws IOException {
+    long now = context.slowestNow();
+    long copied = 0;
+    while (copied < STEP_BYTES && !pass.tasks.isEmpty()) {
+      Task task = pass.tasks.element();
+      boolean isKept = task.isKept(now);
+      Task.Part old =
+          task.parts().stream()
+              .filter(part -> pass.end.covers(part.address()))
+              .findFirst()
+              .orElse(null);
+      if (isKept && old != null) {
+        log.put(task.state(), old.slot(), log.read(old));
+        copied += old.size();
+      } else if (isKept && pass.end.covers(task.address())) {
+        log.put(task.state());
+      } else {
+        pass.tasks.remove();
+      }
+    }
+  }
+
+  private void finish(long pauseMillis) {
+    isRunning = false;
+    unreplicatedRound = Integer.MAX_VALUE;
+    notBefore = context.machine().uptime() + pauseMillis;
+  }
+}

@@ -1,0 +1,371 @@
+package io.starling.tasks.run;
+
+import io.starling.kit.report.LossCause;
+import io.starling.router.policy.TaskPolicy;
+import io.starling.router.port.TaskUris;
+import io.starling.tasks.run.Application.Standing;
+import io.starling.tasks.state.Mandate;
+import io.starling.tasks.state.Payloads;
+import io.starling.tasks.state.Phase;
+import io.starling.tasks.state.Slot;
+import io.starling.tasks.state.Task;
+import io.starling.tasks.state.TaskState;
+import io.starling.wamp.message.Payload;
+import io.starling.wamp.message.WampUris;
+import io.starling.wamp.retry.Backoff;
+import io.starling.wamp.text.DurationText;
+import io.starling.wamp.text.FailureText;
+import io.starling.wamp.uri.Uri;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives waiting tasks to workers, and decides what the end of an attempt means.
+ *
+ * <pre>
+ *   waiting --number is replicated--> offered --not refused--> running --> completed, failed
+ *      ^  ^--------- refused ------------+                        |
+ *      +------------------------- worker lost --------------------+
+ * </pre>
+ */
+final class Dispatcher {
+
+  private static final Backoff RETRIES =
+      Backoff.doubling(Duration.ofSeconds(1), Duration.ofMinutes(1));
+
+  /**
+   * WAMP does not confirm an invocation. One that is not refused in this time counts as running.
+   */
+  private static final long ACCEPTED_MILLIS = 50;
+
+  private static final int ATTEMPT_MEMORY = (2 << 10) + SignalInbox.PREPAID_BYTES;
+
+  private final RealmContext context;
+  private final Application application;
+  private final BooleanSupplier mayDispatch;
+  private final WaitingTasks waiting = new WaitingTasks();
+  private final Map<Task, Attempt> attempts = new LinkedHashMap<>();
+
+  /** The attempt numbers that are stored, but that no worker has received. */
+  private final Map<Task, Integer> unusedNumbers = new HashMap<>();
+
+  private boolean isDispatchDue;
+
+  Dispatcher(RealmContext context, BooleanSupplier mayDispatch) {
+    this.context = context;
+    this.application = context.application();
+    this.mayDispatch = mayDispatch;
+  }
+
+  boolean isIdle() {
+    return attempts.isEmpty();
+  }
+
+  /** Returns the phase for clients. The attempts of an earlier runner have ended with it. */
+  Phase phaseOf(Task task) {
+    Phase stored = task.state().phase();
+    return stored == Phase.RUNNING && !attempts.containsKey(task) ? Phase.WAITING : stored;
+  }
+
+  /** Returns the number of the last attempt that has started. */
+  int attemptOf(Task task) {
+    boolean isReserved =
+        phaseOf(task) == Phase.WAITING
+            && (attempts.containsKey(task) || unusedNumbers.containsKey(task));
+    return task.state().attempt() - (isReserved ? 1 : 0);
+  }
+
+  Obstacle obstacleOf(TaskState task) {
+    if (task.due() > context.now()) {
+      return task.attempt() == 0 ? Obstacle.DELAYED : Obstacle.RETRY;
+    }
+    Uri procedure = task.mandate().procedure();
+    TaskPolicy policy = application.policy(procedure);
+    if (policy == null) {
+      return Obstacle.NO_POLICY;
+    }
+    if (!isAllowed(task.mandate())) {
+      return Obstacle.NOT_AUTHORIZED;
+    }
+    if (!hasRoom(task.mandate())) {
+      return Obstacle.NO_ROOM;
+    }
+    return application.hasWorker(procedure)
+        ? waiting.obstacle(procedure, policy.concurrency())
+        : Obstacle.NO_WORKER;
+  }
+
+  private boolean isAllowed(Mandate mandate) {
+    return application.standing(mandate) == Standing.ALLOWED;
+  }
+
+  private boolean hasRoom(Mandate mandate) {
+    return context.room().takesAttempt(mandate.caller().user());
+  }
+
+  void beforeChange(Task task) {
+    waiting.remove(task);
+  }
+
+  /** Follows a change of the table, which another node can have made. */
+  void afterChange(Task task) {
+    Attempt attempt = attempts.get(task);
+    if (attempt != null
+        && (!task.isUnfinished()
+            || task.state().round() != attempt.state().round()
+            || task.state().attempt() > attempt.state().attempt())) {
+      close(attempt);
+    }
+    if (!task.isUnfinished()) {
+      unusedNumbers.remove(task);
+    } else if (!attempts.containsKey(task)) {
+      waiting.add(task, context.now());
+      dispatchSoon();
+    }
+  }
+
+  // -------------------------------------------------------------------------------- offering
+
+  private void dispatchSoon() {
+    if (!isDispatchDue) {
+      isDispatchDue = true;
+      context.thread().execute(this::dispatch);
+    }
+  }
+
+  private void dispatch() {
+    isDispatchDue = false;
+    if (!mayDispatch.getAsBoolean()) {
+      return;
+    }
+    for (ProcedureQueue queue = waiting.pollAwake(); queue != null; queue = waiting.pollAwake()) {
+      TaskPolicy policy = application.policy(queue.procedure);
+      if (policy != null && application.hasWorker(queue.procedure) && advance(queue, policy)) {
+        waiting.wake(queue);
+      }
+    }
+  }
+
+  /** Takes one task from a queue. Returns false if the queue has to wait. */
+  private boolean advance(ProcedureQueue queue, TaskPolicy policy) {
+    Task task = queue.next(policy.concurrency());
+    if (task == null) {
+      return false;
+    }
+    Standing standing = application.standing(task.state().mandate());
+    if (failIfOver(task, standing, context.slowestNow())) {
+      return true;
+    }
+    if (standing != Standing.ALLOWED || !hasRoom(task.state().mandate())) {
+      waiting.hold(task);
+      return true;
+    }
+    long memory = ATTEMPT_MEMORY + task.sizeOf(Slot.INPUT) + task.sizeOf(Slot.CHECKPOINT);
+    if (!context.room().startAttempt(memory)) {
+      return false;
+    }
+    boolean hasNumber = Objects.equals(unusedNumbers.remove(task), task.state().attempt());
+    Attempt attempt =
+        new Attempt(
+            context,
+            task,
+            hasNumber ? task.state() : task.state().reserved(),
+            policy,
+            queue,
+            memory);
+    attempts.put(task, attempt);
+    if (!hasNumber) {
+      context.log().put(attempt.state());
+    }
+    context.log().afterCommit(() -> invoke(attempt));
+    return true;
+  }
+
+  private void invoke(Attempt attempt) {
+    try {
+      if (!attempt.isClosed()) {
+        attempt.invoke(new SignalInbox(context, signal -> handle(attempt, signal)));
+      }
+    } catch (IOException | RuntimeException failure) {
+      lose(attempt, FailureText.of(failure));
+    }
+  }
+
+  // --------------------------------------------------------------------------------- running
+
+  private void handle(Attempt attempt, Signal signal) {
+    if (attempt.isClosed()) {
+      return;
+    }
+    String user = attempt.state().mandate().caller().user();
+    switch (signal) {
+      case Signal.Progress _ when !context.room().takesOutput(user) -> suspend(attempt);
+      case Signal.Progress progress -> store(attempt, progress);
+      case Signal.Outcome _ when !context.room().takesResult(user, signal.size()) ->
+          suspend(attempt);
+      case Signal.Outcome(Uri error, byte[] payload) -> {
+        attempt.accept();
+        end(attempt.task, error == null ? Phase.COMPLETED : Phase.FAILED, error, payload);
+      }
+      case Signal.Invalid(Uri error, String reason) -> abort(attempt.task, error, reason);
+      case Signal.Refused(boolean isBusy) -> takeBack(attempt, isBusy);
+      case Signal.Revoked _, Signal.NoRoom _ -> suspend(attempt);
+      case Signal.Lost(String reason, boolean isNetworkFailure) -> {
+        Machine machine = context.machine();
+        boolean isCausedByNode =
+            machine.isRestarting() || (isNetworkFailure && machine.missingMembers() > 0);
+        if (isCausedByNode) {
+          suspend(attempt);
+        } else {
+          lose(attempt, reason);
+        }
+      }
+    }
+  }
+
+  private void store(Attempt attempt, Signal.Progress progress) {
+    attempt.accept();
+    if (attempt.outputBytes() + progress.size() > context.settings().outputSize()) {
+      abort(attempt.task, WampUris.LIMIT_EXCEEDED, "the output exceeds tasks.output-size");
+    } else {
+      attempt.add(progress);
+    }
+  }
+
+  private void takeBack(Attempt attempt, boolean isBusy) {
+    Task task = attempt.task;
+    close(attempt);
+    unusedNumbers.put(task, attempt.state().attempt());
+    if (task.state().phase() == Phase.RUNNING) {
+      context.log().put(task.state().waiting(task.state().failures(), 0, context.now()));
+    }
+    waiting.add(task, context.now());
+    attempt.queue.refused(task, attempt.turn, isBusy);
+  }
+
+  /** Ends an attempt without counting it towards the policy's limit. */
+  private void suspend(Attempt attempt) {
+    context.counters().lostAttempts().increment();
+    retryLater(attempt, attempt.state().failures());
+  }
+
+  private void lose(Attempt attempt, String reason) {
+    context.counters().lostAttempts().increment();
+    int failures = attempt.state().failures() + 1;
+    if (failures < attempt.policy.attempts()) {
+      retryLater(attempt, failures);
+    } else {
+      fail(
+          attempt.task,
+          TaskLosses.ATTEMPTS,
+          TaskUris.ATTEMPTS_EXHAUSTED,
+          "the task has used all its attempts; the last one ended because " + reason);
+    }
+  }
+
+  private void retryLater(Attempt attempt, int failures) {
+    attempt.flush();
+    close(attempt);
+    long now = context.now();
+    long due = now + RETRIES.delay(Math.max(1, failures), context.random()).toMillis();
+    context.log().put(attempt.state().waiting(failures, due, now));
+  }
+
+  void tick() {
+    for (Attempt attempt : attempts.values()) {
+      if (attempt.silence() >= ACCEPTED_MILLIS) {
+        attempt.accept();
+      }
+    }
+    waiting.tick(context.now());
+    dispatchSoon();
+  }
+
+  /** Applies time limits and changed permissions. Call it once a second. */
+  void review() {
+    waiting.release(mandate -> isAllowed(mandate) && hasRoom(mandate), context.now());
+    long slowestNow = context.slowestNow();
+    for (Attempt attempt : List.copyOf(attempts.values())) {
+      Standing standing = application.standing(attempt.state().mandate());
+      Duration timeout = attempt.policy.timeout();
+      if (failIfOver(attempt.task, standing, slowestNow)) {
+        continue;
+      }
+      if (standing == Standing.FORBIDDEN) {
+        suspend(attempt);
+      } else if (timeout != null && attempt.silence() >= timeout.toMillis()) {
+        lose(attempt, "the worker was silent for " + DurationText.of(timeout));
+      } else if (!attempt.task.state().equals(attempt.state())) {
+        context.log().put(attempt.state()); // Another runner's last update has arrived late.
+      }
+    }
+  }
+
+  // ---------------------------------------------------------------------------------- ending
+
+  /** Fails an unfinished task that can never run again, and returns whether it did. */
+  boolean failIfOver(Task task, Standing standing, long slowestNow) {
+    TaskState state = task.state();
+    if (slowestNow >= state.expires() && !context.isMinority()) {
+      String cause =
+          phaseOf(task) == Phase.RUNNING ? "it was still running" : obstacleOf(state).message;
+      fail(
+          task,
+          TaskLosses.DEADLINE,
+          TaskUris.DEADLINE_EXCEEDED,
+          "the task has missed its deadline: " + cause);
+    } else if (standing == Standing.REVOKED) {
+      abort(task, WampUris.NOT_AUTHORIZED, "the ticket or token that started the task was revoked");
+    } else if (standing == Standing.USER_DELETED) {
+      abort(task, WampUris.NOT_AUTHORIZED, "the user who started the task was deleted");
+    }
+    return !task.isUnfinished();
+  }
+
+  void cancel(Task task) {
+    end(
+        task,
+        Phase.CANCELED,
+        WampUris.CANCELED,
+        Payloads.pack(Payload.of("the task was canceled")));
+  }
+
+  private void abort(Task task, Uri error, String text) {
+    fail(task, TaskLosses.ABORTED, error, text);
+  }
+
+  private void fail(Task task, LossCause cause, Uri error, String text) {
+    application.countLoss(cause, 1, task.procedure());
+    end(task, Phase.FAILED, error, Payloads.pack(Payload.of(text)));
+  }
+
+  private void end(Task task, Phase phase, @Nullable Uri error, byte[] payload) {
+    Attempt attempt = attempts.get(task);
+    if (attempt != null) {
+      attempt.flush();
+    }
+    context.end(task, phase, error, payload);
+  }
+
+  private void close(Attempt attempt) {
+    attempts.remove(attempt.task);
+    attempt.close();
+    waiting.wake(attempt.queue);
+    dispatchSoon();
+  }
+
+  /** Saves and interrupts all attempts. The next runner continues their tasks. */
+  void close() {
+    for (Attempt attempt : List.copyOf(attempts.values())) {
+      attempt.flush();
+      close(attempt);
+    }
+  }
+}

@@ -1,0 +1,266 @@
+package io.starling.tasks.run;
+
+import io.starling.kit.log.LogFiles;
+import io.starling.kit.log.LogHost;
+import io.starling.kit.log.LogNetwork;
+import io.starling.router.port.MemoryBudget;
+import io.starling.router.port.RemoteNode;
+import io.starling.tasks.log.TaskLog;
+import io.starling.tasks.state.Fields;
+import io.starling.wamp.uri.Uri;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import java.util.random.RandomGenerator;
+
+/**
+ * One node's part in a realm's tasks. It has no threads, clocks, sockets or files of its own.
+ *
+ * <p>Threads: safe for all. The methods pass their work to the realm's thread.
+ */
+public final class RealmTasks {
+
+  /** The time between two calls of {@link #tick}. */
+  public static final long TICK_MILLIS = 100;
+
+  // The first value of a message between nodes.
+  static final String REPLICATE = "replicate";
+  static final String POLL = "poll";
+  static final String REQUEST = "request";
+
+  private static final long REPLICATION_TIMEOUT_MILLIS = 3_000;
+  private static final int TICKS_PER_SECOND = 10;
+  private static final int TICKS_PER_MINUTE = 600;
+
+  /**
+   * What a node lends to a realm's tasks.
+   *
+   * @param thread runs its work in order, and never inside the call that submits it
+   */
+  public record Resources(
+      LogHost host, LogFiles files, MemoryBudget budget, Executor thread, RandomGenerator random) {}
+
+  private final Executor thread;
+  private final RealmContext context;
+  private final CatchUp catchUp;
+  private final Election election;
+  private final Forwarder forwarder;
+  private final List<CompletableFuture<?>> resignations = new ArrayList<>();
+  private final AtomicBoolean isTickDue = new AtomicBoolean();
+  private long ticks;
+  private boolean isClosed;
+
+  /** Creates an instance, which reads its files at the first tick. */
+  public RealmTasks(
+      Uri realm,
+      TaskSettings settings,
+      Machine machine,
+      Application application,
+      Resources resources) {
+    this.thread = resources.thread;
+    TaskLog log =
+        new TaskLog(
+            realm,
+            resources.host,
+            resources.files,
+            new Network(machine),
+            this::execute,
+            resources.random);
+    Room room = new Room(realm, settings, machine, log.table(), resources.budget);
+    this.context =
+        new RealmContext(
+            realm,
+            settings,
+            machine,
+            application,
+            log,
+            room,
+            new Counters(),
+            this::execute,
+            resources.random);
+    this.catchUp = new CatchUp(context);
+    this.election = new Election(context, catchUp);
+    this.forwarder = new Forwarder(context, election);
+  }
+
+  private void execute(Runnable work) {
+    execute(work, () -> {});
+  }
+
+  private void execute(Runnable work, Runnable ifClosed) {
+    thread.execute(() -> (isClosed ? ifClosed : work).run());
+  }
+
+  /** Handles a request of this node's client. The one reply arrives on the realm's thread. */
+  public void submit(Request request, Consumer<Reply> then) {
+    execute(() -> forwarder.submit(request, then), () -> then.accept(Reply.NO_RUNNER));
+  }
+
+  /** Handles a message that a peer has passed to {@link Machine#ask}. */
+  public void receive(String sender, List<?> message, Consumer<List<?>> answer) {
+    Fields in = new Fields(message);
+    switch (in.text()) {
+      case REPLICATE ->
+          log()
+              .replicated()
+              .receive(
+                  sender, 0, ByteBuffer.wrap(in.bytes()), last -> answer.accept(List.of(last)));
+      case POLL -> execute(() -> answer.accept(election.report(in.flag())));
+      case REQUEST -> execute(() -> serve(Request.from(in.nested()), in.flag(), answer));
+      default -> answer.accept(List.of());
+    }
+  }
+
+  private void serve(Request request, boolean mayBeLarge, Consumer<List<?>> answer) {
+    Runner runner = election.runner();
+    if (runner == null) {
+      answer.accept(List.of());
+    } else {
+      runner.handle(request, mayBeLarge, reply -> answer.accept(reply.toValues()));
+    }
+  }
+
+  /** Lets time pass. */
+  public void tick() {
+    if (isTickDue.compareAndSet(false, true)) {
+      execute(this::advance);
+    }
+  }
+
+  private void advance() {
+    isTickDue.set(false);
+    context.room().update();
+    catchUp.update();
+    election.tick();
+    forwarder.tick();
+    runner().ifPresent(Runner::tick);
+    if (ticks % TICKS_PER_MINUTE == 0) {
+      log().replicated().tidy();
+    }
+    if (ticks++ % TICKS_PER_SECOND == 0) {
+      log().retry();
+      countCutEntries();
+      election.everySecond();
+      forwarder.expire(context.machine().uptime());
+      runner().ifPresent(Runner::everySecond);
+    }
+    if (!election.holdsRole()) {
+      resignations.forEach(resignation -> resignation.complete(null));
+      resignations.clear();
+    }
+  }
+
+  /** In a cluster, the other nodes restore these entries. */
+  private void countCutEntries() {
+    long cut = log().takeCutEntries();
+    if (cut > 0 && context.isOnlyMember()) {
+      context.application().countLoss(TaskLosses.UNREADABLE, cut, null);
+    }
+  }
+
+  private Optional<Runner> runner() {
+    return Optional.ofNullable(election.runner());
+  }
+
+  /** Leaves the role of runner to other nodes, and completes when they have this node's entries. */
+  public CompletableFuture<?> resign() {
+    CompletableFuture<?> resigned = new CompletableFuture<>();
+    execute(
+        () -> {
+          election.setLeaving(true);
+          resignations.add(resigned);
+        },
+        () -> resigned.complete(null));
+    tick();
+    return resigned;
+  }
+
+  /** Undoes {@link #resign}. */
+  public void stay() {
+    execute(() -> election.setLeaving(false));
+  }
+
+  /** Like {@link #resign}, for a node that shuts down. */
+  public CompletableFuture<?> stop() {
+    execute(forwarder::stop);
+    return resign();
+  }
+
+  /** Fails all requests, interrupts all workers, and closes the files. */
+  public CompletableFuture<?> close() {
+    return CompletableFuture.runAsync(
+        () -> {
+          isClosed = true;
+          election.resign();
+          forwarder.expire(Long.MAX_VALUE);
+          context.room().close();
+          log().replicated().close();
+        },
+        thread);
+  }
+
+  public Uri realm() {
+    return context.realm();
+  }
+
+  public TaskLog log() {
+    return context.log();
+  }
+
+  public Counters counters() {
+    return context.counters();
+  }
+
+  /** Returns the latest counts, which are empty unless this node is the runner. */
+  public Census census() {
+    return runner().map(Runner::census).orElse(Census.NONE);
+  }
+
+  /** Returns the setting that has recently refused a task on this node. */
+  public Optional<String> reachedLimit() {
+    return runner().map(Runner::reachedLimit);
+  }
+
+  /** Returns whether this node has loaded its own entries, and those that it has missed. */
+  public boolean hasCaughtUp() {
+    return catchUp.hasCaughtUp();
+  }
+
+  /** Returns whether other nodes have had entries for some time that this node lacks. */
+  public boolean isLagging() {
+    return !hasCaughtUp() || catchUp.isStalled();
+  }
+
+  private record Network(Machine machine) implements LogNetwork {
+
+    @Override
+    public boolean isClustered() {
+      return true;
+    }
+
+    @Override
+    public List<RemoteNode> reachable() {
+      return machine.peers();
+    }
+
+    @Override
+    public boolean isWhole() {
+      return machine.missingMembers() == 0;
+    }
+
+    @Override
+    public void send(RemoteNode to, long generation, byte[] message, LongConsumer answer) {
+      machine.ask(
+          to,
+          List.of(REPLICATE, message),
+          REPLICATION_TIMEOUT_MILLIS,
+          values -> answer.accept(values.isEmpty() ? REFUSED : new Fields(values).number()));
+    }
+  }
+}

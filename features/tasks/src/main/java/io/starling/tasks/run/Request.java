@@ -1,0 +1,126 @@
+package io.starling.tasks.run;
+
+import io.starling.tasks.state.Caller;
+import io.starling.tasks.state.Fields;
+import io.starling.tasks.state.Input;
+import io.starling.tasks.state.Mandate;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+
+/** What a client or an operator asks of a realm's runner. An empty string stands for no value. */
+public sealed interface Request {
+
+  List<?> toValues();
+
+  /** Returns how long the runner may hold the request. */
+  default long waitMillis() {
+    return 0;
+  }
+
+  default Request withoutWait() {
+    return this;
+  }
+
+  static Request from(Fields in) {
+    return switch (in.text()) {
+      case "start" ->
+          new Start(
+              in.id(),
+              Mandate.from(in.nested()),
+              in.number(),
+              Duration.ofMillis(in.number()),
+              Input.from(in.nested()));
+      case "get" -> new Get(in.id(), Caller.from(in.nested()), Detail.valueOf(in.text()));
+      case "follow" -> new Follow(in.id(), Caller.from(in.nested()), in.text(), in.number());
+      case "cancel" -> new Cancel(in.id(), Caller.from(in.nested()));
+      case "retry" -> new Retry(in.id());
+      case "list" ->
+          new Search(
+              Caller.from(in.nested()), in.text(), in.text(), in.text(), in.count(), in.text());
+      case "status" -> new Summary();
+      default -> throw new IllegalArgumentException("the request needs a later version");
+    };
+  }
+
+  /** How much of a task is shown. */
+  enum Detail {
+    ERROR_URI,
+    OUTCOME,
+    INPUT_AND_OUTCOME
+  }
+
+  /** Stores a task, unless one has its id. */
+  record Start(UUID id, Mandate mandate, long delayMillis, Duration deadline, Input input)
+      implements Request {
+    @Override
+    public List<?> toValues() {
+      return List.of(
+          "start",
+          Fields.of(id),
+          mandate.toValues(),
+          delayMillis,
+          deadline.toMillis(),
+          input.toValues());
+    }
+  }
+
+  /** Reads a task. */
+  record Get(UUID id, Caller caller, Detail detail) implements Request {
+    @Override
+    public List<?> toValues() {
+      return List.of("get", Fields.of(id), caller.toValues(), detail.name());
+    }
+  }
+
+  /** Reads a page of output, and waits if nothing has changed since a position. */
+  record Follow(UUID id, Caller caller, String after, long waitMillis) implements Request {
+
+    /** The longest wait. It is below the idle timeouts of common proxies. */
+    public static final long WAIT_MAX = 25_000;
+
+    @Override
+    public Request withoutWait() {
+      return new Follow(id, caller, after, 0);
+    }
+
+    @Override
+    public List<?> toValues() {
+      return List.of("follow", Fields.of(id), caller.toValues(), after, waitMillis);
+    }
+  }
+
+  /** Ends an unfinished task. */
+  record Cancel(UUID id, Caller caller) implements Request {
+    @Override
+    public List<?> toValues() {
+      return List.of("cancel", Fields.of(id), caller.toValues());
+    }
+  }
+
+  /** Starts a failed or canceled task over, or ends the delay of a waiting task. */
+  record Retry(UUID id) implements Request {
+    @Override
+    public List<?> toValues() {
+      return List.of("retry", Fields.of(id));
+    }
+  }
+
+  /** Lists tasks, newest first. */
+  record Search(
+      Caller caller, String procedure, String state, String owner, int limit, String after)
+      implements Request {
+    @Override
+    public List<?> toValues() {
+      return List.of("list", caller.toValues(), procedure, state, owner, limit, after);
+    }
+  }
+
+  /** Counts the tasks of each procedure. */
+  record Summary() implements Request {
+    @Override
+    public List<?> toValues() {
+      return List.of("status");
+    }
+  }
+}

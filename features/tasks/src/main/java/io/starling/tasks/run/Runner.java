@@ -1,0 +1,346 @@
+package io.starling.tasks.run;
+
+import io.starling.router.policy.TaskPolicy;
+import io.starling.router.port.TaskUris;
+import io.starling.tasks.state.Address;
+import io.starling.tasks.state.Caller;
+import io.starling.tasks.state.Fields;
+import io.starling.tasks.state.Input;
+import io.starling.tasks.state.Lineage;
+import io.starling.tasks.state.Mandate;
+import io.starling.tasks.state.Phase;
+import io.starling.tasks.state.Slot;
+import io.starling.tasks.state.Task;
+import io.starling.tasks.state.TaskState;
+import io.starling.tasks.state.TaskTable;
+import io.starling.wamp.message.WampUris;
+import java.io.IOException;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** The role of the one node that changes a realm's tasks and answers requests about them. */
+final class Runner implements TaskTable.Listener {
+
+  private static final long FULL_MILLIS = 60_000;
+
+  /** A sweep visits every task, so a large table is swept less often. */
+  private static final int SWEPT_PER_MILLISECOND = 20;
+
+  /** Bounds the entries that one sweep queues for the disk. */
+  private static final int FAILED_PER_SWEEP = 5_000;
+
+  private static final int STATUS_ROWS_MAX = 1_000;
+
+  private final RealmContext context;
+  private final CatchUp catchUp;
+  private final Dispatcher dispatcher;
+  private final Followers followers;
+  private final Compactor compactor;
+  private final RevocationCleanup revocations;
+  private long lastCreated;
+  private long nextSweep;
+  private long fullUntil;
+  private boolean isDraining;
+  private boolean isClosed;
+  private volatile Census census = Census.NONE;
+  private volatile @Nullable String reachedLimit;
+
+  Runner(RealmContext context, CatchUp catchUp) {
+    this.context = context;
+    this.catchUp = catchUp;
+    this.dispatcher = new Dispatcher(context, () -> isServing() && !isDraining);
+    this.followers = new Followers(context, new TaskViews(context, dispatcher, false)::isCurrent);
+    this.compactor = new Compactor(context, () -> !isClosed && catchUp.isComplete());
+    this.revocations = new RevocationCleanup(context, catchUp);
+    this.nextSweep = context.machine().uptime();
+    context.table().setListener(this);
+    context.table().all().forEach(dispatcher::afterChange);
+  }
+
+  private boolean isServing() {
+    return !isClosed && !catchUp.isBehind() && !catchUp.hasNewPeer();
+  }
+
+  /** Returns the latest counts. Any thread can call it. */
+  Census census() {
+    return census;
+  }
+
+  /**
+   * Returns the setting that has refused a task within a minute, or null. Any thread can call it.
+   */
+  @Nullable String reachedLimit() {
+    return reachedLimit;
+  }
+
+  @Override
+  public void beforeChange(Task task) {
+    dispatcher.beforeChange(task);
+  }
+
+  @Override
+  public void afterChange(Task task) {
+    dispatcher.afterChange(task);
+    followers.changed(task);
+  }
+
+  // -------------------------------------------------------------------------------- requests
+
+  /** Answers a request once everything that the answer shows is replicated. */
+  void handle(Request request, boolean mayBeLarge, Consumer<Reply> then) {
+    if (!isServing()) {
+      then.accept(Reply.NO_RUNNER);
+      return;
+    }
+    TaskViews views = new TaskViews(context, dispatcher, mayBeLarge);
+    try {
+      if (!(request instanceof Request.Follow follow && waits(follow, then))) {
+        Reply reply = Reply.of(execute(request, views));
+        show(views.unseen(), reply, then);
+      }
+    } catch (TaskRefusal refusal) {
+      reply(refusal.reply, then);
+    } catch (IOException unreadable) {
+      reply(
+          new Reply(WampUris.UNAVAILABLE, "a part of the task cannot be read at the moment"), then);
+    }
+  }
+
+  private void reply(Reply reply, Consumer<Reply> then) {
+    context.log().afterCommit(() -> then.accept(reply));
+  }
+
+  /**
+   * Marks outcomes as seen before a reply shows them. They are replicated first, so that no runner
+   * can crash with a mark whose outcome its successor lacks.
+   */
+  private void show(List<TaskState> outcomes, Reply reply, Consumer<Reply> then) {
+    if (outcomes.isEmpty()) {
+      reply(reply, then);
+      return;
+    }
+    for (TaskState outcome : outcomes) {
+      // An entry on this disk can be from before a crash, and still be missing on the others.
+      Task task = taskWith(outcome);
+      if (task != null && task.address() instanceof Address.Written) {
+        context.log().put(outcome);
+      }
+    }
+    context.log().afterCommit(() -> reply(markSeen(outcomes) ? reply : Reply.NO_RUNNER, then));
+  }
+
+  /** Returns false if the request must be repeated. */
+  private boolean markSeen(List<TaskState> outcomes) {
+    if (!isServing() || outcomes.stream().anyMatch(outcome -> taskWith(outcome) == null)) {
+      return false;
+    }
+    for (TaskState outcome : outcomes) {
+      Task task = taskWith(outcome);
+      if (task != null && !task.state().isSeen()) {
+        context.log().put(outcome.seen());
+      }
+    }
+    return true;
+  }
+
+  /** Returns null if the task has lost this outcome. */
+  private @Nullable Task taskWith(TaskState outcome) {
+    Task task = context.table().find(outcome.id());
+    return task != null && task.state().outcome() == outcome.outcome() ? task : null;
+  }
+
+  private boolean waits(Request.Follow follow, Consumer<Reply> then) {
+    return followers.await(
+        find(follow.id(), follow.caller()),
+        follow,
+        () -> handle(follow.withoutWait(), false, then));
+  }
+
+  private Object execute(Request request, TaskViews views) throws IOException {
+    return switch (request) {
+      case Request.Start start -> Map.of("id", TaskIds.text(start.id()), "created", start(start));
+      case Request.Get get -> views.details(find(get.id(), get.caller()), get.detail());
+      case Request.Follow follow -> views.page(find(follow.id(), follow.caller()), follow.after());
+      case Request.Cancel cancel ->
+          views.summary(cancel(find(cancel.id(), cancel.caller()), cancel.caller()));
+      case Request.Retry retry -> views.summary(retry(find(retry.id(), Caller.OPERATOR)));
+      case Request.Search search -> views.list(search);
+      case Request.Summary _ ->
+          Census.take(context, dispatcher).procedures().entrySet().stream()
+              .limit(STATUS_ROWS_MAX)
+              .map(row -> row.getValue().view(row.getKey(), context.machine().name()))
+              .toList();
+    };
+  }
+
+  private Task find(UUID id, Caller caller) {
+    Task task = context.table().find(id);
+    if (task != null
+        && task.isKept(context.slowestNow())
+        && context.application().mayRead(caller, task.state().mandate())) {
+      return task;
+    }
+    if ((task == null || !task.hasInput())
+        && (context.machine().missingMembers() > 0 || !catchUp.isComplete())) {
+      throw new TaskRefusal(
+          WampUris.UNAVAILABLE,
+          "the task is unknown here, but an unreachable node may have it; try again");
+    }
+    throw new TaskRefusal(Reply.NO_SUCH_TASK);
+  }
+
+  /** Returns false if the task exists. */
+  private boolean start(Request.Start start) throws IOException {
+    Mandate mandate = start.mandate();
+    if (context.application().standing(mandate) == Application.Standing.REVOKED) {
+      throw new TaskRefusal(WampUris.NOT_AUTHORIZED, "the session's ticket or token was revoked");
+    }
+    Task known = context.table().find(start.id());
+    if (known != null && known.isKept(context.slowestNow())) {
+      Input first = Input.from(new Fields(context.log().read(known.part(Slot.INPUT))));
+      if (!first.digest().equals(start.input().digest())
+          || !(mandate.equals(known.state().mandate())
+              || context.application().owns(mandate.caller(), known.state().mandate()))) {
+        throw new TaskRefusal(
+            TaskUris.KEY_CONFLICT,
+            "a task with this key has other arguments, or was started with wider permissions");
+      }
+      return false;
+    }
+    if (compactor.hasUnreplicatedFloor()) {
+      throw new TaskRefusal(Reply.NO_RUNNER); // The next runner would use a lower round.
+    }
+    requireRoom(start);
+    long now = context.now();
+    long delay = start.delayMillis();
+    int round =
+        Math.max(context.table().floor().round(), known == null ? 0 : known.state().round() + 1);
+    lastCreated = Math.max(lastCreated + 1, now * 1000);
+    TaskState state =
+        new TaskState(
+            start.id(),
+            mandate,
+            round,
+            lastCreated,
+            Phase.WAITING,
+            0,
+            0,
+            delay == 0 ? 0 : now + delay,
+            context.after(start.deadline()) + delay,
+            now,
+            Lineage.EMPTY);
+    context.log().put(state, Slot.INPUT, start.input().toValues());
+    context.counters().started().increment();
+    return true;
+  }
+
+  private void requireRoom(Request.Start start) {
+    String limit = context.room().limitFor(start.mandate().caller().user(), start.input().size());
+    if (limit != null) {
+      reachedLimit = limit;
+      fullUntil = context.machine().uptime() + FULL_MILLIS;
+      context.application().countLoss(TaskLosses.FULL, 1, start.mandate().procedure());
+      throw new TaskRefusal(
+          WampUris.LIMIT_EXCEEDED,
+          "there is no room for another task until older tasks expire; see " + limit);
+    }
+  }
+
+  private Task cancel(Task task, Caller caller) {
+    if (!context.application().owns(caller, task.state().mandate())) {
+      throw new TaskRefusal(WampUris.NOT_AUTHORIZED, "only its owner can cancel a task");
+    }
+    if (task.isUnfinished()) {
+      dispatcher.cancel(task);
+    }
+    return task;
+  }
+
+  private Task retry(Task task) throws IOException {
+    TaskState state = task.state();
+    TaskPolicy policy = context.application().policy(task.procedure());
+    if (policy == null) {
+      throw new TaskRefusal(TaskUris.NOT_DURABLE, Obstacle.NO_POLICY.message);
+    }
+    if (state.hasUnseenOutcome()) {
+      // A new round replaces every outcome, so the next runner must not be able to store another.
+      show(List.of(state), Reply.NO_RUNNER, _ -> {});
+      throw new TaskRefusal(Reply.NO_RUNNER);
+    }
+    switch (dispatcher.phaseOf(task)) {
+      case WAITING -> context.log().put(state.waiting(state.failures(), 0, context.now()));
+      case FAILED, CANCELED ->
+          context
+              .log()
+              .put(
+                  state.restarted(context.after(policy.deadline()), context.now()),
+                  Slot.INPUT,
+                  context.log().read(task.part(Slot.INPUT)));
+      case RUNNING, COMPLETED ->
+          throw new TaskRefusal(
+              WampUris.INVALID_ARGUMENT, "a " + state.phase().label() + " task cannot be retried");
+    }
+    return task;
+  }
+
+  // ------------------------------------------------------------------------------------ time
+
+  void tick() {
+    dispatcher.tick();
+  }
+
+  void everySecond() {
+    long uptime = context.machine().uptime();
+    followers.answerDue(uptime);
+    if (uptime >= fullUntil) {
+      reachedLimit = null;
+    }
+    revocations.everySecond();
+    if (isServing()) {
+      dispatcher.review();
+      if (uptime >= nextSweep) {
+        nextSweep = uptime + (sweep() ? context.table().all().size() / SWEPT_PER_MILLISECOND : 0);
+        census = Census.take(context, dispatcher);
+        compactor.consider(census, reachedLimit != null || census.lacksRoom());
+      }
+    }
+  }
+
+  /** Fails the tasks that can never run. Returns false if more of them may be left. */
+  private boolean sweep() {
+    IdentityHashMap<Mandate, Application.Standing> standings = new IdentityHashMap<>();
+    Function<Mandate, Application.Standing> decide = context.application()::standing;
+    long slowestNow = context.slowestNow();
+    int failed = 0;
+    for (Task task : context.table().all()) {
+      if (task.isUnfinished()
+          && dispatcher.failIfOver(
+              task, standings.computeIfAbsent(task.state().mandate(), decide), slowestNow)
+          && ++failed == FAILED_PER_SWEEP) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Stops or resumes new attempts. */
+  void setDraining(boolean drains) {
+    isDraining = drains;
+  }
+
+  boolean isIdle() {
+    return dispatcher.isIdle();
+  }
+
+  void close() {
+    isClosed = true;
+    dispatcher.close();
+    followers.answerDue(Long.MAX_VALUE);
+    context.table().setListener(TaskTable.Listener.NONE);
+  }
+}

@@ -1,0 +1,225 @@
+package io.starling.tasks.run;
+
+import io.starling.tasks.run.Request.Detail;
+import io.starling.tasks.state.Fields;
+import io.starling.tasks.state.Input;
+import io.starling.tasks.state.Lineage;
+import io.starling.tasks.state.Mandate;
+import io.starling.tasks.state.Phase;
+import io.starling.tasks.state.Slot;
+import io.starling.tasks.state.Task;
+import io.starling.tasks.state.TaskState;
+import io.starling.wamp.message.WampUris;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Builds one reply in the form that clients see. */
+final class TaskViews {
+
+  private static final int SMALL_BYTES = 8 << 10;
+  private static final int PAGE_BYTES = 64 << 10;
+  private static final Pattern CURSOR = Pattern.compile("(\\d{1,18})-(\\w+)");
+
+  private final RealmContext context;
+  private final Dispatcher dispatcher;
+  private final boolean mayBeLarge;
+  private final List<TaskState> unseen = new ArrayList<>();
+  private long bytes;
+
+  TaskViews(RealmContext context, Dispatcher dispatcher, boolean mayBeLarge) {
+    this.context = context;
+    this.dispatcher = dispatcher;
+    this.mayBeLarge = mayBeLarge;
+  }
+
+  /** Returns the outcomes that this reply is the first to show. */
+  List<TaskState> unseen() {
+    return unseen;
+  }
+
+  /** Returns a task without its payloads. */
+  Map<String, Object> summary(Task task) {
+    TaskState state = task.state();
+    if (state.hasUnseenOutcome()) {
+      unseen.add(state);
+    }
+    Phase phase = dispatcher.phaseOf(task);
+    Map<String, Object> view = new LinkedHashMap<>();
+    view.put("id", TaskIds.text(state.id()));
+    view.put("procedure", task.procedure().text());
+    view.put("owner", state.mandate().caller().authid());
+    view.put("state", phase.label());
+    view.put("attempt", (long) dispatcher.attemptOf(task));
+    view.put("created", time(state.createdMicros() / 1000));
+    view.put("updated", time(state.updated()));
+    view.put("expires", time(state.expires()));
+    view.put("output_count", (long) state.output().count());
+    if (state.due() > context.now()) {
+      view.put("due", time(state.due()));
+    }
+    if (phase == Phase.WAITING) {
+      Obstacle obstacle = dispatcher.obstacleOf(state);
+      view.put("waiting", Map.of("reason", obstacle.label(), "message", obstacle.message));
+    }
+    if (task.hasConflict()) {
+      view.put("conflict", true);
+    }
+    return view;
+  }
+
+  private static String time(long millis) {
+    return Instant.ofEpochMilli(millis).toString();
+  }
+
+  Map<String, Object> details(Task task, Detail detail) throws IOException {
+    Map<String, Object> view = summary(task);
+    Phase phase = task.state().phase();
+    if (detail == Detail.INPUT_AND_OUTCOME) {
+      view.put("input", payload(Input.from(new Fields(read(task.part(Slot.INPUT)))).payload()));
+    }
+    if (phase.isFinal()) {
+      Fields outcome = new Fields(read(task.part(task.state().outcomeSlot())));
+      String error = outcome.text();
+      Map<String, Object> shown = new LinkedHashMap<>();
+      if (!error.isEmpty()) {
+        shown.put("uri", error);
+      }
+      if (detail != Detail.ERROR_URI) {
+        shown.putAll(payload(outcome.bytes()));
+      }
+      if (!shown.isEmpty()) {
+        view.put(error.isEmpty() ? "result" : "error", shown);
+      }
+    }
+    return view;
+  }
+
+  /** Returns whether a follower at a position has seen everything, and more can follow. */
+  boolean isCurrent(Task task, String after) {
+    return task.isUnfinished() && after.equals(position(task, task.state().output()));
+  }
+
+  private String position(Task task, Lineage seen) {
+    Phase phase = dispatcher.phaseOf(task);
+    String state =
+        phase == Phase.WAITING ? dispatcher.obstacleOf(task.state()).name() : phase.name();
+    return Position.of(Objects.hash(state, dispatcher.attemptOf(task)), seen).text();
+  }
+
+  Map<String, Object> page(Task task, String after) throws IOException {
+    Lineage output = task.state().output();
+    int offset = after.isEmpty() ? 0 : output.sharedWith(Position.parse(after).segments());
+    List<Object> items = new ArrayList<>();
+    int index = offset;
+    while (index < output.count() && bytes < PAGE_BYTES) {
+      Task.Part part = task.partOf(output, index);
+      List<?> stored = read(part);
+      Slot slot = Objects.requireNonNull(part).slot();
+      for (int end = Math.min(slot.end(), output.segmentOf(index).end()); index < end; index++) {
+        items.add(payload((byte[]) stored.get(index - slot.first())));
+      }
+    }
+    boolean isDone = task.state().phase().isFinal() && index == output.count();
+    Map<String, Object> page = new LinkedHashMap<>();
+    page.put("offset", (long) offset);
+    page.put("output", items);
+    page.put("position", position(task, output.prefix(index)));
+    page.put("done", isDone);
+    page.put("task", isDone ? details(task, Detail.OUTCOME) : summary(task));
+    return page;
+  }
+
+  Map<String, @Nullable Object> list(Request.Search search) {
+    if (!mayBeLarge) { // A list scans the table, so it always takes a turn.
+      throw new TaskRefusal(Reply.TOO_LARGE);
+    }
+    Predicate<Task> isWanted = filterOf(search);
+    Queue<Task> newest = new PriorityQueue<>(ProcedureQueue.BY_AGE);
+    for (Task task : context.table().all()) {
+      boolean isFull = newest.size() > search.limit();
+      if ((!isFull || ProcedureQueue.BY_AGE.compare(task, newest.element()) > 0)
+          && isWanted.test(task)) {
+        newest.add(task);
+        if (isFull) {
+          newest.remove();
+        }
+      }
+    }
+    List<Task> found =
+        newest.stream().sorted(ProcedureQueue.BY_AGE.reversed()).limit(search.limit()).toList();
+    TaskState last = newest.size() > found.size() ? found.getLast().state() : null;
+    return listPage(found.stream().map(this::summary).toList(), last);
+  }
+
+  static Map<String, @Nullable Object> listPage(List<?> tasks, @Nullable TaskState last) {
+    Map<String, @Nullable Object> page = new LinkedHashMap<>();
+    page.put("tasks", tasks);
+    page.put("next", last == null ? null : last.createdMicros() + "-" + TaskIds.text(last.id()));
+    return page;
+  }
+
+  private Predicate<Task> filterOf(Request.Search search) {
+    long now = context.slowestNow();
+    Predicate<TaskState> isAfterCursor = olderThan(search.after());
+    IdentityHashMap<Mandate, Boolean> decisions = new IdentityHashMap<>();
+    Function<Mandate, Boolean> decide =
+        mandate ->
+            matches(search.procedure(), mandate.procedure().text())
+                && matches(search.owner(), mandate.caller().authid())
+                && context.application().mayList(search.caller(), mandate);
+    return task ->
+        decisions.computeIfAbsent(task.state().mandate(), decide)
+            && task.isKept(now)
+            && isAfterCursor.test(task.state())
+            && matches(search.state(), dispatcher.phaseOf(task).label());
+  }
+
+  private static boolean matches(String wanted, String value) {
+    return wanted.isEmpty() || wanted.equals(value);
+  }
+
+  private static Predicate<TaskState> olderThan(String cursor) {
+    if (cursor.isEmpty()) {
+      return _ -> true;
+    }
+    Matcher fields = CURSOR.matcher(cursor);
+    if (!fields.matches()) {
+      throw new TaskRefusal(
+          WampUris.INVALID_ARGUMENT, "after: expected the value of 'next' from the last page");
+    }
+    long created = Long.parseLong(fields.group(1));
+    UUID id = TaskIds.parse(fields.group(2));
+    return task ->
+        task.createdMicros() < created
+            || (task.createdMicros() == created && task.id().compareTo(id) < 0);
+  }
+
+  private List<?> read(Task.@Nullable Part part) throws IOException {
+    if (part != null && part.size() > PAGE_BYTES && !mayBeLarge) {
+      throw new TaskRefusal(Reply.TOO_LARGE);
+    }
+    return context.log().read(part);
+  }
+
+  private Map<String, Object> payload(byte[] packed) {
+    bytes += (long) packed.length + Attempt.ITEM_OVERHEAD;
+    if (bytes > SMALL_BYTES && !mayBeLarge) {
+      throw new TaskRefusal(Reply.TOO_LARGE);
+    }
+    return Map.of(Reply.PAYLOAD, packed);
+  }
+}
