@@ -1,11 +1,12 @@
 package io.starling.client;
 
+import static io.starling.client.RouterValues.field;
+
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.SubscribeOptions;
 import io.starling.wamp.uri.MatchPolicy;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
 /** Consecutive events of a durable topic; see {@link WampClient#history}. Immutable. */
@@ -38,8 +39,8 @@ public final class HistoryPage {
   }
 
   private StoredEvent event(Map<?, ?> stored) {
-    List<Object> args = stored.containsKey("args") ? field(stored, "args") : List.of();
-    Map<String, Object> kwargs = stored.containsKey("kwargs") ? field(stored, "kwargs") : Map.of();
+    List<Object> args = RouterValues.args(stored);
+    Map<String, Object> kwargs = RouterValues.kwargs(stored);
     return new StoredEvent(
         field(stored, "topic"),
         field(stored, "publication"),
@@ -47,11 +48,6 @@ public final class HistoryPage {
         field(stored, "details"),
         query.core.mapper().remember(args, Payload.of(args, kwargs)),
         kwargs);
-  }
-
-  @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // The router defines the types.
-  private static <T> T field(Map<?, ?> fields, String name) {
-    return (T) Objects.requireNonNull(fields.get(name), name);
   }
 
   /** Returns the events, oldest first. */

@@ -1,12 +1,15 @@
 package io.starling.client;
 
+import io.starling.client.mapping.Mapper;
 import io.starling.wamp.message.CancelMode;
 import io.starling.wamp.message.InvocationDetails;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.Uri;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -86,6 +89,41 @@ public final class Invocation {
   /** Returns the caller, when disclosed, and what it can take. */
   public InvocationDetails details() {
     return details;
+  }
+
+  /** Returns the task that this invocation runs; empty in an ordinary call. */
+  public Optional<TaskAttempt> task() {
+    if (!(details.attributes().get("x_task") instanceof Map<?, ?> task)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new TaskAttempt(
+            RouterValues.field(task, "id"),
+            RouterValues.count(task, "attempt"),
+            Optional.ofNullable(task.get("checkpoint"))));
+  }
+
+  /**
+   * Maps the last checkpoint that an earlier attempt of this task has saved.
+   *
+   * @throws IllegalArgumentException if the checkpoint does not fit the type
+   */
+  @SuppressWarnings("unchecked") // Class.cast would refuse a primitive type.
+  public <T> Optional<T> checkpoint(Class<T> type) {
+    return task()
+        .flatMap(TaskAttempt::checkpoint)
+        .flatMap(it -> Optional.ofNullable((T) Mapper.convert(args, it, type)));
+  }
+
+  /**
+   * Sends a progressive result. A task's later attempt continues after it, and gets the checkpoint.
+   * An ordinary caller gets only the value.
+   *
+   * @return false if nothing was sent; that ends a task's attempt
+   */
+  public boolean progressWithCheckpoint(@Nullable Object value, Object checkpoint) {
+    Map<String, ?> keywords = task().isPresent() ? Map.of("x_checkpoint", checkpoint) : Map.of();
+    return progress(Payload.of(Collections.singletonList(value), keywords));
   }
 
   /**

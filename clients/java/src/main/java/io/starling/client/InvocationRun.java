@@ -45,6 +45,7 @@ final class InvocationRun implements InvocationListener {
   private @Nullable Consumer<CallChunk> chunkConsumer;
   private @Nullable Lane chunkLane;
   private volatile boolean isInterrupted;
+  private volatile boolean isTask;
 
   InvocationRun(ClientCore core, Link link, OpenInvocation open) {
     this.core = core;
@@ -53,6 +54,7 @@ final class InvocationRun implements InvocationListener {
   }
 
   void start(Invocation invocation) {
+    isTask = invocation.task().isPresent();
     core.dispatcher().run(() -> handle(invocation));
   }
 
@@ -66,7 +68,14 @@ final class InvocationRun implements InvocationListener {
 
   boolean progress(@Nullable Passthru passthru, Payload payload) {
     Payload encoded = core.mapper().encode(payload);
-    return core.offer(() -> link.session().progress(open, passthru, encoded));
+    boolean isTaken = core.offer(() -> link.session().progress(open, passthru, encoded));
+    if (!isTaken && isTask && !isInterrupted) {
+      // The stored output would have a hole, so the router must start another attempt.
+      Payload problem = Payload.of("too many progressive results are waiting to be sent");
+      core.execute(() -> link.session().fail(open, WampUris.UNAVAILABLE, null, problem));
+      interrupt(CancelMode.KILLNOWAIT);
+    }
+    return isTaken;
   }
 
   void onChunk(Consumer<CallChunk> consumer) {

@@ -65,7 +65,7 @@ public final class WampClient implements AutoCloseable {
   private final Duration closeTimeout;
   private final Presence presence;
 
-  private WampClient(ClientCore core, Duration closeTimeout) {
+  WampClient(ClientCore core, Duration closeTimeout) {
     this.core = core;
     this.closeTimeout = closeTimeout;
     this.presence = new Presence(core);
@@ -332,6 +332,11 @@ public final class WampClient implements AutoCloseable {
   public <T extends @Nullable Object> CompletableFuture<LiveMap<T>> watchMap(
       SubscribeRequest pattern, Function<Event, T> reader) {
     return LiveMap.open(core, pattern, reader);
+  }
+
+  /** Returns this client's access to tasks, which are calls that outlive their caller. */
+  public Tasks tasks() {
+    return new Tasks(core);
   }
 
   /** Returns this client's access to presence rooms. */

@@ -5,6 +5,8 @@ import io.starling.client.CallResult;
 import io.starling.client.Invocation;
 import io.starling.client.RegisterRequest;
 import io.starling.client.Registration;
+import io.starling.client.Task;
+import io.starling.client.TaskRequest;
 import io.starling.client.WampClient;
 import io.starling.client.WampException;
 import io.starling.client.mapping.Mapper;
@@ -17,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +53,11 @@ public final class TypedProcedure<A, R extends @Nullable Object, P extends @Null
     /** Sends a progressive result, and returns false where {@link Invocation#progress} does. */
     public boolean progress(P value) {
       return invocation.progress(payloadOf(value));
+    }
+
+    /** Sends a progressive result as {@link Invocation#progressWithCheckpoint} does. */
+    public boolean progressWithCheckpoint(P value, Object checkpoint) {
+      return invocation.progressWithCheckpoint(value, checkpoint);
     }
   }
 
@@ -111,13 +119,44 @@ public final class TypedProcedure<A, R extends @Nullable Object, P extends @Null
   public CompletableFuture<R> call(
       WampClient client, A values, UnaryOperator<CallRequest> options) {
     CallRequest request = isIdempotent ? request(values).withIdempotent() : request(values);
-    CompletableFuture<CallResult> call = client.call(options.apply(request));
-    CompletableFuture<R> mapped = call.thenApply(done -> result.read(done.args(), done.kwargs()));
+    return map(client.call(options.apply(request)), this::resultOf);
+  }
+
+  /** Starts the procedure as a task. */
+  public CompletableFuture<Task<R, P>> start(WampClient client, A values) {
+    return start(client, values, UnaryOperator.identity());
+  }
+
+  /** Starts the procedure as a task with options, such as {@code task -> task.withKey(key)}. */
+  public CompletableFuture<Task<R, P>> start(
+      WampClient client, A values, UnaryOperator<TaskRequest> options) {
+    CallRequest call = request(values);
+    TaskRequest request = TaskRequest.to(uri).withArgs(call.args()).withKwargs(call.kwargs());
+    return map(client.tasks().start(options.apply(request)), task -> attach(client, task.id()));
+  }
+
+  /** Returns the handle of an existing task of this procedure. */
+  public Task<R, P> attach(WampClient client, String id) {
+    return client.tasks().attach(id).readWith(this::resultOf, this::progressOf);
+  }
+
+  private R resultOf(CallResult done) {
+    return result.read(done.args(), done.kwargs());
+  }
+
+  private P progressOf(CallResult step) {
+    return progress.read(step.args(), step.kwargs());
+  }
+
+  /** Unlike {@code thenApply}, passes a cancellation on to the source. */
+  private static <S, T extends @Nullable Object> CompletableFuture<T> map(
+      CompletableFuture<S> source, Function<S, T> mapping) {
+    CompletableFuture<T> mapped = source.thenApply(mapping);
     CompletableFuture<?> ignored =
         mapped.whenComplete(
             (value, failure) -> {
               if (mapped.isCancelled()) {
-                call.cancel(false);
+                source.cancel(false);
               }
             });
     return mapped;
@@ -125,8 +164,7 @@ public final class TypedProcedure<A, R extends @Nullable Object, P extends @Null
 
   /** Returns the option of {@link #call} that receives the progressive results. */
   public UnaryOperator<CallRequest> onProgress(Consumer<? super P> listener) {
-    return call ->
-        call.withProgress(step -> listener.accept(progress.read(step.args(), step.kwargs())));
+    return call -> call.withProgress(step -> listener.accept(progressOf(step)));
   }
 
   /** Serves the procedure. Arguments that do not fit their type never reach the handler. */

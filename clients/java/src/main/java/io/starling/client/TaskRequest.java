@@ -1,0 +1,45 @@
+package io.starling.client;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A task to start. Immutable; each {@code with} method returns a changed copy. The arguments'
+ * values must not change until the start has completed.
+ */
+public record TaskRequest(
+    String procedure, List<?> args, Map<String, ?> kwargs, Optional<String> key, Duration delay) {
+
+  /** Returns a task without arguments, which is due at once. Each start gives it a random key. */
+  public static TaskRequest to(String procedure) {
+    return new TaskRequest(procedure, List.of(), Map.of(), Optional.empty(), Duration.ZERO);
+  }
+
+  /** Returns this with these positional arguments. */
+  public TaskRequest withArgs(@Nullable Object... values) {
+    return withArgs(Values.list(values));
+  }
+
+  /** Returns this with these positional arguments. */
+  public TaskRequest withArgs(List<?> values) {
+    return new TaskRequest(procedure, Values.list(values), kwargs, key, delay);
+  }
+
+  /** Returns this with these keyword arguments. */
+  public TaskRequest withKwargs(Map<String, ?> values) {
+    return new TaskRequest(procedure, args, Values.map(values), key, delay);
+  }
+
+  /** Starts with the same user, procedure and key return the same task. */
+  public TaskRequest withKey(String value) {
+    return new TaskRequest(procedure, args, kwargs, Optional.of(value), delay);
+  }
+
+  /** Returns this with a delay before the first attempt. */
+  public TaskRequest withDelay(Duration value) {
+    return new TaskRequest(procedure, args, kwargs, key, value);
+  }
+}
