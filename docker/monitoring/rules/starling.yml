@@ -243,6 +243,14 @@ groups:
         expr: starling_alarm{name="presence_incomplete"} == 1
         labels: {severity: warning}
         annotations: {summary: "{{ $labels.instance }} has no memory for some presence members of {{ $labels.subject }}: raise limits.memory-budget"}
+      - alert: StarlingTasksBlocked
+        expr: starling_alarm{name="tasks_blocked"} == 1
+        labels: {severity: warning}
+        annotations: {summary: "Tasks in {{ $labels.subject }} lack a worker, a permission or a policy: see starling status"}
+      - alert: StarlingTasksRefused
+        expr: starling_alarm{name="tasks_refused"} == 1
+        labels: {severity: critical}
+        annotations: {summary: "{{ $labels.instance }} cannot store new tasks of {{ $labels.subject }}: see starling alarm list"}
       - alert: StarlingValidationOlderNode
         expr: starling_alarm{name="validation_older_node"} == 1
         labels: {severity: warning}

@@ -559,6 +559,13 @@ contracts:
   # Memory for validating one message.
   check-size: 32MiB
 
+# Limits for tasks.
+tasks:
+  realm-size: 1GiB
+  payload-size: 1MiB
+  output-size: 8MiB
+  space-left: 256MiB
+
 # Limits for presence.
 presence:
   state-size: 1KiB

@@ -1,5 +1,7 @@
 /**
  * Tasks: calls that outlive their caller, their worker and their node.
+ *
+ * <p>Start here: {@link io.starling.tasks.TaskProvider}.
  */
 module io.starling.tasks {
   requires static transitive org.jspecify;
@@ -14,4 +16,7 @@ module io.starling.tasks {
   requires io.starling.store;
   requires io.starling.wamp;
   requires org.slf4j;
+
+  provides io.starling.kit.FeatureProvider with
+      io.starling.tasks.TaskProvider;
 }

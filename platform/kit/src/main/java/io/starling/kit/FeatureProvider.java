@@ -3,7 +3,9 @@ package io.starling.kit;
 import io.starling.kit.data.StoredData;
 import io.starling.kit.document.DocumentKind;
 import io.starling.settings.SectionProvider;
+import io.starling.wamp.uri.Uri;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
@@ -71,6 +73,13 @@ public interface FeatureProvider<S extends Record> extends SectionProvider<S> {
   default List<String> restore(BackupLoad backup) throws IOException {
     return List.of();
   }
+
+  /**
+   * Keeps a realm's data in a stopped node when {@code starling backup load} replaces the realm
+   * without events. The store counts that as a deletion, and gives the realm a new incarnation.
+   */
+  default void keep(Path data, Uri realm, int oldIncarnation, int newIncarnation)
+      throws IOException {}
 
   /** Returns the kinds of the feature's {@link Feature#documents}, for use without a node. */
   default List<DocumentKind<?>> kinds() {

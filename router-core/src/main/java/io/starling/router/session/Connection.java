@@ -64,6 +64,7 @@ public final class Connection extends Timer implements Work {
           "gaps",
           "history_gaps",
           "separate",
+          "tasks",
           RetainedState.EXTENSION);
 
   private static final List<String> EXTENSIONS_WITH_RENEWAL =

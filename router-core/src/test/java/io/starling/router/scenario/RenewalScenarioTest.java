@@ -62,10 +62,10 @@ class RenewalScenarioTest extends ScenarioTest {
     logIn("");
     play(
         """
-        A <- [2, *, {'x_extensions': ['ping', 'subscribe_details', 'retained_end', 'gaps', 'history_gaps', 'separate', 'retained_state', 'renew'], ...}]
+        A <- [2, *, {'x_extensions': ['ping', 'subscribe_details', 'retained_end', 'gaps', 'history_gaps', 'separate', 'tasks', 'retained_state', 'renew'], ...}]
         B connects
         B -> [1, 'lenient', {'roles': {'caller': {}}}]
-        B <- [2, *, {'x_extensions': ['ping', 'subscribe_details', 'retained_end', 'gaps', 'history_gaps', 'separate', 'retained_state'], ...}]
+        B <- [2, *, {'x_extensions': ['ping', 'subscribe_details', 'retained_end', 'gaps', 'history_gaps', 'separate', 'tasks', 'retained_state'], ...}]
         B -> [48, 1, {}, 'starling.session.renew', ['ann staff 20']]
         B <- [8, 48, 1, {}, 'wamp.error.feature_not_supported', [*]]
         """);

@@ -69,6 +69,8 @@ final class MasterRealm {
                   "starling.rbac.explain",
                   "starling.realm.get",
                   "starling.realm.list",
+                  "starling.realm.task.get",
+                  "starling.realm.task.status",
                   "starling.registration.get",
                   "starling.registration.list",
                   "starling.session.get",

@@ -1,0 +1,114 @@
+package io.starling.tasks;
+
+import static io.starling.administration.Argument.flag;
+import static io.starling.administration.Argument.number;
+import static io.starling.administration.Argument.text;
+
+import io.starling.administration.AdminCall;
+import io.starling.administration.AdminException;
+import io.starling.administration.AdminProcedure;
+import io.starling.administration.Argument;
+import io.starling.router.port.Authorizer;
+import io.starling.router.port.ServiceCall;
+import io.starling.tasks.run.Reply;
+import io.starling.tasks.run.Request;
+import io.starling.tasks.run.Request.Detail;
+import io.starling.tasks.run.TaskIds;
+import io.starling.tasks.state.Caller;
+import io.starling.wamp.message.WampUris;
+import io.starling.wamp.uri.Uri;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The procedures {@code starling.realm.task.*}. They are outside {@code starling.task}, so that a
+ * grant on that prefix opens no other user's tasks.
+ */
+final class TaskAdministration {
+
+  private static final long WAIT_MILLIS = 5_000;
+  private static final Uri PAYLOADS = Uri.of("starling.trace.payload");
+
+  private final TaskStorage storage;
+
+  TaskAdministration(TaskStorage storage) {
+    this.storage = storage;
+  }
+
+  List<AdminProcedure> all() {
+    return List.of(
+        procedure("list", call -> ClientFormat.search(call.call(), callerOf(call.call())))
+            .keywords(
+                text("procedure"), text("state"), text("owner"), number("limit"), text("after"))
+            .at("GET /realms/{realm}/tasks?procedure&state&owner&limit&after"),
+        procedure(
+                "get",
+                call -> new Request.Get(idOf(call), Caller.OPERATOR, Detail.ERROR_URI),
+                text("id"))
+            .at("GET /realms/{realm}/tasks/{id}"),
+        procedure(
+                "inspect",
+                call -> new Request.Get(idOf(call), Caller.OPERATOR, Detail.INPUT_AND_OUTCOME),
+                text("id"))
+            .showsPayloads()
+            .at("GET /realms/{realm}/tasks/{id}/payloads"),
+        procedure("output", TaskAdministration::output, text("id"))
+            .keywords(text("after"), flag("wait"))
+            .showsPayloads()
+            .at("GET /realms/{realm}/tasks/{id}/output?after&wait"),
+        procedure("cancel", call -> new Request.Cancel(idOf(call), Caller.OPERATOR), text("id"))
+            .tells("realm.task.canceled")
+            .at("POST /realms/{realm}/tasks/{id}/cancel"),
+        procedure("retry", call -> new Request.Retry(idOf(call)), text("id"))
+            .tells("realm.task.retried")
+            .at("POST /realms/{realm}/tasks/{id}/retry"),
+        procedure("status", _ -> new Request.Summary())
+            .at("GET /realms/{realm}/services/task_status"));
+  }
+
+  private Caller callerOf(ServiceCall call) {
+    return storage.isStarted()
+            && storage
+                .rights(call.realm())
+                .allowByName(call.principal().rights(), Authorizer.Action.CALL, PAYLOADS)
+        ? Caller.OPERATOR
+        : Caller.OBSERVER;
+  }
+
+  private static UUID idOf(AdminCall call) {
+    return TaskIds.parse(call.text(0));
+  }
+
+  private static Request output(AdminCall call) {
+    return new Request.Follow(
+        idOf(call),
+        Caller.OPERATOR,
+        ClientFormat.text(call.call(), "after"),
+        call.flagKeyword("wait") ? WAIT_MILLIS : 0);
+  }
+
+  private AdminProcedure procedure(
+      String verb, Function<AdminCall, Request> request, Argument... arguments) {
+    return AdminProcedure.ofRealm(
+        "realm.task." + verb, call -> ask(call.realm().uri(), request.apply(call)), arguments);
+  }
+
+  private @Nullable Object ask(Uri realm, Request request) {
+    CompletableFuture<Reply> answered = new CompletableFuture<>();
+    storage.submit(storage.clusterName(realm), request, answered::complete);
+    Reply reply = answered.join();
+    if (Objects.equals(reply.error(), WampUris.UNAVAILABLE)) {
+      throw new AdminException("unavailable", reply.value().toString());
+    }
+    if (reply.error() != null) {
+      String error = reply.error().text();
+      throw new AdminException(
+          error.substring(error.lastIndexOf('.') + 1), reply.value().toString());
+    }
+    return ClientFormat.expand(reply.value());
+  }
+}

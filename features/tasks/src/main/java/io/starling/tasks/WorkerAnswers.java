@@ -1,0 +1,107 @@
+package io.starling.tasks;
+
+import io.starling.router.port.TaskProgress;
+import io.starling.tasks.run.Signal;
+import io.starling.tasks.run.TaskSettings;
+import io.starling.tasks.state.Payloads;
+import io.starling.wamp.message.Error;
+import io.starling.wamp.message.Message;
+import io.starling.wamp.message.Payload;
+import io.starling.wamp.message.ProtocolViolation;
+import io.starling.wamp.message.Result;
+import io.starling.wamp.message.ValuePayload;
+import io.starling.wamp.message.WampUris;
+import io.starling.wamp.serializer.PayloadReader;
+import io.starling.wamp.serializer.Serializers;
+import io.starling.wamp.uri.Uri;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * Turns the dealer's answers to one attempt into signals.
+ *
+ * <p>Threads: belongs to the call's event loop.
+ */
+final class WorkerAnswers implements Consumer<Message> {
+
+  /** A checkpoint travels in the details of an INVOCATION, which every receiver parses. */
+  private static final int CHECKPOINT_MEMORY_MAX = 64 << 10;
+
+  /** These errors are no outcome, whether the router or the worker has sent them. */
+  private static final Set<Uri> TRANSIENT =
+      Set.of(
+          WampUris.CANCELED,
+          WampUris.UNAVAILABLE,
+          WampUris.NETWORK_FAILURE,
+          WampUris.NO_AVAILABLE_CALLEE);
+
+  private final TaskSettings settings;
+  private final Consumer<Signal> signals;
+  private final Runnable onForbidden;
+  private final PayloadReader reader = new PayloadReader(Serializers.NESTING_LIMIT);
+
+  WorkerAnswers(TaskSettings settings, Consumer<Signal> signals, Runnable onForbidden) {
+    this.onForbidden = onForbidden;
+    this.settings = settings;
+    this.signals = signals;
+  }
+
+  @Override
+  public void accept(Message answer) {
+    try {
+      signals.accept(read(answer));
+    } catch (ProtocolViolation unreadable) {
+      signals.accept(
+          new Signal.Invalid(
+              WampUris.INVALID_ARGUMENT, "the worker's answer is malformed: " + unreadable.text()));
+    }
+  }
+
+  void revoked() {
+    onForbidden.run();
+    signals.accept(new Signal.Revoked());
+  }
+
+  private Signal read(Message answer) {
+    Payload payload =
+        answer.payload() instanceof ValuePayload values
+            ? Payloads.unpack(Payloads.pack(values))
+            : answer.payload();
+    if (payload.size() > settings.payloadSize()) {
+      return new Signal.Invalid(
+          WampUris.PAYLOAD_SIZE_EXCEEDED, "the worker's answer exceeds tasks.payload-size");
+    }
+    return switch (answer) {
+      case Error error when error.details().isUndelivered() -> {
+        if (error.error().equals(WampUris.NOT_AUTHORIZED)) {
+          onForbidden.run();
+        }
+        yield new Signal.Refused(error.error().equals(WampUris.UNAVAILABLE));
+      }
+      case Error error when TRANSIENT.contains(error.error()) ->
+          new Signal.Lost(
+              "the worker left or was unavailable (" + error.error() + ")",
+              error.error().equals(WampUris.NETWORK_FAILURE));
+      case Error error -> new Signal.Outcome(error.error(), Payloads.pack(payload));
+      case Result result when result.details().progress() ->
+          progress(TaskProgress.of(payload, reader));
+      default -> new Signal.Outcome(null, Payloads.pack(payload));
+    };
+  }
+
+  private Signal progress(TaskProgress progress) {
+    byte[] checkpoint =
+        progress.hasCheckpoint()
+            ? Payloads.pack(Payload.of(Collections.singletonList(progress.checkpoint()), Map.of()))
+            : null;
+    if (checkpoint != null
+        && reader.parsedSize(Payloads.unpack(checkpoint)) > CHECKPOINT_MEMORY_MAX) {
+      return new Signal.Invalid(
+          WampUris.PAYLOAD_SIZE_EXCEEDED, "the checkpoint takes more than 64 KiB of memory");
+    }
+    return new Signal.Progress(
+        progress.output() == null ? null : Payloads.pack(progress.output()), checkpoint);
+  }
+}
