@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.starling.cli.testing.CommandRun;
+import io.starling.client.CallRequest;
 import io.starling.client.PublishRequest;
 import io.starling.distribution.cli.AllCommands;
 import io.starling.events.testing.EventNode;
@@ -16,6 +17,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -171,6 +173,33 @@ class EventBackupTest {
 
       assertThat(b.done("backup status " + complete[0])).contains("whole");
       assertThat(load(backups.resolve(complete[0]), c).out()).contains("1 durable events");
+    }
+  }
+
+  @Test
+  void tasksAndTheirKeysAreRestoredOrKept() throws IOException {
+    Path file = folder.resolve("a/backups/all");
+    Path policy =
+        Files.writeString(
+            folder.resolve("policy.yaml"), "name: bill\nuri: com.bill\ndurable: true");
+    CallRequest start =
+        CallRequest.to("starling.task.start")
+            .withArgs("com.bill", List.of("saved"))
+            .withKwargs(Map.of("key", "k"));
+    try (EventNode a = node("a", "").start();
+        EventNode b = node("b", "")) {
+      a.done("policy load shop " + policy);
+      a.client().call(start).join();
+      a.done("backup create all --events");
+      a.stop();
+
+      assertThat(load(file, b).out()).contains("the tasks of shop");
+      assertThat(load(file, a, "--force", "--without-events").code()).isEqualTo(ExitCode.DONE);
+      for (EventNode node : List.of(a.start(), b.start())) {
+        assertThat(node.client().call(start).join().value()).asString().contains("created=false");
+        List<Object> billed = work(node);
+        await().atMost(PATIENCE).until(() -> billed.equals(List.of("saved")));
+      }
     }
   }
 }

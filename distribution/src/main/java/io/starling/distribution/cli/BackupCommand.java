@@ -19,6 +19,7 @@ import io.starling.security.sealing.SealingCodec;
 import io.starling.settings.FileTrouble;
 import io.starling.settings.SectionProvider;
 import io.starling.store.Store;
+import io.starling.store.View;
 import io.starling.store.disk.OwnerOnly;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
@@ -163,6 +164,7 @@ final class BackupCommand {
                   gap -> terminal.complain("starling: warning: the backup is incomplete: " + gap));
           loadEvents(file, settings, data, replaced);
         }
+        View before = store.view();
         long restored = backup.restoreTo(store, only);
         EventFeature.keepRetained(data, replaced);
         if (backup.hasEvents() && !withoutEvents) {
@@ -176,6 +178,8 @@ final class BackupCommand {
                   incarnations,
                   new JournalSealing(settings.keyRing()),
                   archives(file, settings)));
+        } else {
+          keepFeatures(data, replaced, before, store.view());
         }
         terminal.print(
             restored
@@ -203,6 +207,16 @@ final class BackupCommand {
   private void loadFeatures(BackupLoad backup) throws IOException {
     for (FeatureProvider<?> provider : SectionProvider.load(FeatureProvider.class)) {
       provider.restore(backup).forEach(terminal::print);
+    }
+  }
+
+  private static void keepFeatures(Path data, Set<Uri> realms, View before, View after)
+      throws IOException {
+    for (FeatureProvider<?> provider : SectionProvider.load(FeatureProvider.class)) {
+      for (Uri realm : realms) {
+        provider.keep(
+            data, realm, before.incarnation(realm.text()), after.incarnation(realm.text()));
+      }
     }
   }
 
