@@ -340,7 +340,7 @@ public final class Replacement implements Callable<Void> {
     }
     Thread.sleep(Duration.ofSeconds(15));
     assertThat(fleet.call(fleet.hosts.getFirst(), "consumer.get", REALM, "billing").toString())
-        .contains("disk_lost=1, expired=");
+        .contains("disk_lost=1, expired=4");
   }
 
   /** To the others, a node that runs only while they are down is one behind a partition. */
@@ -418,6 +418,8 @@ public final class Replacement implements Callable<Void> {
     fleet.awaitReady(empty);
     fleet.call(empty, "realm.create", Deployment.realm(Application.USER));
     fleet.call(empty, "history.set", REALM, Map.of("uri", Deployment.ORDERS, "durable", true));
+    fleet.call(empty, "policy.load", REALM, StoredItems.JOB_POLICY);
+    fleet.call(empty, "grant.create", REALM, Deployment.grant(Application.USER, "wamp.call"));
     items.writeAt(empty);
     CallRequest backup = CallRequest.to("starling.backup.create").withArgs(Map.of("events", true));
     assertThat(fleet.cluster.call(empty, backup).kwargs().toString())

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -23,6 +24,8 @@ final class StoredItems extends Application {
   static final String COMMANDS = "com.device.commands";
 
   private static final String STATE = "com.state.";
+  private static final String JOB = "com.job";
+  static final Map<String, ?> JOB_POLICY = Map.of("name", "job", "uri", JOB, "durable", true);
   private static final int PAUSE_MILLIS_MAX = 1000;
   private static final int READING_SECONDS = 20;
 
@@ -31,12 +34,14 @@ final class StoredItems extends Application {
     HISTORY,
     RETAINED,
     MQTT,
+    TASK,
     STORE
   }
 
   private final Cluster cluster;
   private final RandomGenerator random;
   private final Map<Kind, BitSet> acknowledged = new EnumMap<>(Kind.class);
+  private final Map<Object, Integer> tasks = new HashMap<>();
   private int next;
 
   /** Creates the realm, its history, and an MQTT session that sleeps until {@link #missing}. */
@@ -47,6 +52,8 @@ final class StoredItems extends Application {
     Arrays.stream(Kind.values()).forEach(kind -> acknowledged.put(kind, new BitSet()));
     cluster.change("realm.create", Deployment.realm(USER));
     cluster.change("history.set", REALM, Map.of("uri", ORDERS, "durable", true));
+    cluster.change("policy.load", REALM, JOB_POLICY);
+    cluster.change("grant.create", REALM, Deployment.grant(USER, "wamp.call"));
     Device device = new Device(cluster.anyHost(), "device", _ -> {});
     device.subscribe(COMMANDS.replace('.', '/'));
     device.close();
@@ -58,6 +65,7 @@ final class StoredItems extends Application {
     while (isConnected()) {
       publish(client, Kind.HISTORY, PublishRequest.to(ORDERS));
       publish(client, Kind.MQTT, PublishRequest.to(COMMANDS));
+      startTask(client);
       Thread.sleep(random.nextInt(PAUSE_MILLIS_MAX));
     }
   }
@@ -68,6 +76,7 @@ final class StoredItems extends Application {
       publish(client, Kind.RETAINED, PublishRequest.to(STATE + next).withRetain()).join();
       publish(client, Kind.HISTORY, PublishRequest.to(ORDERS)).join();
       publish(client, Kind.MQTT, PublishRequest.to(COMMANDS)).join();
+      startTask(client).join();
     }
     addUser();
   }
@@ -85,6 +94,17 @@ final class StoredItems extends Application {
     int user = next++;
     cluster.change("user.add", REALM, Map.of("username", "user-" + user));
     acknowledged.get(Kind.STORE).set(user);
+  }
+
+  private CompletableFuture<?> startTask(WampClient client) {
+    int item = next++;
+    return client
+        .call("starling.task.start", JOB)
+        .thenAccept(
+            started -> {
+              tasks.put(((Map<?, ?>) started.value()).get("id"), item);
+              acknowledged.get(Kind.TASK).set(item);
+            });
   }
 
   private CompletableFuture<?> publish(WampClient client, Kind kind, PublishRequest request) {
@@ -108,6 +128,10 @@ final class StoredItems extends Application {
     }
     Device device = new Device(host, "device", missing.get(Kind.MQTT)::clear);
     try (WampClient reader = cluster.join(host, REALM, USER, new SessionListener() {})) {
+      BitSet missingTasks = missing.get(Kind.TASK);
+      tasks.forEach(
+          (id, item) ->
+              reader.call("starling.task.get", id).thenRun(() -> missingTasks.clear(item)));
       read(reader, SubscribeRequest.to(ORDERS).withAfter("earliest"), missing.get(Kind.HISTORY));
       acknowledged.get(Kind.RETAINED).stream()
           .forEach(
