@@ -36,4 +36,6 @@ module io.starling.cli {
       info.picocli;
   opens io.starling.cli.operations to
       info.picocli;
+  opens io.starling.cli.tasks to
+      info.picocli;
 }

@@ -53,6 +53,7 @@ class CliPageTest {
               "history",
               "retained",
               "consumer",
+              "task",
               "mqtt",
               "connector",
               "webhook",
@@ -93,8 +94,8 @@ class CliPageTest {
           "openid import",
           "mqtt import");
 
-  /** Runs as an ordinary client, although its group is administrative. */
-  private static final String MOCK = "contract mock";
+  /** These run as ordinary clients, although their groups are administrative. */
+  private static final Set<String> CLIENTS = Set.of("contract mock", "task start");
 
   /** A row of the page about administration, with the command in its third cell. */
   private static final Pattern PROCEDURE =
@@ -141,7 +142,7 @@ class CliPageTest {
             !isAdministration(command)
                 || documentsOf(spec(command)).isPresent()
                 || WITHOUT_A_NODE.contains(command)
-                || command.equals(MOCK)
+                || CLIENTS.contains(command)
                 || (command.endsWith(" check") && spec(command).findOption("--url") == null));
 
     assertThat(beside).isEqualTo(wanted);

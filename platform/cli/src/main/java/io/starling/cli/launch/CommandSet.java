@@ -34,6 +34,7 @@ import io.starling.cli.operations.SubscriptionCommand;
 import io.starling.cli.operations.TopCommand;
 import io.starling.cli.operations.TraceCommand;
 import io.starling.cli.operations.WhyCommand;
+import io.starling.cli.tasks.TaskCommand;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -119,7 +120,12 @@ public final class CommandSet {
             TicketCommand.class,
             KeyCommand.class,
             KeygenCommand.class)
-        .with(Group.DATA, HistoryCommand.class, RetainedCommand.class, ConsumerCommand.class)
+        .with(
+            Group.DATA,
+            HistoryCommand.class,
+            RetainedCommand.class,
+            ConsumerCommand.class,
+            TaskCommand.class)
         .with(
             Group.SHELL,
             ContextCommand.class,

@@ -4,6 +4,7 @@ import io.starling.cli.AdminOptions;
 import io.starling.cli.ExitCode;
 import io.starling.cli.Table;
 import io.starling.cli.Terminal;
+import io.starling.cli.tasks.TaskId;
 import io.starling.documents.json.Json;
 import io.starling.settings.VisibleText;
 import java.util.ArrayList;
@@ -138,6 +139,39 @@ public final class WhyCommand {
       @Mixin GroupOption groups,
       @Parameters(paramLabel = "PROCEDURE") String procedure) {
     return explain(admin, "why.call", in.before(procedure, caller), groups.keywords());
+  }
+
+  @Command(name = "task", description = "Explains why a task is waiting, and suggests a fix.")
+  int task(@Mixin AdminOptions admin, @Mixin TaskId id) {
+    try (AdminOptions.Session session = admin.session()) {
+      Object answer = session.call("realm.task.get", id.args(), Map.of());
+      if (admin.isJson() || !(answer instanceof Map<?, ?> task)) {
+        admin.print(answer);
+        return ExitCode.DONE;
+      }
+      terminal.print(
+          "the task of "
+              + Table.text(task.get("procedure"))
+              + " by "
+              + Table.text(task.get("owner"))
+              + " "
+              + verdict(task));
+      if (task.get("waiting") instanceof Map<?, ?> waiting) {
+        terminal.print("  " + waiting.get("reason") + ": " + Table.text(waiting.get("message")));
+      }
+      return ExitCode.DONE;
+    }
+  }
+
+  private static String verdict(Map<?, ?> task) {
+    Object error = task.get("error") instanceof Map<?, ?> fields ? fields.get("uri") : null;
+    return switch (String.valueOf(task.get("state"))) {
+      case "waiting" -> "is waiting" + (task.containsKey("due") ? " until " + task.get("due") : "");
+      case "running" -> "is running, in attempt " + task.get("attempt");
+      case "failed" -> "has failed with " + Table.text(error);
+      case "canceled" -> "was canceled";
+      default -> "has completed";
+    };
   }
 
   /** The groups of a sender whom the realm does not store. */

@@ -1,0 +1,93 @@
+package io.starling.distribution.entrances;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.starling.documents.json.Json;
+import io.starling.node.testing.Commands;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** {@code starling task} and {@code starling why task}. */
+class TaskCommandTest extends TaskCluster {
+
+  private String run(String line) {
+    // On a busy machine, a long command reports its progress.
+    return Commands.on(a, directory, line.split(" ", -1))
+        .replaceAll("starling: .* \\.\\.\\. \\d+ s\\R", "");
+  }
+
+  private String start(String arguments) {
+    String login =
+        " --realm shop --url ws://" + a.node().listeners().get("http").getFirst() + "/ws";
+    String output = Commands.offline(("task start " + arguments + login).split(" ", -1));
+    assertThat(output).matches("0 [0-9a-f]{32}\n");
+    return output.substring(2).strip();
+  }
+
+  @Test
+  void anOperatorFindsAFailedTaskAndRetriesIt() throws InterruptedException {
+    String id = start("jobs.open.print letter --kwarg copies=2");
+    await()
+        .untilAsserted(
+            () -> assertThat(run("why task shop " + id)).contains("is waiting", "no_worker: "));
+    assertThat(run("task status shop")).containsPattern("jobs.open.print +blocked +1 ");
+
+    BlockingQueue<Attempt> attempts = work("jobs.open.print");
+    attempts.take().fail("jobs.error.paper");
+    assertThat(run("task follow shop " + id)).startsWith("1 ").contains("out of paper");
+    assertThat(run("task list shop --state failed")).contains(id).hasLineCount(2);
+    assertThat(run("why task shop " + id)).contains("has failed with jobs.error.paper");
+    assertThat(run("task get shop " + id))
+        .contains("failed")
+        .doesNotContain("letter", "out of paper");
+    assertThat(run("task inspect shop " + id)).contains("letter", "copies", "out of paper");
+
+    assertThat(run("task retry shop " + id)).startsWith("0 ");
+    CompletableFuture<String> followed =
+        CompletableFuture.supplyAsync(
+            () -> run("task follow shop " + id), Thread::startVirtualThread);
+    Attempt second = attempts.take();
+    second.invocation().progress("page");
+    second.result().complete("printed");
+    assertThat(followed.join())
+        .isEqualTo(
+            """
+            0 {"index":0,"args":["page"],"kwargs":{}}
+            {"args":["printed"],"kwargs":{}}
+            """);
+    assertThat(run("task cancel shop " + id))
+        .isEqualTo("1 starling: the task has already completed\n");
+  }
+
+  @Test
+  void aDelayedTaskIsStartedOnceAndCanceled() {
+    String arguments = "jobs.open.remind --delay 1h --idempotency-key monday";
+    String id = start(arguments);
+    assertThat(start(arguments)).isEqualTo(id);
+    assertThat(run("why task shop " + id)).contains("is waiting", "delayed: ");
+
+    assertThat(run("task cancel shop " + id)).startsWith("0 ");
+    assertThat(run("why task shop " + id)).contains("was canceled");
+    assertThat(run("why task shop 7")).startsWith("1 ").contains("starling.error.no_such_task");
+  }
+
+  @Test
+  void aListHasAllPages() {
+    for (int batch = 0; batch < 11; batch++) {
+      Stream.generate(() -> worker.call("starling.task.start", "jobs.many"))
+          .limit(100)
+          .toList()
+          .forEach(CompletableFuture::join);
+    }
+    String list = "task list shop --json --procedure jobs.many --owner ";
+    assertThat((List<?>) Json.read(run(list + "ann").substring(2)))
+        .hasSize(1100)
+        .doesNotHaveDuplicates();
+    assertThat((List<?>) Json.read(run(list + "ann --limit 3").substring(2))).hasSize(3);
+    assertThat(run(list + "bob")).isEqualTo("0 []\n");
+  }
+}

@@ -1,0 +1,205 @@
+package io.starling.cli.tasks;
+
+import static java.util.Objects.requireNonNull;
+
+import io.starling.cli.AdminOptions;
+import io.starling.cli.ClientOptions;
+import io.starling.cli.CommandFailure;
+import io.starling.cli.ExitCode;
+import io.starling.cli.PayloadOptions;
+import io.starling.cli.Replies;
+import io.starling.cli.Rows;
+import io.starling.cli.Terminal;
+import io.starling.client.CallRequest;
+import io.starling.client.WampClient;
+import io.starling.documents.json.Json;
+import io.starling.wamp.message.ValuePayload;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code starling task}. */
+@Command(name = "task", description = "Starts, inspects, cancels and retries tasks.")
+public final class TaskCommand {
+
+  private static final long PAGE_SIZE = 1000;
+
+  private final Terminal terminal;
+
+  TaskCommand(Terminal terminal) {
+    this.terminal = terminal;
+  }
+
+  @Command(
+      name = "start",
+      description = "Starts a task, and prints its id. Logs in as a client, like 'starling call'.")
+  int start(
+      @Mixin PayloadOptions payload,
+      @Option(
+              names = "--idempotency-key",
+              paramLabel = "KEY",
+              description = "Repeating the command with the same key returns the same task.")
+          @Nullable String key,
+      @Option(
+              names = "--delay",
+              paramLabel = "TIME",
+              description = "Delays the task, for example by 10m.")
+          @Nullable String delay,
+      @Mixin ClientOptions client) {
+    ValuePayload input = payload.payload();
+    CallRequest request =
+        CallRequest.to("starling.task.start")
+            .withArgs(payload.uri(), input.args(), input.kwargs())
+            .withKwargs(AdminOptions.given("key", key, "delay", delay));
+    try (WampClient connected = client.connect()) {
+      Map<?, ?> started = object(Replies.await(connected.call(request)).args().getFirst());
+      terminal.print(String.valueOf(started.get("id")));
+    }
+    return ExitCode.DONE;
+  }
+
+  @Command(
+      name = "status",
+      description = "Counts each procedure's tasks by state, and shows what blocks them.")
+  int status(@Mixin AdminOptions admin, @Parameters(paramLabel = "REALM") String realm) {
+    return admin.run(
+        "realm.task.status",
+        List.of(realm),
+        "procedure",
+        "state",
+        "waiting",
+        "running",
+        "completed",
+        "failed",
+        "canceled",
+        "node",
+        "problem");
+  }
+
+  @Command(name = "list", description = "Lists a realm's tasks, newest first.")
+  int list(
+      @Mixin AdminOptions admin,
+      @Parameters(paramLabel = "REALM") String realm,
+      @Option(
+              names = "--procedure",
+              paramLabel = "URI",
+              description = "Only this procedure's tasks.")
+          @Nullable String procedure,
+      @Option(
+              names = "--state",
+              paramLabel = "STATE",
+              description = "Only waiting, running, completed, failed or canceled tasks.")
+          @Nullable String state,
+      @Option(names = "--owner", paramLabel = "USER", description = "Only this user's tasks.")
+          @Nullable String owner,
+      @Option(names = "--limit", paramLabel = "N", description = "Lists at most N tasks.")
+          @Nullable Long limit) {
+    long wanted = limit == null ? Long.MAX_VALUE : limit;
+    try (AdminOptions.Session session = admin.session()) {
+      Rows rows = admin.rows("id", "procedure", "owner", "state", "attempt", "created");
+      Object next = null;
+      do {
+        Map<String, Object> keywords =
+            AdminOptions.given(
+                "procedure", procedure,
+                "state", state,
+                "owner", owner,
+                "limit", Math.min(PAGE_SIZE, wanted - rows.count()),
+                "after", next);
+        Map<?, ?> page = object(session.call("realm.task.list", List.of(realm), keywords));
+        rows.add((List<?>) requireNonNull(page.get("tasks")));
+        next = page.get("next");
+      } while (next != null && rows.count() < wanted && !terminal.isUnread());
+      rows.end();
+    }
+    return ExitCode.DONE;
+  }
+
+  @Command(name = "get", description = "Shows a task's state, without payloads.")
+  int get(@Mixin AdminOptions admin, @Mixin TaskId task) {
+    return admin.run("realm.task.get", task.args());
+  }
+
+  @Command(
+      name = "inspect",
+      description = "Shows a task with its arguments, and its result or error.")
+  int inspect(@Mixin AdminOptions admin, @Mixin TaskId task) {
+    return admin.run("realm.task.inspect", task.args());
+  }
+
+  @Command(
+      name = "follow",
+      description =
+          "Prints a task's output and then its result, as lines of JSON. Exits with code 1 if the"
+              + " task fails or is canceled.")
+  int follow(@Mixin AdminOptions admin, @Mixin TaskId task) {
+    try (AdminOptions.Session session = admin.session()) {
+      long printed = 0;
+      Map<String, Object> keywords = Map.of();
+      while (!terminal.isUnread()) {
+        Map<?, ?> page = object(session.call("realm.task.output", task.args(), keywords));
+        printed = printOutput(page, printed);
+        if (Boolean.TRUE.equals(page.get("done"))) {
+          printOutcome(object(page.get("task")));
+          break;
+        }
+        keywords = AdminOptions.given("after", page.get("position"), "wait", true);
+      }
+    }
+    return ExitCode.DONE;
+  }
+
+  /** Returns the index of the next item. */
+  private long printOutput(Map<?, ?> page, long printed) {
+    long index = ((Number) requireNonNull(page.get("offset"))).longValue();
+    if (index < printed) {
+      terminal.complain("starling: a new attempt replaces the output from index " + index);
+    }
+    for (Object item : (List<?>) requireNonNull(page.get("output"))) {
+      Map<Object, @Nullable Object> line = new LinkedHashMap<>();
+      line.put("index", index++);
+      line.putAll(object(item));
+      terminal.print(Json.write(line));
+    }
+    return index;
+  }
+
+  private void printOutcome(Map<?, ?> task) {
+    if (task.containsKey("error")) {
+      throw new CommandFailure(Json.write(task.get("error")));
+    }
+    terminal.print(Json.write(task.get("result")));
+  }
+
+  @Command(
+      name = "cancel",
+      description =
+          "Cancels a task, and interrupts its worker. Exits with code 1 if the task has already"
+              + " completed or failed.")
+  int cancel(@Mixin AdminOptions admin, @Mixin TaskId task) {
+    try (AdminOptions.Session session = admin.session()) {
+      Map<?, ?> ended = object(session.call("realm.task.cancel", task.args(), Map.of()));
+      if (!"canceled".equals(ended.get("state"))) {
+        throw new CommandFailure("starling: the task has already " + ended.get("state"));
+      }
+      admin.print(ended);
+    }
+    return ExitCode.DONE;
+  }
+
+  @Command(
+      name = "retry",
+      description = "Restarts a failed or canceled task, or makes a waiting task due now.")
+  int retry(@Mixin AdminOptions admin, @Mixin TaskId task) {
+    return admin.run("realm.task.retry", task.args());
+  }
+
+  private static Map<?, ?> object(@Nullable Object value) {
+    return (Map<?, ?>) requireNonNull(value);
+  }
+}

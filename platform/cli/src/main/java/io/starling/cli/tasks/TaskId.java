@@ -1,0 +1,20 @@
+package io.starling.cli.tasks;
+
+import java.util.List;
+import picocli.CommandLine.Parameters;
+
+/** The task that a command refers to. */
+public final class TaskId {
+  @Parameters(index = "0", paramLabel = "REALM")
+  private String realm = "";
+
+  @Parameters(index = "1", paramLabel = "ID")
+  private String id = "";
+
+  TaskId() {}
+
+  /** Returns the arguments of the administration procedures. */
+  public List<String> args() {
+    return List.of(realm, id);
+  }
+}

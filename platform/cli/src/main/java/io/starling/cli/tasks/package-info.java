@@ -1,0 +1,5 @@
+/** The commands for tasks. */
+@NullMarked
+package io.starling.cli.tasks;
+
+import org.jspecify.annotations.NullMarked;
