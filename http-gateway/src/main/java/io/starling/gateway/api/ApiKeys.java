@@ -129,6 +129,7 @@ record ApiKeys(
       Location at) {}
 
   private static final String CALL = "wamp_call";
+  private static final String TASK = "wamp_task";
   private static final String PUBLISH = "wamp_publish";
 
   @DocumentKeys(
@@ -136,11 +137,26 @@ record ApiKeys(
       ignored = {"retries", "retry_timeout", "connect_timeout", "description"})
   record ActionKeys(
       @Key(
-              choices = {CALL, PUBLISH, "static", "forward"},
+              choices = {CALL, TASK, PUBLISH, "static", "forward"},
               doc = "The kind of action.")
           String type,
       @Key(inline = true) Timeouts timeouts,
-      @Key(onlyFor = CALL, doc = "The procedure.") Expression procedure,
+      @Key(
+              onlyFor = {CALL, TASK},
+              doc = "The procedure.")
+          Expression procedure,
+      @Key(
+              unset = "the header `Idempotency-Key`",
+              onlyFor = TASK,
+              doc = "The task's idempotency key.")
+          @Nullable Expression key,
+      @Key(
+              unset = "none",
+              as = Duration.class,
+              millis = true,
+              onlyFor = TASK,
+              doc = "The delay before the task runs.")
+          @Nullable Expression delay,
       @Key(onlyFor = PUBLISH, doc = "The topic.") Expression topic,
       @Key(
               unset = "none",
@@ -149,12 +165,12 @@ record ApiKeys(
           @Nullable Expression options,
       @Key(
               unset = "none",
-              onlyFor = {CALL, PUBLISH},
+              onlyFor = {CALL, TASK, PUBLISH},
               doc = "The arguments.")
           @Nullable Expression args,
       @Key(
               unset = "none",
-              onlyFor = {CALL, PUBLISH},
+              onlyFor = {CALL, TASK, PUBLISH},
               doc = "The keyword arguments.")
           @Nullable Expression kwargs,
       @Key(

@@ -5,6 +5,7 @@ import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
 import io.starling.documents.expression.Context;
+import io.starling.documents.expression.Expression;
 import io.starling.documents.expression.ExpressionException;
 import io.starling.gateway.api.Endpoint.Action;
 import io.starling.gateway.api.Endpoint.Operation;
@@ -255,6 +256,8 @@ final class ApiRequest {
                   "headers", Arguments.orEmpty(fixed.headers().valueIn(context))),
               200);
       case Action.Call call -> await(called(call));
+      case Action.StartTask start -> await(startTask(start));
+      case Action.UseTask use -> useTask(use);
       case Action.Publish publish -> await(published(publish));
     }
   }
@@ -271,18 +274,16 @@ final class ApiRequest {
     return Objects.requireNonNull(session)
         .publish(
             Arguments.uri(publish.topic(), context),
-            payload(publish.arguments()),
+            encoded(Arguments.payload(publish.arguments(), context)),
             trace == null ? options : options.withAttributes(trace.addedTo(options.attributes())));
   }
 
   private CompletableFuture<CallOutcome> called(Action.Call call) {
     ActingSession caller = Objects.requireNonNull(session);
     Uri procedure = Arguments.uri(call.procedure(), context);
-    Payload payload = payload(call.arguments());
+    Payload payload = encoded(Arguments.payload(call.arguments(), context));
     CallOptions said = Arguments.callOptions(call.arguments(), operation.timeout(), context);
-    CallOptions options =
-        RunningCall.cancelableWhileWaiting(
-            trace == null ? said : said.withAttributes(trace.addedTo(said.attributes())));
+    CallOptions options = RunningCall.cancelableWhileWaiting(traced(said));
     long retries = Arguments.retries(call.retries(), context);
     Supplier<CompletableFuture<CallOutcome>> attempt =
         () -> {
@@ -298,8 +299,50 @@ final class ApiRequest {
     return retried.outcome(retries);
   }
 
-  private Payload payload(Endpoint.Arguments arguments) {
-    Payload payload = Arguments.payload(arguments, context);
+  private CompletableFuture<CallOutcome> startTask(Action.StartTask start) {
+    TaskCalls calls = taskCalls(start.procedure(), timed());
+    String key =
+        delivery == null ? headers.get(TaskCalls.KEY_HEADER) : delivery.id(request.get("body"));
+    CompletableFuture<CallOutcome> started =
+        calls.start(encoded(calls.input(start, context, key)), path, workBudget.memory());
+    return delivery != null && start.key() == null
+        ? started.thenApply(TaskCalls::acceptingRedelivery)
+        : started;
+  }
+
+  private void useTask(Action.UseTask use) {
+    String id = String.valueOf(TaskPaths.ID.valueIn(context));
+    switch (use.verb()) {
+      case GET -> await(taskCalls(use.procedure(), timed()).get(id, workBudget.memory()));
+      case CANCEL -> await(taskCalls(use.procedure(), timed()).cancel(id, workBudget.memory()));
+      case FOLLOW ->
+          new TaskEvents(
+                  taskCalls(use.procedure(), CallOptions.DEFAULT),
+                  id,
+                  responder,
+                  Rendered.headers(operation.onResult().headers(), context),
+                  services.door().values(),
+                  endpoint.statusCodes(),
+                  failure -> login.challenged(errorOf(failure)))
+              .start();
+    }
+  }
+
+  private TaskCalls taskCalls(Expression procedure, CallOptions options) {
+    return new TaskCalls(
+        Objects.requireNonNull(session), Arguments.uri(procedure, context), traced(options));
+  }
+
+  private CallOptions timed() {
+    return CallOptions.DEFAULT.withTimeoutMillis(
+        Arguments.millis(operation.timeout().valueIn(context)));
+  }
+
+  private CallOptions traced(CallOptions options) {
+    return trace == null ? options : options.withAttributes(trace.addedTo(options.attributes()));
+  }
+
+  private Payload encoded(Payload payload) {
     return workBudget.isShort() ? payload : ActingSession.encoded(payload);
   }
 

@@ -54,7 +54,7 @@ final class CalledProcedure {
 
   /** Reads what a description, which anybody may have written, tells of an operation. */
   static CalledProcedure of(Operation operation, Map<?, ?> description) {
-    if (description.isEmpty() || !(operation.action() instanceof Action.Call call)) {
+    if (description.isEmpty() || !(operation.action() instanceof Action.Invoking call)) {
       return UNKNOWN;
     }
     CalledProcedure called = new CalledProcedure(description);

@@ -107,18 +107,33 @@ public final class DryRun {
     Map<String, @Nullable Object> told = new LinkedHashMap<>();
     told.put("api", endpoint.specification());
     told.put("path", endpoint.path());
-    tell(operation.action(), context, told);
-    if (result != null) {
+    tell(request, operation.action(), context, told);
+    if (operation.action() instanceof Action.StartTask) {
+      Map<String, ?> started = Map.of("kwargs", TaskPaths.links(target.path(), ID));
+      told.put("answer", answer(request, operation, context, started));
+    } else if (result != null) {
       told.put("answer", answer(request, operation, context, result));
     }
     return told;
   }
 
-  private static void tell(Action action, Context context, Map<String, @Nullable Object> told) {
+  private static void tell(
+      Request request, Action action, Context context, Map<String, @Nullable Object> told) {
     switch (action) {
       case Action.Call call -> {
         told.put("procedure", Arguments.uri(call.procedure(), context).text());
         tell(call.arguments(), context, told);
+      }
+      case Action.StartTask start -> {
+        told.put("task", Arguments.uri(start.procedure(), context).text());
+        tell(start.arguments(), context, told);
+        told.put(
+            "options",
+            TaskCalls.keywords(start, context, request.headers.get(TaskCalls.KEY_HEADER)));
+      }
+      case Action.UseTask use -> {
+        told.put("task", Arguments.uri(use.procedure(), context).text());
+        told.put("operation", use.verb().name());
       }
       case Action.Publish publish -> {
         told.put("topic", Arguments.uri(publish.topic(), context).text());

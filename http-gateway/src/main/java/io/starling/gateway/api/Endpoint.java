@@ -68,12 +68,37 @@ record Endpoint(
     /** Answers by itself. */
     record Fixed(Expression headers, Expression body) implements Action {}
 
+    /** An action that passes arguments to a procedure. */
+    sealed interface Invoking extends Action {
+      Expression procedure();
+
+      Arguments arguments();
+    }
+
     /**
      * Calls a procedure.
      *
      * @param retries how often it is called again while no callee gets the call
      */
-    record Call(Expression procedure, Arguments arguments, Expression retries) implements Action {}
+    record Call(Expression procedure, Arguments arguments, Expression retries)
+        implements Invoking {}
+
+    /** Starts a task. */
+    record StartTask(
+        Expression procedure,
+        Arguments arguments,
+        @Nullable Expression key,
+        @Nullable Expression delay)
+        implements Invoking {}
+
+    /** Serves one of the {@link TaskPaths}, for the tasks of one procedure. */
+    record UseTask(Verb verb, Expression procedure) implements Action {
+      enum Verb {
+        GET,
+        CANCEL,
+        FOLLOW
+      }
+    }
 
     /** Publishes an event. */
     record Publish(Expression topic, Arguments arguments) implements Action {}
@@ -118,6 +143,12 @@ record Endpoint(
         KEYS
       }
     }
+  }
+
+  /** Returns an endpoint of the same API and with the same security, at another path. */
+  Endpoint at(String path, Media media, Map<String, Operation> operations) {
+    return new Endpoint(
+        specification, realm, path, security, schemes, media, languages, statusCodes, operations);
   }
 
   /** Returns whether it is about tokens, which all APIs of a realm have in common. */

@@ -138,7 +138,11 @@ final class OpenApi {
             "description",
             "The result",
             "content",
-            content(endpoint.media().provides(), called.result())));
+            content(
+                endpoint.media().provides(),
+                served.action() instanceof Action.Call
+                    ? called.result()
+                    : TaskSchemas.of(served))));
     responses.put("default", Map.of("description", "An error"));
     operation.put("responses", responses);
     String scheme = scheme(endpoint.security());
@@ -159,7 +163,7 @@ final class OpenApi {
   }
 
   private CalledProcedure called(Operation operation) {
-    if (!(operation.action() instanceof Action.Call call)
+    if (!(operation.action() instanceof Action.Invoking call)
         || !(call.procedure() instanceof Constant(String name))) {
       return CalledProcedure.UNKNOWN;
     }

@@ -52,7 +52,13 @@ final class OperationReader {
         at == null || Map.of().equals(at.value()) ? null : at.bind(ActionKeys.class);
     Action done = action == null ? new Action.None() : action(action);
     Expression body = done instanceof Action.Forward ? Forwarding.untouched() : EMPTY_TEXT;
-    Reply onResult = reply(keys.response().onResult(), body);
+    if (done instanceof Action.StartTask && !keys.at().name().equals("post")) {
+      keys.at().error("cannot start a task; wamp_task needs the method post");
+    }
+    Reply onResult =
+        done instanceof Action.StartTask && !(security instanceof Security.Signed)
+            ? TaskPaths.accepted(reply(keys.response().onResult(), TaskPaths.BODY))
+            : reply(keys.response().onResult(), body);
     ApiKeys.ReplyKeys onError = keys.response().onError();
     return new Operation(
         done,
@@ -75,6 +81,7 @@ final class OperationReader {
   private Action action(ActionKeys keys) {
     return switch (keys.type()) {
       case "wamp_call" -> call(keys, keys.at());
+      case "wamp_task" -> task(keys, keys.at());
       case "wamp_publish" -> publish(keys, keys.at());
       case "forward" -> forward(keys, keys.at());
       default -> new Action.Fixed(ready(keys.headers(), EMPTY_MAP), ready(keys.body(), EMPTY_TEXT));
@@ -87,13 +94,43 @@ final class OperationReader {
     written.checkOptions(
         options, pointer(at.child("options")), Arguments.OF_CALLS, Arguments::callOptions);
     if (WrittenValues.lacks(options, Arguments.TIMEOUT)) {
-      checked(
-          keys.timeouts().timeout(),
-          at.child(Arguments.TIMEOUT),
-          (said, here) -> Arguments.millis(said.valueIn(here)));
+      checkTimeout(keys, at);
     }
     Expression retries = orDefault(keys.timeouts().retries(), "retries");
     return new Action.Call(uri(keys.procedure(), at.child("procedure")), arguments, retries);
+  }
+
+  private Action task(ActionKeys keys, Location at) {
+    Expression procedure = uri(keys.procedure(), at.child("procedure"));
+    at.require(
+        security instanceof Security.Signed
+            || RequestFacts.OF_REQUEST.stream()
+                .noneMatch(
+                    part -> !part.equals("bindings") && procedure.needs(List.of("request", part))),
+        "procedure",
+        "can read only request.bindings from the request, because the status URL must name the same"
+            + " procedure");
+    checkTimeout(keys, at);
+    Expression key = optional(keys.key());
+    at.require(
+        key == null || !key.isConstant(),
+        "key",
+        "is a constant, so all of a user's requests would get the same task; use an expression such"
+            + " as {{request.body.order}}");
+    Expression delay = optional(keys.delay());
+    at.require(
+        !(delay instanceof Constant(Object time))
+            || (time instanceof Number millis && millis.longValue() >= 0),
+        "delay",
+        "must be a duration, such as 10m");
+    return new Action.StartTask(procedure, arguments(keys, at), key, delay);
+  }
+
+  private void checkTimeout(ActionKeys keys, Location at) {
+    checked(
+        keys.timeouts().timeout(),
+        at.child(Arguments.TIMEOUT),
+        (said, here) -> Arguments.millis(said.valueIn(here)));
   }
 
   private Action publish(ActionKeys keys, Location at) {

@@ -17,7 +17,7 @@ record PathPattern(List<String> segments, List<String> names, boolean isOpen) {
   /** Stands for any one segment; no word of a path has a slash. */
   static final String ANY = "/";
 
-  private static final String REST = "[...]";
+  static final String REST = "[...]";
   private static final int VARIANTS_MAX = 32;
   private static final int SEGMENTS_MAX = 64;
 

@@ -39,6 +39,18 @@ final class ReadParameters {
         read(procedure, operation.timeout(), retries);
         read(arguments);
       }
+      case Action.StartTask start -> {
+        read(start.procedure(), start.key(), start.delay(), operation.timeout());
+        read(start.arguments());
+        if (start.key() == null) {
+          ofHeaders.putIfAbsent(TaskCalls.KEY_HEADER, new Part(TEXT, false));
+        }
+      }
+      case Action.UseTask use -> {
+        if (use.verb() == Action.UseTask.Verb.FOLLOW) {
+          ofHeaders.put(TaskEvents.POSITION_HEADER, new Part(TEXT, false));
+        }
+      }
       case Action.Publish(Expression topic, Endpoint.Arguments arguments) -> {
         read(topic);
         read(arguments);

@@ -206,6 +206,12 @@ final class SpecificationReader {
         new Endpoint(
             id, realm, path, security, schemes, media, languages, level.statusCodes(), operations);
     place(path, endpoint, at);
+    List<Endpoint> ofTasks = TaskPaths.below(endpoint, level);
+    if (!ofTasks.isEmpty() && path.endsWith(PathPattern.REST)) {
+      at.error("cannot end with [...], because wamp_task adds the status URL below it");
+    } else {
+      ofTasks.forEach(added -> place(added.path(), added, at));
+    }
   }
 
   private static List<String> either(@Nullable List<String> own, @Nullable List<String> inherited) {

@@ -66,6 +66,28 @@ class OpenApiTest {
   }
 
   @Test
+  void aTaskHasItsStatusAndEventPaths() {
+    Object paths =
+        described(
+                "/buy",
+                "post",
+                """
+                {"action": {"type": "wamp_task", "procedure": "com.buy", "kwargs": "{{request.body}}"}}
+                """)
+            .get("paths");
+
+    assertThat(at(paths, "/buy", "post", "requestBody").toString()).contains("thing");
+    assertThat(at(paths, "/buy", "post", "parameters", 0, "name")).isEqualTo("Idempotency-Key");
+    assertThat(at(paths, "/buy", "post", "responses", "202").toString()).contains("status_url");
+    for (String method : List.of("get", "delete")) {
+      assertThat(at(paths, "/buy/tasks/{task_id}", method, "responses", "200").toString())
+          .contains("canceled");
+    }
+    assertThat(at(paths, "/buy/tasks/{task_id}/events", "get").toString())
+        .contains("Last-Event-ID", "text/event-stream");
+  }
+
+  @Test
   void argumentsHaveTheirSchemasWhereTheyStandInTheRequest() {
     Map<?, ?> document =
         described(

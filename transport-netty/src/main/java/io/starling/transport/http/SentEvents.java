@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SentEvents {
 
+  public static final String MEDIA_TYPE = "text/event-stream";
+
   private final HttpExchange exchange;
   private final long waitingMax;
   private final AtomicLong waiting = new AtomicLong();
@@ -45,12 +47,22 @@ public final class SentEvents {
   public static SentEvents begin(HttpExchange exchange, HttpHeaders headers, long waitingMax) {
     HttpResponse head = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.OK);
     head.headers().set(headers);
-    head.headers().set(HttpHeaderNames.CONTENT_TYPE, "text/event-stream");
-    head.headers().set(HttpHeaderNames.CACHE_CONTROL, "no-store");
-    // Proxies that buffer answers would keep the events back.
-    head.headers().set("x-accel-buffering", "no");
+    setHeaders(head.headers());
     exchange.begin(head);
     return new SentEvents(exchange, waitingMax);
+  }
+
+  /** Sets the headers that every event stream needs. */
+  public static void setHeaders(HttpHeaders headers) {
+    headers.set(HttpHeaderNames.CONTENT_TYPE, MEDIA_TYPE);
+    headers.set(HttpHeaderNames.CACHE_CONTROL, "no-store");
+    // Proxies that buffer answers would keep the events back.
+    headers.set("x-accel-buffering", "no");
+  }
+
+  /** Returns the text that {@link #send} writes. */
+  public static String event(@Nullable String id, String data) {
+    return (id == null ? "" : "id: " + id + "\n") + "data: " + data + "\n\n";
   }
 
   /**
@@ -60,7 +72,7 @@ public final class SentEvents {
    * @param data without line breaks, as JSON is written here
    */
   public void send(@Nullable String id, String data) {
-    write((id == null ? "" : "id: " + id + "\n") + "data: " + data + "\n\n");
+    write(event(id, data));
   }
 
   /** Sends what means nothing, so that nobody on the way takes the connection for dead. */
