@@ -271,7 +271,7 @@ run_gateway() {
     missing gateway "no node or no npm packages"
     return
   fi
-  run_pytest gateway gateway test_gateway.py test_strangers.py
+  run_pytest gateway gateway test_gateway.py test_strangers.py test_tasks.py
 }
 
 run_graphql() {

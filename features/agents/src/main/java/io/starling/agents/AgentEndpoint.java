@@ -41,6 +41,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
+import java.util.function.BiPredicate;
 import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -73,6 +74,7 @@ public final class AgentEndpoint {
    * @param door by which requests come in
    * @param written what administrators have written of procedures and topics
    * @param offers another number when somebody in a realm may be offered something else
+   * @param isDurable whether a realm's procedure can run as a task
    * @param mac a code of authentication that all nodes of a cluster make alike
    * @param version of this software
    * @param tracer records requests
@@ -82,6 +84,7 @@ public final class AgentEndpoint {
       Door door,
       Descriptions written,
       ToLongFunction<Uri> offers,
+      BiPredicate<Uri, Uri> isDurable,
       UnaryOperator<byte[]> mac,
       String version,
       Tracer tracer) {}
@@ -112,6 +115,7 @@ public final class AgentEndpoint {
             catalogs,
             checks,
             surroundings.written(),
+            surroundings.isDurable(),
             settings.pageSize(),
             settings.callTimeout(),
             new StateSeal(surroundings.mac(), InstantSource.system()));

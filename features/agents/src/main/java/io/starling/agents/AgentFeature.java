@@ -9,6 +9,7 @@ import io.starling.kit.Metric;
 import io.starling.kit.Metrics;
 import io.starling.kit.session.Door;
 import io.starling.router.Router;
+import io.starling.router.policy.CallPolicies;
 import io.starling.router.port.Descriptions;
 import io.starling.router.port.Tracer;
 import io.starling.transport.http.HttpRoutes;
@@ -55,6 +56,8 @@ public final class AgentFeature implements Feature {
       METRICS.counterWithAlias(
           "server.errors", "Calls to the server's tools that failed.", "server");
 
+  private static final CallPolicies NO_POLICIES = new CallPolicies();
+
   private final Door door;
   private final Descriptions descriptions;
   private final AgentEndpoint endpoint;
@@ -84,6 +87,10 @@ public final class AgentFeature implements Feature {
                 door,
                 descriptions,
                 this::offers,
+                (realm, procedure) ->
+                    node.extensions()
+                        .get(CallPolicies.class, NO_POLICIES)
+                        .isDurable(realm, procedure),
                 data ->
                     node.loginSecret()
                         .hmac("state of an agent " + Base64.getEncoder().encodeToString(data)),

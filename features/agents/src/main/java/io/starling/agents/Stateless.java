@@ -25,11 +25,19 @@ final class Stateless {
 
   private static final String META = "io.modelcontextprotocol/";
   private static final String LISTEN = "subscriptions/listen";
+  private static final String TASKS = META + "tasks";
+  private static final Map<String, ?> EXTENSIONS = Map.of("extensions", Map.of(TASKS, Map.of()));
   private static final int HOUR_MILLIS = 3_600_000;
 
   /** Where the name is that a header has to repeat. */
   private static final Map<String, String> NAMED =
-      Map.of("tools/call", "name", "prompts/get", "name", "resources/read", "uri");
+      Map.of(
+          "tools/call", "name",
+          "prompts/get", "name",
+          "resources/read", "uri",
+          "tasks/get", "taskId",
+          "tasks/update", "taskId",
+          "tasks/cancel", "taskId");
 
   /** What a client may keep. */
   private static final Set<String> CACHEABLE =
@@ -82,7 +90,17 @@ final class Stateless {
     check(agentRequest.headers(), method, params, agent.meta);
     switch (method) {
       case "server/discover" -> answer(agentRequest, id, discovered(), HOUR_MILLIS, "public");
-      case LISTEN -> listen(agentRequest, id, RpcMessage.dict(params.get("notifications")));
+      case LISTEN -> {
+        Map<String, ?> wanted = RpcMessage.dict(params.get("notifications"));
+        if (wanted.containsKey("taskIds")) {
+          requireTasks(agent);
+        }
+        listen(agentRequest, id, wanted);
+      }
+      case "tasks/get", "tasks/update", "tasks/cancel" -> {
+        requireTasks(agent);
+        answer(agentRequest, id, features.answerTask(method, params, agent), -1, "private");
+      }
       default -> {
         checkArguments(agentRequest.headers(), method, params, agent);
         Map<String, ?> result = features.answer(method, params, agent);
@@ -92,7 +110,19 @@ final class Stateless {
   }
 
   private Map<String, ?> discovered() {
-    return Map.of("supportedVersions", Versions.ALL, "capabilities", Features.CAPABILITIES);
+    Map<String, Object> capabilities = new LinkedHashMap<>(Features.CAPABILITIES);
+    capabilities.putAll(EXTENSIONS);
+    return Map.of("supportedVersions", Versions.ALL, "capabilities", capabilities);
+  }
+
+  private static void requireTasks(Agent agent) {
+    if (!agent.takesTasks()) {
+      throw new RpcException(
+          RpcException.MISSING_CAPABILITY,
+          400,
+          "the request must declare the extension " + TASKS,
+          Map.of("requiredCapabilities", EXTENSIONS));
+    }
   }
 
   private void answer(
@@ -251,6 +281,11 @@ final class Stateless {
     @Override
     public boolean takesAnyValue() {
       return true;
+    }
+
+    @Override
+    public boolean takesTasks() {
+      return RpcMessage.dict(capabilities().get("extensions")).get(TASKS) instanceof Map;
     }
 
     @Override

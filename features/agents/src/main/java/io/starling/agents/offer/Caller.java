@@ -13,6 +13,8 @@ import io.starling.router.port.ValueMemory;
 import io.starling.wamp.message.CallOptions;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.TraceContext;
+import io.starling.wamp.message.ValuePayload;
+import io.starling.wamp.uri.Uri;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -71,22 +73,34 @@ final class Caller {
   private static CallOutcome outcome(
       Offer offer, Map<String, ?> arguments, CallOptions options, Conversation agent) {
     boolean tells = agent.progressToken() != null || offer.description.speaksMcp();
-    TraceContext trace = agent.trace();
+    ValuePayload input = payload(offer, arguments);
     AtomicLong count = new AtomicLong();
     RunningCall running =
         agent
             .session()
             .start(
                 offer.uri,
-                payload(offer, arguments),
-                trace == null
-                    ? options.withReceiveProgress(tells)
-                    : options
-                        .withReceiveProgress(tells)
-                        .withAttributes(trace.addedTo(options.attributes())),
+                Payload.of(input.args(), input.kwargs()),
+                traced(options.withReceiveProgress(tells), agent),
                 result -> tell(offer, result, count.incrementAndGet(), agent),
                 agent.memory());
     agent.onGone(running::cancel);
+    return await(running);
+  }
+
+  /** Calls one of the router's procedures. The call continues if the agent disconnects. */
+  CallOutcome callRouter(Uri procedure, Payload payload, Conversation agent) {
+    RunningCall running =
+        agent.session().start(procedure, payload, traced(options, agent), agent.memory());
+    return charged(await(running), RESPONSE_COPIES, agent);
+  }
+
+  private static CallOptions traced(CallOptions options, Conversation agent) {
+    TraceContext trace = agent.trace();
+    return trace == null ? options : options.withAttributes(trace.addedTo(options.attributes()));
+  }
+
+  private static CallOutcome await(RunningCall running) {
     try {
       return running.outcome().join();
     } catch (CompletionException ended) {
@@ -122,9 +136,9 @@ final class Caller {
     }
   }
 
-  private static Payload payload(Offer offer, Map<String, ?> arguments) {
+  static ValuePayload payload(Offer offer, Map<String, ?> arguments) {
     if (offer.takesAnything()) {
-      return Payload.of(
+      return new ValuePayload(
           arguments.get("args") instanceof List<?> args ? args : List.of(),
           RpcMessage.dict(arguments.get("kwargs")));
     }
@@ -136,7 +150,7 @@ final class Caller {
       }
       places.add(named.remove(name));
     }
-    return Payload.of(places, named);
+    return new ValuePayload(places, named);
   }
 
   private static void tell(Offer offer, CallOutcome.Result result, long count, Conversation agent) {

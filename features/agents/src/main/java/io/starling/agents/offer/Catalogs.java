@@ -223,6 +223,11 @@ public final class Catalogs {
     }
   }
 
+  /** Returns an offer for a procedure that is in no catalog. */
+  Offer unlisted(Uri realm, Uri procedure, Map<String, ?> description) {
+    return offer(realm, new Key(procedure, false, description));
+  }
+
   /** Returns the offer of a description, which all agents share. */
   private Offer offer(Uri realm, Key key) {
     Offer known = offerOf(offers.get(key));

@@ -40,6 +40,11 @@ public interface Conversation {
   /** Returns whether structured results may be other values than objects. */
   boolean takesAnyValue();
 
+  /** Returns whether the request declares the tasks extension. */
+  default boolean takesTasks() {
+    return false;
+  }
+
   /** Returns the code of the error that there is no such resource. */
   int noResource();
 

@@ -5,12 +5,14 @@ import io.starling.agents.rpc.RpcMessage;
 import io.starling.documents.json.Json;
 import io.starling.kit.description.Kind;
 import io.starling.router.port.Descriptions;
+import io.starling.wamp.uri.Uri;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +33,7 @@ public final class Features {
   private final Catalogs catalogs;
   private final int pageSize;
   private final Tools tools;
+  private final Tasks tasks;
   private final Prompts prompts;
   private final Resources resources;
 
@@ -44,6 +47,7 @@ public final class Features {
       Catalogs catalogs,
       Checks checks,
       Descriptions written,
+      BiPredicate<Uri, Uri> isDurable,
       int pageSize,
       Duration timeout,
       StateSeal seal) {
@@ -51,6 +55,7 @@ public final class Features {
     this.catalogs = catalogs;
     this.pageSize = pageSize;
     this.tools = new Tools(caller, checks, written);
+    this.tasks = new Tasks(caller, tools, catalogs, isDurable);
     this.prompts = new Prompts(caller, checks);
     this.resources = new Resources(caller);
   }
@@ -69,7 +74,7 @@ public final class Features {
               params,
               agent,
               (name, offer) -> Tools.told(name, offer, agent.takesAnyValue()));
-      case "tools/call" -> tools.call(find(Kind.TOOL, params, agent), params, agent);
+      case "tools/call" -> call(find(Kind.TOOL, params, agent), params, agent);
       case "prompts/list" -> list("prompts", Kind.PROMPT, params, agent, Prompts::told);
       case "prompts/get" -> prompts.get(find(Kind.PROMPT, params, agent), params, agent);
       case "resources/list" -> resources("resources", false, params, agent);
@@ -78,6 +83,27 @@ public final class Features {
       case "completion/complete" -> complete(params, agent);
       default -> throw RpcException.noMethod(method);
     };
+  }
+
+  /** Answers a request of the tasks extension. */
+  public Map<String, ?> answerTask(String method, Map<String, ?> params, Conversation agent) {
+    return switch (method) {
+      case "tasks/get" -> tasks.get(params, agent);
+      case "tasks/update" -> tasks.update(params, agent);
+      case "tasks/cancel" -> tasks.cancel(params, agent);
+      default -> throw RpcException.noMethod(method);
+    };
+  }
+
+  private Map<String, ?> call(Offer tool, Map<String, ?> params, Conversation agent) {
+    return tools.withArguments(
+        tool,
+        params,
+        agent,
+        arguments ->
+            tasks.appliesTo(tool, agent)
+                ? tasks.start(tool, arguments, agent)
+                : tools.call(tool, arguments, params, agent));
   }
 
   private Map<String, ?> list(

@@ -10,6 +10,7 @@ import io.starling.wamp.message.WampUris;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** {@code tools/...}: procedures that a model may call. */
@@ -52,7 +53,9 @@ final class Tools {
     return schema instanceof Map<?, ?> map && "object".equals(map.get("type"));
   }
 
-  Map<String, ?> call(Offer tool, Map<String, ?> params, Conversation agent) {
+  /** Validates a request's arguments, and passes them to {@code action} if they are valid. */
+  Map<String, ?> withArguments(
+      Offer tool, Map<String, ?> params, Conversation agent, UnaryOperator<Map<String, ?>> action) {
     Object given = params.get("arguments");
     if (given != null && !(given instanceof Map)) {
       throw RpcException.invalid("arguments: expected an object");
@@ -62,6 +65,11 @@ final class Tools {
     if (!faults.isEmpty()) {
       return error("the arguments are invalid: " + String.join("; ", faults));
     }
+    return action.apply(arguments);
+  }
+
+  Map<String, ?> call(
+      Offer tool, Map<String, ?> arguments, Map<String, ?> params, Conversation agent) {
     if (tool.description.speaksMcp()) {
       return converted(tool, caller.converse(tool, arguments, params, agent), agent);
     }
@@ -92,7 +100,7 @@ final class Tools {
     };
   }
 
-  private static Map<String, ?> failed(Offer tool, CallOutcome.Failure failure) {
+  static Map<String, ?> failed(Offer tool, CallOutcome.Failure failure) {
     if (failure.error().equals(WampUris.NO_SUCH_PROCEDURE)
         || failure.error().equals(WampUris.NOT_AUTHORIZED)) {
       throw RpcException.invalid(
@@ -115,7 +123,17 @@ final class Tools {
 
   private Map<String, ?> result(Offer tool, CallOutcome.Result outcome, Conversation agent) {
     Object value = Contents.value(outcome);
-    List<String> faults = faults(tool, value, agent);
+    return result(tool, value, faults(tool, value, agent), agent);
+  }
+
+  /** Converts a task's result. If it cannot be validated now, only this request fails. */
+  Map<String, ?> storedResult(Offer tool, CallOutcome outcome, Conversation agent) {
+    Object value = Contents.value(outcome);
+    return result(tool, value, checks.run(agent.realm(), () -> tool.resultFaults(value)), agent);
+  }
+
+  private static Map<String, ?> result(
+      Offer tool, @Nullable Object value, List<String> faults, Conversation agent) {
     if (!faults.isEmpty()) { // Agents that do not know what is done do it again.
       return error(
           "the tool was executed, but its result does not match its schema: "
