@@ -27,6 +27,7 @@ import { RetainedEvents } from './pages/retained'
 import { RegistrationPage, Registrations, SubscriptionPage, Subscriptions } from './pages/routes'
 import { SessionPage, Sessions } from './pages/sessions'
 import { Sources } from './pages/sources'
+import { TaskPage, Tasks } from './pages/tasks'
 import { Tickets } from './pages/tickets'
 import { TracePage } from './pages/trace'
 import { Callers, Floods, Slow } from './pages/traffic'
@@ -160,6 +161,7 @@ const OF_REALM: Kind[] = [
       needs: 'consumer.dead_letter.replay',
       Page: DeadLetters,
     },
+    { name: 'tasks', title: 'Tasks', help: 'tasks', Page: Tasks, One: TaskPage },
   ),
   ...inGroup(
     'Integrations',

@@ -14,6 +14,7 @@ import { deleteMqttSession, editGraphqlSchema, repairWebhook } from './integrati
 import { reloadAndShare, seeAnotherNodesAlarm, seeAStoppedNode } from './operations.mjs';
 import { inspect } from './pages.mjs';
 import { browser, person, step } from './steps.mjs';
+import { repairTask } from './tasks.mjs';
 
 const ORDERS = 'com.shop.orders';
 const billed = new Inbox();
@@ -191,6 +192,8 @@ step('a consumer is made, paused, resumed, sent back and edited', async () => {
 
 step('a dead letter is found from its alarm, read, replayed and processed', () => repairDeadLetters(night, till.session));
 
+step('a waiting task is found, canceled and retried', () => repairTask(night, till.session));
+
 step('calls, events and subscriptions have the chosen user\'s permissions, and are audited', () => tryAsUser(night));
 
 step('a contract is read, its example is sent, and a violation is found', () => readContract(night));
@@ -316,6 +319,7 @@ step('an observer sees, and is offered no change and no payload', async () => {
     [`realms/${REALM}/consumers/billing`]: 'com.shop.bill',
     [`realms/${REALM}/histories/${ORDERS}`]: '8MiB',
     [`realms/${REALM}/sessions/${till.session.id}`]: 'This session has no subscriptions.',
+    [`realms/${REALM}/tasks`]: 'till',
     'why/floods': 'Addresses',
     [`why/trace?realm=${REALM}&user=till`]: /^live$/,
   };

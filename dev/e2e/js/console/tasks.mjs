@@ -1,0 +1,30 @@
+// The administrator finds a waiting task, cancels it, and retries it.
+import { administer, awaitConverged, c, join, MARKUP, REALM, until } from './cluster.mjs';
+import { inspect } from './pages.mjs';
+
+const EXPORT = 'com.shop.export';
+
+export async function repairTask(night, caller) {
+  await administer('policy.load', [REALM, { name: 'exports', uri: EXPORT, durable: true }]);
+  await awaitConverged();
+  const { id } = await until('the task starts', () => caller.call('starling.task.start', [EXPORT, [MARKUP]], { key: 'may' }));
+
+  await night.choose('Tasks');
+  await night.sees('blocked');
+  await inspect(night, 'tasks');
+  await night.follow(id.slice(0, 8));
+  await night.sees(`"${MARKUP}"`);
+  await night.change('Cancel task');
+  await night.sees('wamp.error.canceled');
+
+  const { session: worker, leave } = await join(c, 'orders');
+  await worker.register(EXPORT, (_args, _kwargs, { progress }) => {
+    progress(['first page']);
+    return 'orders.csv';
+  });
+  await night.change('Retry');
+  await night.sees('"orders.csv"');
+  await night.sees('first page');
+  await inspect(night, 'task');
+  leave();
+}

@@ -1,0 +1,293 @@
+import { useRef, useState } from 'preact/hooks'
+import { ask, call } from '../api'
+import { FRESH, LIVE, useLoad } from '../load'
+import type { Payload } from '../model'
+import { Act } from '../parts/change'
+import { Choice, Text } from '../parts/fields'
+import { usePause } from '../parts/list'
+import { Facts, Heading, type Mood, Of, Remarks, Section, Tag } from '../parts/page'
+import { PayloadViewer, Preview } from '../parts/payload'
+import { Table } from '../parts/table'
+import { Uri } from '../parts/uri'
+import { useMay } from '../rights'
+import { go, showing, to, useNoted } from '../route'
+import { capital, count, instant, when } from '../text'
+
+const STATES = ['waiting', 'running', 'completed', 'failed', 'canceled'] as const
+const ROWS = 50
+const MOODS: Record<string, Mood> = {
+  completed: 'good',
+  flowing: 'good',
+  waiting: 'warning',
+  failed: 'bad',
+  blocked: 'bad',
+}
+
+type State = (typeof STATES)[number]
+type Totals = Record<State, number> & { procedure: string; state: string; problem?: string }
+
+interface Task {
+  id: string
+  procedure: string
+  owner: string
+  state: State
+  attempt: number
+  created: string
+  updated: string
+  expires: string
+  output_count: number
+  due?: string
+  waiting?: { message: string }
+  result?: Payload
+  error?: Payload & { uri: string }
+  conflict?: true
+}
+
+interface OutputPage {
+  offset: number
+  output: Payload[]
+  position: string
+}
+
+const StateTag = ({ state }: { state: string }) => <Tag mood={MOODS[state] ?? 'plain'}>{state}</Tag>
+
+export function Tasks({ realm }: { realm: string }) {
+  const totals = useLoad(() => ask<Totals[]>('realm.task.status', [realm]), [realm], LIVE)
+  const [procedure, setProcedure] = useNoted('procedure')
+  const [state, setState] = useNoted('state')
+  const [owner, setOwner] = useNoted('owner')
+  const [id, setId] = useState('')
+  const filter = { procedure, state, owner: usePause(owner) }
+  const open = (text: string) =>
+    /^[0-9a-f]{32}$/.test(text) ? go(to('realms', realm, 'tasks', text)) : setId(text)
+  return (
+    <>
+      <Heading text="Tasks" about="Stored calls, which outlive their caller, their worker and their node." />
+      <Of loaded={totals}>
+        {({ value, warnings }) => (
+          <>
+            <Remarks of={warnings} />
+            <Procedures realm={realm} totals={value} />
+            {value.length > 0 && (
+              <Section title="Newest tasks">
+                <div class="tools">
+                  <Choice
+                    label="Procedure"
+                    of={[['', 'All'], ...value.map((row) => row.procedure)]}
+                    value={procedure}
+                    onChoose={setProcedure}
+                  />
+                  <Choice label="State" of={[['', 'All'], ...STATES]} value={state} onChoose={setState} />
+                  <Text label="Owner" value={owner} onInput={setOwner} isOptional />
+                  <Text label="Open by id" value={id} onInput={(text) => open(text.trim())} isOptional />
+                </div>
+                <TaskList key={JSON.stringify(filter)} realm={realm} filter={filter} />
+              </Section>
+            )}
+          </>
+        )}
+      </Of>
+    </>
+  )
+}
+
+function Procedures({ realm, totals }: { realm: string; totals: Totals[] }) {
+  return (
+    <Table
+      rows={totals}
+      keyOf={(row) => row.procedure}
+      empty="There are no tasks. A procedure can run as a task if its call policy has “durable: true”."
+      columns={[
+        { title: 'Procedure', cell: (row) => <Uri of={row.procedure} /> },
+        {
+          title: 'State',
+          cell: ({ state, problem }) => (
+            <>
+              <StateTag state={state} />
+              {problem && <div class="quiet words">{problem}</div>}
+            </>
+          ),
+        },
+        ...STATES.map((state) => ({
+          title: capital(state),
+          isNumber: true,
+          cell: ({ procedure, [state]: total }: Totals) =>
+            total ? (
+              <a href={showing(to('realms', realm, 'tasks'), { procedure, state })}>{count(total)}</a>
+            ) : (
+              0
+            ),
+        })),
+      ]}
+    />
+  )
+}
+
+function TaskList({ realm, filter }: { realm: string; filter: Record<string, string> }) {
+  const [cursors, setCursors] = useState<string[]>([])
+  const after = cursors.at(-1)
+  const page = useLoad(
+    () =>
+      call<{ tasks: Task[]; next: string | null }>('realm.task.list', [realm], {
+        ...filter,
+        after,
+        limit: ROWS,
+      }),
+    [realm, after],
+    FRESH,
+  )
+  return (
+    <Of loaded={page}>
+      {({ tasks, next }) => (
+        <>
+          <Table
+            rows={tasks}
+            keyOf={(task) => task.id}
+            empty="No tasks match."
+            columns={[
+              {
+                title: 'Task',
+                isTight: true,
+                cell: ({ id }) => <a href={to('realms', realm, 'tasks', id)}>{shortId(id)}</a>,
+              },
+              { title: 'Procedure', cell: (task) => <Uri of={task.procedure} /> },
+              { title: 'Owner', cell: (task) => task.owner },
+              { title: 'State', cell: (task) => <StateTag state={task.state} /> },
+              { title: 'Attempt', isNumber: true, isMinor: true, cell: (task) => task.attempt },
+              { title: 'Created', isTight: true, cell: (task) => when(Date.parse(task.created)) },
+            ]}
+          />
+          <div class="tools">
+            {after && (
+              <button type="button" onClick={() => setCursors(cursors.slice(0, -1))}>
+                Previous
+              </button>
+            )}
+            {next && (
+              <button type="button" onClick={() => next === after || setCursors([...cursors, next])}>
+                Next
+              </button>
+            )}
+          </div>
+        </>
+      )}
+    </Of>
+  )
+}
+
+const shortId = (id: string) => id.slice(0, 8)
+
+const isUnfinished = ({ state }: Task) => state === 'waiting' || state === 'running'
+
+export function TaskPage({ realm, id }: { realm: string; id: string }) {
+  const loaded = useLoad(() => call<Task>('realm.task.get', [realm, id]), [realm, id], LIVE)
+  const seesPayloads = useMay('trace.payload')
+  const state = loaded.value?.state
+  const action = { args: [realm, id], onDone: loaded.reload }
+  return (
+    <>
+      <Heading text={`Task ${shortId(id)}`}>
+        {(state === 'failed' || state === 'canceled') && (
+          <Act {...action} label="Retry" does="realm.task.retry" title="Retry this task?">
+            <p>
+              The task starts over with the same id and arguments. Its output and its error are discarded.
+            </p>
+          </Act>
+        )}
+        {state === 'waiting' && loaded.value?.due && (
+          <Act {...action} label="Run now" does="realm.task.retry" title="Run this task now?">
+            <p>The task skips the rest of its delay.</p>
+          </Act>
+        )}
+        {loaded.value && isUnfinished(loaded.value) && (
+          <Act {...action} label="Cancel task" does="realm.task.cancel" title="Cancel this task?" isDanger>
+            <p>Its worker is interrupted. Work that is already done is not undone.</p>
+          </Act>
+        )}
+      </Heading>
+      <Of loaded={loaded}>
+        {(task) => (
+          <>
+            {task.waiting && <Remarks of={[task.waiting.message]} />}
+            {task.conflict && <Remarks of={['Both sides of a network partition ended this task']} />}
+            <Facts
+              of={[
+                ['State', <StateTag state={task.state} />],
+                ['Error', task.error && <Uri of={task.error.uri} />],
+                ['Procedure', <Uri of={task.procedure} />],
+                ['Owner', task.owner],
+                ['Attempt', task.attempt],
+                ['Created', instant(task.created)],
+                ['Updated', instant(task.updated)],
+                ['Due', task.due && instant(task.due)],
+                [isUnfinished(task) ? 'Deadline' : 'Kept until', instant(task.expires)],
+                ['Id', <code>{id}</code>],
+              ]}
+            />
+            {seesPayloads && <Payloads realm={realm} task={task} />}
+          </>
+        )}
+      </Of>
+    </>
+  )
+}
+
+function Payloads({ realm, task }: { realm: string; task: Task }) {
+  const loaded = useLoad(
+    () => call<Task & { input: Payload }>('realm.task.inspect', [realm, task.id]),
+    [task.id, isUnfinished(task) || task.updated],
+  )
+  return (
+    <Of loaded={loaded}>
+      {({ input, result, error }) => (
+        <>
+          {Object.entries({ Input: input, Result: result, Error: error }).map(
+            ([title, payload]) =>
+              payload && (
+                <Section key={title} title={title}>
+                  <PayloadViewer of={payload} />
+                </Section>
+              ),
+          )}
+          {task.output_count > 0 && <Output realm={realm} task={task} />}
+        </>
+      )}
+    </Of>
+  )
+}
+
+/** Shows the newest items. Each reload reads only the pages after the previous one. */
+function Output({ realm, task }: { realm: string; task: Task }) {
+  const known = useRef({ items: [] as Payload[], after: '' })
+  const loaded = useLoad(async () => {
+    let { items, after } = known.current
+    let page: OutputPage
+    do {
+      page = await call<OutputPage>('realm.task.output', [realm, task.id], { after })
+      items = items.slice(0, page.offset).concat(page.output)
+      after = page.position
+      known.current = { items, after }
+    } while (page.output.length > 0 && items.length < task.output_count)
+    return items
+  }, [task.output_count, task.attempt, task.updated])
+  return (
+    <Section
+      title="Output"
+      about={task.output_count > ROWS ? `The last ${ROWS} of ${count(task.output_count)} items.` : ''}
+    >
+      <Of loaded={loaded}>
+        {(items) => (
+          <Table
+            rows={[...items.entries()].slice(-ROWS)}
+            keyOf={([index]) => index}
+            detail={([, item]) => <PayloadViewer of={item} />}
+            columns={[
+              { title: 'Index', isTight: true, cell: ([index]) => index },
+              { title: 'Payload', isWide: true, cell: ([, item]) => <Preview of={item} /> },
+            ]}
+          />
+        )}
+      </Of>
+    </Section>
+  )
+}
