@@ -26,7 +26,7 @@ def examples(page):
 
 
 # This fails if the page gets an example without a test.
-FIRST_STEPS, SERVICE, READER, WORKER, FASTAPI, TEST = examples('docs/python-client.md')
+FIRST_STEPS, SERVICE, READER, WORKER, TASK, FASTAPI, TEST = examples('docs/python-client.md')
 
 
 class Environment:
@@ -177,6 +177,12 @@ def test_reader_and_worker(user, app, starling_node):
             previous = saved
     with user.start(user.save(WORKER)) as worker:
         assert [worker.stdout.readline() for _ in range(2)] == ['bill order 1\n', 'bill order 2\n']
+
+
+def test_durable_task(user, starling_node):
+    policy = user.save('{name: export, uri: com.shop.export, durable: true}', 'export.yaml')
+    starling_node.run('policy', 'load', 'realm1', str(user.folder / policy))
+    assert user.run(user.save(TASK)).endswith('page 1, page 2, page 3\nexported\n')
 
 
 def test_fastapi(user):

@@ -15,8 +15,21 @@ from ._history import HistoryPage
 from ._map import LiveMap
 from ._presence import Member, Membership, PresenceChange, PresenceWatch
 from ._procedures import Registration
+from ._tasks import Task, TaskPage, TaskRequest, TaskStatus, TaskUpdate, TaskUpdates
 from ._uris import uri
-from ._values import Event, Gap, Invocation, Limits, Procedure, Result, SessionInfo, State, Topic
+from ._values import (
+    Event,
+    Gap,
+    Invocation,
+    Limits,
+    Procedure,
+    Result,
+    SessionInfo,
+    State,
+    TaskAttempt,
+    Topic,
+    WithCheckpoint,
+)
 
 __all__ = [
     'Client',
@@ -44,8 +57,16 @@ __all__ = [
     'SessionInfo',
     'State',
     'Subscription',
+    'Task',
+    'TaskAttempt',
+    'TaskPage',
+    'TaskRequest',
+    'TaskStatus',
+    'TaskUpdate',
+    'TaskUpdates',
     'Topic',
     'WampError',
+    'WithCheckpoint',
     'blocking',
     'connect',
     'logins',

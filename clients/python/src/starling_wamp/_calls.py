@@ -5,7 +5,7 @@ import collections
 import inspect
 import os
 import weakref
-from collections.abc import Callable
+from collections.abc import Callable, Mapping, Sequence
 from typing import Any, Generic, Self, TypeVar
 
 from . import _tracing
@@ -47,7 +47,7 @@ async def call_with_progress(
 async def publish(runtime: Runtime, topic: str | Topic, args: Any, kwargs: dict[str, Any]) -> int:
     options: dict[str, Any] = {'acknowledge': True, 'x_id': os.urandom(12).hex()}
     if isinstance(topic, Topic):
-        options |= _given(x_id=topic.id, retain=topic.retain or None, disclose_me=topic.disclose_me or None)
+        options |= given(x_id=topic.id, retain=topic.retain or None, disclose_me=topic.disclose_me or None)
         options |= {'exclude_me': topic.exclude_me, **topic.options, 'acknowledge': True}
         topic = topic.uri
     _tracing.inject(options)
@@ -194,7 +194,7 @@ def _submit_call(
     if isinstance(procedure, Procedure):
         timeout, idempotent = procedure.timeout, procedure.idempotent
         milliseconds = None if timeout is None else max(1, round(timeout * 1000))
-        options |= _given(
+        options |= given(
             timeout=milliseconds, x_idempotent=idempotent or None, disclose_me=procedure.disclose_me or None
         )
         options |= procedure.options
@@ -206,7 +206,7 @@ def _submit_call(
     return runtime.engine.requests.submit(CALL, fields, outcome, repeatable=idempotent, timeout=timeout)
 
 
-def _given(**options: object) -> dict[str, object]:
+def given(**options: object) -> dict[str, object]:
     return {name: value for name, value in options.items() if value is not None}
 
 
@@ -215,8 +215,15 @@ def _fields(options: dict[str, Any], uri: str, args: Any, kwargs: dict[str, Any]
 
 
 def _value(reply: Message, procedure: str | Procedure[Any]) -> Any:
-    args, kwargs = payload(reply, 3)
-    returns = procedure.returns if isinstance(procedure, Procedure) else None
+    return _converted(*payload(reply, 3), procedure.returns if isinstance(procedure, Procedure) else None)
+
+
+def value_of(result: Result, returns: type[Any] | None = None) -> Any:
+    """Returns what `call` would return for a result."""
+    return _converted(result.args, result.kwargs, returns)
+
+
+def _converted(args: Sequence[Any], kwargs: Mapping[str, Any], returns: type[Any] | None) -> Any:
     if returns is Result or (returns is None and (kwargs or len(args) > 1)):
         return Result(args, kwargs)
     value = args[0] if args else kwargs or None

@@ -5,7 +5,7 @@ import ssl
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any, Self, TypedDict, TypeVar, Unpack, overload
 
-from . import _calls, _history, _presence, _sigterm
+from . import _calls, _history, _presence, _sigterm, _tasks
 from ._calls import ResultStream
 from ._contracts import Contract
 from ._core.standing_calls import StandingCall
@@ -17,8 +17,9 @@ from ._presence import Membership, PresenceChange, PresenceWatch
 from ._procedures import Declaration, Registration
 from ._runtime import Runtime, Settings, Token
 from ._serializers import SerializerName, serializer_named
+from ._tasks import Task, TaskPage, TaskRequest, TaskState
 from ._transports import Endpoint
-from ._values import Event, Limits, Match, Procedure, State, Topic
+from ._values import Event, Limits, Match, Procedure, Result, State, Topic
 from .logins import Login
 
 T = TypeVar('T')
@@ -159,6 +160,32 @@ class Client:
     def stream(self, procedure: str | Procedure[Any], /, *args: Any, **kwargs: Any) -> ResultStream[Any]:
         """Calls a procedure, and returns an iterator over its progressive results."""
         return ResultStream(self._runtime, procedure, args, kwargs)
+
+    async def start_task(self, procedure: str | TaskRequest, /, *args: Any, **kwargs: Any) -> Task[Any, Any]:
+        """Starts a call that outlives this client, and returns once it is stored. For options, pass a `TaskRequest`.
+
+        It retries during an outage, and never creates a second task.
+        """
+        request = TaskRequest(procedure) if isinstance(procedure, str) else procedure
+        if not isinstance(request, TaskRequest):
+            raise TypeError(f'start_task needs a URI or a TaskRequest, not {type(request).__name__}')
+        runtime = self._runtime
+        return Task(runtime, await _tasks.start(runtime, request, Result(args, kwargs)))
+
+    def attach_task(self, id: str) -> Task[Any, Any]:
+        """Returns the handle of an existing task, without asking the router."""
+        return Task(self._runtime, id)
+
+    async def list_tasks(
+        self,
+        *,
+        procedure: str | None = None,
+        state: TaskState | None = None,
+        limit: int = 100,
+        after: str | None = None,
+    ) -> TaskPage:
+        """Lists the tasks that the user can see, newest first."""
+        return await _tasks.list_page(self._runtime, procedure=procedure, state=state, limit=limit, after=after)
 
     async def publish(self, topic: str | Topic, /, *args: Any, **kwargs: Any) -> int:
         """Publishes an event, and returns its id once the router has acknowledged it. For options, pass a `Topic`."""

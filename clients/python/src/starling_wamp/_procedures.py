@@ -16,7 +16,7 @@ from ._core.registrations import OpenInvocation
 from ._errors import ClientClosed, Reject, WampError
 from ._runtime import Runtime
 from ._shapes import Mismatch
-from ._values import Invocation, Result
+from ._values import Invocation, Result, WithCheckpoint
 
 
 @dataclasses.dataclass(frozen=True)
@@ -111,7 +111,7 @@ class Registration:
 
         async def progress(value: object) -> None:
             if invocation.details.get('receive_progress'):
-                invocation.send_progress(_payload_of(value))
+                invocation.send_progress(_progress_of(invocation, value))
                 await self._runtime.writable()
 
         invocation.on_interrupt = interrupt
@@ -124,9 +124,9 @@ class Registration:
             generator = self._runtime.host.handler_threads.iterate(generator)
         async with contextlib.aclosing(generator) as values:
             if not invocation.details.get('receive_progress'):
-                return [value async for value in values]
+                return [each.value if isinstance(each, WithCheckpoint) else each async for each in values]
             async for value in values:
-                invocation.send_progress(_payload_of(value))
+                invocation.send_progress(_progress_of(invocation, value))
                 await self._runtime.writable()
         return None
 
@@ -140,6 +140,15 @@ class Registration:
 
 def _is_from_application(error: WampError) -> bool:
     return not error.uri.startswith(('wamp.', 'starling.'))
+
+
+def _progress_of(invocation: OpenInvocation, progress: object) -> Message:
+    if not isinstance(progress, WithCheckpoint):
+        return _payload_of(progress)
+    if 'x_task' not in invocation.details:  # An ordinary caller must not see the checkpoint.
+        return _payload_of(progress.value)
+    result = progress.value if isinstance(progress.value, Result) else Result([progress.value])
+    return [list(result.args), {**result.kwargs, 'x_checkpoint': progress.checkpoint}]
 
 
 def _payload_of(result: object) -> Message:

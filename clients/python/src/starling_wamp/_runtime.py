@@ -47,6 +47,7 @@ class Settings:
 class Runtime:
     def __init__(self, settings: Settings) -> None:
         self.limits = settings.limits
+        self.serializer = settings.serializer
         self.host = AsyncioHost(settings.endpoints, settings.serializer, settings.tls, settings.limits.threads)
         self.engine = Engine(
             self.host,

@@ -79,6 +79,25 @@ class Gap:
     """The number of missed events, if it is known."""
 
 
+@dataclasses.dataclass(frozen=True, slots=True)
+class TaskAttempt:
+    """The task that a worker is running."""
+
+    id: str
+    attempt: int
+    """Counted from 1."""
+    checkpoint: Any
+    """The last checkpoint that an earlier attempt has saved, or None."""
+
+
+@dataclasses.dataclass(frozen=True, slots=True)
+class WithCheckpoint:
+    """A progressive result of a task's worker. A later attempt continues after it, and gets the checkpoint."""
+
+    value: Any
+    checkpoint: Any
+
+
 @dataclasses.dataclass(slots=True)
 class Invocation:
     """Describes the running call. A procedure receives it in a parameter that is annotated with this type."""
@@ -94,6 +113,12 @@ class Invocation:
     def caller(self) -> str | None:
         """The caller's authid, if it is disclosed."""
         return self.details.get('caller_authid')
+
+    @property
+    def task(self) -> TaskAttempt | None:
+        """None in an ordinary call."""
+        task = self.details.get('x_task')
+        return TaskAttempt(task['id'], task['attempt'], task.get('checkpoint')) if task else None
 
 
 @dataclasses.dataclass(frozen=True, slots=True)

@@ -13,10 +13,10 @@ import contextlib
 import functools
 import os
 import threading
-from collections.abc import AsyncIterator, Awaitable, Callable, Coroutine, Mapping
+from collections.abc import AsyncIterator, Awaitable, Callable, Coroutine, Iterator, Mapping
 from typing import Any, Concatenate, Generic, ParamSpec, Self, TypeVar, Unpack, overload
 
-from . import _client, _events, _greenlets, _history, _map, _presence, _procedures, _sigterm
+from . import _client, _events, _greenlets, _history, _map, _presence, _procedures, _sigterm, _tasks
 from ._errors import ClientClosed
 from ._values import Event, Match, Procedure, State
 
@@ -30,6 +30,7 @@ __all__ = [
     'Registration',
     'Stream',
     'Subscription',
+    'Task',
     'connect',
 ]
 
@@ -37,6 +38,9 @@ T = TypeVar('T')
 F = TypeVar('F', bound=Callable[..., Any])
 P = ParamSpec('P')
 Inner = TypeVar('Inner')
+U = TypeVar('U')
+Value = TypeVar('Value')
+Progress = TypeVar('Progress')
 
 
 class _Background:
@@ -186,6 +190,28 @@ class LiveMap(_Handle[_map.LiveMap[Any]]):
         return self._inner.copy()
 
 
+class Task(_Handle[_tasks.Task[Value, Progress]]):
+    status = _waiting(_tasks.Task[Any, Any].status)
+    cancel = _waiting(_tasks.Task[Any, Any].cancel)
+
+    @property
+    def id(self) -> str:
+        return self._inner.id
+
+    def typed(self, returns: type[T], progress: type[U]) -> 'Task[T, U]':
+        return Task(self._background, self._inner.typed(returns, progress))
+
+    def result(self, timeout: float | None = None) -> Value:
+        """Raises TimeoutError after `timeout` seconds, and leaves the task running."""
+        return self._background.run(lambda: asyncio.wait_for(self._inner.result(), timeout))
+
+    def follow(self) -> Iterator[_tasks.TaskUpdate[Progress]]:
+        updates = self._inner.follow()
+        with contextlib.suppress(StopAsyncIteration):
+            while True:
+                yield self._background.run(updates.__anext__)
+
+
 class Stream(Generic[T]):
     """Iterates over events or progressive results. Closing or dropping it unsubscribes, or cancels the call."""
 
@@ -228,6 +254,7 @@ class Client(_Handle[_client.Client]):
     """A connected client. It closes at the end of its `with` block, or else when the program exits."""
 
     publish = _waiting(_client.Client.publish)
+    list_tasks = _waiting(_client.Client.list_tasks)
     add_testament = _waiting(_client.Client.add_testament)
     flush_testaments = _waiting(_client.Client.flush_testaments)
 
@@ -259,6 +286,12 @@ class Client(_Handle[_client.Client]):
     def stream(self, procedure: str | Procedure[Any], /, *args: Any, **kwargs: Any) -> Stream[Any]:
         results = self._background.run(lambda: self._inner.stream(procedure, *args, **kwargs).__aenter__())
         return Stream(self._background, results, results.aclose)
+
+    def start_task(self, procedure: str | _tasks.TaskRequest, /, *args: Any, **kwargs: Any) -> Task[Any, Any]:
+        return Task(self._background, self._background.run(lambda: self._inner.start_task(procedure, *args, **kwargs)))
+
+    def attach_task(self, id: str) -> Task[Any, Any]:
+        return Task(self._background, self._inner.attach_task(id))
 
     def subscribe(
         self,

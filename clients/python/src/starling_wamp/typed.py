@@ -9,13 +9,14 @@ import dataclasses
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from typing import Any, ClassVar, Generic, Self, TypeAlias, TypedDict, TypeVar, Unpack, cast
 
-from . import _calls, _uris, blocking
+from . import _calls, _tasks, _uris, blocking
 from ._client import Client, RegisterOptions
 from ._errors import WampError
 from ._events import GapHandler, Subscription
 from ._map import LiveMap
 from ._procedures import Registration
-from ._values import Event, Invocation, Match, Procedure, Result, Topic
+from ._tasks import Task, TaskRequest
+from ._values import Event, Invocation, Match, Procedure, Result, Topic, WithCheckpoint
 
 __all__ = [
     'Call',
@@ -24,6 +25,7 @@ __all__ = [
     'PublishOptions',
     'RawArguments',
     'SubscribeOptions',
+    'TaskOptions',
     'TopicTemplate',
     'TypedError',
     'TypedEvent',
@@ -55,6 +57,14 @@ class CallOptions(TypedDict, total=False):
     options: Mapping[str, Any]
 
 
+class TaskOptions(TypedDict, total=False):
+    """The options of `starling_wamp.TaskRequest`."""
+
+    key: str | None
+    delay: float | None
+    start_timeout: float | None
+
+
 class PublishOptions(TypedDict, total=False):
     """The options of `starling_wamp.Topic`."""
 
@@ -80,9 +90,9 @@ class Call(Generic[Progress]):
 
     invocation: Invocation
 
-    async def progress(self, value: Progress) -> None:
-        """Sends a progressive result, if the caller wants them."""
-        await self.invocation.progress(value)
+    async def progress(self, value: Progress, *, checkpoint: object = None) -> None:
+        """Sends a progressive result, if the caller wants them. A task's next attempt gets the checkpoint."""
+        await self.invocation.progress(value if checkpoint is None else WithCheckpoint(value, checkpoint))
 
 
 Handler: TypeAlias = Callable[[Arguments, Call[Progress]], Awaitable[Value]]
@@ -122,15 +132,34 @@ class TypedProcedure(Generic[Arguments, Value, Progress]):
                     client._runtime, procedure, sent, lambda progress: on_progress(_single_value(progress))
                 )
         except WampError as error:
-            for kind in self.errors:
-                if error.uri == kind.URI:
-                    raise kind._from(error) from None
-            raise
+            raise self._typed(error) from None
         return cast(Value, _single_value(result))
 
     def call_blocking(self, client: blocking.Client, arguments: Arguments, **options: Unpack[CallOptions]) -> Value:
         """Like `call`, for the blocking client."""
         return client._background.run(lambda: self.call(client._inner, arguments, **options))
+
+    async def start(
+        self, client: Client, arguments: Arguments, **options: Unpack[TaskOptions]
+    ) -> Task[Value, Progress]:
+        """Starts the procedure as a task, as `Client.start_task` does."""
+        request = TaskRequest(self.uri, **options)
+        return self.attach(client, await _tasks.start(client._runtime, request, self._split(arguments)))
+
+    def attach(self, client: Client, id: str) -> Task[Value, Progress]:
+        """Returns the handle of an existing task of this procedure."""
+        return Task(client._runtime, id, _single_value, _single_value, self._typed)
+
+    def start_blocking(
+        self, client: blocking.Client, arguments: Arguments, **options: Unpack[TaskOptions]
+    ) -> blocking.Task[Value, Progress]:
+        """Like `start`, for the blocking client."""
+        task = client._background.run(lambda: self.start(client._inner, arguments, **options))
+        return blocking.Task(client._background, task)
+
+    def attach_blocking(self, client: blocking.Client, id: str) -> blocking.Task[Value, Progress]:
+        """Like `attach`, for the blocking client."""
+        return blocking.Task(client._background, self.attach(client._inner, id))
 
     async def register(
         self, client: Client, handler: Handler[Arguments, Progress, Value], **options: Unpack[RegisterOptions]
@@ -148,6 +177,9 @@ class TypedProcedure(Generic[Arguments, Value, Progress]):
             return handler
 
         return decorate
+
+    def _typed(self, error: WampError) -> WampError:
+        return next((kind._from(error) for kind in self.errors if error.uri == kind.URI), error)
 
     def _serving(self, handler: Handler[Arguments, Progress, Value]) -> Callable[..., Awaitable[Any]]:
         async def serve(*args: Any, _starling_invocation: Invocation, **kwargs: Any) -> Any:
