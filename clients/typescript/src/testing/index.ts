@@ -1,7 +1,9 @@
 // A throwaway Starling node for tests. It works with any test runner, and needs Node.js.
+import { execFile } from 'node:child_process'
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
+import { promisify } from 'node:util'
 // The package's own name selects the sockets that the application gets, for example those of jsdom.
 import { type Client, type ClientOptions, createClient, type Dictionary } from '@starling-wamp/client'
 import { NodeProcess } from './process.js'
@@ -14,6 +16,8 @@ export interface TestNodeOptions {
   config?: Dictionary | undefined
   /** Prefixes of the topics that are durable in the default realm. */
   durable?: string[] | undefined
+  /** A data directory that outlives the node. By default, the node has a temporary one. */
+  dataDir?: string | undefined
   /** Milliseconds for starting the node. 120,000 by default. */
   startTimeout?: number | undefined
 }
@@ -23,10 +27,14 @@ export interface TestNode {
   readonly url: string
   /** The first realm of the configuration. */
   readonly realm: string
+  /** The address of the node's console. It changes at a restart. */
+  readonly consoleUrl: string
   /** The end of the node's log. */
   readonly log: string
   /** Connects a client that is closed when the node stops. */
   connect(options?: Partial<ClientOptions>): Promise<Client>
+  /** Runs an administrative command of `starling` against the node, and resolves to its output. */
+  run(...args: string[]): Promise<{ stdout: string; stderr: string }>
   /** Breaks all connections. Clients can reconnect at once. */
   cutConnections(): void
   /** Keeps the current connections open, but lets nothing through, like a network that has vanished. */
@@ -36,11 +44,11 @@ export interface TestNode {
   goOnline(): void
   /** Stops the node and starts it with its data. All sessions are lost. */
   restart(signal?: 'SIGTERM' | 'SIGKILL'): Promise<void>
-  /** Closes the clients, stops the node and deletes its data. */
+  /** Closes the clients, stops the node and deletes its temporary data. */
   stop(): Promise<void>
 }
 
-/** Starts a node with an empty data directory, on free loopback ports. */
+/** Starts a node on free loopback ports. */
 export async function startNode(options: TestNodeOptions = {}): Promise<TestNode> {
   const { home = process.env.STARLING_HOME, startTimeout = 120_000 } = options
   const config = configOf(options)
@@ -48,7 +56,8 @@ export async function startNode(options: TestNodeOptions = {}): Promise<TestNode
   const directory = await mkdtemp(join(tmpdir(), 'starling-test-'))
   const removeDirectory = () => rm(directory, { recursive: true, force: true })
   await writeFile(join(directory, 'starling.yaml'), JSON.stringify(config))
-  const args = ['--config', 'starling.yaml', '--data-dir', 'data']
+  const dataDir = resolve(options.dataDir ?? join(directory, 'data'))
+  const args = ['--config', 'starling.yaml', '--data-dir', dataDir]
   for (const listener of ['http', 'admin-http', 'raw-tcp']) {
     args.push('--set', `listeners.${listener}.bind=127.0.0.1:0`)
   }
@@ -61,12 +70,15 @@ export async function startNode(options: TestNodeOptions = {}): Promise<TestNode
   const proxy = new FaultProxy()
   proxy.target = port
   const url = `ws://127.0.0.1:${await proxy.listen()}/ws`
-  const realm = config.realms[0].uri
+  const realm = config.realms[0]?.uri
   const clients: Client[] = []
 
   return {
     url,
     realm,
+    get consoleUrl() {
+      return `http://${node.adminAddress}/console`
+    },
     get log() {
       return node.log
     },
@@ -75,6 +87,12 @@ export async function startNode(options: TestNodeOptions = {}): Promise<TestNode
       clients.push(client)
       await client.ready()
       return client
+    },
+    run(...line) {
+      const target = [`--url=ws://${node.adminAddress}/ws`, `--data-dir=${dataDir}`]
+      const running = promisify(execFile)(command, [...line, ...target], { maxBuffer: Infinity })
+      running.child.stdin?.end()
+      return running
     },
     cutConnections: () => proxy.cut(),
     silenceConnections: () => proxy.silence(),
@@ -94,7 +112,7 @@ export async function startNode(options: TestNodeOptions = {}): Promise<TestNode
     async stop() {
       await Promise.all(clients.map((client) => client.close()))
       await proxy.close()
-      await node.stop('SIGKILL')
+      await node.stop(options.dataDir ? 'SIGTERM' : 'SIGKILL')
       await removeDirectory()
     },
   }

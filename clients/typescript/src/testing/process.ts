@@ -10,6 +10,8 @@ const LOG_TAIL_LENGTH = 8000
 export class NodeProcess {
   /** The end of the node's output. */
   log = ''
+  /** The admin listener's host and port. */
+  adminAddress = ''
   readonly #child: ChildProcess
   readonly #exited: Promise<void>
   #outcome: string | undefined
@@ -53,6 +55,7 @@ export class NodeProcess {
         .then(JSON.parse)
         .catch(() => undefined)
       if (ready) {
+        node.adminAddress = ready.listeners['admin-http']
         return [node, Number(ready.listeners.http.split(':').at(-1))]
       }
       await delay(POLL_INTERVAL)

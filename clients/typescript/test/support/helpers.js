@@ -30,7 +30,7 @@ export const summary = ({ uri, dispatched }) => `${uri} ${dispatched}`
 /** Waits in real time. The deadline only keeps a broken test from hanging. */
 export async function eventually(condition) {
   const deadline = Date.now() + 120_000
-  while (!condition()) {
+  while (!(await condition())) {
     if (Date.now() > deadline) {
       throw new Error(`not within two minutes: ${condition}`)
     }
