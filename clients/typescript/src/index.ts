@@ -15,6 +15,7 @@ export {
   watchMap,
 } from './map.js'
 export { Result } from './result.js'
+export * from './tasks/index.js'
 export { addTestament } from './testaments.js'
 export type * from './types.js'
 export { uri } from './uri.js'

@@ -10,3 +10,21 @@ export class Result<Args extends readonly unknown[] = Value[]> {
     this.kwargs = kwargs
   }
 }
+
+/** A progressive result with a task's checkpoint. `withCheckpoint` creates one. */
+export class WithCheckpoint<Progress> {
+  readonly value: Progress
+  readonly #checkpoint: unknown
+
+  /** @internal */
+  constructor(value: Progress, checkpoint: unknown) {
+    this.value = value
+    this.#checkpoint = checkpoint
+  }
+
+  /** @internal An ordinary caller must not see the checkpoint. */
+  resultFor(details: Dictionary): unknown {
+    const { args, kwargs } = this.value instanceof Result ? this.value : new Result([this.value])
+    return details.x_task ? new Result(args, { ...kwargs, x_checkpoint: this.#checkpoint }) : this.value
+  }
+}

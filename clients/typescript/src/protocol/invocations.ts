@@ -1,5 +1,5 @@
 import { asError, RequestError, WampError } from '../errors.js'
-import { Result } from '../result.js'
+import { Result, WithCheckpoint } from '../result.js'
 import type { Dictionary, Invocation, Procedure, Value } from '../types.js'
 import {
   CANCELED,
@@ -126,7 +126,8 @@ export class Invocations {
           return value
         }
         if (invocation.details.receive_progress && !this.#interrupted.has(invocation)) {
-          session.send(yieldOf(id, { progress: true }, value))
+          const result = value instanceof WithCheckpoint ? value.resultFor(invocation.details) : value
+          session.send(yieldOf(id, { progress: true }, result))
         }
         if (count % RESULTS_PER_TURN === 0) {
           await this.#pause(1)

@@ -2,6 +2,8 @@ import { Client } from '../client.js'
 import { RequestError, WampError } from '../errors.js'
 import { startCall } from '../protocol/call.js'
 import { CANCELED, INVALID_ARGUMENT, type Message } from '../protocol/messages.js'
+import { type StartTaskOptions, startTask, type WithCheckpoint } from '../tasks/index.js'
+import { Task } from '../tasks/task.js'
 import type { CallOptions, Dictionary, Invocation, RegisterOptions, Registration, Value } from '../types.js'
 import type { TypedError } from './error.js'
 import {
@@ -47,7 +49,7 @@ export interface TypedCallOptions<Progress> extends Omit<CallOptions, 'kwargs'> 
 export type Handler<Arguments, Result, Progress> = (
   args: Arguments,
   invocation: Invocation,
-) => Result | PromiseLike<Result> | AsyncGenerator<Progress, Result>
+) => Result | PromiseLike<Result> | AsyncGenerator<Progress | WithCheckpoint<Progress>, Result>
 
 /** The arguments can be omitted if none of them is required. */
 type CallParameters<Arguments, Options> =
@@ -84,11 +86,11 @@ export class TypedProcedure<Arguments extends Schema, Result extends Schema, Pro
           cancel(CANCELED, 'A progressive result was refused')
         })
       }
-      const answered = (answer: Message) =>
+      const answered = ([, , details, values, keywords]: Message) =>
         inTurn(async () =>
-          answer[2].progress
-            ? onProgress?.(await this.#read(progress, answer))
-            : resolve(await this.#read(result, answer)),
+          details.progress
+            ? onProgress?.(await this.#read(progress, values, keywords))
+            : resolve(await this.#read(result, values, keywords)),
         )
       const failed = (error: unknown) => inTurn(() => reject(error))
       const peer = Client.peerOf(client)
@@ -104,6 +106,20 @@ export class TypedProcedure<Arguments extends Schema, Result extends Schema, Pro
     })
   }
 
+  /** Starts the procedure as a task, as `startTask` does. */
+  async start(
+    client: Client,
+    ...[named, options]: CallParameters<Input<Arguments>, Omit<StartTaskOptions, 'kwargs'>>
+  ): Promise<Task<Output<Result>, Output<Progress>>> {
+    const { args, kwargs } = this.#split(named ?? {})
+    return this.attach(client, (await startTask(client, this.uri, args, { ...options, kwargs })).id)
+  }
+
+  /** Returns the handle of an existing task of this procedure. */
+  attach(client: Client, id: string): Task<Output<Result>, Output<Progress>> {
+    return new Task(client, id, (kind, args, kwargs) => this.#read(this.#definition[kind], args, kwargs))
+  }
+
   /** Serves the procedure, and gives the router its description. Invalid arguments never reach the handler. */
   register(
     client: Client,
@@ -117,7 +133,7 @@ export class TypedProcedure<Arguments extends Schema, Result extends Schema, Pro
     return client.register(this.uri, serve, { ...options, options: { ...described, ...options.options } })
   }
 
-  #read(schema: Schema | undefined, [, , , args, kwargs]: Message): Promise<Value> {
+  #read(schema: Schema | undefined, args?: Value[], kwargs?: Dictionary): Promise<Value> {
     const refuse = (problem: string) =>
       new RequestError('wamp.error.invalid_payload', `Invalid result of ${this.uri}: ${problem}`, 'yes')
     const value = singleValue(args, kwargs)
