@@ -9,6 +9,7 @@ import type { Dictionary, Gap, Match, Member, Membership, State, Value, WampEven
 
 export { type History, type HistoryHookOptions, useHistory } from './hooks/history.js'
 export { type Retained, useLiveMap, useMapValue, useRetained } from './hooks/map.js'
+export { type TaskView, useTask } from './hooks/task.js'
 
 const IDLE: State = { status: 'idle' }
 

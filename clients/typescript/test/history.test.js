@@ -1,14 +1,13 @@
 // Pages, and hooks that lose a permission, against a packaged node.
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
-import { Window } from 'happy-dom'
-import { createElement, StrictMode } from 'react'
 import { password, readHistory } from '../dist/index.js'
 import { useHistory, usePresence, useRetained, useSubscription } from '../dist/react.js'
 import { msgpack } from '../dist/serializers/msgpack.js'
 import { startNode } from '../dist/testing/index.js'
 import { eventually, range } from './support/helpers.js'
 import { HOME } from './support/home.js'
+import { mount } from './support/mount.js'
 
 const realm = (uri, ...usernames) => ({
   uri,
@@ -44,24 +43,6 @@ await root.call('starling.realm.create', [
 ])
 await root.call('starling.history.set', ['chat', { uri: 'room.', match: 'prefix', durable: true }])
 const [ann, bob] = [await connect('ann'), await connect('bob', { serializer: msgpack })]
-
-globalThis.window = new Window()
-globalThis.document = window.document
-globalThis.navigator ??= window.navigator
-const { createRoot } = await import('react-dom/client')
-
-function Probe({ hook, useHook }) {
-  hook.current = useHook()
-}
-
-/** Returns an object whose `current` is the latest result of a hook. */
-function mount(t, useHook) {
-  const hook = { current: {} }
-  const root = createRoot(document.createElement('div'))
-  root.render(createElement(StrictMode, null, createElement(Probe, { hook, useHook })))
-  t.after(() => root.unmount())
-  return hook
-}
 
 const numbers = ({ events = [] }) => events.map(({ args }) => args[0])
 const shows = (hook, expected) => eventually(() => `${numbers(hook.current)}` === `${expected}`)
