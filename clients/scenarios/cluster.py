@@ -86,6 +86,7 @@ def _realm(drivers: list[str]) -> dict[str, object]:
             {'permissions': ['wamp.call'], 'roles': ['staff'], 'uri': 'wamp.session.kill_by_authid'},
             {'permissions': ['wamp.call'], 'roles': ['staff'], 'uri': 'wamp.registration.lookup'},
             {'permissions': ['wamp.call'], 'roles': ['staff'], 'uri': 'starling.retained.clear'},
+            {'permissions': ['wamp.call'], 'roles': ['staff'], 'uri': 'starling.policy.load'},
         ],
         'event_history': [
             {'uri': 'durable.', 'match': 'prefix', 'durable': True},

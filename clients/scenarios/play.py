@@ -113,6 +113,10 @@ class Play:
                 return
             await asyncio.sleep(_POLL_INTERVAL)
 
+    async def step_make_durable(self, procedure: str) -> None:
+        policy = {'name': self._name, 'uri': procedure, 'durable': True}
+        await self._act('peer', 'call', {'procedure': 'starling.policy.load', 'args': [policy]})
+
     async def step_last(self, seconds: float) -> None:
         await asyncio.sleep(seconds)
 

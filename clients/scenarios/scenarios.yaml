@@ -583,6 +583,53 @@
     - client.watch: {handle: map, topic: app.$play.}
     - race: {handle: map, prefix: app.$play., topics: 30}
 
+- name: task_start_without_answer
+  rules: [T1]
+  steps:
+    - make_durable: app.$play.task
+    - connect: {}
+    - peer.register: {handle: worker, procedure: app.$play.task, behavior: echo}
+    # This task shows that the policy has reached the node that runs the tasks.
+    - client.start_task: {procedure: app.$play.task, args: [1], key: first, until: {result: {}}}
+    - client.start_task: {procedure: app.$play.task, args: [2], key: first, expect: {error: {uri: starling.error.key_conflict}}}
+    - fault: drop_responses
+    - client.start_task: {procedure: app.$play.task, args: [2], as: starting}
+    - peer.sees: {type: invoked, handle: worker, args: [2]}
+    - fault: outage
+    - end_session:
+    - fault: restore
+    - finish: {command: starting}
+    - client.find_task: {handle: task, procedure: app.$play.task, expect: {result: {count: 2}}}
+    - client.follow_task: {handle: task, expect: {result: {value: 2}}}
+
+- name: task_outlives_session
+  rules: [T2, T4]
+  steps:
+    - make_durable: app.$play.task
+    - connect: {}
+    - client.register: {handle: worker, procedure: app.$play.task, behavior: resume, invoke: roundrobin}
+    - client.start_task: {procedure: app.$play.task, key: only, until: {result: {}}}
+    - client.find_task: {handle: task, procedure: app.$play.task}
+    - client.follow_task: {handle: task, as: following}
+    - client.sees: {handle: task, state: running, output: [saved, discarded]}
+    - end_session:
+    - client.sees: {handle: task, state: completed, output: [saved, resumed]}
+    - finish: {command: following, expect: {result: {value: 7}}}
+
+- name: task_is_canceled
+  rules: [T3]
+  steps:
+    - make_durable: app.$play.task
+    - connect: {}
+    - client.register: {handle: worker, procedure: app.$play.task, behavior: resume, invoke: roundrobin}
+    - client.start_task: {procedure: app.$play.task, key: only, until: {result: {}}}
+    - client.find_task: {handle: task, procedure: app.$play.task}
+    - client.follow_task: {handle: task, as: following}
+    - client.sees: {handle: task, state: running, output: [saved, discarded]}
+    - client.cancel_task: {handle: task, expect: {result: {state: canceled}}}
+    - client.sees: {type: interrupted, handle: worker}
+    - finish: {command: following, expect: {error: {uri: wamp.error.canceled}}}
+
 - name: node_stops
   rules: [C5, D2, D3, E2]
   alone: true
@@ -613,7 +660,7 @@
     - client.saw: {type: disconnected, times: 0}
 
 - name: node_is_killed
-  rules: [C1, C5, E2]
+  rules: [C1, C5, E2, T2]
   alone: true
   nodes: [a, b, c]
   steps:
@@ -626,8 +673,16 @@
     - client.sees: {type: event, handle: orders, args: [3]}
     - client.watch: {handle: map, topic: app.$play.}
     - client.write: {handle: map, topic: app.$play.a, args: [1]}
+    - make_durable: app.$play.task
+    - client.register: {handle: worker, procedure: app.$play.task, behavior: resume, invoke: roundrobin}
+    - client.start_task: {procedure: app.$play.task, key: only, until: {result: {}}}
+    - client.find_task: {handle: task, procedure: app.$play.task}
+    - client.follow_task: {handle: task, as: following}
+    - client.sees: {handle: task, state: running, output: [saved, discarded]}
     - stop_node: {node: b, signal: SIGKILL}
     - peer.publish: {topic: app.$play.b, args: [2], retain: true}
     - client.sees: {handle: map, status: incomplete, values: {app.$play.a: 1, app.$play.b: 2}}
     - check_stream: {handles: [orders]}
     - peer.call: {procedure: app.$play.echo, args: [1], until: {result: {value: 1}}}
+    - client.sees: {handle: task, state: completed, output: [saved, resumed]}
+    - finish: {command: following, expect: {result: {value: 7}}}

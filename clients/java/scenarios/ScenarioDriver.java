@@ -1,6 +1,7 @@
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.starling.client.CallRequest;
+import io.starling.client.CallResult;
 import io.starling.client.ClientConfig;
 import io.starling.client.ClientLoops;
 import io.starling.client.ConnectionException;
@@ -21,6 +22,11 @@ import io.starling.client.SessionListener;
 import io.starling.client.StateLoader;
 import io.starling.client.SubscribeRequest;
 import io.starling.client.Subscription;
+import io.starling.client.Task;
+import io.starling.client.TaskRequest;
+import io.starling.client.TaskState;
+import io.starling.client.TaskStatus;
+import io.starling.client.TaskUpdate;
 import io.starling.client.WampClient;
 import io.starling.client.WampException;
 import io.starling.client.auth.Authentication;
@@ -61,6 +67,7 @@ final class ScenarioDriver {
   private final Map<Object, PendingCall> calls = new ConcurrentHashMap<>();
   private final Map<Object, CompletableFuture<String>> tokens = new ConcurrentHashMap<>();
   private final Map<String, LiveMap<Object>> maps = new ConcurrentHashMap<>();
+  private final Map<String, Task<Object, Object>> tasks = new ConcurrentHashMap<>();
   private final AtomicLong tokenRequests = new AtomicLong();
 
   private record Command(Map<?, ?> fields) {
@@ -125,6 +132,19 @@ final class ScenarioDriver {
         calls.get(command.fields().get("call")).cancel(CancelMode.KILLNOWAIT);
         yield CompletableFuture.completedFuture(null);
       }
+      case "start_task" -> startTask(client, command);
+      case "find_task" ->
+          client
+              .tasks()
+              .list(command.text("procedure"), null, null)
+              .thenCompose(page -> attach(client, handle, page.tasks()));
+      case "follow_task" ->
+          tasks
+              .get(handle)
+              .follow(update -> report(handle, update))
+              .thenApply(value -> Map.of("value", value));
+      case "cancel_task" ->
+          tasks.get(handle).cancel().thenApply(it -> Map.of("state", name(it.state())));
       case "watch" -> watch(client, handle, command.text("topic"));
       case "write" -> write(maps.get(handle), command);
       case "enter" -> enter(client, command);
@@ -228,6 +248,27 @@ final class ScenarioDriver {
     return Map.of("values", values, "has_older", page.hasOlder());
   }
 
+  private static CompletableFuture<?> startTask(WampClient client, Command command) {
+    TaskRequest request = TaskRequest.to(command.text("procedure")).withArgs(command.list("args"));
+    String key = command.text("key");
+    return client.tasks().start(key == null ? request : request.withKey(key));
+  }
+
+  private CompletableFuture<?> attach(WampClient client, String handle, List<TaskStatus> found) {
+    var task = client.tasks().attach(found.getFirst().id());
+    tasks.put(handle, task.readWith(CallResult::value, CallResult::value));
+    return task.status().thenApply(it -> Map.of("count", found.size(), "state", name(it.state())));
+  }
+
+  private void report(String handle, TaskUpdate<?> update) {
+    String state = name(update.state());
+    send(Map.of("type", "task", "handle", handle, "state", state, "output", update.output()));
+  }
+
+  private static String name(TaskState state) {
+    return state.name().toLowerCase(Locale.ROOT);
+  }
+
   private CompletableFuture<?> watch(WampClient client, String handle, String prefix) {
     return client
         .watchMap(SubscribeRequest.to(prefix).withMatch(MatchPolicy.PREFIX), Event::value)
@@ -292,10 +333,17 @@ final class ScenarioDriver {
                       .withArgs(invocation.args().getLast()))
               .join()
               .value();
-      case "hang" ->
-          invocation
-              .interrupted()
-              .thenRun(() -> send(Map.of("type", "interrupted", "handle", handle)));
+      case "hang" -> hang(invocation, handle);
+      case "resume" -> {
+        var checkpoint = invocation.task().orElseThrow().checkpoint();
+        if (checkpoint.isPresent()) {
+          invocation.progress("resumed");
+          yield checkpoint.get();
+        }
+        invocation.progressWithCheckpoint("saved", 7);
+        invocation.progress("discarded");
+        yield hang(invocation, handle);
+      }
       case "count" -> {
         for (long number = 1; number <= (Long) invocation.args().getFirst(); number++) {
           invocation.progress(number);
@@ -304,6 +352,12 @@ final class ScenarioDriver {
       }
       default -> throw new IllegalArgumentException("unknown behavior " + command);
     };
+  }
+
+  private Object hang(Invocation invocation, String handle) {
+    return invocation
+        .interrupted()
+        .thenRun(() -> send(Map.of("type", "interrupted", "handle", handle)));
   }
 
   private CompletableFuture<?> call(WampClient client, Command command) {

@@ -29,6 +29,7 @@ class Driver:
         self._pages: dict[str, starling_wamp.HistoryPage] = {}
         self._commands: dict[int, asyncio.Task[None]] = {}
         self._maps: dict[str, starling_wamp.LiveMap[Any]] = {}
+        self._tasks: dict[str, starling_wamp.Task[Any, Any]] = {}
         self._token_requests = itertools.count(1)
         self._tokens: dict[int, asyncio.Future[str]] = {}
 
@@ -122,13 +123,19 @@ class Driver:
             for number in range(1, last + 1):
                 yield number
 
-        async def answer(*args: Any) -> Any:
+        async def answer(*args: Any, call: starling_wamp.Invocation) -> Any:
             emit(type='invoked', handle=handle, args=args)
             if behavior == 'fail':
                 raise ValueError(args[0])
             if behavior == 'relay':
                 return await app.call(*args)
-            if behavior == 'hang':
+            if behavior == 'resume':
+                if call.task and call.task.checkpoint:
+                    await call.progress('resumed')
+                    return call.task.checkpoint
+                await call.progress(starling_wamp.WithCheckpoint('saved', 7))
+                await call.progress('discarded')
+            if behavior in ('hang', 'resume'):
                 try:
                     await asyncio.Event().wait()
                 finally:
@@ -157,6 +164,24 @@ class Driver:
 
     async def op_cancel(self, _: starling_wamp.Client, command: Json) -> None:
         self._commands[command['call']].cancel()
+
+    async def op_start_task(self, app: starling_wamp.Client, command: Json) -> None:
+        request = starling_wamp.TaskRequest(command['procedure'], key=command.get('key'))
+        await app.start_task(request, *command.get('args', []))
+
+    async def op_find_task(self, app: starling_wamp.Client, command: Json) -> Json:
+        page = await app.list_tasks(procedure=command['procedure'])
+        task = self._tasks[command['handle']] = app.attach_task(page.tasks[0].id)
+        return {'count': len(page.tasks), 'state': (await task.status()).state}
+
+    async def op_follow_task(self, _: starling_wamp.Client, command: Json) -> Json:
+        task = self._tasks[command['handle']]
+        async for update in task.follow():
+            emit(type='task', handle=command['handle'], state=update.state, output=update.output)
+        return {'value': await task.result()}
+
+    async def op_cancel_task(self, _: starling_wamp.Client, command: Json) -> Json:
+        return {'state': (await self._tasks[command['handle']].cancel()).state}
 
     async def op_watch(self, app: starling_wamp.Client, command: Json) -> None:
         values = self._maps[command['handle']] = await app.watch_map(command['topic'], match='prefix')

@@ -1,7 +1,19 @@
 // Turns the scenario runner's commands into calls of the public API. It runs in Node.js and in a page, and
 // contains no recovery code.
 
-import { connect, cryptosign, readHistory, ticket, wampcra, watchMap } from '@starling-wamp/client'
+import {
+  attachTask,
+  connect,
+  cryptosign,
+  listTasks,
+  readHistory,
+  startTask,
+  taskOf,
+  ticket,
+  wampcra,
+  watchMap,
+  withCheckpoint,
+} from '@starling-wamp/client'
 import { joinRoom, watchRoom } from '../dist/presence.js'
 
 /** Returns the function that runs a command. Replies and notices go to `emit`. */
@@ -43,6 +55,16 @@ export function createDriver(emit) {
       await new Promise((resolve) => signal.addEventListener('abort', resolve))
       emit({ type: 'interrupted', handle })
       signal.throwIfAborted()
+    },
+    async *resume(invocation, handle) {
+      const { checkpoint } = taskOf(invocation)
+      if (checkpoint === undefined) {
+        yield withCheckpoint('saved', 7)
+        yield 'discarded'
+        await behaviors.hang(invocation, handle)
+      }
+      yield 'resumed'
+      return checkpoint
     },
     relay: ({ args: [procedure, value] }, _, app) => app.call(procedure, [value]),
     async *count({ args: [last] }) {
@@ -114,6 +136,21 @@ export function createDriver(emit) {
       return { progress: values }
     },
     cancel: (_, { call }) => openCalls.get(call).abort(),
+    async start_task(app, { procedure, args, key }) {
+      await startTask(app, procedure, args, { key })
+    },
+    async find_task(app, { handle, procedure }) {
+      const { tasks } = await listTasks(app, { procedure })
+      handles.set(handle, attachTask(app, tasks[0].id))
+      return { count: tasks.length, state: (await handles.get(handle).status()).state }
+    },
+    async follow_task(_, { handle }) {
+      for await (const { state, output } of handles.get(handle).follow()) {
+        emit({ type: 'task', handle, state, output })
+      }
+      return { value: await handles.get(handle).result() }
+    },
+    cancel_task: async (_, { handle }) => ({ state: (await handles.get(handle).cancel()).state }),
     async watch(app, { handle, topic }) {
       const map = await watchMap(app, { uri: topic, match: 'prefix' })
       handles.set(handle, map)
