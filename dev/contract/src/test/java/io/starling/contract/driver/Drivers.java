@@ -34,6 +34,7 @@ public final class Drivers implements AutoCloseable {
           new GatewayDriver(),
           new AgentDriver(),
           new PolicyDriver(),
+          new TaskDriver(),
           new ConnectorDriver(),
           new WebhookDriver(),
           new BridgeDriver(),

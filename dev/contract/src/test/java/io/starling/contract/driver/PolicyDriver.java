@@ -73,6 +73,27 @@ final class PolicyDriver implements Driver {
     return callees;
   }
 
+  /** Registers a procedure that puts its argument into the inbox. */
+  static Wire serve(Tenant tenant, Inbox inbox, String procedure) throws IOException {
+    RawSocket socket = WampDriver.join(tenant, inbox.user(), SerializerFormat.MSGPACK);
+    CompletableFuture<?> registered = new CompletableFuture<>();
+    inbox.readFrom(
+        socket.wire(),
+        () -> {
+          List<?> message = socket.receive();
+          if (message.getFirst().equals(INVOCATION)) {
+            inbox.accept(0, ((List<?>) message.get(4)).getFirst());
+            socket.send(YIELD, message.get(1), Map.of());
+          } else if (message.getFirst().equals(REGISTERED)) {
+            registered.complete(null);
+          }
+        });
+    // The node may not have noticed the end of the previous session yet.
+    socket.send(REGISTER, 1L, Map.of("invoke", "last"), procedure);
+    inbox.awaitConfirmation(registered);
+    return socket.wire();
+  }
+
   private static final class Callee extends Client {
 
     private final String procedure;
@@ -97,25 +118,10 @@ final class PolicyDriver implements Driver {
 
     @Override
     Wire connect() throws IOException {
-      RawSocket socket = WampDriver.join(tenant, inbox.user(), SerializerFormat.MSGPACK);
-      CompletableFuture<?> registered = new CompletableFuture<>();
-      inbox.readFrom(
-          socket.wire(),
-          () -> {
-            List<?> message = socket.receive();
-            if (message.getFirst().equals(INVOCATION)) {
-              inbox.accept(0, ((List<?>) message.get(4)).getFirst());
-              socket.send(YIELD, message.get(1), Map.of());
-            } else if (message.getFirst().equals(REGISTERED)) {
-              registered.complete(null);
-            }
-          });
-      // The node may not have noticed the end of the previous session yet.
-      socket.send(REGISTER, 1L, Map.of("invoke", "last"), procedure);
-      inbox.awaitConfirmation(registered);
+      Wire wire = serve(tenant, inbox, procedure);
       // Otherwise one call could be lost in every round, and use up its attempts.
       inbox.awaitConfirmation(CompletableFuture.allOf(open.toArray(CompletableFuture[]::new)));
-      return socket.wire();
+      return wire;
     }
 
     @Override

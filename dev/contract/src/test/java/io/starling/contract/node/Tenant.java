@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.awaitility.Awaitility;
@@ -62,6 +63,7 @@ public final class Tenant {
   private final List<Runnable> connections = new CopyOnWriteArrayList<>();
   private final List<Runnable> cleanups = new ArrayList<>();
   private final Map<Object, Object> prepared = new HashMap<>();
+  private final List<BiConsumer<String, Object>> mirrors = new CopyOnWriteArrayList<>();
   private WampClient service;
   private String historySize = "4MiB";
 
@@ -71,6 +73,7 @@ public final class Tenant {
   }
 
   private void create() {
+    mirrors.clear();
     call("realm.create", DocumentText.read(DEFINITION));
     List.of(SERVICE, READER, COLLEAGUE).forEach(this::addUser);
     service = join(SERVICE);
@@ -161,6 +164,7 @@ public final class Tenant {
     if (!tryPublish(request)) {
       await().pollInterval(Duration.ofMillis(200)).until(() -> tryPublish(request));
     }
+    mirrors.forEach(mirror -> mirror.accept(topic, value));
   }
 
   private boolean tryPublish(PublishRequest request) {
@@ -173,6 +177,11 @@ public final class Tenant {
       }
       throw failure;
     }
+  }
+
+  /** Passes each topic and message to a handler before {@link #publish} returns. */
+  public void onPublish(BiConsumer<String, Object> handler) {
+    mirrors.add(handler);
   }
 
   /** Passes the topic's messages to a handler, for features that carry calls. */
