@@ -101,7 +101,7 @@ class JavaClientPageTest {
   void thePartsOfProgramsCompile() throws Exception {
     List<String> parts = snippets().stream().filter(java -> !java.contains("class ")).toList();
 
-    assertThat(parts).hasSize(2);
+    assertThat(parts).hasSize(3);
     for (String part : parts) {
       compile("Part", AROUND.formatted(part));
     }
