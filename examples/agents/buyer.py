@@ -1,4 +1,4 @@
-"""An agent that bids for each offered lot, up to its limit."""
+"""An agent that bids for each offered lot, up to its limit, and has its lots shipped."""
 
 import asyncio
 
@@ -7,12 +7,14 @@ from starling_wamp import connect
 BIDS = [20, 40, 60]
 
 app = connect('ws://127.0.0.1:18080/ws', realm='realm1')
+bought: list[str] = []
 
 
 @app.procedure('market.buyer.pay')
 async def pay(lot: str, price: int) -> None:
     """Pays for a lot whose price the seller has accepted."""
     print(f'paid {price} for {lot}')
+    bought.append(lot)
 
 
 async def haggle(lot: str) -> None:
@@ -28,6 +30,9 @@ async def main() -> None:
             await haggle(lot)
             await app.publish('market.done', lot)
         print('the market is closed')
+        # The router stores the task, so the buyer can exit before the carrier is online.
+        shipment = await app.start_task('market.carrier.ship', bought)
+        print(f'ordered shipment {shipment.id}')
 
 
 asyncio.run(main())
