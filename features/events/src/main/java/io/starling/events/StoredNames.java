@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Tells a realm the names that events have on disk. A publisher whose node was lost before it
@@ -43,7 +44,12 @@ record StoredNames(NamedPublications realm, InstantSource clock) {
 
   private void tell(List<Stored> names) {
     long now = System.nanoTime();
-    names.forEach(stored -> realm.recall(stored.name, stored.publication, now));
+    long unixMillis = clock.millis();
+    for (Stored stored : names) {
+      // One log's old ids must not push another log's new ids out of their window.
+      long age = stored.name.isInWindow() ? Math.max(0, unixMillis - stored.millis) : 0;
+      realm.recall(stored.name, stored.publication, now - TimeUnit.MILLISECONDS.toNanos(age));
+    }
   }
 
   private List<Stored> names(LocalLog log, long from) throws IOException {
@@ -67,11 +73,11 @@ record StoredNames(NamedPublications realm, InstantSource clock) {
     for (JournalEntry event : events) {
       Name name = EventReader.name(event);
       if (name != null && NamedPublications.mayBeRepeated(name, unixMillis - event.millis())) {
-        names.add(new Stored(name, event.id()));
+        names.add(new Stored(name, event.id(), event.millis()));
       }
     }
     return names;
   }
 
-  private record Stored(Name name, long publication) {}
+  private record Stored(Name name, long publication, long millis) {}
 }

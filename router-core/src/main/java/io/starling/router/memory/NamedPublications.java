@@ -44,6 +44,16 @@ public final class NamedPublications {
   /** Marks such an id in its publisher, which other nodes and histories keep with it. */
   private static final String LONG_SCOPE = "\1";
 
+  /**
+   * The PUBLISH option of a node's own session that repeats only its latest publications. Its value
+   * names a window, which keeps its newest {@link #WINDOW_IDS} ids for {@link #LONG_LIFETIME}.
+   */
+  public static final String WINDOW_OPTION = "x_id_window";
+
+  private static final int WINDOW_IDS = 10_000;
+
+  private static final String WINDOW_SCOPE = LONG_SCOPE + "\2";
+
   /** The prefix of the ids that bridges assign. A bridge never reuses an id. */
   private static final String BRIDGE_PREFIX = "bridge:";
 
@@ -87,6 +97,10 @@ public final class NamedPublications {
       String scope = publisher.authmethod().equals(NODE_LOGIN) ? NODE_SCOPE : "";
       if (Boolean.TRUE.equals(attributes.get(LONG_OPTION))) {
         scope = LONG_SCOPE + scope;
+      } else if (scope.equals(NODE_SCOPE)
+          && attributes.get(WINDOW_OPTION) instanceof String window
+          && !attributes.containsKey(VIA)) {
+        scope = WINDOW_SCOPE + window + scope;
       }
       Name name = ofAuthid(scope + publisher.authid(), topic, attributes, realm);
       // A bridge relays the ids of many publishers under one user, so only its own ids are unique.
@@ -129,6 +143,11 @@ public final class NamedPublications {
     /** Returns whether a router bridge has assigned the id. */
     public boolean isOfBridge() {
       return text.startsWith(BRIDGE_PREFIX);
+    }
+
+    /** Returns whether the id is kept only while it is among the newest of its window. */
+    public boolean isInWindow() {
+      return publisher.startsWith(WINDOW_SCOPE);
     }
   }
 
@@ -225,6 +244,8 @@ public final class NamedPublications {
       change(ids, () -> ids.add(hash, added, now));
       if (name.isOfBridge() && ids.size() > BRIDGE_IDS_MAX) {
         change(ids, ids::evictOldest);
+      } else if (name.isInWindow() && ids.size() > WINDOW_IDS + WINDOW_IDS / 4) {
+        change(ids, () -> ids.keepNewest(WINDOW_IDS));
       }
       if (size > most || !reserve()) {
         evict(1 + size / EVICTED_PART);

@@ -4,6 +4,7 @@ import io.starling.router.memory.NamedPublications.Name;
 import io.starling.router.memory.NamedPublications.Named;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.SequencedMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -71,6 +72,16 @@ final class PublisherIds {
       entries = new LinkedHashMap<>(entries);
       peak = entries.size();
     }
+  }
+
+  /** Evicts by age, because ids that are read from several logs are not added in order. */
+  void keepNewest(int count) {
+    entries.entrySet().stream()
+        .sorted((one, other) -> Long.signum(one.getValue().addedAt - other.getValue().addedAt))
+        .limit(entries.size() - count)
+        .map(Map.Entry::getKey)
+        .toList()
+        .forEach(entries::remove);
   }
 
   int size() {

@@ -59,6 +59,36 @@ class NamedPublicationsTest {
   }
 
   @Test
+  void aWindowKeepsItsNewestIdsInWhateverOrderTheyAreRecalled() {
+    NamedPublications ids =
+        new NamedPublications(
+            EventLimits.DEFAULT, MemoryAccount.unlimited(MemoryHolder.DEDUPLICATION_IDS));
+    ids.add(inWindow("starling", "quiet", 1), 1, 0);
+    ids.recall(inWindow("starling", "busy", 2), 2, Duration.ofHours(1).toNanos());
+    for (int number = 3; number <= 50_000; number++) {
+      ids.recall(inWindow("starling", "busy", number), number, number);
+    }
+
+    long later = Duration.ofHours(23).toNanos();
+    assertThat(ids.takeEvictions()).isZero();
+    assertThat(ids.add(inWindow("starling", "quiet", 1), AGAIN, later).id()).isEqualTo(1);
+    assertThat(ids.add(inWindow("starling", "busy", 2), AGAIN, later).id()).isEqualTo(2);
+    assertThat(ids.add(inWindow("starling", "busy", 40_002), AGAIN, later).id()).isEqualTo(40_002);
+    assertThat(ids.add(inWindow("starling", "busy", 37_000), AGAIN, later).id()).isEqualTo(AGAIN);
+  }
+
+  @Test
+  void aClientCannotSpreadItsIdsOverWindowsToEscapeEviction() {
+    assertThat(inWindow("password", "a", 1)).isEqualTo(inWindow("password", "b", 1));
+  }
+
+  private static Name inWindow(String authmethod, String window, long id) {
+    Principal user =
+        new Principal("app", "all", authmethod, "static", Map.of(), Principal.Rights.BRIDGE);
+    return Name.of(user, TOPIC, Map.of("x_id", id, "x_id_window", window), RoutingSettings.LENIENT);
+  }
+
+  @Test
   void whatWasRefusedMayComeAgain() {
     names.add(name("plant", 1), 1, 0);
 
