@@ -35,15 +35,21 @@ public record LiveNodes(Set<String> all, Set<String> leaving, Set<String> legacy
 
   /** Returns the nodes that can own the keys of a feature that legacy nodes do not have. */
   public LiveNodes withoutLegacyNodes() {
-    Set<String> current =
-        all.stream().filter(name -> !legacy.contains(name)).collect(Collectors.toSet());
-    return new LiveNodes(current, leaving, Set.of());
+    return without(legacy);
+  }
+
+  /** Returns these nodes, except for some other nodes. */
+  public LiveNodes without(Set<String> names) {
+    return new LiveNodes(minus(all, names), leaving, minus(legacy, names));
+  }
+
+  private static Set<String> minus(Set<String> nodes, Set<String> names) {
+    return nodes.stream().filter(name -> !names.contains(name)).collect(Collectors.toSet());
   }
 
   /** Returns the nodes that are not shutting down, or all nodes if every node is. */
   Set<String> eligible() {
-    Set<String> staying =
-        all.stream().filter(name -> !leaving.contains(name)).collect(Collectors.toSet());
+    Set<String> staying = minus(all, leaving);
     return staying.isEmpty() ? all : staying;
   }
 }

@@ -5,6 +5,7 @@ import io.starling.kit.assignment.Assignments;
 import io.starling.kit.assignment.Claim;
 import io.starling.kit.assignment.Lease;
 import io.starling.kit.assignment.LegacyPlacement;
+import io.starling.kit.assignment.LiveNodes;
 import io.starling.kit.document.Document;
 import io.starling.kit.document.DocumentHandler.Change;
 import io.starling.kit.document.DocumentId;
@@ -14,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -74,6 +76,8 @@ public final class JobRunner<T, J extends Job> {
   private final Assignments<DocumentId, Checkpoint> assignments;
   private final Map<DocumentId, Stored<T>> documents = new HashMap<>();
   private final Map<DocumentId, Claim<Checkpoint>> savedClaims = new HashMap<>();
+  private final Set<String> olderNodes = new HashSet<>();
+  private LiveNodes liveNodes;
   private long versions;
   private boolean isStarted;
   private boolean isStopping;
@@ -92,10 +96,19 @@ public final class JobRunner<T, J extends Job> {
     this.node = node;
     this.claimType = kind + "-claim";
     this.starter = starter;
+    this.liveNodes = LiveNodes.of(Set.of(node.name()));
     this.assignments = new Assignments<>(node.name(), legacy);
     this.thread = Thread.ofVirtual().name("starling-" + kind + "-jobs").unstarted(this::run);
     node.secrets().follow(claimType, kept -> update(() -> kept.forEach(this::claimChanged)));
-    node.followNodes(live -> update(() -> assignments.setNodes(live)));
+    node.followNodes(live -> update(() -> setNodes(live)));
+  }
+
+  /**
+   * Assigns no jobs to nodes below a cluster protocol version, because they lack the feature. Call
+   * it while the feature is opened.
+   */
+  public void requireProtocol(int first) {
+    node.onLink((member, protocol) -> update(() -> linked(member, protocol < first)));
   }
 
   /** Takes the changes of the documents. Call it from {@code DocumentHandler.changed}. */
@@ -183,6 +196,17 @@ public final class JobRunner<T, J extends Job> {
     if (wakeUps.availablePermits() == 0) {
       wakeUps.release();
     }
+  }
+
+  private void linked(String member, boolean isOlder) {
+    if (isOlder ? olderNodes.add(member) : olderNodes.remove(member)) {
+      setNodes(liveNodes);
+    }
+  }
+
+  private void setNodes(LiveNodes live) {
+    liveNodes = live;
+    assignments.setNodes(live.without(olderNodes));
   }
 
   private void documentChanged(Change<T> change) {
