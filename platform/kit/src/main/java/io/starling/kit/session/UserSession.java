@@ -9,6 +9,7 @@ import io.starling.client.session.SessionEnd;
 import io.starling.client.session.SessionObserver;
 import io.starling.router.port.CallOutcome;
 import io.starling.router.port.Origin;
+import io.starling.router.session.SessionHandle;
 import io.starling.security.authentication.NodeLogins;
 import io.starling.security.directory.Realm;
 import io.starling.wamp.message.CallOptions;
@@ -25,8 +26,10 @@ import io.starling.wamp.message.Subscribed;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.message.Welcome;
 import io.starling.wamp.uri.Uri;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
@@ -81,14 +84,54 @@ public final class UserSession implements AutoCloseable {
    */
   public static CompletableFuture<UserSession> open(
       ActingSession.Connector connector, Origin origin, Identity identity, LongConsumer memory) {
-    UserSession user = new UserSession(memory);
-    user.local.open(
+    return new UserSession(memory)
+        .join(connector, origin, identity.realm.uri(), identity.username, identity.authExtra());
+  }
+
+  /** Like {@link #open}, for a session that needs no grants. Denials to {@code all} apply to it. */
+  public static CompletableFuture<UserSession> openAsBridge(
+      ActingSession.Connector connector,
+      Origin origin,
+      Uri realm,
+      String authid,
+      LongConsumer memory) {
+    return new UserSession(memory).join(connector, origin, realm, authid, NodeLogins.asBridge());
+  }
+
+  private CompletableFuture<UserSession> join(
+      ActingSession.Connector connector,
+      Origin origin,
+      Uri realm,
+      String authid,
+      Map<String, Object> authExtra) {
+    local.open(
         connector,
         origin,
-        identity.realm.uri(),
-        LocalSession.introduction("starling", List.of("anonymous"), identity.username)
-            .withAuthExtra(identity.authExtra()));
-    return user.opened;
+        realm,
+        LocalSession.introduction("starling", List.of("anonymous"), authid)
+            .withAuthExtra(authExtra));
+    return opened;
+  }
+
+  /**
+   * Makes the next publications wait for slow subscribers; see {@link SessionHandle#beginBatch}.
+   */
+  public void beginBatch(Duration patience) {
+    execute(() -> handle().ifPresent(it -> it.beginBatch(patience)));
+  }
+
+  /** Ends a batch whose publications are answered, and completes when its subscribers have room. */
+  public CompletableFuture<@Nullable Void> endBatch() {
+    CompletableFuture<@Nullable Void> ended = new CompletableFuture<>();
+    Runnable end = () -> ended.complete(null);
+    if (!execute(() -> handle().ifPresentOrElse(it -> it.endBatch(end), end))) {
+      end.run();
+    }
+    return ended;
+  }
+
+  private Optional<SessionHandle> handle() {
+    return Optional.ofNullable(local.client().handle());
   }
 
   /** Calls a procedure. */
