@@ -43,6 +43,7 @@
     <module>features/mqtt</module>
     <module>features/openid</module>
     <module>features/policies</module>
+    <module>features/postgres</module>
     <module>features/presence</module>
     <module>features/crossbar</module>
     <module>features/rabbitmq</module>
@@ -96,6 +97,7 @@
     <opentelemetry.version>1.68.0</opentelemetry.version>
     <opentelemetry-proto.version>1.10.0-alpha</opentelemetry-proto.version>
     <picocli.version>4.7.7</picocli.version>
+    <postgresql.version>42.7.13</postgresql.version>
     <protobuf.version>4.34.0</protobuf.version>
     <roaringbitmap.version>1.3.0</roaringbitmap.version>
     <slf4j.version>2.0.20</slf4j.version>
@@ -245,6 +247,11 @@
       <dependency>
         <groupId>io.starling</groupId>
         <artifactId>starling-graphql</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.starling</groupId>
+        <artifactId>starling-postgres</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -421,6 +428,18 @@
         <groupId>com.graphql-java</groupId>
         <artifactId>graphql-java</artifactId>
         <version>${graphql-java.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.postgresql</groupId>
+        <artifactId>postgresql</artifactId>
+        <version>${postgresql.version}</version>
+        <exclusions>
+          <exclusion>
+            <!-- Only annotations. -->
+            <groupId>org.checkerframework</groupId>
+            <artifactId>checker-qual</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>com.rabbitmq</groupId>

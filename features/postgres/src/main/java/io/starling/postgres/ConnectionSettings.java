@@ -1,0 +1,34 @@
+package io.starling.postgres;
+
+import io.starling.kit.http.ClientTls;
+import io.starling.settings.Key;
+import io.starling.settings.Secret;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/** The section {@code postgres.connections.NAME}. */
+public record ConnectionSettings(
+    @Key(
+            doc =
+                "The database, as `postgresql://user:password@host:5432/database`. It can have"
+                    + " [several hosts and some parameters](postgres.md#connection-urls).")
+        Secret url,
+    @Key(unset = "the URL's", doc = "The user's password.") @Nullable Secret password,
+    @Key(unset = "Java's default authorities", doc = "Certificates for TLS.")
+        @Nullable ClientTls tls,
+    @Key(
+            fallback = "50ms",
+            min = "5ms",
+            max = "1m",
+            doc = "Time between two reads of an empty table.")
+        Duration pollInterval) {
+
+  /** Validates the URL. */
+  public ConnectionSettings {
+    DatabaseUrl.parse(url, password, tls);
+  }
+
+  DatabaseUrl parsed() {
+    return DatabaseUrl.parse(url, password, tls);
+  }
+}

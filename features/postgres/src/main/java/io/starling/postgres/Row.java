@@ -1,0 +1,127 @@
+package io.starling.postgres;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.starling.documents.json.Json;
+import io.starling.router.memory.NamedPublications;
+import io.starling.wamp.message.CallOptions;
+import io.starling.wamp.message.Payload;
+import io.starling.wamp.message.PublishOptions;
+import io.starling.wamp.message.Receivers;
+import io.starling.wamp.message.RetainedState;
+import io.starling.wamp.message.TraceContext;
+import io.starling.wamp.serializer.Serializer;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A row of an outbox table.
+ *
+ * @param arguments the JSON of {@code args} and {@code kwargs}, as at the end of a WAMP message
+ */
+public record Row(
+    long id,
+    String key,
+    String action,
+    String topic,
+    ByteBuffer arguments,
+    @Nullable String receivers,
+    long revision,
+    @Nullable String traceparent) {
+
+  private static final List<String> LISTS =
+      List.of("exclude_authid", "exclude_authrole", "eligible_authid", "eligible_authrole");
+
+  boolean isTask() {
+    return action.equals("task");
+  }
+
+  /**
+   * Returns the arguments of the publication, or of the call that starts the task. They are
+   * validated as a client's are, and are not parsed into values.
+   */
+  Payload payload(Serializer json) {
+    String before = isTask() ? ",[" + Json.write(topic) : "";
+    String after = isTask() ? "]," + Json.write(Map.of("key", key)) : "";
+    ByteBuf result =
+        Unpooled.copiedBuffer(
+            UTF_8.encode("[50,1,{}" + before), arguments, UTF_8.encode(after + "]"));
+    return json.read(result).payload();
+  }
+
+  CallOptions taskOptions() {
+    if (receivers != null) {
+      throw new IllegalArgumentException("receivers: has no effect on a task");
+    }
+    return CallOptions.DEFAULT.withAttributes(trace());
+  }
+
+  /**
+   * Returns the options of the row's publication.
+   *
+   * @param chain keeps the row from overtaking a refused row of the same chain
+   * @throws IllegalArgumentException if the row is invalid
+   */
+  PublishOptions options(String outbox, long chain) {
+    Map<String, Object> attributes = new HashMap<>(trace());
+    attributes.putAll(
+        Map.of("x_id", key, NamedPublications.WINDOW_OPTION, outbox, "x_chain", chain));
+    switch (action) {
+      case "publish" -> {}
+      case "set", "remove" -> {
+        attributes.put(RetainedState.STORED, true);
+        attributes.put(RetainedState.REVISION, revision);
+        if (action.equals("remove")) {
+          attributes.put(RetainedState.REMOVE, true);
+        }
+      }
+      default -> throw new IllegalArgumentException("action: '" + action + "' is unknown");
+    }
+    return PublishOptions.DEFAULT
+        .withRetain(!action.equals("publish"))
+        .withReceivers(receiverLists())
+        .withAttributes(attributes);
+  }
+
+  private Map<String, Object> trace() {
+    TraceContext trace =
+        TraceContext.of(name -> name.equals(TraceContext.PARENT) ? traceparent : null);
+    return trace == null ? Map.of() : trace.addedTo(Map.of());
+  }
+
+  private Receivers receiverLists() {
+    if (receivers == null) {
+      return Receivers.ALL;
+    }
+    if (!(Json.read(receivers) instanceof Map<?, ?> lists && LISTS.containsAll(lists.keySet()))) {
+      throw new IllegalArgumentException(
+          "receivers: the only keys are " + String.join(", ", LISTS));
+    }
+    return new Receivers(
+        null,
+        names(lists, "exclude_authid"),
+        names(lists, "exclude_authrole"),
+        null,
+        names(lists, "eligible_authid"),
+        names(lists, "eligible_authrole"));
+  }
+
+  /** SQL's aggregate of no rows is null, which must not address all users. */
+  private static @Nullable Set<String> names(Map<?, ?> lists, String name) {
+    if (!lists.containsKey(name)) {
+      return null;
+    }
+    if (lists.get(name) instanceof List<?> list
+        && list.stream().allMatch(String.class::isInstance)) {
+      return list.stream().map(String.class::cast).collect(Collectors.toSet());
+    }
+    throw new IllegalArgumentException("receivers: " + name + " must be a list of strings");
+  }
+}

@@ -1,0 +1,61 @@
+package io.starling.postgres;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A connection to an outbox table. The first request starts a transaction, and nothing outlasts
+ * that transaction, so a pool can share the server's connection. Errors contain no password.
+ *
+ * <p>The database records the first realm that uses a table. Every request for another realm fails,
+ * whichever address or pool it comes through.
+ *
+ * <p>Threads: confined to one thread. All methods block.
+ */
+public interface Table extends AutoCloseable {
+
+  /** The database ends a transaction that is silent for this long, as that of a frozen node. */
+  Duration SILENCE_MAX = Duration.ofSeconds(30);
+
+  /** Rows are counted up to this number. */
+  int COUNT_MAX = 100_000;
+
+  /** The size of a pending row, and of its receiver lists alone. */
+  record Size(long id, long bytes, long receiverBytes) {}
+
+  /** The numbers of pending and failed rows, and the age of the first pending row. */
+  record Counts(long pending, long failed, long oldestPendingSeconds) {}
+
+  /** Becomes the table's only reader, or returns false if there is another. */
+  boolean tryLock() throws IOException;
+
+  /** Locks the pending rows with the lowest ids, and returns their sizes in order. */
+  List<Size> peek(int rowsMax) throws IOException;
+
+  /** Reads rows, in the order of their ids. */
+  List<Row> read(List<Long> ids) throws IOException;
+
+  /** Deletes rows. */
+  void delete(List<Long> ids) throws IOException;
+
+  /** Marks rows as failed, each with its cause. */
+  void setAside(Map<Long, String> errors) throws IOException;
+
+  /** Counts the rows. */
+  Counts count() throws IOException;
+
+  /** Returns the first failed rows, without their payloads. */
+  List<Map<String, Object>> failed() throws IOException;
+
+  /** Makes the failed rows in a range of ids pending again, and returns their number. */
+  long retry(long firstId, long lastId) throws IOException;
+
+  /** Ends the transaction, which releases all locks. */
+  void commit() throws IOException;
+
+  /** Disconnects, which rolls an open transaction back. */
+  @Override
+  void close() throws IOException;
+}
