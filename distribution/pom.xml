@@ -22,15 +22,16 @@
     <!--
       java.naming, java.xml: logback. jdk.net: socket options of NIO channels. jdk.unsupported: Unsafe in Netty.
       jdk.management, jdk.jfr: metrics, and diagnosis in the field. java.security.jgss, java.security.sasl: Kafka's logins.
-      java.net.http: traces.
+      java.net.http: traces. java.sql: PostgreSQL's driver.
     -->
     <signed.artifacts>bcpkix-jdk18on,bcprov-jdk18on,bcutil-jdk18on</signed.artifacts>
     <graphql.artifacts>graphql-java,java-dataloader,reactive-streams</graphql.artifacts>
     <kafka.artifacts>starling-kafka-bridge,kafka-clients,lz4-java,snappy-java,zstd-jni</kafka.artifacts>
     <oauth2.artifacts>oauth2-oidc-sdk,accessors-smart,asm,content-type,json-smart,lang-tag</oauth2.artifacts>
+    <postgres.artifacts>postgresql</postgres.artifacts>
     <rabbitmq.artifacts>amqp-client</rabbitmq.artifacts>
     <telemetry.artifacts>opentelemetry-api,opentelemetry-common,opentelemetry-context,opentelemetry-exporter-common,opentelemetry-exporter-otlp,opentelemetry-exporter-otlp-common,opentelemetry-sdk,opentelemetry-sdk-common,opentelemetry-sdk-extension-autoconfigure,opentelemetry-sdk-extension-autoconfigure-spi,opentelemetry-sdk-logs,opentelemetry-sdk-metrics,opentelemetry-sdk-trace</telemetry.artifacts>
-    <runtime.modules>java.base,java.logging,java.management,java.naming,java.net.http,java.security.jgss,java.security.sasl,java.xml,jdk.jfr,jdk.management,jdk.net,jdk.unsupported,jdk.zipfs</runtime.modules>
+    <runtime.modules>java.base,java.logging,java.management,java.naming,java.net.http,java.security.jgss,java.security.sasl,java.sql,java.xml,jdk.jfr,jdk.management,jdk.net,jdk.unsupported,jdk.zipfs</runtime.modules>
   </properties>
 
   <dependencies>
@@ -160,6 +161,12 @@
       <!-- The OAuth 2.0 SDK is in lib/oauth2, which is not on the class path. -->
       <groupId>io.starling</groupId>
       <artifactId>starling-openid</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <!-- PostgreSQL's driver is in lib/postgres, which is not on the class path. -->
+      <groupId>io.starling</groupId>
+      <artifactId>starling-postgres</artifactId>
       <scope>runtime</scope>
     </dependency>
     <dependency>
@@ -306,7 +313,7 @@
             <configuration>
               <includeScope>runtime</includeScope>
               <excludeClassifiers>osx-aarch_64,osx-x86_64,windows-x86_64</excludeClassifiers>
-              <excludeArtifactIds>${graphql.artifacts},${kafka.artifacts},${oauth2.artifacts},${rabbitmq.artifacts},${telemetry.artifacts},${signed.artifacts}</excludeArtifactIds>
+              <excludeArtifactIds>${graphql.artifacts},${kafka.artifacts},${oauth2.artifacts},${postgres.artifacts},${rabbitmq.artifacts},${telemetry.artifacts},${signed.artifacts}</excludeArtifactIds>
               <outputDirectory>${starling.tree}/lib</outputDirectory>
               <overWriteSnapshots>true</overWriteSnapshots>
             </configuration>
@@ -354,6 +361,19 @@
               <includeScope>runtime</includeScope>
               <includeArtifactIds>${oauth2.artifacts}</includeArtifactIds>
               <outputDirectory>${starling.tree}/lib/oauth2</outputDirectory>
+              <overWriteSnapshots>true</overWriteSnapshots>
+            </configuration>
+          </execution>
+          <execution>
+            <id>lib-postgres</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <includeArtifactIds>${postgres.artifacts}</includeArtifactIds>
+              <outputDirectory>${starling.tree}/lib/postgres</outputDirectory>
               <overWriteSnapshots>true</overWriteSnapshots>
             </configuration>
           </execution>

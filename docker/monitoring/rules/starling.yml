@@ -316,6 +316,16 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations: {summary: "The collector of {{ $labels.instance }} takes no traces, which are lost: starling alarm list tells why"}
+      - alert: StarlingPostgresBlocked
+        expr: starling_alarm{name="postgres_blocked"} == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "The PostgreSQL outbox {{ $labels.subject }} is blocked: starling postgres status shows why"}
+      - alert: StarlingPostgresRowsFailed
+        expr: starling_alarm{name="postgres_rows_failed"} == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "The PostgreSQL outbox {{ $labels.subject }} has set rows aside: starling postgres failed shows why"}
       - alert: StarlingRabbitmqBlocked
         expr: starling_alarm{name="rabbitmq_blocked"} == 1
         for: 5m

@@ -35,6 +35,7 @@ const TEXTS: Record<string, [title: string, about: string]> = {
   mqtt: ['MQTT sessions', 'Persistent MQTT sessions, which queue messages while their client is offline.'],
   openid: ['OpenID providers', 'Providers at which browsers log in.'],
   policy: ['Call policies', 'Waiting calls, retries, canaries and the ejection of failing callees.'],
+  postgres: ['PostgreSQL outboxes', 'Tables whose rows are published when their transaction commits.'],
   rabbitmq: ['RabbitMQ rules', 'Rules for sending to and receiving from RabbitMQ.'],
   tool: ['Agent tools', 'Descriptions that offer procedures and topics to AI agents.'],
   webhook: ['Webhooks', 'Durable events that are delivered to an HTTP endpoint, with retries.'],

@@ -19,6 +19,7 @@ const PAGES = new Map([
   ['certificate', to('listeners')],
   ['config', to('configuration')],
   ['kafka', to('kafka')],
+  ['postgres', to('documents', 'postgres')],
   ['rabbitmq', to('documents', 'rabbitmq')],
 ])
 

@@ -102,7 +102,7 @@ function All(place: Place) {
             rows={rows}
             columns={columns(rows, place)}
             keyOf={(row) => String(row[kind.key])}
-            empty={`There are no ${kind.noun.replace(/y$/, 'ie')}s.`}
+            empty={`There are no ${kind.noun.replace(/y$/, 'ie').replace(/x$/, 'xe')}s.`}
           />
         )}
       </Of>

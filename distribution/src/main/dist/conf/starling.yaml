@@ -86,6 +86,7 @@ node:
 #     apis: []
 #     tools: []
 #     policies: []
+#     postgres_outboxes: []
 #     unresolved: []                   # names that nobody has; starling export writes them after a split
 
 # How clients prove who they are: docs/logins.md and the pages that it names.
@@ -530,6 +531,14 @@ telemetry:
   headers: {}                          # like {X-Api-Key: {file: key}}
   # The share of those that begin at this node.
   sample: 0.01
+
+postgres:
+  connections: {}                      # see docs/postgres.md; like
+                                       #   default:
+                                       #     url: "postgresql://starling@db1/shop"
+                                       #     password: {file: secret}
+                                       #     tls: { ca: ca.pem, certificate: node.pem, key: node.key}
+                                       #     poll-interval: 50ms
 
 rabbitmq:
   connections: {}                      # see docs/rabbitmq.md; like

@@ -1,5 +1,7 @@
 /**
  * Publishes the rows of PostgreSQL outbox tables.
+ *
+ * <p>Start here: {@link io.starling.postgres.PostgresProvider}.
  */
 @SuppressWarnings("requires-automatic") // PostgreSQL's driver has no module descriptor.
 module io.starling.postgres {

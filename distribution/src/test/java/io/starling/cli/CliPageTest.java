@@ -67,6 +67,7 @@ class CliPageTest {
               "openid",
               "tool",
               "kafka",
+              "postgres",
               "rabbitmq",
               "bridge",
               "session",
@@ -92,6 +93,7 @@ class CliPageTest {
           "connector import",
           "contract diff",
           "openid import",
+          "postgres schema",
           "mqtt import");
 
   /** These run as ordinary clients, although their groups are administrative. */

@@ -135,7 +135,7 @@ class RealmDocumentsTest {
   void everyListInTheConfigurationIsTheSectionOfAKind() {
     assertThat(RealmFormat.DeclaredLists.INSTALLED.keys())
         .extracting(Key::name)
-        .contains("consumers", "apis", "tools", "policies")
+        .contains("consumers", "apis", "tools", "policies", "postgres_outboxes")
         .isSubsetOf(RealmFormat.kinds().stream().map(DocumentKind::section).toList());
   }
 

@@ -1,0 +1,87 @@
+package io.starling.postgres;
+
+import io.starling.kit.FeatureLibrary;
+import io.starling.wamp.retry.CircuitBreaker;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * The configuration's connections. The outboxes of one connection share a circuit breaker, so only
+ * one of them probes an unreachable database.
+ *
+ * <p>Threads: safe for all.
+ */
+final class Databases {
+
+  private static final class Database {
+    final TableClient client =
+        FeatureLibrary.load("postgres", TableClient.class, "postgres.connections");
+    final CircuitBreaker breaker = new CircuitBreaker(3, Duration.ofSeconds(1));
+    final DatabaseUrl url;
+    final Duration pollInterval;
+    volatile String lastError = "";
+
+    Database(ConnectionSettings settings) {
+      this.url = settings.parsed();
+      this.pollInterval = settings.pollInterval();
+    }
+  }
+
+  private final Map<String, Database> byName = new HashMap<>();
+
+  Databases(PostgresSettings settings) {
+    settings.connections().forEach((name, it) -> byName.put(name, new Database(it)));
+  }
+
+  boolean has(OutboxKeys outbox) {
+    return byName.containsKey(outbox.connection());
+  }
+
+  static String missing(OutboxKeys outbox) {
+    return "the outbox cannot run until postgres.connections."
+        + outbox.connection()
+        + " is in the configuration of every node";
+  }
+
+  /** Returns whether two outboxes read the same table, as far as the URLs show. */
+  boolean shareTable(OutboxKeys one, OutboxKeys other) {
+    return address(one).equals(address(other))
+        && TableName.of(one.table()).equals(TableName.of(other.table()));
+  }
+
+  private String address(OutboxKeys outbox) {
+    Database database = byName.get(outbox.connection());
+    return database == null ? outbox.connection() : database.url.address();
+  }
+
+  Duration pollInterval(OutboxKeys outbox) throws IOException {
+    return of(outbox).pollInterval;
+  }
+
+  Table open(OutboxKeys outbox) throws IOException {
+    Database database = of(outbox);
+    if (!database.breaker.admit(System.nanoTime())) {
+      throw new IOException(database.lastError);
+    }
+    try {
+      Table table =
+          database.client.open(database.url, TableName.of(outbox.table()), outbox.realm());
+      database.breaker.succeeded();
+      return table;
+    } catch (IOException e) {
+      database.lastError = String.valueOf(e.getMessage());
+      database.breaker.failed(System.nanoTime());
+      throw e;
+    }
+  }
+
+  private Database of(OutboxKeys outbox) throws IOException {
+    Database database = byName.get(outbox.connection());
+    if (database == null) {
+      throw new IOException(missing(outbox));
+    }
+    return database;
+  }
+}

@@ -1,0 +1,121 @@
+package io.starling.postgres;
+
+import io.starling.administration.AdminCall;
+import io.starling.administration.AdminException;
+import io.starling.administration.AdminProcedure;
+import io.starling.administration.Argument;
+import io.starling.kit.FeatureContext;
+import io.starling.kit.document.Document;
+import io.starling.kit.document.DocumentEditor;
+import io.starling.kit.report.NodeAnswers;
+import io.starling.kit.report.Status;
+import io.starling.wamp.uri.Uri;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/** The procedures that show an outbox's state and repair its rows. They work on every node. */
+final class OutboxProcedures {
+
+  static final String REPORT = "postgres.status";
+
+  @FunctionalInterface
+  private interface Transaction {
+    Object run(Table table) throws IOException;
+  }
+
+  private final FeatureContext node;
+  private final Databases databases;
+  private final Outboxes outboxes;
+
+  /** Each realm gets one connection at a time, so that it cannot use up those of the database. */
+  private final Set<Uri> connected = ConcurrentHashMap.newKeySet();
+
+  OutboxProcedures(FeatureContext node, Databases databases, Outboxes outboxes) {
+    this.node = node;
+    this.databases = databases;
+    this.outboxes = outboxes;
+  }
+
+  List<AdminProcedure> all() {
+    return outboxes.documents.procedures(
+        AdminProcedure.ofRealm("postgres.status", this::status).at("GET /services/postgres_status"),
+        AdminProcedure.ofRealm(
+                "postgres.failed", call -> inTable(call, Table::failed), Argument.text("name"))
+            .at("GET /postgres_outboxes/{name}/failed"),
+        AdminProcedure.ofRealm("postgres.retry", this::retry, Argument.text("name"))
+            .keywords(Argument.number("id"))
+            .tells("postgres.retried")
+            .at("POST /postgres_outboxes/{name}/retries?id"));
+  }
+
+  /** Returns the status columns of this node's outboxes. */
+  Object report() {
+    Map<String, Object> all = new HashMap<>();
+    for (Document<OutboxKeys> outbox : outboxes.owned()) {
+      Map<String, Object> row = new LinkedHashMap<>();
+      Optional<Status> status = outboxes.state(outbox);
+      row.put("state", status.map(it -> it.state().label()).orElse("starting"));
+      row.put("published", outboxes.totals(outbox).published.sum());
+      row.put("superseded", outboxes.totals(outbox).superseded.sum());
+      outboxes
+          .counts(outbox)
+          .ifPresent(
+              counts -> {
+                row.put("pending", counts.pending());
+                row.put("failed", counts.failed());
+                row.put("oldest_pending_seconds", counts.oldestPendingSeconds());
+              });
+      status
+          .map(Status::detail)
+          .filter(it -> !it.isEmpty())
+          .ifPresent(it -> row.put("problem", it));
+      all.put(outbox.realm() + " " + outbox.id(), row);
+    }
+    return all;
+  }
+
+  private Object status(AdminCall call) {
+    NodeAnswers answers = node.ask(REPORT);
+    List<Map<String, @Nullable Object>> rows =
+        outboxes.documents.status(DocumentEditor.Request.of(call));
+    for (Map<String, @Nullable Object> row : rows) {
+      row.put("state", "unknown");
+      if (row.get("node") instanceof String owner
+          && answers.byNode().get(owner) instanceof Map<?, ?> report
+          && report.get(row.get("realm") + " " + row.get("name")) instanceof Map<?, ?> columns) {
+        columns.forEach((name, value) -> row.put((String) name, value));
+      }
+    }
+    return rows;
+  }
+
+  private Object retry(AdminCall call) {
+    long first = call.numberKeyword("id", Long.MIN_VALUE);
+    long last = call.numberKeyword("id", Long.MAX_VALUE);
+    return inTable(call, table -> Map.of("retried", table.retry(first, last)));
+  }
+
+  private Object inTable(AdminCall call, Transaction transaction) {
+    Document<OutboxKeys> outbox =
+        outboxes.documents.editor().get(call.text(0), DocumentEditor.Request.of(call));
+    if (!connected.add(outbox.realm())) {
+      throw new AdminException("conflict", "another request is using the database; try again");
+    }
+    try (Table table = databases.open(outbox.content())) {
+      Object result = transaction.run(table);
+      table.commit();
+      return result;
+    } catch (IOException e) {
+      throw new AdminException("bad_gateway", String.valueOf(e.getMessage()));
+    } finally {
+      connected.remove(outbox.realm());
+    }
+  }
+}

@@ -1,0 +1,196 @@
+package io.starling.postgres;
+
+import io.starling.kit.FeatureContext;
+import io.starling.kit.document.Document;
+import io.starling.kit.document.DocumentStore;
+import io.starling.kit.job.Job;
+import io.starling.kit.report.Status;
+import io.starling.router.port.MemoryAccount;
+import io.starling.router.port.MemoryHolder;
+import io.starling.router.port.MemoryRefusal;
+import io.starling.router.port.Reservation;
+import io.starling.wamp.retry.Backoff;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Moves the rows of one table into its realm. A row is deleted only after the router has
+ * acknowledged it, so a failure at any point repeats at most one batch.
+ *
+ * <p>Threads: safe for all. It runs on its own virtual thread.
+ */
+final class Relay implements Job {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Relay.class);
+  private static final Backoff BACKOFF =
+      Backoff.doubling(Duration.ofMillis(100), Duration.ofSeconds(5));
+  private static final Duration COUNT_PERIOD = Duration.ofSeconds(2);
+  private static final Duration STOP_MAX = Duration.ofSeconds(3);
+
+  /** What an outbox has done on this node. It outlives edits and pauses. */
+  static final class Totals {
+    final LongAdder published = new LongAdder();
+    final LongAdder superseded = new LongAdder();
+    final LongAdder setAside = new LongAdder();
+  }
+
+  private final FeatureContext node;
+  private final Databases databases;
+  private final Document<OutboxKeys> document;
+  private final DocumentStore<OutboxKeys> documents;
+  private final Totals totals;
+  private final MemoryAccount memory;
+  private final Thread thread = Thread.ofVirtual().name("starling-postgres").unstarted(this::run);
+  private final Backoff.Retries retries = BACKOFF.start(new Random());
+  private long nextCount = System.nanoTime();
+
+  /** Shrinks after a refusal, so that a rate limit does not refuse whole batches. */
+  private int rowsMax = Batch.ROWS_MAX;
+
+  private volatile boolean isStopping;
+  private volatile @Nullable Status status;
+  private volatile Table.@Nullable Counts counts;
+
+  Relay(
+      FeatureContext node,
+      Databases databases,
+      Document<OutboxKeys> document,
+      DocumentStore<OutboxKeys> documents,
+      Totals totals) {
+    this.node = node;
+    this.databases = databases;
+    this.document = document;
+    this.documents = documents;
+    this.totals = totals;
+    this.memory = node.budget().account(document.realm(), MemoryHolder.BRIDGES);
+  }
+
+  void start() {
+    thread.start();
+  }
+
+  /** Returns null until the first attempt has ended. */
+  @Nullable Status status() {
+    return status;
+  }
+
+  /** Returns null until the table has been counted on the current connection. */
+  Table.@Nullable Counts counts() {
+    return counts;
+  }
+
+  /** A relay can outlive its realm by a moment, and must not publish into its successor. */
+  private boolean isWanted() {
+    return !isStopping && document.equals(documents.find(document.realm(), document.id()));
+  }
+
+  private void run() {
+    while (isWanted()) {
+      try (Table table = databases.open(document.content());
+          RowPublisher publisher = new RowPublisher(node, document)) {
+        while (isWanted()) {
+          pause(poll(table, publisher));
+        }
+      } catch (IOException e) {
+        counts = null;
+        pause(blocked(String.valueOf(e.getMessage())));
+      } catch (RuntimeException bug) {
+        LOG.atError()
+            .addKeyValue("outbox", document.id())
+            .setCause(bug)
+            .log("an outbox has failed");
+        pause(blocked("an internal error has occurred; see the node's log"));
+      } catch (InterruptedException _) {
+        return;
+      }
+    }
+  }
+
+  private void pause(Duration time) {
+    if (!isStopping) {
+      LockSupport.parkNanos(time.toNanos());
+    }
+  }
+
+  /** Runs one transaction, and returns the pause before the next. */
+  private Duration poll(Table table, RowPublisher publisher)
+      throws IOException, InterruptedException {
+    publisher.verify();
+    if (!table.tryLock()) {
+      table.commit();
+      return blocked("another node or outbox is reading the table");
+    }
+    long start = System.nanoTime();
+    Batch batch = new Batch(table.peek(rowsMax), node.messageSize(), memory.itemLimit());
+    Duration searchTime = Duration.ofNanos(System.nanoTime() - start);
+    if (!batch.ids.isEmpty()) {
+      try (Reservation _ = memory.reserve(batch.memory)) {
+        publisher.publish(table.read(batch.ids), batch);
+      } catch (MemoryRefusal full) {
+        batch.refusal = full.text();
+      }
+    }
+    commit(table, batch);
+    rowsMax =
+        Math.clamp(batch.refusal == null ? 2L * rowsMax : batch.done.size() / 2, 1, Batch.ROWS_MAX);
+
+    if (batch.refusal != null && !batch.hasProgress()) {
+      return blocked(batch.refusal);
+    }
+    retries.reset();
+    report(batch.hasProgress() ? Status.State.FLOWING : Status.State.IDLE, "");
+    if (batch.hasProgress()) {
+      return batch.refusal == null ? Duration.ZERO : retries.next();
+    }
+    // Dead rows that cannot be vacuumed make even an empty table slow to read.
+    return databases.pollInterval(document.content()).plus(searchTime);
+  }
+
+  private void commit(Table table, Batch batch) throws IOException {
+    table.delete(batch.done);
+    table.setAside(batch.errors);
+    if (System.nanoTime() - nextCount >= 0) {
+      counts = table.count();
+      nextCount = System.nanoTime() + COUNT_PERIOD.toNanos();
+    }
+    table.commit();
+    totals.published.add(batch.done.size() - batch.superseded);
+    totals.superseded.add(batch.superseded);
+    totals.setAside.add(batch.errors.size());
+  }
+
+  private Duration blocked(String problem) {
+    report(Status.State.BLOCKED, problem);
+    return retries.next();
+  }
+
+  private void report(Status.State state, String detail) {
+    status = new Status(Outboxes.subject(document), state, detail);
+  }
+
+  @Override
+  public void stop() {
+    isStopping = true;
+    LockSupport.unpark(thread);
+    // The current batch may finish. Interrupting a virtual thread closes its socket.
+    CompletableFuture.delayedExecutor(STOP_MAX.toMillis(), TimeUnit.MILLISECONDS)
+        .execute(thread::interrupt);
+  }
+
+  @Override
+  public void awaitEnd() {
+    try {
+      thread.join(STOP_MAX);
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}
