@@ -78,6 +78,13 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>io.starling</groupId>
+      <artifactId>starling-postgres</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>com.rabbitmq</groupId>
       <artifactId>amqp-client</artifactId>
       <scope>test</scope>

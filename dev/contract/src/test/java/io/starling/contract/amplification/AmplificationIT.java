@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.contract.amplification.EntryPoint.Attempt;
 import io.starling.contract.amplification.EntryPoint.Input;
+import io.starling.contract.driver.Driver;
 import io.starling.contract.driver.WithDrivers;
 import io.starling.contract.node.Cost;
 import io.starling.contract.node.Tenant;
@@ -22,6 +23,7 @@ import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /**
@@ -48,9 +50,16 @@ class AmplificationIT extends WithDrivers {
   private List<EntryPoint> entryPoints() {
     List<EntryPoint> all = new ArrayList<>(Requests.all());
     all.addAll(Documents.all());
-    drivers.all().forEach(driver -> all.addAll(Messages.of(driver)));
+    drivers.all().stream()
+        .filter(Driver::canSend)
+        .forEach(driver -> all.addAll(Messages.of(driver)));
     all.removeIf(entry -> !entry.name().matches(System.getProperty("entries", ".*")));
     return all;
+  }
+
+  @Test
+  void everyDriverTakesPart() {
+    drivers.all().forEach(Driver::assumeCanSend);
   }
 
   @TestFactory

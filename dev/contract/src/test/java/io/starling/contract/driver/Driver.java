@@ -1,5 +1,7 @@
 package io.starling.contract.driver;
 
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import io.starling.contract.node.Tenant;
 import java.io.IOException;
 import java.util.List;
@@ -91,6 +93,16 @@ public interface Driver extends AutoCloseable {
 
   /** Adds a receiver that is online, and puts what it gets into the inbox. */
   Receiver add(Tenant tenant, Inbox inbox) throws IOException;
+
+  /** Returns whether this machine has the programs that {@link #sender} needs. */
+  default boolean canSend() {
+    return true;
+  }
+
+  /** Reports the current test as skipped unless {@link #canSend}. */
+  default void assumeCanSend() {
+    assumeTrue(canSend(), name() + " is missing; run dev/e2e/setup.sh");
+  }
 
   /** Returns a sender that uses the feature's own way in, or else WAMP. */
   default Sender sender(Tenant tenant) throws IOException {

@@ -39,6 +39,7 @@ public final class Drivers implements AutoCloseable {
           new WebhookDriver(),
           new BridgeDriver(),
           new RabbitDriver(),
+          new PostgresDriver(),
           new KafkaDriver());
 
   public List<Driver> all() {

@@ -1,5 +1,6 @@
 package io.starling.contract.heap;
 
+
 import io.starling.contract.amplification.Documents;
 import io.starling.contract.node.Tenant;
 import io.starling.contract.wire.Partner;
@@ -94,7 +95,8 @@ final class DocumentLoads {
   }
 
   /**
-   * Returns a document whose name, URIs, queues and paths differ from those of the other copies.
+   * Returns a document whose name, URIs, queues, tables and paths differ from those of the other
+   * copies.
    */
   private static String copy(DocumentKind<?> kind, Object document, int number) {
     Map<Object, Object> named = new LinkedHashMap<>((Map<?, ?>) document);
@@ -104,6 +106,7 @@ final class DocumentLoads {
     return Json.write(named)
         .replace("com.", "com.d" + number + ".")
         .replace("\"queue\":\"", "\"queue\":\"d" + number)
+        .replace("starling_outbox", "outbox" + number)
         .replace("\"/shop", "\"/shop" + number);
   }
 

@@ -48,6 +48,7 @@ class ValuesIT {
       testbed.run(tenant -> sendEverywhere(tenant, all, table));
     }
     assertThat(differences).isEmpty();
+    receivers.keySet().forEach(Driver::assumeCanSend);
   }
 
   private void sendEverywhere(Tenant tenant, List<Driver> drivers, ConversionTable table)
@@ -57,7 +58,7 @@ class ValuesIT {
       driver.add(tenant, inbox);
       receivers.put(driver, inbox);
     }
-    for (Driver source : drivers) {
+    for (Driver source : drivers.stream().filter(Driver::canSend).toList()) {
       Sender sender = source.sender(tenant);
       for (List<String> row : table.rows()) {
         assertThat(sender.send(ConversionTable.sent(row)))
