@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Runs the end-to-end suites against the packaged daemon.
 #
-#   dev/e2e/run.sh [js] [python] [client-python] [client-typescript] [scenarios] [frameworks] [java] [wire] [pages] [restart] [cluster] [faults] [network] [agents] [gateway] [graphql] [rabbitmq] [mqtt] [examples] [site] [containers] [packages]        all without arguments
+#   dev/e2e/run.sh [js] [python] [client-python] [client-typescript] [scenarios] [frameworks] [java] [wire] [pages] [restart] [cluster] [faults] [network] [agents] [gateway] [graphql] [rabbitmq] [postgres] [mqtt] [examples] [site] [containers] [packages]        all without arguments
 #   dev/e2e/run.sh [docker] [kubernetes]        by name only, after changes of the compose file and the Helm chart; dev/e2e/setup.sh engines brings what they need
 #   dev/e2e/run.sh [tutorial]        by name only, after changes of the tutorial or of a command that it uses
 #
@@ -26,7 +26,7 @@ python=/usr/bin/python3 # the one that sees Debian's packages
 
 # The suites mostly wait, so three lanes run at once, and each takes the next suite that no lane has claimed. Where possible, a lane
 # has its own network namespace, in which no other process can take the port of a node that restarts.
-isolated=(cluster faults pages examples scenarios python js network wire mqtt client-python client-typescript frameworks site restart gateway rabbitmq graphql) # the short ones last, so that the lanes end together
+isolated=(cluster faults pages examples scenarios python js network wire mqtt client-python client-typescript frameworks site restart gateway rabbitmq postgres graphql) # the short ones last, so that the lanes end together
 on_host=(java agents containers packages) # these download libraries or start containers
 by_name=(docker kubernetes tutorial)
 with_daemon=(js python java wire) # the others start their own nodes, or need none
@@ -277,6 +277,13 @@ run_gateway() {
 run_graphql() {
   [[ -d $here/js/node_modules/graphql-ws ]] || { missing graphql "no npm packages"; return; }
   run_several graphql
+}
+
+run_postgres() {
+  compgen -G '/usr/lib/postgresql/*/bin/initdb' >/dev/null || { missing postgres "no PostgreSQL"; return; }
+  [[ -x /usr/sbin/pgbouncer ]] || { missing postgres "no PgBouncer"; return; }
+  "$python" -c 'import cbor2, msgpack, pytest' 2>/dev/null || { missing postgres "no cbor2, msgpack or pytest for $python"; return; }
+  run_pytest postgres postgres .
 }
 
 run_rabbitmq() {

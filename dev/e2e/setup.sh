@@ -25,7 +25,9 @@ debian_packages=(
   mosquitto-clients
   netavark
   openssl
+  pgbouncer
   podman
+  postgresql
   prometheus
   python3
   python3-argon2
