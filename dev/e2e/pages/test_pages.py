@@ -372,9 +372,9 @@ def test_every_snippet_is_tried():
         ('docs/features.md', 'sh'): 1, ('docs/tls.md', 'sh'): 2, ('docs/tls.md', 'nginx'): 1, ('docs/agents.md', 'js'): 1, ('docs/agents.md', 'python'): 1,
         ('docs/consumers.md', 'sh'): 1, ('docs/dead-letters.md', 'sh'): 1, ('docs/consumers.md', 'js'): 1, ('docs/consumers.md', 'python'): 1,
         ('docs/kafka.md', 'sh'): 2, ('docs/kafka.md', 'json'): 1, ('docs/durable-events.md', 'js'): 1, ('docs/durable-events.md', 'python'): 1, ('docs/tracing.md', 'js'): 1, ('docs/tracing.md', 'python'): 1,
-        ('docs/mqtt-sessions.md', 'sh'): 4, ('docs/passwords.md', 'sh'): 1, ('docs/python-client.md', 'python'): 6, ('docs/presence.md', 'js'): 1,
-        ('docs/typescript-client.md', 'ts'): 5, ('docs/typescript-client.md', 'tsx'): 1,
-        ('docs/deploying.md', 'sh'): 2, ('docs/live-state.md', 'js'): 1,
+        ('docs/mqtt-sessions.md', 'sh'): 4, ('docs/passwords.md', 'sh'): 1, ('docs/python-client.md', 'python'): 7, ('docs/presence.md', 'js'): 1,
+        ('docs/typescript-client.md', 'ts'): 6, ('docs/typescript-client.md', 'tsx'): 2,
+        ('docs/deploying.md', 'sh'): 2, ('docs/live-state.md', 'js'): 1, ('docs/postgres.md', 'sh'): 2,
         ('docs/graphql.md', 'graphql'): 1, ('docs/graphql.md', 'sh'): 2, ('docs/graphql.md', 'js'): 1,
         ('docs/rabbitmq.md', 'sh'): 2, ('docs/rabbitmq.md', 'python'): 1, ('docs/edge.md', 'json'): 2, ('docs/edge.md', 'sh'): 3, ('docs/mqtt.md', 'sh'): 4, ('docs/mqtt.md', 'js'): 1, ('docs/mqtt.md', 'python'): 1})
     found = collections.Counter((each.page, each.language) for each in all_snippets() if each.language not in ('yaml', 'java', 'xml'))
