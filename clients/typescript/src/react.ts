@@ -1,5 +1,5 @@
 // React hooks. They use the client only in effects, so rendering on a server opens no connection. They never
-// close the client, and each effect has its own handle, so strict mode's second mount changes nothing.
+// close a given client, and each effect has its own handle, so strict mode's second mount changes nothing.
 import { useCallback, useEffect, useSyncExternalStore } from 'react'
 import type { Client } from './client.js'
 import { type Start, useHandle, useLatest } from './hooks/handle.js'
@@ -8,6 +8,7 @@ import type { TypedEvent, TypedTopic } from './typed/topic.js'
 import type { Dictionary, Gap, Match, Member, Membership, State, Value, WampEvent } from './types.js'
 
 export { type History, type HistoryHookOptions, useHistory } from './hooks/history.js'
+export { type LoginHookOptions, type LoginState, useLogin } from './hooks/login.js'
 export { type Retained, useLiveMap, useMapValue, useRetained } from './hooks/map.js'
 export { type TaskView, useTask } from './hooks/task.js'
 

@@ -1,0 +1,135 @@
+import { useEffect, useState } from 'react'
+import { toHex } from '../bytes.js'
+import { Client } from '../client.js'
+import { createClient } from '../index.js'
+import { ticket } from '../logins.js'
+import type { ClientOptions, Login } from '../types.js'
+import { useLatest } from './handle.js'
+
+export interface LoginHookOptions extends Omit<ClientOptions, 'login' | 'token' | 'authid' | 'signal'> {
+  /** Milliseconds for which the login survives a reload. 12 hours by default. */
+  lifetime?: number | undefined
+}
+
+export interface LoginState {
+  /** The user's client and name, while they are logged in. */
+  account: { client: Client; user: string } | undefined
+  /** Whether a login is being checked or restored. */
+  pending: boolean
+  /** Why the login has failed or ended, or why it is still pending. */
+  error: Error | undefined
+  logIn(login: Login): void
+  /** Revokes the ticket, and closes the client. */
+  logOut(): void
+}
+
+interface Request {
+  key: string
+  login?: Login | undefined
+  /** Distinguishes a logout from an unmount, which keeps the ticket. */
+  isLoggedOut?: boolean
+}
+
+interface Ticket {
+  id: string
+  authid: string
+  ticket: string
+}
+
+/** Logs a user in, and keeps a ticket in `sessionStorage`, so that the login survives a reload. */
+export function useLogin(options: LoginHookOptions): LoginState {
+  const latest = useLatest(options)
+  const key = `starling.login ${options.realm} ${options.url}`
+  const [request, setRequest] = useState<Request>({ key })
+  const [shown, setShown] = useState<Partial<LoginState> & { request: Request }>()
+  if (request.key !== key) {
+    setRequest({ key }) // A password is never sent to another realm or router.
+  }
+
+  useEffect(() => {
+    let isCurrent = true
+    const show = (state: Partial<LoginState>) => isCurrent && setShown({ ...state, request })
+    let issued = load(request.key)
+    const login = issued ? ticket(issued.authid, issued.ticket) : request.login
+    if (!login) {
+      show({})
+      return
+    }
+    const { lifetime = 12 * 3_600_000, ...clientOptions } = latest.current
+    const client = createClient({ ...clientOptions, login })
+    const end = (error?: Error) => {
+      if (isCurrent) {
+        store(request.key, undefined)
+        show({ error })
+        isCurrent = false
+        void client.close()
+      }
+    }
+    client.onState((state) => {
+      if (state.status === 'connecting') {
+        show({ pending: true, error: state.error })
+      } else if (state.status === 'failed') {
+        end(state.error)
+      }
+    })
+    const open = async () => {
+      await client.ready()
+      issued ??= await issue(client, lifetime)
+      if (isCurrent && !request.isLoggedOut) {
+        store(request.key, issued)
+        show({ account: { client, user: issued.authid } })
+      }
+    }
+    open().catch(end)
+    return () => {
+      if (isCurrent && issued && request.isLoggedOut) {
+        client
+          .call('starling.ticket.revoke', [issued.id], { idempotent: true })
+          .catch((error) => Client.peerOf(client).leases.settings.report(error))
+          .finally(() => client.close())
+      } else {
+        void client.close()
+      }
+      isCurrent = false
+    }
+  }, [request, latest])
+
+  const replace = (login?: Login) => {
+    request.isLoggedOut = true
+    store(key, undefined)
+    setRequest({ key, login })
+  }
+  const current: Partial<LoginState> = shown?.request === request ? shown : { pending: true }
+  const { account, pending = false, error } = current
+  return { account, pending, error, logIn: replace, logOut: () => replace() }
+}
+
+function issue(client: Client, lifetime: number): Promise<Ticket> {
+  const kwargs = {
+    allow_sso: false,
+    expiry_time_secs: Math.ceil(lifetime / 1000),
+    // A ticket replaces the previous one of its device, which would log out the user's other tabs.
+    device_id: toHex(crypto.getRandomValues(new Uint8Array(16))),
+  }
+  return client.call('starling.ticket.issue', [], { kwargs, idempotent: true })
+}
+
+function load(key: string): Ticket | undefined {
+  try {
+    return JSON.parse(window.sessionStorage.getItem(key) ?? '')
+  } catch {
+    return undefined // There is no ticket, or the browser blocks the storage.
+  }
+}
+
+function store(key: string, value: Ticket | undefined): void {
+  try {
+    if (value) {
+      window.sessionStorage.setItem(key, JSON.stringify(value))
+    } else {
+      window.sessionStorage.removeItem(key)
+    }
+  } catch {
+    // Without storage, the login lasts until the next reload.
+  }
+}

@@ -1,0 +1,101 @@
+// useLogin, against a packaged node. Mounting the component again stands for a reload.
+import assert from 'node:assert/strict'
+import { after, before, beforeEach, test } from 'node:test'
+import { Window } from 'happy-dom'
+import { createElement, StrictMode } from 'react'
+import { password } from '../dist/index.js'
+import { useLogin } from '../dist/react.js'
+import { startNode } from '../dist/testing/index.js'
+import { eventually } from './support/helpers.js'
+import { HOME } from './support/home.js'
+
+globalThis.window = new Window()
+globalThis.document = window.document
+globalThis.navigator ??= window.navigator
+const { createRoot } = await import('react-dom/client')
+
+const SECRET = 'open sesame'
+const realm = (uri) => ({
+  uri,
+  sources: ['password', 'ticket'].map((authmethod) => ({ usernames: 'all', authmethod })),
+  users: ['ada', 'bob'].map((username) => ({ username, password: SECRET })),
+  grants: [
+    {
+      roles: ['ada'],
+      permissions: ['wamp.call', 'starling.issue'],
+      uri: 'starling.ticket.',
+      match: 'prefix',
+    },
+  ],
+})
+let node
+before(async () => {
+  node = await startNode({ home: HOME, config: { realms: [realm('shop'), realm('other')] } })
+})
+after(() => node.stop())
+beforeEach(() => window.sessionStorage.clear())
+
+function Page({ page, realm }) {
+  Object.assign(page, { realm }, useLogin({ url: node.url, realm }))
+}
+
+async function openPage(t) {
+  const root = createRoot(window.document.createElement('div'))
+  const page = {
+    render: (props) => root.render(createElement(StrictMode, null, createElement(Page, { page, ...props }))),
+    close: () => root.unmount(),
+  }
+  t.after(page.close)
+  page.render({ realm: 'shop' })
+  await eventually(() => page.pending === false)
+  return page
+}
+
+async function logIn(t, user, secret = SECRET) {
+  const page = await openPage(t)
+  page.logIn(password(user, secret))
+  await eventually(() => page.account ?? page.error)
+  return page
+}
+
+const stored = () => window.sessionStorage.getItem(window.sessionStorage.key(0))
+
+test('a login survives a reload, and logging out revokes only its own ticket', async (t) => {
+  const otherTab = await logIn(t, 'ada')
+  const otherTicket = JSON.parse(stored())
+  window.sessionStorage.clear()
+  const first = await logIn(t, 'ada')
+  assert.ok(!stored().includes(SECRET))
+  first.close()
+
+  const reloaded = await openPage(t)
+  const { client, user } = reloaded.account
+  assert.equal(user, 'ada')
+  reloaded.logOut()
+  await eventually(() => client.state.status === 'closed' && !reloaded.pending)
+
+  assert.deepEqual([reloaded.account, reloaded.error, stored()], [undefined, undefined, null])
+  const [remaining, ...more] = await otherTab.account.client.call('starling.ticket.list')
+  assert.deepEqual([remaining.id, more], [otherTicket.id, []])
+})
+
+test('a revoked ticket logs the page out', async (t) => {
+  const first = await logIn(t, 'ada')
+  first.close()
+  const page = await openPage(t)
+  await node.run('ticket', 'revoke-all', 'shop', 'ada')
+  await eventually(() => page.error)
+  assert.deepEqual([page.account, page.pending, stored()], [undefined, false, null])
+})
+
+test('a wrong password and a missing grant for tickets are errors', async (t) => {
+  assert.equal((await logIn(t, 'ada', 'wrong')).error.uri, 'wamp.error.authentication_denied')
+  assert.equal((await logIn(t, 'bob')).error.uri, 'wamp.error.not_authorized')
+})
+
+test('another realm gets neither the password nor the ticket', async (t) => {
+  const page = await logIn(t, 'ada')
+  page.render({ realm: 'other' })
+  await eventually(() => page.realm === 'other' && !page.pending)
+  assert.deepEqual([page.account, page.error], [undefined, undefined])
+})
