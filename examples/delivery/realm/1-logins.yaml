@@ -2,6 +2,7 @@
 uri: delivery
 sources:
   - {usernames: all, authmethod: password}
+  - {usernames: all, authmethod: ticket}
 groups:
   - {name: customers}
   - {name: services}
@@ -22,3 +23,6 @@ grants:
   - roles: [customers]
     permissions: [starling.presence.join, starling.presence.watch]
     resources: [{uri: delivery.visitors}]
+  - roles: [customers]
+    permissions: [wamp.call, starling.issue]
+    resources: [{uri: starling.ticket., match: prefix}]

@@ -1,37 +1,36 @@
-import { type Client, connect, password } from '@starling-wamp/client'
-import { useActionState } from 'react'
+import { password } from '@starling-wamp/client'
+import { useLogin } from '@starling-wamp/client/react'
 import { createRoot } from 'react-dom/client'
 import { Shop } from './Shop'
 
 const url = [18080, 18180, 18280].map((port) => `ws://127.0.0.1:${port}/ws`)
 
-type Login = { client?: Client; user?: string; refused?: boolean }
-
-async function logIn(_previous: Login, form: FormData): Promise<Login> {
-  const user = String(form.get('user'))
-  const login = password(user, String(form.get('password')))
-  return connect({ url, realm: 'delivery', login }).then(
-    (client) => ({ client, user }),
-    () => ({ user, refused: true }),
-  )
-}
-
 function App() {
-  const [{ client, user, refused }, submit, pending] = useActionState(logIn, {})
-  if (client && user) return <Shop client={client} user={user} />
+  const { account, pending, error, logIn, logOut } = useLogin({ url, realm: 'delivery' })
+  if (pending) return <main>Connecting…</main>
+  if (account) {
+    return (
+      <>
+        <Shop {...account} />
+        <footer>
+          <button type="button" onClick={logOut}>
+            Log out
+          </button>
+        </footer>
+      </>
+    )
+  }
   return (
-    <form action={submit}>
+    <form action={(form) => logIn(password(String(form.get('user')), String(form.get('password'))))}>
       <h1>Delivery</h1>
       <label>
-        User <input name="user" defaultValue={user} placeholder="ada or bob" required />
+        User <input name="user" placeholder="ada or bob" required />
       </label>
       <label>
         Password <input name="password" type="password" placeholder="open sesame" required />
       </label>
-      <button type="submit" disabled={pending}>
-        Log in
-      </button>
-      {refused && <p role="alert">The user or the password is wrong.</p>}
+      <button type="submit">Log in</button>
+      {error && <p role="alert">The login failed: {error.message}</p>}
     </form>
   )
 }

@@ -29,7 +29,7 @@ test('the delivery example keeps delivering when a node is killed', async t => {
   const [ada, bob] = [await Customer.open(browser, url), await Customer.open(browser, url)]
   await ada.logIn('ada')
   await bob.logIn('bob', 'a wrong password')
-  await bob.sees('The user or the password is wrong.')
+  await bob.sees('The login failed')
   await bob.logIn('bob')
   await ada.sees(/Online: (ada, bob|bob, ada)/)
   await ada.sees('van1')
@@ -41,6 +41,7 @@ test('the delivery example keeps delivering when a node is killed', async t => {
   await ada.order('Falafel')
   await ada.seesOrder('Pizza', 'delivered')
   await ada.seesOrder('Falafel', 'delivered')
+  await bob.page.reload()
   await bob.seesOrder('Ramen', 'delivered')
 
   assert.deepEqual((await ada.orders()).sort(), ['Falafel', 'Pizza'])

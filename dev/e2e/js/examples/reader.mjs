@@ -88,7 +88,7 @@ export class Reader {
     assert.deepEqual(this.#customer?.errors ?? [], [])
     await this.#customer?.page.close()
     if (this.#hasEditedPage) {
-      // Vite reloads the page at some time after an edit, which would end a login. A new Vite has no reload pending.
+      // Vite reloads the page at some time after an edit, which would clear a form. A new Vite has no reload pending.
       const latest = this.#latest
       await this.#startInTerminal('web', this.#named.get('web').command)
       await this.#latest.expect('Local:')
