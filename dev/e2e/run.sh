@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Runs the end-to-end suites against the packaged daemon.
 #
-#   dev/e2e/run.sh [js] [python] [client-python] [client-typescript] [scenarios] [frameworks] [java] [wire] [pages] [restart] [cluster] [faults] [network] [agents] [gateway] [graphql] [rabbitmq] [postgres] [mqtt] [examples] [site] [containers] [packages]        all without arguments
+#   dev/e2e/run.sh [js] [python] [client-python] [client-typescript] [scenarios] [frameworks] [java] [wire] [pages] [restart] [cluster] [faults] [network] [agents] [gateway] [graphql] [rabbitmq] [postgres] [mqtt] [examples] [workspace] [site] [containers] [packages]        all without arguments
 #   dev/e2e/run.sh [docker] [kubernetes]        by name only, after changes of the compose file and the Helm chart; dev/e2e/setup.sh engines brings what they need
 #   dev/e2e/run.sh [tutorial]        by name only, after changes of the tutorial or of a command that it uses
 #
@@ -26,7 +26,7 @@ python=/usr/bin/python3 # the one that sees Debian's packages
 
 # The suites mostly wait, so three lanes run at once, and each takes the next suite that no lane has claimed. Where possible, a lane
 # has its own network namespace, in which no other process can take the port of a node that restarts.
-isolated=(cluster faults pages examples scenarios python js network wire mqtt client-python client-typescript frameworks site restart gateway rabbitmq postgres graphql) # the short ones last, so that the lanes end together
+isolated=(cluster faults pages examples scenarios workspace python js network wire mqtt client-python client-typescript frameworks site restart gateway rabbitmq postgres graphql) # the short ones last, so that the lanes end together
 on_host=(java agents containers packages) # these download libraries or start containers
 by_name=(docker kubernetes tutorial)
 with_daemon=(js python java wire) # the others start their own nodes, or need none
@@ -309,6 +309,11 @@ run_examples() {
   run_with_example examples examples/delivery.test.mjs examples/pages.test.mjs
 }
 
+run_workspace() {
+  compgen -G '/usr/lib/postgresql/*/bin/initdb' >/dev/null || command -v initdb >/dev/null || { missing workspace "no PostgreSQL"; return; }
+  run_with_example workspace examples/workspace.test.mjs
+}
+
 run_tutorial() {
   run_with_example tutorial examples/tutorial.test.mjs
 }
@@ -316,7 +321,7 @@ run_tutorial() {
 run_with_example() { # SUITE FILE...
   [[ -x $here/target/python-client/bin/python ]] || { missing "$1" "no environment for the Python client"; return; }
   command -v "${CHROMIUM:-chromium}" >/dev/null || { missing "$1" "no chromium"; return; }
-  [[ -d $root/examples/delivery/node_modules/@starling-wamp/client && -d $here/js/node_modules/playwright-core ]] || { missing "$1" "no npm packages"; return; }
+  [[ -d $root/examples/delivery/node_modules/@starling-wamp/client && -d $root/examples/workspace/node_modules && -d $here/js/node_modules/playwright-core ]] || { missing "$1" "no npm packages"; return; }
   (cd "$here/js" && limited "$1" node --test --test-concurrency=1 --test-reporter=junit --test-reporter-destination="$results/$1.xml" "${@:2}")
 }
 

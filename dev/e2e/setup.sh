@@ -119,12 +119,14 @@ npm_packages ../site
 npm_packages ../../features/console
 npm_packages ../../clients/typescript
 
-# The example gets the packed client, as its users do.
-npm_packages ../../examples/delivery
+# The examples get the packed client, as their users do.
 ../../clients/typescript/pack target/client
-if client=$(compgen -G "$PWD/target/client/*.tgz"); then
-  (cd ../../examples/delivery && npm install --no-save --prefer-offline --no-audit --no-fund "$client")
-fi
+for example in ../../examples/{delivery,workspace}; do
+  npm_packages "$example"
+  if client=$(compgen -G "$PWD/target/client/*.tgz"); then
+    (cd "$example" && npm install --no-save --prefer-offline --no-audit --no-fund "$client")
+  fi
+done
 
 # The official SDK for agents in Java, HiveMQ's MQTT client, and Testcontainers.
 for project in java-agent mqtt testcontainers; do

@@ -6,6 +6,7 @@ import { Terminal } from './terminal.mjs'
 
 export const ROOT = resolve(import.meta.dirname, '../../../..')
 export const DELIVERY = join(ROOT, 'examples/delivery')
+export const WORKSPACE = join(ROOT, 'examples/workspace')
 
 const STARLING = process.env.STARLING_HOME ?? join(ROOT, 'distribution/target/starling')
 const terminals = new Set()
@@ -20,12 +21,12 @@ async function stopTerminals() {
   terminals.clear()
 }
 
-/** Returns an empty folder with the example's npm packages. It is kept after the test, for its logs. */
-export function workspace(test, name) {
+/** Returns an empty folder with an example's npm packages. It is kept after the test, for its logs. */
+export function workspace(test, name, example = DELIVERY) {
   const folder = join(ROOT, 'dev/e2e/target/examples', name)
   rmSync(folder, { recursive: true, force: true })
   mkdirSync(folder, { recursive: true })
-  execFileSync('cp', ['--archive', '--link', join(DELIVERY, 'node_modules/'), folder])
+  execFileSync('cp', ['--archive', '--link', join(example, 'node_modules/'), folder])
   test.after(stopTerminals)
 
   const wheel = readdirSync(join(STARLING, 'clients')).find(file => file.endsWith('.whl'))

@@ -1,0 +1,4 @@
+name: workspace
+realm: workspace
+connection: default
+run_as: database
