@@ -8,17 +8,21 @@
 //   <!-- include FILE -->                  The block is this file of examples/delivery, and the reader saves it.
 //   <!-- include FILE without PATTERN -->  The same, without the matches of a regular expression.
 //   <!-- include FILE only PATTERN -->     The block has only the matching lines, and the reader edits the file.
+//   <!-- include FILE around PATTERN -->   The block has the lines around the first match, up to the empty lines.
 //   <!-- save FILE -->                     The block is an earlier version of a file, which the example does not have.
 //   <!-- terminal NAME -->                 The command runs in its own terminal, and replaces the one that ran there.
 //   <!-- repeat -->                        The reader repeats the command until it prints the expected output.
 //   <!-- skip -->                          The command downloads something, so the test does not run it.
 //
 // Two comments stand alone: `browser ACTION ARGUMENTS` uses the page, and `kill NAME` kills a terminal's command.
-import { readFileSync, writeFileSync } from 'node:fs'
+//
+// The recipes use only `include`, with the files of examples/workspace.
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { DELIVERY, ROOT } from './workspace.mjs'
+import { DELIVERY, ROOT, WORKSPACE } from './workspace.mjs'
 
 const TUTORIAL = join(ROOT, 'docs/tutorial')
+const RECIPES = join(ROOT, 'docs/recipes')
 const STEP = /^(?:<!-- (?<action>\w+) ?(?<argument>.*) -->\n)?```(?<language>\w+)\n(?<text>[^]*?)^```$|^<!-- (?<alone>\w+) (?<rest>.*) -->$/gm
 
 /** Returns the paths of the tutorial's pages, in the order of its table of contents. */
@@ -26,6 +30,12 @@ export function tutorialPages() {
   const contents = readFileSync(join(TUTORIAL, 'README.md'), 'utf8')
   const links = [...contents.matchAll(/^\d+\. \[.*?\]\((.*?)\)/gm)].map(([, link]) => link)
   return ['README.md', ...links].map(page => join(TUTORIAL, page))
+}
+
+/** Returns the paths of all pages that show an example's code. */
+export function pagesWithCode() {
+  const recipes = readdirSync(RECIPES).filter(page => page.endsWith('.md'))
+  return [...tutorialPages(), ...recipes.map(page => join(RECIPES, page))]
 }
 
 export function stepsOf(page) {
@@ -37,21 +47,23 @@ export function stepsOf(page) {
 }
 
 /** Returns the file that an `include` names, what the reader saves in it, and what the page shows of it. */
-export function included(argument) {
-  const [, file, filter, pattern] = argument.match(/^(\S+)(?: (without|only) (.+))?$/)
-  const source = readFileSync(join(DELIVERY, file), 'utf8')
+export function included(argument, example = DELIVERY) {
+  const [, file, filter, pattern] = argument.match(/^(\S+)(?: (without|only|around) (.+))?$/)
+  const source = readFileSync(join(example, file), 'utf8')
   const saved = filter === 'without' ? source.replace(new RegExp(pattern, 'g'), '') : source
-  const shown = filter === 'only' ? source.match(new RegExp(`.*${pattern}.*\n`, 'g')).join('') : saved
+  const excerpt = { only: new RegExp(`.*${pattern}.*\n`, 'g'), around: new RegExp(`^(?:.+\n)*.*${pattern}.*\n(?:.+\n)*`, 'm') }[filter]
+  const shown = excerpt ? source.match(excerpt).join('') : saved
   return { file, saved, shown }
 }
 
 /** Returns the text of a page with the example's current code. */
 export function updated(page) {
+  const example = page.startsWith(RECIPES) ? WORKSPACE : DELIVERY
   return readFileSync(page, 'utf8').replace(STEP, (step, action, argument, language) =>
-    action === 'include' ? `<!-- include ${argument} -->\n\`\`\`${language}\n${included(argument).shown}\`\`\`` : step,
+    action === 'include' ? `<!-- include ${argument} -->\n\`\`\`${language}\n${included(argument, example).shown}\`\`\`` : step,
   )
 }
 
 if (process.argv[1] === import.meta.filename) {
-  for (const page of tutorialPages()) writeFileSync(page, updated(page))
+  for (const page of pagesWithCode()) writeFileSync(page, updated(page))
 }

@@ -1,14 +1,14 @@
-// Compares the tutorial with examples/delivery, and follows the README of examples/agents.
+// Compares the tutorial and the recipes with their examples, and follows the README of examples/agents.
 import assert from 'node:assert/strict'
 import { cpSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { test } from 'node:test'
-import { tutorialPages, updated } from './pages.mjs'
+import { pagesWithCode, updated } from './pages.mjs'
 import { Reader } from './reader.mjs'
 import { ROOT, workspace } from './workspace.mjs'
 
-test("the tutorial shows the example's current code", () => {
-  for (const page of tutorialPages()) {
+test("the tutorial and the recipes show the examples' current code", () => {
+  for (const page of pagesWithCode()) {
     assert.equal(readFileSync(page, 'utf8'), updated(page), `${page} is stale: run node dev/e2e/js/examples/pages.mjs`)
   }
 })
