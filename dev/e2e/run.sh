@@ -4,6 +4,7 @@
 #   dev/e2e/run.sh [js] [python] [client-python] [client-typescript] [scenarios] [frameworks] [java] [wire] [pages] [restart] [cluster] [faults] [network] [agents] [gateway] [graphql] [rabbitmq] [postgres] [mqtt] [examples] [workspace] [site] [containers] [packages]        all without arguments
 #   dev/e2e/run.sh [docker] [kubernetes]        by name only, after changes of the compose file and the Helm chart; dev/e2e/setup.sh engines brings what they need
 #   dev/e2e/run.sh [tutorial]        by name only, after changes of the tutorial or of a command that it uses
+#   dev/e2e/run.sh [starter]        by name only, after changes of the project that starling init writes
 #
 # STARLING_HOME   the packaged tree (default: distribution/target/starling)
 # CI=true         a missing tool is a failure instead of a skipped suite
@@ -28,7 +29,7 @@ python=/usr/bin/python3 # the one that sees Debian's packages
 # has its own network namespace, in which no other process can take the port of a node that restarts.
 isolated=(cluster faults pages examples scenarios workspace python js network wire mqtt client-python client-typescript frameworks site restart gateway rabbitmq postgres graphql) # the short ones last, so that the lanes end together
 on_host=(java agents containers packages) # these download libraries or start containers
-by_name=(docker kubernetes tutorial)
+by_name=(docker kubernetes starter tutorial)
 with_daemon=(js python java wire) # the others start their own nodes, or need none
 claims=${STARLING_E2E_CLAIMS:-} # in a lane, the folder with an entry for each claimed suite
 
@@ -306,12 +307,16 @@ run_mqtt() {
 }
 
 run_examples() {
-  run_with_example examples examples/delivery.test.mjs examples/pages.test.mjs
+  run_with_example examples examples/delivery.test.mjs examples/pages.test.mjs examples/starter.test.mjs
 }
 
 run_workspace() {
   compgen -G '/usr/lib/postgresql/*/bin/initdb' >/dev/null || command -v initdb >/dev/null || { missing workspace "no PostgreSQL"; return; }
   run_with_example workspace examples/workspace.test.mjs
+}
+
+run_starter() {
+  STARLING_E2E_STARTER=all run_with_example starter examples/starter.test.mjs
 }
 
 run_tutorial() {

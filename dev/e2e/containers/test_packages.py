@@ -89,6 +89,7 @@ def test_the_package_is_installed_started_upgraded_and_purged(machine):
     assert machine('systemd-analyze verify /lib/systemd/system/starling.service 2>&1 | grep starling || true') == ''
     assert machine('systemctl is-active starling') == 'active\n'
     assert machine('stat --format=%U:%a /var/lib/starling/store').startswith('starling:')
+    assert machine('starling init /tmp/project >&2; find /tmp/project -name "*.tgz"').endswith('.tgz\n')
 
     machine(f'{OPEN_REALM}; systemctl reload starling')
     machine('until starling publish --realm com.example --acknowledge com.example.topic 1; do sleep 0.1; done')

@@ -9,6 +9,7 @@ public final class AllCommands {
   /** Every subcommand of {@code starling}. */
   public static final CommandSet SET =
       InstalledCommands.SET
+          .with(Group.CONFIGURATION, InitCommand.class)
           .with(Group.DATA, BackupCommand.class)
           .with(Group.SHELL, CacheCommand.class);
 

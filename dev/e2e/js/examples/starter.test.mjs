@@ -1,0 +1,68 @@
+// Creates projects with `starling init`, and runs their commands.
+import assert from 'node:assert/strict'
+import { readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { test } from 'node:test'
+import { launch } from '../lib/browser.mjs'
+import { Customer } from './customer.mjs'
+import { eventually } from './terminal.mjs'
+import { ROOT, WORKSPACE, workspace } from './workspace.mjs'
+
+const TEMPLATES = join(ROOT, 'distribution/src/main/dist/starter')
+const EXPENSIVE = { skip: !process.env.STARLING_E2E_STARTER && 'run it with dev/e2e/run.sh starter' }
+const read = (...path) => readFileSync(join(...path), 'utf8')
+
+/** The project gets the npm packages of examples/workspace, so both must ask for the same versions. */
+async function init(t, language) {
+  const { folder, openTerminal } = workspace(t, `starter in ${language}`, WORKSPACE)
+  for (const stale of ['.package-lock.json', '@starling-wamp']) {
+    rmSync(join(folder, 'node_modules', stale), { recursive: true })
+  }
+  const terminal = openTerminal()
+  await terminal.run(`starling init . --language ${language}`)
+  assert.match(terminal.output, /npm start/)
+  await terminal.run('PATH=${PATH#*:}; unset STARLING_HOME PYTHONPATH NODE_TEST_CONTEXT; export npm_config_offline=true PIP_NO_INDEX=1')
+  return { folder, terminal }
+}
+
+test('a TypeScript project passes its test and its type check', async t => {
+  const { folder, terminal } = await init(t, 'typescript')
+  await terminal.run('npm test && node_modules/.bin/tsc && echo checked')
+  assert.match(terminal.output, /pass 1\n[^]*checked/)
+  assert.doesNotMatch(terminal.output, /starling: warning/)
+  assert.equal(read(TEMPLATES, 'common/api.ts'), read(folder, 'api.ts'), "run 'starling generate' again")
+})
+
+test('a TypeScript project serves its page, and follows an edit of its service', EXPENSIVE, async t => {
+  const { folder, terminal } = await init(t, 'typescript')
+  terminal.start('exec npm start')
+  await terminal.expect('Ctrl-C stops everything.\nThe service is ready.')
+  const [, url] = terminal.output.match(/Open (\S+)/)
+  assert.equal((await fetch(`${url}@fs${folder}/data/bootstrap-token`)).status, 403)
+
+  writeFileSync(join(folder, 'service/main.ts'), read(folder, 'service/main.ts').replace('is ready', 'has changed'))
+  await terminal.expect('The service has changed.')
+
+  const browser = await launch()
+  t.after(() => browser.close())
+  const ada = await Customer.open(browser, url)
+  await ada.logIn('ada')
+  await ada.page.getByLabel('Message').fill('Hello')
+  await ada.page.getByRole('button', { name: 'Post' }).click()
+  await ada.sees('ada Hello')
+  await ada.page.reload()
+  await ada.sees('ada Hello')
+  await ada.sees('Online: ada')
+  assert.deepEqual(ada.errors, [])
+
+  const [, console] = terminal.output.match(/console is at (\S+)\./)
+  await terminal.stop('SIGINT')
+  await eventually(() => fetch(console).then(() => false, () => true), () => 'the node has outlived Ctrl-C')
+})
+
+test('a Python project passes its test, and builds its page', EXPENSIVE, async t => {
+  const { folder, terminal } = await init(t, 'python')
+  await terminal.run('npm test && npm run build')
+  assert.match(terminal.output, /pass 1\n[^]*built in/)
+  assert.equal(read(TEMPLATES, 'python/service/api.py'), read(folder, 'service/api.py'), "run 'starling generate' again")
+})

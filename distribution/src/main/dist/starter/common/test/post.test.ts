@@ -1,0 +1,22 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { password, readHistory } from '@starling-wamp/client'
+import { messages, post } from '../api'
+import { startBackend } from '../dev/backend'
+
+test("a message is stored once, and only in its author's name", async (t) => {
+  const { node, stop } = await startBackend()
+  t.after(stop)
+  const ada = await node.connect({ realm: 'app', login: password('ada', 'open sesame') })
+
+  await post.call(ada, { id: '1', text: 'Hello' })
+  await post.call(ada, { id: '1', text: 'Hello' })
+  await assert.rejects(post.call(ada, { id: '2', text: '' }), { uri: 'wamp.error.invalid_argument' })
+  await assert.rejects(messages.publish(ada, { author: 'bob', text: 'Hi' }), {
+    uri: 'wamp.error.not_authorized',
+  })
+
+  const { events } = await readHistory(ada, messages.uri)
+  const stored = events.map((event) => event.args[0])
+  assert.deepEqual(stored, [{ author: 'ada', text: 'Hello' }])
+})

@@ -1,0 +1,63 @@
+package io.starling.distribution.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.starling.distribution.cli.Starter.Language;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The end-to-end suite {@code examples} runs the projects. */
+class StarterTest {
+  @TempDir private Path home;
+  @TempDir private Path project;
+
+  @BeforeEach
+  void install() throws IOException {
+    Files.createSymbolicLink(
+        home.resolve("starter"), Path.of("src/main/dist/starter").toAbsolutePath());
+    Files.writeString(Files.createDirectory(home.resolve("clients")).resolve("a-7.tgz"), "client");
+  }
+
+  @Test
+  void unrelatedFilesStay() throws IOException {
+    Path own =
+        Files.writeString(Files.createDirectory(project.resolve("web")).resolve("a"), "mine");
+
+    new Starter(home, Language.TYPESCRIPT).writeTo(project);
+
+    assertThat(own).hasContent("mine");
+    assertThat(project.resolve(".gitignore")).exists();
+    assertThat(project.resolve("vendor/a-7.tgz")).hasContent("client");
+    assertThat(project.resolve("package.json")).content().contains("file:vendor/a-7.tgz");
+  }
+
+  @Test
+  void aConflictWritesNothing() throws IOException {
+    Path own = Files.writeString(project.resolve("package.json"), "mine");
+    Files.createFile(project.resolve("web"));
+    Files.createSymbolicLink(project.resolve("realm.yaml"), project.resolve("missing"));
+    Starter starter = new Starter(home, Language.TYPESCRIPT);
+
+    assertThatThrownBy(() -> starter.writeTo(project))
+        .hasMessageContainingAll("package.json", "/web", "realm.yaml");
+    assertThat(own).hasContent("mine");
+    assertThat(project.toFile().list()).hasSize(3);
+  }
+
+  @Test
+  void theImageSaysWhatToInstall(@TempDir Path image) {
+    assertThatThrownBy(() -> new Starter(image, Language.TYPESCRIPT))
+        .hasMessageContainingAll("container image", "archive or Debian package");
+  }
+
+  @Test
+  void aMissingClientIsNamed() {
+    assertThatThrownBy(() -> new Starter(home, Language.PYTHON))
+        .hasMessageContaining("clients/*.whl");
+  }
+}
