@@ -51,16 +51,16 @@ final class Calls extends SteadyScenario {
         callerCount > 0 && calleeCount > 0 && procedures > 0 && window > 0,
         "--callers, --callees, --procs and --window must be positive");
     require(rate >= 0 && payloadBytes >= 0, "--rate and --payload must not be negative");
-    Workload workload = new Workload(procedures, 0, payloadBytes);
+    Workload workload = new Workload(procedures, payloadBytes);
     Target forCallees =
-        Target.of(
+        target(
             Objects.requireNonNullElse(calleeEndpoint, endpoint),
             Objects.requireNonNullElse(calleeSerializer, serializer),
             workload);
     List<Client> callees = driver.open(calleeCount, _ -> forCallees);
     driver.awaitAll("registrations", procedures, i -> callees.get(i % calleeCount).register(i));
 
-    Target forCallers = Target.of(endpoint, serializer, workload);
+    Target forCallers = target(endpoint, serializer, workload);
     for (Client client : driver.open(callerCount, _ -> forCallers)) {
       callers.add(new Caller(driver, client, callers.size() % procedures));
     }

@@ -1,5 +1,7 @@
 package io.starling.bench.load;
 
+import java.io.ByteArrayOutputStream;
+
 /** CBOR with definite lengths. Each value starts with a major type and a numeric argument. */
 final class CborCodec extends Codec {
 
@@ -12,6 +14,7 @@ final class CborCodec extends Codec {
 
   private static final int ONE_BYTE_FOLLOWS = 24;
   private static final int EIGHT_BYTES_FOLLOW = 27;
+  private static final int FALSE = 0xf4;
 
   @Override
   void enterList() {
@@ -63,6 +66,11 @@ final class CborCodec extends Codec {
   @Override
   int putNumber(byte[] target, int at, long value) {
     return put(target, at, UNSIGNED, value);
+  }
+
+  @Override
+  void writeBoolean(ByteArrayOutputStream out, boolean value) {
+    out.write(value ? FALSE + 1 : FALSE);
   }
 
   @Override

@@ -22,7 +22,7 @@ final class Churn extends SteadyScenario {
   @Override
   void run(Driver driver, Result result) throws Exception {
     require(parallel > 0, "--parallel must be positive");
-    Target target = Target.of(endpoint, serializer, new Workload(parallel, 0, 0));
+    Target target = target(endpoint, serializer, new Workload(parallel, 0));
     driver.run(() -> IntStream.range(0, parallel).forEach(i -> cycle(driver, target, i)));
     measure(driver, result, 1);
   }

@@ -18,6 +18,7 @@ abstract class Client extends Connection {
 
   /** Receives the messages that a scenario measures. */
   interface Listener {
+    /** Called for the result of a call, and for the acknowledgement of a publication. */
     default void result(long request) {}
 
     default void callFailed(String error) {}
@@ -97,6 +98,15 @@ abstract class Client extends Connection {
 
   final void confirm(long request, long id) {
     Objects.requireNonNull(pending.remove(request), "a reply has no request").complete(id);
+  }
+
+  /** Handles a reply in a protocol whose replies do not show the kind of their request. */
+  final void answered(long request) {
+    if (!pending.isEmpty() && pending.containsKey(request)) {
+      confirm(request, request);
+    } else {
+      listener.result(request);
+    }
   }
 
   final void fail(Throwable cause) {

@@ -17,7 +17,11 @@ abstract class Codec {
 
   /** An encoded message, split where its request id belongs. */
   @SuppressWarnings("ArrayRecordComponent") // Templates are never changed or compared.
-  record Template(byte[] prefix, byte[] suffix) {}
+  record Template(byte[] prefix, byte[] suffix, int[] stampDistances) {
+    Template(byte[] prefix, byte[] suffix) {
+      this(prefix, suffix, Stamp.distancesIn(suffix));
+    }
+  }
 
   enum Container {
     STRING,
@@ -83,10 +87,12 @@ abstract class Codec {
   /** Writes the start of a container at index 0, and returns its end. */
   abstract int putHeader(byte[] target, Container container, int size);
 
+  abstract void writeBoolean(ByteArrayOutputStream out, boolean value);
+
   /** Writes a separator or a closing character, if the format has them. */
   void punctuate(ByteArrayOutputStream out, char character) {}
 
-  /** Encodes a message of integers, lists, maps, and ASCII strings that need no escapes. */
+  /** Encodes integers, booleans, lists, maps, and ASCII strings that need no escapes. */
   final byte[] encode(Object... fields) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     write(out, List.of(fields));
@@ -106,6 +112,7 @@ abstract class Codec {
     byte[] head = new byte[NUMBER_BYTES_MAX];
     switch (value) {
       case Number number -> out.write(head, 0, putNumber(head, 0, number.longValue()));
+      case Boolean flag -> writeBoolean(out, flag);
       case String text -> {
         out.write(head, 0, putHeader(head, Container.STRING, text.length()));
         out.writeBytes(Bytes.of(text));

@@ -8,7 +8,6 @@ import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
-import io.netty.handler.ssl.SslProvider;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -35,6 +34,7 @@ final class Driver implements AutoCloseable {
   private static final int REQUESTS_PER_TIMEOUT = 256;
 
   private final Loop loop = Loop.forClients();
+  private final List<Client> opened = new ArrayList<>();
   private final int sources;
   private final Duration timeout;
   private @Nullable SslContext tls;
@@ -66,7 +66,14 @@ final class Driver implements AutoCloseable {
                   : sessions.get(i - concurrency).thenCompose(_ -> connect(target)));
           return sessions.get(i);
         });
-    return sessions.stream().map(CompletableFuture::join).toList();
+    List<Client> clients = sessions.stream().map(CompletableFuture::join).toList();
+    opened.addAll(clients);
+    return clients;
+  }
+
+  /** Ends the sessions that {@link #open} has returned. */
+  void leaveAll() throws Exception {
+    awaitAll("goodbyes", opened.size(), i -> opened.get(i).leave().exceptionally(_ -> 0L));
   }
 
   /** Makes requests on the loop, and waits for all replies as long as they keep arriving. */
@@ -158,7 +165,6 @@ final class Driver implements AutoCloseable {
         // Measured nodes have development certificates.
         tls =
             SslContextBuilder.forClient()
-                .sslProvider(SslProvider.JDK)
                 .trustManager(InsecureTrustManagerFactory.INSTANCE)
                 .endpointIdentificationAlgorithm(null)
                 .build();

@@ -2,6 +2,9 @@ package io.starling.bench.load;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -12,11 +15,17 @@ import picocli.CommandLine.Option;
 @Command(name = "pubsub", description = "Keeps publications in flight, and checks their order.")
 final class Events extends SteadyScenario {
 
-  @Option(names = "--publishers", description = "Number of publishers. Each uses one topic.")
+  /** A subscription is confirmed before other nodes know it. */
+  private static final double ROUTE_EXCHANGE_SECONDS = 2;
+
+  @Option(names = "--publishers", description = "Number of publishers.")
   int publisherCount = 1;
 
-  @Option(names = "--topics", description = "Number of topics.")
+  @Option(names = "--topics", description = "Number of topics. The publishers divide them.")
   int topics = 1;
+
+  @Option(names = "--topic-prefix", description = "The part of a topic before its number.")
+  String topicPrefix = "bench.topic.t";
 
   @Option(names = "--subscribers", description = "Subscribers per topic.")
   int subscribersPerTopic = 1;
@@ -30,6 +39,9 @@ final class Events extends SteadyScenario {
   @Option(names = "--mix", split = ",", description = "Serializers that subscribers use in turn.")
   List<Serializer> mix = new ArrayList<>();
 
+  @Option(names = "--url2", description = "URL for the subscribers, if it differs.")
+  @Nullable Endpoint subscriberEndpoint;
+
   private final List<Publisher> publishers = new ArrayList<>();
   private long undelivered;
 
@@ -42,12 +54,12 @@ final class Events extends SteadyScenario {
         publisherCount <= Stamp.PUBLISHERS_MAX,
         "--publishers is limited to " + Stamp.PUBLISHERS_MAX);
     require(payloadBytes >= Stamp.LENGTH, "--payload must be at least " + Stamp.LENGTH);
-    Workload workload = new Workload(0, topics, payloadBytes);
-    Target target = Target.of(endpoint, serializer, workload);
+    Workload workload = new Workload(0, topics, payloadBytes, topicPrefix);
+    Target target = target(endpoint, serializer, workload);
+    Endpoint forSubscribers = Objects.requireNonNullElse(subscriberEndpoint, endpoint);
     List<Target> mixed =
-        mix.isEmpty()
-            ? List.of(target)
-            : mix.stream().map(each -> Target.of(endpoint, each, workload)).toList();
+        (mix.isEmpty() ? List.of(serializer) : mix)
+            .stream().map(each -> target(forSubscribers, each, workload)).toList();
     List<Client> subscribers =
         driver.open(topics * subscribersPerTopic, i -> mixed.get(i % mixed.size()));
     driver.run(() -> subscribers.forEach(client -> client.listen(new Subscriber(driver))));
@@ -55,58 +67,75 @@ final class Events extends SteadyScenario {
         "subscriptions",
         subscribers.size(),
         i -> subscribers.get(i).subscribe(i / subscribersPerTopic));
+    if (subscriberEndpoint != null) {
+      sleep(ROUTE_EXCHANGE_SECONDS);
+    }
 
     for (Client client : driver.open(publisherCount, _ -> target)) {
       publishers.add(new Publisher(client, publishers.size()));
     }
-    driver.run(() -> publishers.forEach(Publisher::fillWindow));
+    driver.run(() -> publishers.forEach(Publisher::start));
     measure(driver, result, 1);
   }
 
   @Override
   long inFlight() {
-    return undelivered;
+    return undelivered + publishers.stream().mapToLong(each -> each.unacknowledged).sum();
   }
 
-  private final class Publisher {
+  private final class Publisher implements Client.Listener {
     private final Client client;
     private final int index;
 
-    // Two rings, indexed by sequence number.
-    private final long[] startNanos = new long[Integer.highestOneBit(window) * 2];
-    private final int[] waitingSubscribers = new int[startNanos.length];
-    private long nextSequence;
+    // Each publication in the window has a slot, which is its sequence number modulo the window.
+    private final long[] startNanos = new long[window];
+    private final int[] waitingSubscribers = new int[window];
+    private final int[] freeSlots = IntStream.range(0, window).toArray();
+    private int freeSlotCount = window;
+    private int unacknowledged;
+    private long published;
+    private int topic;
 
     Publisher(Client client, int index) {
       this.client = client;
       this.index = index;
+      this.topic = index % topics;
     }
 
-    void fillWindow() {
-      for (int i = 0; i < window; i++) {
-        publish(System.nanoTime());
+    void start() {
+      if (sessionOptions.acknowledge) {
+        client.listen(this);
       }
+      fillWindow(System.nanoTime());
+    }
+
+    @Override
+    public void result(long request) {
+      unacknowledged--;
+      fillWindow(System.nanoTime());
     }
 
     void delivered(long sequence) {
       long now = System.nanoTime();
+      int slot = (int) (sequence % window);
       undelivered--;
-      completed(now - startNanos[slot(sequence)]);
-      if (--waitingSubscribers[slot(sequence)] == 0 && !isStopping()) {
-        publish(now);
+      completed(now - startNanos[slot]);
+      if (--waitingSubscribers[slot] == 0) {
+        freeSlots[freeSlotCount++] = slot;
+        fillWindow(now);
       }
     }
 
-    private void publish(long now) {
-      long sequence = nextSequence++;
-      startNanos[slot(sequence)] = now;
-      waitingSubscribers[slot(sequence)] = subscribersPerTopic;
-      undelivered += subscribersPerTopic;
-      client.publish(index % topics, Stamp.of(index, sequence));
-    }
-
-    private int slot(long sequence) {
-      return (int) sequence & (startNanos.length - 1);
+    private void fillWindow(long now) {
+      while (freeSlotCount > 0 && unacknowledged < window && !isStopping()) {
+        int slot = freeSlots[--freeSlotCount];
+        startNanos[slot] = now;
+        waitingSubscribers[slot] = subscribersPerTopic;
+        undelivered += subscribersPerTopic;
+        unacknowledged += sessionOptions.acknowledge ? 1 : 0;
+        client.publish(topic, Stamp.of(index, published++ * window + slot));
+        topic = topic + publisherCount < topics ? topic + publisherCount : index % topics;
+      }
     }
   }
 

@@ -3,8 +3,8 @@ package io.starling.bench.load;
 import io.netty.buffer.ByteBuf;
 
 /**
- * A WAMP transport. Its read methods return the end of what they have read, or {@code from} if the
- * input is incomplete.
+ * A message transport. Its read methods return the end of what they have read, or {@code from} if
+ * the input is incomplete.
  */
 interface Framing {
 
@@ -22,10 +22,14 @@ interface Framing {
 
   void writeHeader(ByteBuf out, int messageLength);
 
+  /** Completes the frame of the message that has just been written. */
+  default void finish(ByteBuf out, int messageLength) {}
+
   int readFrame(byte[] bytes, int from, int to, Receiver receiver);
 
   default void writeMessage(ByteBuf out, byte[] message) {
     writeHeader(out, message.length);
     out.writeBytes(message);
+    finish(out, message.length);
   }
 }

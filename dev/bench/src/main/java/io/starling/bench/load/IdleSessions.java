@@ -28,11 +28,11 @@ final class IdleSessions extends Scenario {
   @Override
   void run(Driver driver, Result result) throws Exception {
     require(sessions > 0 && pending > 0, "--sessions and --pending must be positive");
-    Target target = Target.of(endpoint, serializer, new Workload(0, 0, 0));
+    Target target = target(endpoint, serializer, new Workload(0, 0));
     double slabBefore = slabKibibytes();
-    Usage before = Usage.now(serverPids);
+    Usage before = usage();
     List<Client> clients = driver.open(sessions, pending, _ -> target);
-    Usage used = Usage.now(serverPids).since(before);
+    Usage used = usage().since(before);
     used.report(result, sessions);
     if (!serverPids.isEmpty()) {
       result.put("cpu_us_per_session", used.serverMicrosPer(sessions));

@@ -1,6 +1,10 @@
 package io.starling.bench.load;
 
 import java.io.ByteArrayOutputStream;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 
 /** JSON. The reader treats commas and colons as white space. */
 final class JsonCodec extends Codec {
@@ -65,6 +69,41 @@ final class JsonCodec extends Codec {
     }
   }
 
+  /** Reads a string, a non-negative integer, a list or a map. A map omits its null values. */
+  Object readValue() {
+    return switch (peek()) {
+      case '"' -> readString();
+      case '[' -> readList();
+      case '{' -> readMap();
+      default -> readNumber();
+    };
+  }
+
+  private List<Object> readList() {
+    List<Object> list = new ArrayList<>();
+    position++;
+    while (peek() != ']') {
+      list.add(readValue());
+    }
+    position++;
+    return list;
+  }
+
+  private Map<String, Object> readMap() {
+    Map<String, Object> map = new HashMap<>();
+    position++;
+    while (peek() != '}') {
+      String key = readString();
+      if (peek() == 'n') {
+        skip();
+      } else {
+        map.put(key, readValue());
+      }
+    }
+    position++;
+    return map;
+  }
+
   /** Moves to the next token, and returns its first character. */
   private byte peek() {
     while (bytes[position] == ',' || bytes[position] == ':' || bytes[position] <= ' ') {
@@ -76,6 +115,11 @@ final class JsonCodec extends Codec {
   @Override
   int putNumber(byte[] target, int at, long value) {
     return Bytes.putDecimal(target, at, value);
+  }
+
+  @Override
+  void writeBoolean(ByteArrayOutputStream out, boolean value) {
+    out.writeBytes(Bytes.of(String.valueOf(value)));
   }
 
   @Override

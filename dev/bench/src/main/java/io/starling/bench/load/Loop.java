@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 /** One event loop, with a read buffer that its connections share, and their batched output. */
 final class Loop implements AutoCloseable {
 
+  /** An output buffer starts with the size of its predecessor, up to this limit. */
+  private static final int OUTPUT_BYTES_MAX = 8192;
+
   final EventLoop executor = new MultiThreadIoEventLoopGroup(1, EpollIoHandler.newFactory()).next();
 
   private final List<Output> unflushed = new ArrayList<>();
@@ -28,12 +31,12 @@ final class Loop implements AutoCloseable {
 
   /** Returns a loop that flushes by itself, after it has read all ready sockets. */
   static Loop forClients() {
-    return new Loop(true, 4096);
+    return new Loop(true, 256);
   }
 
   /** Returns a loop whose handlers call {@link #flush} after each read. */
   static Loop forRelay() {
-    return new Loop(false, 8192);
+    return new Loop(false, OUTPUT_BYTES_MAX);
   }
 
   byte[] readBuffer(int capacity) {
@@ -60,6 +63,7 @@ final class Loop implements AutoCloseable {
   final class Output {
     private final Channel channel;
     private @Nullable ByteBuf buffer;
+    private int capacity = outputBytes;
 
     Output(Channel channel) {
       this.channel = channel;
@@ -67,7 +71,7 @@ final class Loop implements AutoCloseable {
 
     ByteBuf buffer() {
       if (buffer == null) {
-        buffer = channel.alloc().directBuffer(outputBytes);
+        buffer = channel.alloc().directBuffer(capacity);
         if (schedulesFlush && unflushed.isEmpty()) {
           executor.execute(Loop.this::flush);
         }
@@ -79,6 +83,7 @@ final class Loop implements AutoCloseable {
     private void flush() {
       ByteBuf messages = Objects.requireNonNull(buffer);
       buffer = null;
+      capacity = Math.clamp(messages.readableBytes(), outputBytes, OUTPUT_BYTES_MAX);
       if (channel.isActive()) {
         var _ = channel.writeAndFlush(messages, channel.voidPromise());
       } else {

@@ -1,5 +1,6 @@
 package io.starling.bench.load;
 
+import java.io.ByteArrayOutputStream;
 import java.util.Objects;
 
 /** MessagePack without extension types. Each wider form of a type has the next higher tag. */
@@ -9,6 +10,7 @@ final class MessagePackCodec extends Codec {
   private static final int FIXARRAY = 0x90;
   private static final int FIXSTR = 0xa0;
   private static final int NIL = 0xc0;
+  private static final int FALSE = 0xc2;
   private static final int BIN8 = 0xc4;
   private static final int FLOAT32 = 0xca;
   private static final int UINT8 = 0xcc;
@@ -83,6 +85,11 @@ final class MessagePackCodec extends Codec {
   @Override
   int putNumber(byte[] target, int at, long value) {
     return value < FIXMAP ? putTag(target, at, (int) value) : putWide(target, at, UINT8, value);
+  }
+
+  @Override
+  void writeBoolean(ByteArrayOutputStream out, boolean value) {
+    out.write(value ? FALSE + 1 : FALSE);
   }
 
   @Override

@@ -1,15 +1,18 @@
 package io.starling.bench.load;
 
 import io.netty.channel.Channel;
+import io.starling.bench.load.SessionOptions.Login;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 
 /**
- * A client of core NATS. A call is a message with a reply subject. NATS confirms no subscription,
- * so each setup request is followed by a PING, and its PONG is the confirmation.
+ * A client of NATS. A call is a message with a reply subject. NATS confirms no subscription, so
+ * each setup request is followed by a PING, and its PONG is the confirmation. Acknowledgements and
+ * positions come from JetStream.
  */
 final class NatsSession extends Client {
 
@@ -25,16 +28,35 @@ final class NatsSession extends Client {
     final List<byte[]> call;
     final List<byte[]> publish;
     final byte[] lengthAndPayload;
-    final int stampDistance;
+    final int payloadBytes;
+    final byte[] publication;
+    final int[] stampDistances;
+    final SessionOptions options;
 
-    Messages(Workload workload) {
+    Messages(Workload workload, SessionOptions options) {
+      this.options = options;
       procedures = workload.procedures().toList();
       topics = workload.topics().toList();
       call = workload.procedures().map(subject -> Bytes.of("PUB " + subject + " ")).toList();
-      publish = workload.topics().map(subject -> Bytes.of("PUB " + subject)).toList();
+      publish =
+          workload
+              .topics()
+              .map(
+                  subject ->
+                      Bytes.of(options.acknowledge ? "HPUB " + subject + " " : "PUB " + subject))
+              .toList();
       lengthAndPayload =
           Bytes.of(" " + workload.payloadBytes() + "\r\n" + workload.payload() + "\r\n");
-      stampDistance = workload.payloadBytes() + CRLF_BYTES;
+      payloadBytes = workload.payloadBytes();
+      publication =
+          options.acknowledge ? withDeduplicationId(workload.payload()) : lengthAndPayload;
+      stampDistances = Stamp.distancesIn(publication);
+    }
+
+    private static byte[] withDeduplicationId(String payload) {
+      String headers = "NATS/1.0\r\nNats-Msg-Id: " + Workload.newPublicationId() + "\r\n\r\n";
+      String body = headers + payload;
+      return Bytes.of(" " + headers.length() + " " + body.length() + "\r\n" + body + "\r\n");
     }
   }
 
@@ -44,19 +66,21 @@ final class NatsSession extends Client {
       Arrays.copyOf(Bytes.of(inbox), inbox.length() + Codec.NUMBER_BYTES_MAX);
   private boolean connectSent;
   private boolean inboxSubscribed;
+  private boolean isCallee;
 
   private NatsSession(Loop loop, Channel channel, Messages messages) {
     super(loop, channel);
     this.messages = messages;
   }
 
-  static BiFunction<Loop, Channel, Client> factory(Workload workload) {
-    Messages messages = new Messages(workload);
+  static BiFunction<Loop, Channel, Client> factory(Workload workload, SessionOptions options) {
+    Messages messages = new Messages(workload, options);
     return (loop, channel) -> new NatsSession(loop, channel, messages);
   }
 
   @Override
   CompletableFuture<Long> register(int procedure) {
+    isCallee = true;
     return subscribeTo(messages.procedures.get(procedure));
   }
 
@@ -68,7 +92,29 @@ final class NatsSession extends Client {
 
   @Override
   CompletableFuture<Long> subscribe(int topic) {
-    return subscribeTo(messages.topics.get(topic));
+    String subject = messages.topics.get(topic);
+    if (!messages.options.positions) {
+      return subscribeTo(subject);
+    }
+    String deliverTo = inbox + "events." + ProcessHandle.current().pid();
+    return subscribeTo(deliverTo).thenCompose(_ -> createConsumer(subject, deliverTo));
+  }
+
+  /** Creates an ordered consumer, which is the cheapest kind, without its flow control. */
+  private CompletableFuture<Long> createConsumer(String subject, String deliverTo) {
+    String body =
+        String.format(
+            Locale.ROOT,
+            """
+            {"stream_name": "BENCH", "config": {"filter_subject": "%s", "deliver_subject": "%s",
+            "deliver_policy": "new", "ack_policy": "none", "max_deliver": 1, "mem_storage": true}}
+            """,
+            subject,
+            deliverTo);
+    return replyTo(
+        request(
+            Bytes.of("PUB $JS.API.CONSUMER.CREATE.BENCH "),
+            Bytes.of(" " + body.length() + "\r\n" + body + "\r\n")));
   }
 
   /** The request id is also the subscription's id. */
@@ -80,23 +126,31 @@ final class NatsSession extends Client {
 
   @Override
   long call(int procedure) {
+    return request(messages.call.get(procedure), messages.lengthAndPayload);
+  }
+
+  /** Sends a message with a new reply subject between its two parts. */
+  private long request(byte[] start, byte[] rest) {
     if (!inboxSubscribed) {
       inboxSubscribed = true;
       send("SUB " + inbox + "* " + INBOX_SUBSCRIPTION);
     }
     long request = nextRequest();
     int length = Bytes.putDecimal(replySubject, inbox.length(), request);
-    out()
-        .writeBytes(messages.call.get(procedure))
-        .writeBytes(replySubject, 0, length)
-        .writeBytes(messages.lengthAndPayload);
+    out().writeBytes(start).writeBytes(replySubject, 0, length).writeBytes(rest);
     return request;
   }
 
   @Override
   void publish(int topic, long stamp) {
-    out().writeBytes(messages.publish.get(topic)).writeBytes(messages.lengthAndPayload);
-    Stamp.write(stamp, out(), messages.stampDistance);
+    if (messages.options.acknowledge) {
+      request(messages.publish.get(topic), messages.publication);
+    } else {
+      out().writeBytes(messages.publish.get(topic)).writeBytes(messages.publication);
+    }
+    for (int distance : messages.stampDistances) {
+      Stamp.write(stamp, out(), distance);
+    }
   }
 
   private void send(String line) {
@@ -109,7 +163,7 @@ final class NatsSession extends Client {
     if (lineEnd + CRLF_BYTES > to) {
       return from;
     }
-    if (bytes[from] == 'M') {
+    if (bytes[from] == 'M' || bytes[from] == 'H') {
       return readMessage(bytes, from, lineEnd, to);
     }
     String line = Bytes.text(bytes, from, lineEnd);
@@ -121,31 +175,41 @@ final class NatsSession extends Client {
       throw new IllegalStateException("the server sent " + line);
     } else if (!connectSent) {
       connectSent = true;
-      send("CONNECT {\"verbose\":false,\"pedantic\":false,\"protocol\":1}\r\nPING");
+      Login login = messages.options.nextLogin();
+      String auth = login == null ? "" : ",\"auth_token\":\"" + login.secret() + "\"";
+      send(
+          "CONNECT {\"verbose\":false,\"pedantic\":false,\"protocol\":1,\"headers\":true"
+              + auth
+              + "}\r\nPING");
     }
     return lineEnd + CRLF_BYTES;
   }
 
-  /** Reads the line {@code MSG subject subscription [reply] length} and its payload. */
+  /** Reads {@code [H]MSG subject subscription [reply] [headers] length} and its payload. */
   private int readMessage(byte[] bytes, int from, int lineEnd, int to) {
     int payload = lineEnd + CRLF_BYTES;
     int payloadEnd = payload + (int) Bytes.decimalBefore(bytes, lineEnd);
     if (payloadEnd + CRLF_BYTES > to) {
       return from;
     }
-    int subject = from + "MSG ".length();
+    int subject = Bytes.find(bytes, from, lineEnd, ' ') + 1;
     int subjectEnd = Bytes.find(bytes, subject, lineEnd, ' ');
-    int reply = Bytes.find(bytes, subjectEnd + 1, lineEnd, ' ') + 1;
-    int replyEnd = Bytes.find(bytes, reply, lineEnd, ' ');
-    if (replyEnd < lineEnd) {
+    if (isCallee) {
+      int reply = Bytes.find(bytes, subjectEnd + 1, lineEnd, ' ') + 1;
+      int replyEnd = Bytes.find(bytes, reply, lineEnd, ' ');
       out()
           .writeBytes(PUB)
           .writeBytes(bytes, reply, replyEnd - reply)
           .writeBytes(messages.lengthAndPayload);
     } else if (bytes[subject] == '_') { // Only the inbox starts with an underscore.
-      listener().result(Bytes.decimalBefore(bytes, subjectEnd));
+      if (bytes[payload] == '{' && Bytes.text(bytes, payload, payloadEnd).contains("\"error\"")) {
+        throw new IllegalStateException("JetStream sent " + Bytes.text(bytes, payload, payloadEnd));
+      }
+      answered(Bytes.decimalBefore(bytes, subjectEnd));
     } else {
-      listener().event(Stamp.read(bytes, payload, payloadEnd));
+      listener()
+          .event(
+              Stamp.read(bytes, Math.max(payload, payloadEnd - messages.payloadBytes), payloadEnd));
     }
     return payloadEnd + CRLF_BYTES;
   }

@@ -10,6 +10,7 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -27,8 +28,15 @@ abstract class Scenario implements Callable<Integer> {
   @Option(names = "--ser", description = "WAMP serializer: json, msgpack or cbor.")
   Serializer serializer = Serializer.JSON;
 
+  @Mixin SessionOptions sessionOptions;
+
   @Option(names = "--pid", split = ",", description = "Server processes to measure.")
   List<Long> serverPids = new ArrayList<>();
+
+  @Option(
+      names = "--without-jit",
+      description = "Omits a JVM's compiler threads. Needs -XX:-UseDynamicNumberOfCompilerThreads.")
+  boolean withoutJit;
 
   @Option(names = "--sources", description = "Number of loopback addresses to connect from.")
   int sources = 1;
@@ -54,6 +62,10 @@ abstract class Scenario implements Callable<Integer> {
     try (Driver driver = new Driver(sources, Duration.ofSeconds(timeoutSeconds))) {
       run(driver, result);
       driver.reportProblems(result);
+      if (sessionOptions.resumable) {
+        driver
+            .leaveAll(); // Otherwise the sessions would outlast the run, and disturb the next one.
+      }
     }
     String line = result.toJson();
     command.commandLine().getOut().println(line);
@@ -62,6 +74,14 @@ abstract class Scenario implements Callable<Integer> {
           resultFile, line + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     }
     return 0;
+  }
+
+  final Target target(Endpoint server, Serializer format, Workload workload) {
+    return Target.of(server, format, workload, sessionOptions);
+  }
+
+  final Usage usage() {
+    return Usage.now(serverPids, withoutJit);
   }
 
   /** Refuses the command line unless a condition is true. */

@@ -1,6 +1,7 @@
 package io.starling.bench.load;
 
 import io.netty.buffer.ByteBuf;
+import java.util.stream.IntStream;
 
 /**
  * Identifies a publication by its publisher and sequence number. It starts the payload, as one
@@ -9,6 +10,7 @@ import io.netty.buffer.ByteBuf;
 final class Stamp {
 
   static final int LENGTH = 16;
+  static final String PLACEHOLDER = "S".repeat(LENGTH);
   private static final int SEQUENCE_BITS = 48;
   static final int PUBLISHERS_MAX = 1 << (Long.SIZE - SEQUENCE_BITS);
 
@@ -26,7 +28,19 @@ final class Stamp {
     return stamp & ((1L << SEQUENCE_BITS) - 1);
   }
 
-  /** Overwrites the start of a payload that has just been written. */
+  /** Returns the distance of each placeholder from the end of a message. */
+  static int[] distancesIn(byte[] message) {
+    String text = Bytes.text(message, 0, message.length);
+    // A binary length can look like the placeholder's letter, so the search goes backward.
+    return IntStream.iterate(
+            text.lastIndexOf(PLACEHOLDER),
+            at -> at >= 0,
+            at -> text.lastIndexOf(PLACEHOLDER, at - LENGTH))
+        .map(at -> message.length - at)
+        .toArray();
+  }
+
+  /** Overwrites a placeholder in a message that has just been written. */
   static void write(long stamp, ByteBuf out, int distanceFromEnd) {
     int index = out.writerIndex() - distanceFromEnd;
     out.setLong(index, letters((int) (stamp >>> Integer.SIZE)));

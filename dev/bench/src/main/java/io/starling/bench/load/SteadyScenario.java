@@ -39,7 +39,7 @@ abstract class SteadyScenario extends Scenario {
         driver.get(
             () -> {
               latencies.reset();
-              return Usage.now(serverPids);
+              return usage();
             });
     sleep(durationSeconds);
     if (!driver.eventually(() -> latencies.getTotalCount() > 0)) {
@@ -48,7 +48,7 @@ abstract class SteadyScenario extends Scenario {
     driver.run(
         () -> {
           stopping = true;
-          report(result, Usage.now(serverPids).since(before), messagesPerOperation);
+          report(result, usage().since(before), messagesPerOperation);
         });
     result.put("lost", driver.eventually(() -> inFlight() == 0) ? 0 : driver.get(this::inFlight));
   }

@@ -1,31 +1,35 @@
 package io.starling.bench.load;
 
 import io.starling.bench.load.Codec.Template;
+import io.starling.bench.load.SessionOptions.Login;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** The prebuilt messages of a workload, in one serializer. */
 final class WampMessages {
 
-  private static final Map<String, Object> NONE = Map.of();
+  static final Map<String, Object> NONE = Map.of();
+  private static final Map<String, Object> ROLES =
+      Map.of("caller", NONE, "callee", NONE, "publisher", NONE, "subscriber", NONE);
+  private static final Map<String, Object> POSITIONS =
+      Map.of("x_after", "latest", "x_details", true, "x_gaps", true, "x_history_gaps", true);
 
   final Codec codec;
-  final byte[] hello;
+  final SessionOptions options;
   final byte[] goodbye;
+  final Template ping;
   final Template yield;
   final List<Template> register;
   final List<Template> call;
   final List<Template> subscribe;
   final List<Template> publish;
 
-  /** The number of bytes from the start of a publication's payload to the end of its message. */
-  final int stampDistance;
-
-  WampMessages(Serializer serializer, Workload workload) {
+  WampMessages(Serializer serializer, Workload workload, SessionOptions options) {
+    this.options = options;
     codec = serializer.newCodec();
-    var roles = Map.of("caller", NONE, "callee", NONE, "publisher", NONE, "subscriber", NONE);
-    var details = Map.of("roles", roles, "authmethods", List.of("anonymous"));
-    hello = codec.encode(MessageType.HELLO, "realm1", details);
+    ping = codec.template(MessageType.CALL, NONE, "starling.session.ping");
     goodbye = codec.encode(MessageType.GOODBYE, NONE, "wamp.close.normal");
 
     List<String> arguments = List.of(workload.payload());
@@ -37,13 +41,32 @@ final class WampMessages {
             .procedures()
             .map(uri -> codec.template(MessageType.CALL, NONE, uri, arguments))
             .toList();
-    subscribe =
-        workload.topics().map(uri -> codec.template(MessageType.SUBSCRIBE, NONE, uri)).toList();
+    subscribe = workload.topics().map(this::subscribeTo).toList();
+    Map<String, Object> publishOptions =
+        options.acknowledge
+            ? Map.of("acknowledge", true, "x_id", Workload.newPublicationId())
+            : NONE;
     publish =
         workload
             .topics()
-            .map(uri -> codec.template(MessageType.PUBLISH, NONE, uri, arguments))
+            .map(uri -> codec.template(MessageType.PUBLISH, publishOptions, uri, arguments))
             .toList();
-    stampDistance = workload.payloadBytes() + (serializer == Serializer.JSON ? "\"]]".length() : 0);
+  }
+
+  Template subscribeTo(String topic) {
+    return codec.template(MessageType.SUBSCRIBE, options.positions ? POSITIONS : NONE, topic);
+  }
+
+  byte[] hello(@Nullable Login login) {
+    Map<String, Object> details = new HashMap<>(Map.of("roles", ROLES));
+    if (login == null) {
+      details.put("authmethods", List.of("anonymous"));
+    } else {
+      details.putAll(Map.of("authmethods", List.of("oauth2", "ticket"), "authid", login.user()));
+    }
+    if (options.resumable) {
+      details.putAll(Map.of("x_resumable", true, "x_progress", "receipts"));
+    }
+    return codec.encode(MessageType.HELLO, "realm1", details);
   }
 }

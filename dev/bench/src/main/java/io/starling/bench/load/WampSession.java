@@ -1,37 +1,41 @@
 package io.starling.bench.load;
 
-import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelHandlerContext;
-import io.starling.bench.load.Codec.Template;
+import io.starling.bench.load.SessionOptions.Login;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
 
-/** An anonymous WAMP session. It reads only the fields that it needs from each message. */
-final class WampSession extends Client implements Framing.Receiver {
+/** A WAMP session. It reads only the fields that it needs from each message. */
+class WampSession extends FramedClient {
 
-  private final Framing framing;
-  private final WampMessages messages;
-  private final Codec codec;
-  private final byte[] encodedRequest = new byte[Codec.NUMBER_BYTES_MAX];
-  private boolean handshakeDone;
+  // A resumable session reports what it has received at the first of these limits.
+  private static final int UNREPORTED_MESSAGES_MAX = 64;
+  private static final int UNREPORTED_BYTES_MAX = 64 << 10;
 
-  private WampSession(Loop loop, Channel channel, Framing framing, WampMessages messages) {
-    super(loop, channel);
-    this.framing = framing;
+  final WampMessages messages;
+  private final @Nullable Login login;
+  private long received;
+  private long reported;
+  private int unreportedBytes;
+
+  WampSession(
+      Loop loop, Channel channel, Framing framing, WampMessages messages, @Nullable Login login) {
+    super(loop, channel, framing, messages.codec);
     this.messages = messages;
-    this.codec = messages.codec;
+    this.login = login;
   }
 
-  static BiFunction<Loop, Channel, Client> factory(
-      Framing framing, Serializer serializer, Workload workload) {
-    WampMessages messages = new WampMessages(serializer, workload);
-    return (loop, channel) -> new WampSession(loop, channel, framing, messages);
+  static BiFunction<Loop, Channel, Client> factory(Framing framing, WampMessages messages) {
+    return (loop, channel) ->
+        new WampSession(loop, channel, framing, messages, messages.options.nextLogin());
   }
 
   @Override
-  public void channelActive(ChannelHandlerContext context) {
-    framing.writeHandshake(out());
+  void opened() {
+    send(messages.hello(login));
   }
 
   @Override
@@ -56,51 +60,34 @@ final class WampSession extends Client implements Framing.Receiver {
 
   @Override
   void publish(int topic, long stamp) {
-    send(messages.publish.get(topic), nextRequest());
-    Stamp.write(stamp, out(), messages.stampDistance);
+    sendStamped(messages.publish.get(topic), stamp);
   }
 
   @Override
   void sayGoodbye() {
-    framing.writeMessage(out(), messages.goodbye);
-  }
-
-  private long request(Template template) {
-    long request = nextRequest();
-    send(template, request);
-    return request;
-  }
-
-  private void send(Template template, long request) {
-    int length = codec.putNumber(encodedRequest, 0, request);
-    ByteBuf out = out();
-    framing.writeHeader(out, template.prefix().length + length + template.suffix().length);
-    out.writeBytes(template.prefix())
-        .writeBytes(encodedRequest, 0, length)
-        .writeBytes(template.suffix());
-  }
-
-  @Override
-  int readFrame(byte[] bytes, int from, int to) {
-    if (handshakeDone) {
-      return framing.readFrame(bytes, from, to, this);
-    }
-    int end = framing.readHandshake(bytes, from, to);
-    if (end > from) {
-      handshakeDone = true;
-      framing.writeMessage(out(), messages.hello);
-    }
-    return end;
+    send(messages.goodbye);
   }
 
   @Override
   public void message(byte[] bytes, int from, int to) {
     int type = codec.startMessage(bytes, from);
     switch (type) {
-      case MessageType.RESULT -> listener().result(codec.readNumber());
+      case MessageType.RESULT -> readResult(codec.readNumber());
+      case MessageType.PUBLISHED -> listener().result(codec.readNumber());
+      case MessageType.RECEIVED -> {} // The generator never resumes, so it keeps no messages.
       case MessageType.INVOCATION -> send(messages.yield, codec.readNumber());
-      case MessageType.EVENT -> readEvent(bytes);
-      case MessageType.WELCOME -> confirm(JOIN, codec.readNumber());
+      case MessageType.EVENT -> {
+        codec.readNumber(); // subscription
+        codec.readNumber(); // publication
+        readEvent();
+      }
+      case MessageType.CHALLENGE ->
+          send(
+              codec.encode(
+                  MessageType.AUTHENTICATE,
+                  Objects.requireNonNull(login).secret(),
+                  WampMessages.NONE));
+      case MessageType.WELCOME -> readWelcome(Bytes.text(bytes, from, to));
       case MessageType.REGISTERED, MessageType.SUBSCRIBED ->
           confirm(codec.readNumber(), codec.readNumber());
       case MessageType.UNREGISTERED -> confirm(codec.readNumber(), 0);
@@ -108,15 +95,52 @@ final class WampSession extends Client implements Framing.Receiver {
       case MessageType.ABORT, MessageType.GOODBYE -> readEnd();
       default -> throw MessageType.unexpected(type);
     }
+    if (messages.options.resumable && type >= MessageType.ERROR && type != MessageType.RECEIVED) {
+      countReceived(to - from);
+    }
   }
 
-  private void readEvent(byte[] bytes) {
-    codec.readNumber(); // subscription
-    codec.readNumber(); // publication
-    codec.skip(); // details
+  /** Handles a result. The codec's cursor is at its details. */
+  void readResult(long request) {
+    answered(request);
+  }
+
+  /** Handles an event. The codec's cursor is at its details. */
+  void readEvent() {
+    codec.skip();
     codec.enterList();
-    int start = codec.passString();
-    listener().event(Stamp.read(bytes, start, codec.stringEnd()));
+    readStamp();
+  }
+
+  private void readWelcome(String message) {
+    if (messages.options.resumable && !message.contains("x_resume_token")) {
+      throw new IllegalStateException("the session is not resumable");
+    }
+    if (messages.options.heartbeatSeconds > 0) {
+      schedulePing();
+    }
+    confirm(JOIN, codec.readNumber());
+  }
+
+  private void schedulePing() {
+    long delay = (long) (messages.options.heartbeatSeconds * 1e9);
+    var _ = loop.executor.schedule(this::ping, delay, TimeUnit.NANOSECONDS);
+  }
+
+  private void ping() {
+    if (!isLeaving()) {
+      var _ = replyTo(request(messages.ping)).thenRun(this::schedulePing);
+    }
+  }
+
+  private void countReceived(int length) {
+    unreportedBytes += length;
+    if (++received - reported >= UNREPORTED_MESSAGES_MAX
+        || unreportedBytes >= UNREPORTED_BYTES_MAX) {
+      reported = received;
+      unreportedBytes = 0;
+      send(codec.encode(MessageType.RECEIVED, received));
+    }
   }
 
   private void readError() {

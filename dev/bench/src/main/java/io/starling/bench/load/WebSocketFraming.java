@@ -2,10 +2,15 @@ package io.starling.bench.load;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.util.NetUtil;
+import java.net.InetSocketAddress;
 import java.util.Locale;
+import java.util.concurrent.ThreadLocalRandom;
+import org.jspecify.annotations.Nullable;
 
 /** A WebSocket client without compression or fragmented messages. */
-record WebSocketFraming(Endpoint endpoint, Serializer serializer) implements Framing {
+record WebSocketFraming(
+    InetSocketAddress address, String path, @Nullable String subprotocol, boolean isText)
+    implements Framing {
 
   // A frame's first byte: the FIN bit and the opcode.
   private static final int TEXT = 0x81;
@@ -19,9 +24,14 @@ record WebSocketFraming(Endpoint endpoint, Serializer serializer) implements Fra
   private static final int LENGTH_16_BITS = 126;
   private static final int LENGTH_64_BITS = 127;
 
+  static Framing forWamp(Endpoint endpoint, Serializer serializer) {
+    return new WebSocketFraming(
+        endpoint.address(), endpoint.path(), serializer.subprotocol, serializer == Serializer.JSON);
+  }
+
   @Override
   public void writeHandshake(ByteBuf out) {
-    String host = NetUtil.toSocketAddressString(endpoint.address());
+    String host = NetUtil.toSocketAddressString(address);
     String request =
         String.format(
             Locale.ROOT,
@@ -32,12 +42,11 @@ record WebSocketFraming(Endpoint endpoint, Serializer serializer) implements Fra
             Connection: Upgrade\r
             Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r
             Sec-WebSocket-Version: 13\r
-            Sec-WebSocket-Protocol: %s\r
-            \r
+            %s\r
             """,
-            endpoint.path(),
+            path,
             host,
-            serializer.subprotocol);
+            subprotocol == null ? "" : "Sec-WebSocket-Protocol: " + subprotocol + "\r\n");
     out.writeBytes(Bytes.of(request));
   }
 
@@ -57,7 +66,7 @@ record WebSocketFraming(Endpoint endpoint, Serializer serializer) implements Fra
 
   @Override
   public void writeHeader(ByteBuf out, int messageLength) {
-    startFrame(out, serializer == Serializer.JSON ? TEXT : BINARY, messageLength);
+    startFrame(out, isText ? TEXT : BINARY, messageLength);
   }
 
   private static ByteBuf startFrame(ByteBuf out, int type, int length) {
@@ -69,7 +78,23 @@ record WebSocketFraming(Endpoint endpoint, Serializer serializer) implements Fra
     } else {
       out.writeByte(MASKED | LENGTH_64_BITS).writeLong(length);
     }
-    return out.writeInt(0); // This masking key leaves the prebuilt bytes unchanged.
+    return out.writeInt(ThreadLocalRandom.current().nextInt());
+  }
+
+  /** Masks the message with the key that precedes it. */
+  @Override
+  public void finish(ByteBuf out, int messageLength) {
+    int end = out.writerIndex();
+    int at = end - messageLength;
+    long key = out.getUnsignedInt(at - Integer.BYTES);
+    key |= key << Integer.SIZE;
+    for (; at + Long.BYTES <= end; at += Long.BYTES) {
+      out.setLong(at, out.getLong(at) ^ key);
+    }
+    for (; at < end; at++) {
+      key = Long.rotateLeft(key, Byte.SIZE);
+      out.setByte(at, out.getByte(at) ^ (int) key);
+    }
   }
 
   @Override
@@ -94,7 +119,8 @@ record WebSocketFraming(Endpoint endpoint, Serializer serializer) implements Fra
     }
     switch (bytes[from] & 0xff) {
       case TEXT, BINARY -> receiver.message(bytes, start, start + length);
-      case PING -> startFrame(receiver.out(), PONG, length).writeBytes(bytes, start, length);
+      case PING ->
+          finish(startFrame(receiver.out(), PONG, length).writeBytes(bytes, start, length), length);
       case CLOSE -> {} // The server closes the connection next.
       default -> throw new IllegalStateException("a WebSocket frame is fragmented or unknown");
     }

@@ -43,7 +43,25 @@ class LoadGeneratorTest {
     node =
         TestNode.start(
             directory,
-            "realms: [{uri: realm1, security_enabled: false}]",
+            """
+            realms:
+              - uri: realm1
+                authmethods: [anonymous, ticket]
+                event_history: [{uri: bench.topic.t2, durable: true}]
+                users:
+                  - {username: ann, password: open-sesame}
+                  - {username: bob, password: open-sesame}
+                sources:
+                  - {usernames: anonymous, authmethod: anonymous}
+                  - {usernames: all, authmethod: ticket}
+                grants:
+                  - roles: [all, anonymous]
+                    resources: [{uri: bench., match: prefix}]
+                    permissions: [wamp.call, wamp.register, wamp.unregister, wamp.publish,
+                      wamp.subscribe, starling.presence.join, starling.presence.watch]
+            """,
+            "security.argon-memory=8KiB",
+            "security.pbkdf-iterations=4096",
             "listeners.raw-tls.bind=127.0.0.1:0",
             "listeners.raw-tls.tls.development-certificate=true");
     observer = node.join("realm1", Authentication.anonymous());
@@ -80,6 +98,29 @@ class LoadGeneratorTest {
           """)
   void measuresANode(String scheme, String scenario) {
     assertMeasures(scenario + " --url " + url(scheme));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "rpc --window 200",
+    "pubsub --topics 3 --window 200 --payload 83 --ser json",
+    "pubsub --topics 3 --window 200 --payload 83 --ser msgpack",
+    "pubsub --topics 3 --window 200 --payload 83 --ser cbor"
+  })
+  void behavesLikeStarlingsClients(String scenario) throws IOException {
+    String defaults = " --resumable --heartbeat 9 --acknowledge --positions";
+    assertMeasures(scenario + defaults + logins("open-sesame") + " --url " + url("ws"));
+  }
+
+  @Test
+  void reportsARefusedLogin() throws IOException {
+    assertThat(run("rpc --url " + url("ws") + logins("wrong"))).isEqualTo(1);
+    assertThat(err.toString()).contains("authentication_denied");
+  }
+
+  private static String logins(String password) throws IOException {
+    String lines = "ann " + password + "\nbob " + password;
+    return " --logins " + Files.writeString(directory.resolve(password), lines);
   }
 
   @ParameterizedTest
