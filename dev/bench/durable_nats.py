@@ -27,7 +27,7 @@ def free_port() -> int:
 
 
 @contextlib.contextmanager
-def servers(count: int, settings: dict[str, str]) -> Iterator[tuple[int, list[int]]]:
+def servers(count: int, settings: dict[str, str], **sections: object) -> Iterator[tuple[int, list[int]]]:
     """Yields the first server's client port, and the process ids."""
     ports, routes = [free_port() for _ in range(count)], [f'127.0.0.1:{free_port()}' for _ in range(count)]
     with tempfile.TemporaryDirectory(prefix='starling-nats-') as folder, contextlib.ExitStack() as stack:
@@ -37,7 +37,7 @@ def servers(count: int, settings: dict[str, str]) -> Iterator[tuple[int, list[in
             if count > 1:
                 config['cluster'] = {'name': 'bench', 'listen': routes[number], 'routes': [f'nats://{route}' for route in routes]}
             file = pathlib.Path(folder, f'{number}.conf')
-            file.write_text(json.dumps(config, indent=1), encoding='utf-8')
+            file.write_text(json.dumps(config | sections, indent=1), encoding='utf-8')
             process = stack.enter_context(subprocess.Popen([COMMAND, '-c', str(file)], stdin=subprocess.DEVNULL, stderr=subprocess.DEVNULL))
             stack.callback(process.kill)
             pids.append(process.pid)
@@ -68,14 +68,14 @@ def replies(connection: socket.socket) -> Iterator[int]:
     raise ConnectionError('the server has closed the connection')
 
 
-def create_stream(port: int, replicas: int) -> None:
+def create_stream(port: int, replicas: int, name: str = 'ORDERS', subject: str = 'orders') -> None:
     """Retries until the servers have elected a leader."""
-    stream = json.dumps({'name': 'ORDERS', 'subjects': ['orders'], 'num_replicas': replicas, 'storage': 'file'})
+    stream = json.dumps({'name': name, 'subjects': [subject], 'num_replicas': replicas, 'storage': 'file'})
     deadline = time.monotonic() + STARTUP_SECONDS
     while True:
         try:
             with connect(port, 2) as connection:
-                pump(connection, lambda _: request('$JS.API.STREAM.CREATE.ORDERS', stream), replies(connection), events=1)
+                pump(connection, lambda _: request(f'$JS.API.STREAM.CREATE.{name}', stream), replies(connection), events=1)
                 return
         except OSError:
             if time.monotonic() > deadline:
@@ -83,17 +83,27 @@ def create_stream(port: int, replicas: int) -> None:
             time.sleep(POLL_SECONDS)
 
 
+def version() -> str:
+    return subprocess.run([COMMAND, '-v'], capture_output=True, text=True, check=True).stdout.split(' v')[-1].strip()
+
+
+def sync_settings() -> dict[str, str]:
+    return {'sync_interval': 'always'} if tuple(map(int, version().split('.')[:2])) >= SYNCS_ALWAYS_SINCE else {}
+
+
+def describe() -> str:
+    return f'JetStream {version()} ' + ('with sync_interval: always' if sync_settings() else 'WITHOUT syncs (sync_interval needs 2.10)')
+
+
 def compare(seconds: float, rounds: int) -> None:
     if shutil.which(COMMAND) is None:
         print(f'JetStream is skipped: {COMMAND} is not installed')
         return
-    version = subprocess.run([COMMAND, '-v'], capture_output=True, text=True, check=True).stdout.split(' v')[-1].strip()
-    syncs = tuple(map(int, version.split('.')[:2])) >= SYNCS_ALWAYS_SINCE
-    title = f'JetStream {version} ' + ('with sync_interval: always' if syncs else 'WITHOUT syncs (sync_interval needs 2.10)')
+    title = describe()
     frame = request('orders', 'x' * PAYLOAD_BYTES)
 
     def cost(replicas: int) -> Cost:
-        with servers(replicas, {'sync_interval': 'always'} if syncs else {}) as (port, pids):
+        with servers(replicas, sync_settings()) as (port, pids):
             create_stream(port, replicas)
             with connect(port, STARTUP_SECONDS) as connection:
                 acknowledgements = replies(connection)
