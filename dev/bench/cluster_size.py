@@ -25,7 +25,7 @@ from typing import Any, NamedTuple
 
 sys.path += [str(pathlib.Path(__file__).resolve().parents[1] / 'e2e/cluster')]
 
-from local_cluster import LocalCluster, cpu_seconds, print_table
+from local_cluster import LocalCluster, cpu_seconds, enter_namespace, print_table
 
 from load.cluster import MASTER_REALM, ROLES, expect
 from node import Node
@@ -262,20 +262,13 @@ def column(cluster: LocalCluster, size: int) -> dict[str, str]:
     return cells
 
 
-def enter_namespace() -> None:
-    if CAN_PARTITION not in os.environ:
-        is_root = os.getuid() == 0
-        os.environ[CAN_PARTITION] = 'yes' if is_root and shutil.which('iptables') else ''
-        as_root = [] if is_root else ['--map-root-user']
-        os.execvp('unshare', ['unshare', '--net', *as_root, 'sh', '-c', 'ip link set lo up && exec "$@"', 'sh', sys.executable, *sys.argv])
-
-
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument('nodes', nargs='*', type=int, default=[10, 40])
     sizes = sorted(parser.parse_args().nodes)
     if sizes[0] < 2:
         parser.error('a cluster needs at least 2 nodes')
+    os.environ.setdefault(CAN_PARTITION, 'yes' if os.getuid() == 0 and shutil.which('iptables') else '')
     enter_namespace()
     if not os.environ[CAN_PARTITION]:
         print('the partition is skipped, because it needs root and iptables', file=sys.stderr)

@@ -12,20 +12,17 @@ import collections
 import json
 import os
 import pathlib
-import re
 import resource
-import subprocess
 import sys
 import time
 from collections.abc import Awaitable, Callable
 from typing import Any
 
-from local_cluster import LocalCluster, cpu_seconds, print_table
+from local_cluster import LocalCluster, cpu_seconds, live_heap, print_table
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / 'e2e/wire'))
 
 from node import Node
-from toolchain import jdk
 
 SESSIONS = 10_000
 ROOMS_PER_SESSION = 10
@@ -113,11 +110,6 @@ async def connect(nodes: list[Node], count: int, keeping_lists: int) -> list[Ses
 async def until(condition: Callable[[], bool]) -> None:
     while not condition():  # noqa: ASYNC110 - thousands of sessions change the condition
         await asyncio.sleep(0.2)
-
-
-def live_heap(node: Node) -> int:
-    histogram = subprocess.run([jdk().with_name('jcmd'), str(node.pid), 'GC.class_histogram'], capture_output=True, text=True, check=True)
-    return int(re.findall(r'Total +\d+ +(\d+)', histogram.stdout)[0])
 
 
 async def measure(title: str, nodes: list[Node], watchers: int, phase: Awaitable[None]) -> dict[str, str]:
