@@ -1,0 +1,101 @@
+"""Measures a live map of 100,000 values, and the CPU time of one change to 5,000 watchers.
+
+    dev/run live-state [WATCHERS]
+
+The node has 256 MiB of heap, and all clients use JSON over WebSocket. One watcher loads the large map. Then each of WATCHERS (5,000)
+clients watches a small map, and has an ordinary subscription too. After a warm-up, changes and ordinary events of 256 bytes take turns for
+five rounds. It prints the medians, without the time of the JIT compiler.
+"""
+
+import contextlib
+import json
+import os
+import pathlib
+import signal
+import statistics
+import sys
+import time
+from collections.abc import Sequence
+from typing import Any
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / 'e2e/wire'))
+
+import cpu
+from node import Node
+from wire import EVENT, PUBLISH, Session, WebSocket
+
+VALUES = 100_000
+BURST = 1_000
+WARM_UP, ROUNDS = 2, 5
+DELIVERIES_PER_ROUND = 100_000
+
+
+def join(node: Node, realm: str) -> Any:
+    return Session(WebSocket(node.address('http')), realm)
+
+
+def watch(session: Any, prefix: str) -> int:
+    """Loads a snapshot, and returns its number of values."""
+    session.subscribe(prefix, match='prefix', x_retained_state=True)
+    values = 0
+    while True:
+        event = session.expect(EVENT)
+        if event[3].get('retained'):
+            values += 1
+        elif event[5]['state'] == 'loaded':
+            assert not event[5].get('incomplete'), event
+            return values
+
+
+def load_large_map(node: Node) -> None:
+    with join(node, 'large') as writer, join(node, 'large') as watcher:
+        for key in range(1, VALUES + 1):
+            topic, arguments = f'board.cards.{key}', ['x' * 64]
+            if key % BURST:
+                writer.send(PUBLISH, writer.next(), {'retain': True}, topic, arguments)
+            else:
+                writer.publish(topic, arguments, retain=True)
+        started, before = time.monotonic(), cpu.seconds_without_compiler(node.pid)
+        values = watch(watcher, 'board.cards.')
+        spent = cpu.seconds_without_compiler(node.pid) - before
+    assert values == VALUES, f'the snapshot has only {values} values'
+    print(f"{values:,} values load in {time.monotonic() - started:.1f} s, with {spent:.2f} s of the node's CPU time")
+
+
+def microseconds(node: Node, writer: Any, readers: Sequence[Any], topic: str, retain: bool) -> float:
+    """Returns the CPU time per delivered event. Only one is in flight, so that no watcher can skip a value."""
+    events = max(1, DELIVERIES_PER_ROUND // len(readers))
+    before = cpu.seconds_without_compiler(node.pid)
+    for number in range(events):
+        value = f'{number:0256}'
+        writer.publish(topic, [value], retain=retain)
+        assert all(reader.expect(EVENT)[4] == [value] for reader in readers)
+    return (cpu.seconds_without_compiler(node.pid) - before) / events / len(readers) * 1e6
+
+
+def compare_fan_out(node: Node, watchers: int) -> None:
+    with contextlib.ExitStack() as sessions:
+        writer, *readers = (sessions.enter_context(join(node, 'small')) for _ in range(watchers + 1))
+        for reader in readers:
+            reader.subscribe('chats.', match='prefix')
+            watch(reader, 'board.')
+        rounds = []
+        for _ in range(WARM_UP + ROUNDS):
+            rounds.append([microseconds(node, writer, readers, topic, topic == 'board.a') for topic in ('chats.a', 'board.a')])
+            print(*(f'{cost:.2f} µs' for cost in rounds[-1]), sep=', ', file=sys.stderr)
+    ordinary, change = (statistics.median(costs) for costs in zip(*rounds[WARM_UP:], strict=True))
+    print(f'an ordinary event: {ordinary:.1f} µs per subscriber')
+    print(f'a change: {change:.1f} µs per watcher, {change / ordinary:.2f} times as much')
+
+
+def main(watchers: int) -> None:
+    os.environ['STARLING_JAVA_OPTS'] = f'-Xmx256m {cpu.JAVA_OPTION}'
+    realms = [{'uri': realm, 'security_enabled': False} for realm in ('large', 'small')]
+    with Node(realms=json.dumps(realms), limits__ping_interval='off') as node:
+        load_large_map(node)
+        compare_fan_out(node, watchers)
+
+
+if __name__ == '__main__':
+    signal.signal(signal.SIGTERM, signal.default_int_handler)
+    main(int(sys.argv[1]) if sys.argv[1:] else 5_000)
