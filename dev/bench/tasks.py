@@ -1,0 +1,104 @@
+#!/usr/bin/env python3
+"""Compares small tasks with BullMQ, and measures 100,000 waiting tasks in 256 MiB of heap.
+
+    dev/run tasks [throughput|memory]
+
+One Node.js process keeps 100 starts in flight, and runs 100 tasks at a time. Both servers sync before they acknowledge, and keep the
+results. It needs Debian's redis-server, and installs BullMQ in a temporary directory.
+"""
+
+import contextlib
+import os
+import pathlib
+import socket
+import statistics
+import subprocess
+import sys
+import tempfile
+import time
+from collections.abc import Iterator
+
+from local_cluster import cpu_seconds, live_heap, print_table
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / 'e2e/wire'))
+
+from node import Node, run_command
+
+ROOT = pathlib.Path(__file__).resolve().parents[2]
+BULLMQ = 'bullmq@5.81.6'
+TASKS_PER_ROUND = 20_000
+WARM_UP_ROUNDS = 2
+ROUNDS = 3
+WAITING = 100_000
+CONFIG = """
+listeners: {{http: {{bind: '127.0.0.1:0'}}, raw-tcp: {{enabled: false}}, admin-http: {{bind: '127.0.0.1:0'}}}}
+realms: [{{uri: bench, security_enabled: false}}]
+"""
+
+
+@contextlib.contextmanager
+def starling(heap: str) -> Iterator[Node]:
+    node = Node(CONFIG)
+    node.environment = {**os.environ, 'STARLING_JAVA_OPTS': f'-Xmx{heap}'}
+    with node:
+        policy = node.directory / 'policy.yaml'
+        policy.write_text('name: bench\nuri: bench.work\ndurable: true\n', encoding='utf-8')
+        admin = f'ws://{node.ready["listeners"]["admin-http"]}/ws'
+        run_command('policy', 'load', 'bench', policy, '--url', admin, '--data-dir', node.data, check=True)
+        yield node
+
+
+@contextlib.contextmanager
+def redis(directory: str) -> Iterator[str]:
+    with socket.create_server(('127.0.0.1', 0)) as free:
+        port = str(free.getsockname()[1])
+    command = ['redis-server', '--bind', '127.0.0.1', '--port', port, '--appendonly', 'yes', '--appendfsync', 'always', '--save', '']
+    with subprocess.Popen(command, cwd=directory, stdout=subprocess.DEVNULL) as server:
+        try:
+            yield port
+        finally:
+            server.kill()
+
+
+def load(system: str, address: str, start: int, finish: int, modules: str = '.') -> float:
+    """Returns the seconds that the load took."""
+    command = ['node', str(ROOT / 'dev/bench/tasks.mjs'), system, address, modules, str(start), str(finish)]
+    return float(subprocess.run(command, stdout=subprocess.PIPE, check=True, timeout=300).stdout)
+
+
+def throughput() -> None:
+    with tempfile.TemporaryDirectory() as directory, redis(directory) as port, starling('1g') as node:
+        subprocess.run(['npm', 'install', '--silent', '--ignore-scripts', '--prefix', directory, BULLMQ], check=True)
+        rates: dict[str, list[float]] = {'starling': [], 'bullmq': []}
+        for _ in range(WARM_UP_ROUNDS + ROUNDS):
+            for system, address in (('starling', node.url), ('bullmq', port)):
+                rates[system].append(TASKS_PER_ROUND / load(system, address, TASKS_PER_ROUND, TASKS_PER_ROUND, directory))
+    print_table([{
+        '': system,
+        'tasks per second, median after warm-up': f'{statistics.median(rounds[WARM_UP_ROUNDS:]):,.0f}',
+        'all rounds': ' '.join(f'{rate:,.0f}' for rate in rounds),
+    } for system, rounds in rates.items()])
+
+
+def memory() -> None:
+    with starling('256m') as node:
+        load('starling', node.url, 100, 100)
+        empty = live_heap(node)
+
+        def measure(title: str, start: int, finish: int) -> dict[str, str]:
+            cpu, began = cpu_seconds([node]), time.monotonic()
+            load('starling', node.url, start, finish)
+            row = {'': title, 'seconds': f'{time.monotonic() - began:.1f}', 'CPU seconds': f'{cpu_seconds([node]) - cpu:.1f}'}
+            heap = live_heap(node)
+            return {**row, 'live heap': f'{heap / 2**20:.0f} MiB', 'bytes per task': f'{(heap - empty) / WAITING:.0f}'}
+
+        waiting = measure(f'start {WAITING:,} tasks without a worker', WAITING, 0)
+        node.kill()
+        node.start()
+        print_table([waiting, measure('run them after a kill', 0, WAITING)])
+
+
+if __name__ == '__main__':
+    subprocess.run([ROOT / 'clients/typescript/pack', ROOT / 'clients/typescript/target'], check=True)
+    for part in sys.argv[1:] or ['throughput', 'memory']:
+        {'throughput': throughput, 'memory': memory}[part]()
