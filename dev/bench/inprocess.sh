@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs a program of the bench module that needs no sockets, with the jars and the runtime of the packaged node.
+# Runs a program of the bench module that needs no sockets, with the jars of the packaged node.
 #
 #   dev/bench/inprocess.sh Scaling [ROUNDS SECONDS]
 #   dev/bench/inprocess.sh Million [SESSIONS MESSAGES/S SESSIONS/S SECONDS]
@@ -21,6 +21,8 @@ if [ ! -x "$node/bin/starling" ] || [ ! -f "$bench" ]; then
   echo "build first: ./mvnw -B package -DskipTests -P-minimal" >&2
   exit 2
 fi
+runtime=$node/runtime
+[ "${1:-}" != Watching ] || runtime=$(sh "$here/.mvn/find-jdk.sh") # Its trace collector needs jdk.httpserver.
 # shellcheck disable=SC2086
-exec "$node/runtime/bin/java" --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseCompactObjectHeaders -Dio.netty.leakDetection.level=disabled \
+exec "$runtime/bin/java" --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseCompactObjectHeaders -Dio.netty.leakDetection.level=disabled \
   ${STARLING_JAVA_OPTS:-} -cp "$node/lib/*:$node/lib/telemetry/*:$bench" "io.starling.bench.inprocess.${1:?which program?}" "${@:2}"
