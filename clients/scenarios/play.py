@@ -1,6 +1,7 @@
 """One scenario, played against one driver. Each method `step_NAME` implements the step `NAME` of scenarios.yaml."""
 
 import asyncio
+import contextlib
 import itertools
 import json
 import secrets
@@ -28,7 +29,7 @@ class Play:
         self.failure: str | None = None
         self._name = f"{driver.name}_{scenario['name']}"
         """The name of the client and of its user, and a component of the play's URIs."""
-        self._stable_node = nodes[STABLE_NODE]
+        self._nodes = nodes
         self._proxy = FaultProxy({name: _address(nodes[name]) for name in scenario.get('nodes', [STABLE_NODE])})
         self._notices = {'client': Notices(), 'peer': Notices()}
         self._peer = Peer(self._notices['peer'])
@@ -45,7 +46,7 @@ class Play:
     async def open(self) -> None:
         self.driver.listeners[self._name] = self._on_notice
         await self._proxy.start()
-        await self._peer.connect(self._stable_node.url, 'peer')
+        await self._peer.connect(self._nodes[STABLE_NODE].url, 'peer')
 
     async def close(self) -> None:
         if self._stream:
@@ -84,7 +85,7 @@ class Play:
 
     async def step_hide_realm(self, attempts: int) -> None:
         """The admin listener does not admit the realm, and answers as if it did not exist."""
-        await self._proxy.divert(_address(self._stable_node, 'admin-http'), attempts)
+        await self._proxy.divert(_address(self._nodes[STABLE_NODE], 'admin-http'), attempts)
 
     async def step_flood(self, keys: Json) -> None:
         for number in range(1, keys['events'] + 1):
@@ -121,7 +122,14 @@ class Play:
         await asyncio.sleep(seconds)
 
     async def step_end_session(self, _: None) -> None:
-        killed = await self._peer.command('call', {'procedure': 'wamp.session.kill_by_authid', 'args': [self._name]})
+        """Asks the client's own node, because the result omits other nodes that take more than two seconds."""
+        async with contextlib.AsyncExitStack() as cleanup:
+            peer = self._peer
+            if self._proxy.latest_node != STABLE_NODE:
+                peer = Peer(Notices())
+                await peer.connect(self._nodes[self._proxy.latest_node].url, 'peer')
+                cleanup.push_async_callback(peer.close)
+            killed = await peer.command('call', {'procedure': 'wamp.session.kill_by_authid', 'args': [self._name]})
         assert killed.get('result', {}).get('value'), f'no session was closed: {killed}'
 
     async def step_process(self, action: str) -> None:

@@ -31,6 +31,8 @@ class FaultProxy:
 
     def __init__(self, nodes: Mapping[str, Address]) -> None:
         self.urls: list[str] = []
+        self.latest_node = next(iter(nodes))
+        """The node of the latest forwarded connection."""
         self._nodes = nodes
         self._admitted: Collection[str] = nodes
         self._stalls = 0
@@ -119,6 +121,7 @@ class FaultProxy:
             except OSError:
                 connection.reset()
                 return
+            self.latest_node = node
             connection.sockets.append(to_node)
             await asyncio.gather(
                 self._copy(from_client, to_node, lambda: connection.passes_requests),

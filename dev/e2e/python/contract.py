@@ -16,6 +16,7 @@ from autobahn.wamp.types import CallResult
 from peer import DEADLINE, Inbox, Peer, uri
 
 CASES = []
+CASE_DEADLINE = 5 * DEADLINE  # Autobahn can take a minute for ten thousand calls on a busy machine.
 
 
 def case(function):
@@ -63,7 +64,7 @@ class Context:
 async def run_case(function, backend, transport, serializer):
     context = Context(backend, transport, serializer)
     try:
-        await asyncio.wait_for(function(context), 60)
+        await asyncio.wait_for(function(context), CASE_DEADLINE)
     finally:
         await context.end()
 

@@ -80,11 +80,11 @@ for (const [name, connect] of Object.entries(libraries)) {
     const check = (title, body) => test(`${title} [${name}/ws/json]`, { timeout: 3 * DEADLINE }, body);
 
     check('reconnects with a fresh token when its token expires', async (t) => {
-      const lifetimes = [1, 300];
+      const lifetimes = [10, 300]; // The first one must outlast a slow login.
       const [first, second] = await connect(t, () => token(lifetimes.shift() ?? 300)).take(2);
 
-      assert.ok(first.details.x_expires_in <= 1000);
-      assert.ok(second.details.x_expires_in > 1000);
+      assert.ok(first.details.x_expires_in <= 10_000);
+      assert.ok(second.details.x_expires_in > 10_000);
       await second.call('starling.session.ping');
     });
 

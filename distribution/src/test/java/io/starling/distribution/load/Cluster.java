@@ -27,6 +27,8 @@ final class Cluster {
   /** A change is acknowledged when two nodes have it. The third gets this long to follow. */
   private static final Duration REPLICATION = Duration.ofMillis(100);
 
+  private static final int JOIN_SECONDS_MAX = 60;
+
   private record Trusted(String name) implements Authentication {
 
     @Override
@@ -109,8 +111,11 @@ final class Cluster {
   }
 
   /** Creates a backup with events, and returns its file. */
-  Path backUp() {
+  Path backUp() throws InterruptedException {
     Host host = runningHost();
+    for (int second = 0; second < JOIN_SECONDS_MAX && !isReady(host); second++) {
+      Thread.sleep(Duration.ofSeconds(1)); // A node with an empty disk refuses until it has joined.
+    }
     Simulation.current().log("backup.create at " + host);
     CallRequest request = CallRequest.to("starling.backup.create").withArgs(Map.of("events", true));
     return host.backup(String.valueOf(((Map<?, ?>) call(host, request).value()).get("filename")));

@@ -226,6 +226,7 @@ class AccessTableIT extends WithDrivers {
 
           tenant
               .await()
+              .ignoreExceptionsInstanceOf(IOException.class) // It can expire during the login.
               .until(
                   () ->
                       Entrance.WEB_SOCKET

@@ -1,5 +1,6 @@
 package io.starling.contract.heap;
 
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.contract.amplification.Documents;
 import io.starling.contract.node.Tenant;
@@ -7,6 +8,7 @@ import io.starling.contract.wire.Partner;
 import io.starling.documents.json.Json;
 import io.starling.kit.document.DocumentKind;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -91,7 +93,21 @@ final class DocumentLoads {
       if (kind.scope() == DocumentKind.Scope.CLUSTER) {
         tenant.beforeDeletion(() -> tenant.force(kind.name() + ".delete", "d" + i));
       }
+      if (i == 1 && kind.name().equals("bridge")) {
+        awaitFirstAttempt(tenant);
+      }
     };
+  }
+
+  /** A bridge connects in the background. A node's first TLS handshake takes 4 MB, only once. */
+  private static void awaitFirstAttempt(Tenant tenant) {
+    tenant
+        .await()
+        .pollInterval(Duration.ofMillis(200))
+        .untilAsserted(
+            () ->
+                assertThat(tenant.call("bridge.status").toString())
+                    .doesNotContain("starting", "not connected yet"));
   }
 
   /**

@@ -146,6 +146,7 @@ class LiveHeapIT {
 
   private static void measure(Tenant tenant, Load load) throws IOException {
     Load.Repetition repetition = largestAccepted(tenant, load);
+    tenant.nodes().forEach(NodeProcess::awaitQuiet);
     List<Memory> levels = tenant.nodes().stream().map(node -> Memory.of(tenant, node)).toList();
 
     int logged = tenant.node().log().length();
