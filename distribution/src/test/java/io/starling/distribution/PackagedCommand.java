@@ -95,8 +95,9 @@ final class PackagedCommand implements AutoCloseable {
     signal("CONT");
   }
 
+  /** Uses the shell's built-in command, because a minimal system has no program {@code kill}. */
   private void signal(String name) throws IOException, InterruptedException {
-    int code = new ProcessBuilder("kill", "-" + name, String.valueOf(pid())).start().waitFor();
+    int code = new ProcessBuilder("sh", "-c", "kill -" + name + " " + pid()).start().waitFor();
     if (code != 0) {
       throw new AssertionError("kill -" + name + " ended with " + code);
     }
