@@ -38,7 +38,7 @@ test('search finds a page', () =>
   visit('', 1280, async (page) => {
     await page.getByRole('button', { name: 'Search' }).click()
     await page.getByRole('searchbox').fill('dead letters')
-    await page.locator('.VPLocalSearchBox a[href*="/dead-letters.html"]').first().click()
+    await page.locator('.VPLocalSearchBox a.result[href*="/dead-letters.html"]').first().click()
     await page.getByRole('heading', { level: 1, name: /dead letters/i }).waitFor()
   }))
 
