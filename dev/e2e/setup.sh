@@ -75,11 +75,16 @@ from_conda_forge() {
   local folder=target/$1 why=$2
   shift 2
   [[ -d $folder/bin ]] && return
-  if command -v micromamba >/dev/null; then
-    micromamba create --yes --quiet --prefix "$PWD/$folder" --channel conda-forge "$@" >/dev/null
-  else
+  if ! command -v micromamba >/dev/null; then
     echo "neither $* nor micromamba: $why" >&2
+    return
   fi
+  # micromamba sometimes fails to unpack a package. A partial folder must not look installed.
+  for _ in 1 2 3; do
+    micromamba create --yes --quiet --prefix "$PWD/$folder" --channel conda-forge "$@" >/dev/null && return
+    rm -rf "$folder"
+  done
+  return 1
 }
 command -v helm >/dev/null || from_conda_forge helm "the chart cannot be tested" kubernetes-helm
 node -e 'process.exit(parseInt(process.versions.node) < 24 ? 1 : 0)' 2>/dev/null ||
