@@ -304,7 +304,7 @@ cluster:
     silence: 2s
     handshake-timeout: 5s
     tunnels: 64                        # links carried for nodes that cannot connect to each other
-    ring-threshold: 16                 # with more other nodes, only 8 neighbors stay connected
+    ring-threshold: 16                 # with more other nodes, up to 8 neighbors stay connected
     idle-timeout: 30s                  # above that size, unused connections close after this time
 
 # What one client, and all together, may take.

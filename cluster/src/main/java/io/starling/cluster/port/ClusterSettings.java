@@ -251,8 +251,8 @@ public record ClusterSettings(
               max = "4096",
               doc =
                   "Maximum number of other nodes to which a node stays connected all the time. In a"
-                      + " larger cluster, it stays connected to 8 neighbors, and connects to the"
-                      + " others on demand.")
+                      + " larger cluster, it stays connected to at most 8 neighbors, and connects"
+                      + " to the others on demand.")
           int ringThreshold,
       @Key(
               fallback = "30s",

@@ -74,7 +74,7 @@ public record RoutingSettings(
             max = "30d",
             zero = "none",
             doc =
-                "Maximum time that a call can wait for its result. Longer timeouts are reduced"
+                "Maximum timeout of a call that sets a timeout. Longer timeouts are reduced"
                     + " to this.")
         Duration callTimeoutMaximum,
     @Key(inline = true, doc = "Trust levels for callers and publishers.") TrustLevels trustLevels,

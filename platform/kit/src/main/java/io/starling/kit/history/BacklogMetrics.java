@@ -13,7 +13,10 @@ public record BacklogMetrics(Metric pending, Metric oldest) {
   public static BacklogMetrics declare(Metrics metrics, String help, String... labels) {
     return new BacklogMetrics(
         metrics.gauge("pending", help, labels),
-        metrics.gauge("oldest.pending.seconds", "Age of the oldest pending event, or 0.", labels));
+        metrics.gauge(
+            "oldest.pending.seconds",
+            "Age of the oldest event that was pending after the previous scrape, or 0.",
+            labels));
   }
 
   /** Returns the values for one backlog. */
