@@ -124,19 +124,18 @@ class FailingEventsTest {
 
   @Test
   void anOversizedWorkerErrorDoesNotStopProgressFromBeingSaved() {
-    shop.create("name", "noisy", "procedure", "com.billing.fail");
+    // A retry that the restart cuts off would replace the oversized error.
+    shop.create("name", "noisy", "procedure", "com.billing.fail", "backoff", "24h");
     shop.create();
-    List<Object> failures = new CopyOnWriteArrayList<>();
     shop.join()
         .register(
             "com.billing.fail",
             _ -> {
-              failures.add(1);
               throw new WampException("com.error", List.of("x".repeat(1_100_000)), Map.of());
             })
         .join();
     shop.history.publish(1L, Map.of());
-    await().until(() -> failures.size() >= 2);
+    await().until(() -> shop.get("noisy").get("last_error") != null);
     List<Object> before = shop.work();
     await().until(() -> before.size() == 1);
 
