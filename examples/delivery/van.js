@@ -45,5 +45,7 @@ let tour = driveTo(kitchen)
 client.on('message', (_topic, payload) => {
   tour = tour.then(() => deliver(JSON.parse(payload.toString())))
 })
+// A failed attempt to connect would reject the subscription.
+await new Promise((resolve) => client.once('connect', resolve))
 await client.subscribeAsync('$share/vans/delivery/orders/+/paid', { qos: 1 })
 console.log(name, 'is ready')
