@@ -39,6 +39,9 @@ export function workspace(test, name, example = DELIVERY) {
     PYTHONUNBUFFERED: '1',
     STARLING_HOME: STARLING,
     STARLING_JAVA_OPTS: process.env.STARLING_E2E_NODE_OPTS ?? '',
+    // All services log in at once. On a busy machine, checking their passwords at full cost takes longer than they wait.
+    STARLING__SECURITY__PBKDF_ITERATIONS: '4096',
+    STARLING__SECURITY__ARGON_MEMORY: '1MiB',
     npm_config_update_notifier: 'false',
   }
   return {
