@@ -11,10 +11,12 @@ import collections
 import pathlib
 import re
 import sys
+import textwrap
 import xml.etree.ElementTree as tree
 
 COMBINATION = re.compile(r'\[([^\[\]/]+)/([\w>-]+)/(json>\w+|msgpack>\w+|cbor>\w+|json|msgpack|cbor|-)(?=[\]-])')
 DETAIL_LINES = 24
+LINE_LENGTH = 200
 NOT_XML = re.compile(rb'[\x00-\x08\x0b\x0c\x0e-\x1f]')
 
 
@@ -76,7 +78,10 @@ def print_table(found):
 def print_failures(failures):
     """The log of a CI run is all that remains of it, so a few failures share the lines that explain them."""
     for result in failures:
-        first, *rest = (line[:200] for line in result.message.split('\n'))
+        lines = result.message.split('\n')
+        if len(lines) == 1:  # Node.js removes the line breaks from its messages.
+            lines = textwrap.wrap(result.message, LINE_LENGTH) or lines
+        first, *rest = (line[:LINE_LENGTH] for line in lines)
         print(f'FAILED {result.name}: {first}')
         for line in rest[:DETAIL_LINES // len(failures)]:
             print(f'    {line}')
