@@ -8,7 +8,6 @@
 # FLOOR         "no" leaves both relays out, "wamp" the one that only copies bytes
 # CASES         names of cases, all by default: see the list below
 # TRANSPORTS    such as "rs:msgpack": only these, of those that a case has
-# BEFORE        the packaged tree of an earlier version, which is measured in turn with this one
 # LOOPS         event loops of the node (the default of the node)
 #
 # The default limits are on, but for pending-calls: one case keeps 1024 calls open in a session.
@@ -27,12 +26,6 @@ free_port() { python3 -c 'import socket; s = socket.socket(); s.bind(("127.0.0.1
 
 loops=()
 [ -z "${LOOPS:-}" ] || loops=(--set "transport.loops=$LOOPS")
-before_pid=
-if [ -n "${BEFORE:-}" ]; then
-  node=$BEFORE start_node "${loops[@]}"
-  before_pid=$starling_pid
-  before_rs=$rs
-fi
 start_node "${loops[@]}"
 start_nats
 
@@ -92,7 +85,6 @@ measure() { # measure NAME OPTIONS TRANSPORTS
     peer "$name|starling|$transport" "$starling_pid" "$(url_of "$transport")" "${transport#*:}" "${options[@]}"
   done
   read -ra options <<< "$(sed -E 's/--(ser2|mix) [^ ]+//' <<< "$2")"
-  [ -z "$before_pid" ] || peer "$name|before|rs:msgpack" "$before_pid" "$before_rs" msgpack "${options[@]}"
   [ -z "$nats_pid" ] || peer "$name|nats|" "$nats_pid" "$nats" json "${options[@]}"
   [ -z "$relay_pid" ] || peer "$name|relay|" "$relay_pid" "raw://127.0.0.1:$relay_port" json "${options[@]}"
   [ -z "$floor_pid" ] || peer "$name|wampfloor|" "$floor_pid" "rs://127.0.0.1:$floor_port" msgpack "${options[@]}"
@@ -107,7 +99,6 @@ warm() { # warm PID URL SERIALIZER
 for transport in ${TRANSPORTS:-rs:msgpack rs:json ws:msgpack ws:json}; do
   warm "$starling_pid" "$(url_of "$transport")" "${transport#*:}"
 done
-[ -z "$before_pid" ] || warm "$before_pid" "$before_rs" msgpack
 [ -z "$floor_pid" ] || warm "$floor_pid" "rs://127.0.0.1:$floor_port" msgpack
 for ((i = 1; i <= repetitions; i++)); do
   for entry in "${cases[@]}"; do

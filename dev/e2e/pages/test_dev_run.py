@@ -16,7 +16,7 @@ TOOLS = runpy.run_path(RUN)['TOOLS']
 # Only other scripts use these files.
 SUPPORTING = {
     'bench': {
-        'README.md', 'pom.xml', 'allocations.py', 'cluster_table.py', 'durable_load.py', 'durable_nats.py', 'flags_table.py',
+        'README.md', 'pom.xml', 'allocations.py', 'cluster_table.py', 'durable_load.py', 'durable_nats.py', 'drift_table.py', 'flags_table.py',
         'http2-sessions.mjs', 'jmh_table.py', 'local_cluster.py', 'logins.py', 'node.sh',
         'plots.py', 'run.sh', 'sessions_table.py', 'table.py', 'tasks.mjs'},
     'scripts': {
