@@ -28,6 +28,15 @@ def podman(*arguments, check=True, deadline=DEADLINE):
     return ended.stdout if check else ended
 
 
+def starling_command(*arguments: object) -> tuple[object, ...]:
+    """Returns a `starling` command line that waits long enough for its login.
+
+    A container with a tenth of a core needs more than the default of 10 seconds.
+    """
+    connects = arguments[:2] != ('config', 'show')
+    return ('starling', *arguments, f'--timeout={DEADLINE}s') if connects else ('starling', *arguments)
+
+
 def build_image():
     """The image as users get it, without a network: the tree is built."""
     subprocess.run(
@@ -54,7 +63,7 @@ class Container:
 
     def starling(self, *arguments, check=True):
         """Runs the command in the container."""
-        return podman('exec', self.name, 'starling', *arguments, check=check)
+        return podman('exec', self.name, *starling_command(*arguments), check=check)
 
     def await_ready(self):
         """Waits for what the node prints last; after a restart, for it once more."""

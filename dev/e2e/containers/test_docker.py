@@ -6,7 +6,7 @@ import time
 
 import pytest
 from apart import Apart
-from podman import DEADLINE, IMAGE, ROOT, podman
+from podman import DEADLINE, IMAGE, ROOT, podman, starling_command
 from polling import until
 
 DOCKER = ROOT / 'dev/e2e/target/docker/usr'
@@ -36,7 +36,7 @@ def compose(docker, *arguments):
 
 def members(docker):
     """The states of all nodes. Healthy ones have found each other."""
-    status = compose(docker, 'exec', '-T', 'node', 'starling', 'cluster', 'status', '--json')
+    status = compose(docker, 'exec', '-T', 'node', *starling_command('cluster', 'status', '--json'))
     return [node['state'] for node in json.loads(status)['nodes']]
 
 
@@ -54,7 +54,7 @@ def test_one_command_starts_a_cluster_and_another_adds_a_node(docker):
 
 def test_removed_containers_hand_their_events_over_or_leave_them_in_their_volumes(docker):
     def starling(index, *arguments):
-        return docker.run('docker', 'exec', f'starling-node-{index}', 'starling', *arguments)
+        return docker.run('docker', 'exec', f'starling-node-{index}', *starling_command(*arguments))
 
     compose(docker, 'up', '--detach', '--wait')
     starling(1, 'history', 'set', 'realm1', 'com.single', '--durable', '--copies=1')
@@ -73,7 +73,7 @@ def test_removed_containers_hand_their_events_over_or_leave_them_in_their_volume
     volume, = unused_volumes() - scaled_away
     compose(docker, 'run', '--detach', '--name=rescue', f'--volume={volume}:/data', 'node')
     until(lambda: 'Ready.' in docker.run('docker', 'logs', 'rescue'), 'the rescue node is ready', DEADLINE, pause=1)
-    docker.run('docker', 'exec', 'rescue', 'starling', 'cluster', 'leave')
+    docker.run('docker', 'exec', 'rescue', *starling_command('cluster', 'leave'))
     docker.run('docker', 'rm', '--force', 'rescue')
 
     assert len(starling(1, 'history', 'read', 'realm1', 'com.single').splitlines()) == 3

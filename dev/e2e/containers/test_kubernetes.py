@@ -9,7 +9,7 @@ import shutil
 
 import pytest
 from kubernetes import Kubernetes
-from podman import ROOT
+from podman import ROOT, starling_command
 
 CHART = ROOT / 'distribution/helm/starling'
 HELM = shutil.which('helm') or ROOT / 'dev/e2e/target/helm/bin/helm'
@@ -33,7 +33,7 @@ def helm(kubernetes, verb, *arguments):
 
 
 def starling(kubernetes, pod, *arguments):
-    return kubernetes.kubectl('exec', pod, '--', 'starling', *arguments)
+    return kubernetes.kubectl('exec', pod, '--', *starling_command(*arguments))
 
 
 def members(kubernetes, pod):

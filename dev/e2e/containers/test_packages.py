@@ -97,7 +97,7 @@ def test_the_package_is_installed_started_upgraded_and_purged(machine):
     assert machine('systemctl reload starling', check=False).returncode != 0
     assert "did you mean 'realms'" in machine('systemctl status starling | grep Status:')
     machine(f'cp /tmp/starling.yaml {CONFIGURATION}')
-    machine('starling publish --realm com.example --acknowledge com.example.topic 1')
+    machine('starling publish --timeout=10m --realm com.example --acknowledge com.example.topic 1')
 
     machine('mkdir -p /run/systemd/system/starling.service.d; printf "[Service]\nWatchdogSec=5\n" >/run/systemd/system/starling.service.d/soon.conf')
     upgraded = machine(f'echo "# mine" >>{CONFIGURATION}; dpkg --install /packages/*.deb; tail -n 1 {CONFIGURATION}; systemctl is-active starling')
@@ -135,12 +135,12 @@ def test_a_reload_knows_what_the_node_knows_and_changes_nothing_when_it_fails(ma
     install_with_a_secret(machine)
 
     machine(f'{OPEN_REALM}; systemctl reload starling')
-    machine('starling publish --realm com.example --acknowledge com.example.topic 1')
+    machine('starling publish --timeout=10m --realm com.example --acknowledge com.example.topic 1')
 
     machine(f'cp {CONFIGURATION} /tmp; sed -i "s/^realms: .*/realms: [{{uri: com.other}}, {{url: com.wrong}}]/" {CONFIGURATION}')
     assert machine('systemctl reload starling', check=False).returncode != 0
     assert 'starling.yaml:' in machine('journalctl --unit=starling --lines=20 | grep url')
-    machine('systemctl is-active starling; starling publish --realm com.example --acknowledge com.example.topic 1')
+    machine('systemctl is-active starling; starling publish --timeout=10m --realm com.example --acknowledge com.example.topic 1')
     machine(f'cp /tmp/starling.yaml {CONFIGURATION}; systemctl reload starling')
     purge(machine)
 
