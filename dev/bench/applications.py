@@ -5,7 +5,6 @@ It needs an idle machine, openssl, npm, python3-cryptography, and nats-server on
 
 import argparse
 import contextlib
-import json
 import os
 import pathlib
 import secrets
@@ -23,6 +22,7 @@ sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / 'e2e/wire'))
 
 import durable_nats
 import logins
+from load_result import read_run
 from local_cluster import print_table
 
 import cpu
@@ -127,9 +127,7 @@ def measure(server: Server, case: Case, warm_up: float, seconds: float) -> float
     """Returns the server's CPU time per message, in microseconds. Exits unless every message has arrived."""
     load = f'{case.load} {server.options} --url {server.url} --pid {server.pid} --without-jit --payload 256 --warmup {warm_up} --duration {seconds}'
     command = [str(HERE / 'load.sh'), *load.split(), '--logins', str(server.logins), *(['--topic-prefix', STORED] if case.is_stored else [])]
-    result = json.loads(subprocess.check_output(command, timeout=RUN_DEADLINE_SECONDS))
-    if result['lost'] or result['errors'] or result['failures']:
-        sys.exit(f'{case.title}, {server.url}: {result}')
+    result = read_run(subprocess.check_output(command, timeout=RUN_DEADLINE_SECONDS))
     return float(result['cpu_us_per_msg'])
 
 

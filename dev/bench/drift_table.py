@@ -1,18 +1,15 @@
 """Prints the result of dev/bench/drift.sh: the ratios of runs that were made at the same time."""
 
-import json
 import pathlib
 import statistics
 import sys
 from typing import Any
 
+from load_result import read_run
+
 
 def read(path: str) -> list[dict[str, Any]]:
-    runs = [json.loads(line) for line in pathlib.Path(path).read_text(encoding='utf-8').splitlines()]
-    for run in runs:
-        if any(run.get(problem) for problem in ('lost', 'errors', 'failures')):
-            sys.exit(f'a run had errors or lost messages: {json.dumps(run)}')
-    return runs
+    return [read_run(line) for line in pathlib.Path(path).read_text(encoding='utf-8').splitlines()]
 
 
 def main(old_path: str, new_path: str) -> None:

@@ -8,7 +8,6 @@ compiler's threads. A round takes under four minutes on an idle machine. Use sev
 """
 
 import argparse
-import json
 import os
 import pathlib
 import statistics
@@ -19,6 +18,7 @@ from typing import NamedTuple
 sys.path += [str(pathlib.Path(__file__).resolve().parents[1] / folder) for folder in ('e2e/wire', 'e2e/cluster')]
 
 from durable import cluster, pids
+from load_result import read_run
 
 import cpu
 from load.cluster import Host
@@ -47,9 +47,7 @@ def cost(hosts: list[Host], case: Case, kind: str, seconds: float) -> float:
         'url': hosts[0].node.url, 'url2': hosts[1].node.url, 'pid': ','.join(map(str, pids(hosts))), 'duration': seconds,
         'topics': case.rooms, 'subscribers': case.members, 'window': case.in_flight, 'payload': 256, 'warmup': case.warm_up_seconds}
     command = [str(pathlib.Path(__file__).with_name('load.sh')), 'pubsub', '--acknowledge', '--without-jit', *KINDS[kind]]
-    run = json.loads(subprocess.check_output(command + [f'--{name}={value}' for name, value in options.items()]))
-    if run['lost'] or run['errors'] or run['failures']:
-        sys.exit(f'a run had errors or lost events: {json.dumps(run)}')
+    run = read_run(subprocess.check_output(command + [f'--{name}={value}' for name, value in options.items()]))
     return float(run['cpu_us_per_msg'])
 
 

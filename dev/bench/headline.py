@@ -6,7 +6,6 @@ It takes about 9 minutes, and needs an idle machine with nats-server on the PATH
 DURATION (3) and WARMUP (2). SESSIONS (19000) must be below the limit of open files.
 """
 
-import json
 import os
 import pathlib
 import shutil
@@ -15,6 +14,8 @@ import subprocess
 import sys
 import tempfile
 from typing import Any
+
+from load_result import read_run
 
 CASES = {
     'rpc-w64': 'calls, 64 open',
@@ -32,17 +33,14 @@ def measure(script: str, **variables: str) -> Runs:
         command = [str(pathlib.Path(__file__).with_name(script)), results.name]
         if subprocess.run(command, env=os.environ | variables, stdout=subprocess.DEVNULL, check=False).returncode:
             sys.exit(f'{script} failed')
-        return [json.loads(line) for line in results]
+        return [read_run(line) for line in results]
 
 
 def median(runs: Runs, label: str, figure: str, count: int = 1) -> float:
-    """Returns a figure's median. Exits unless all of the label's runs have succeeded."""
+    """Returns a figure's median. Exits unless all of the label's runs have finished."""
     matching = [run for run in runs if run['label'] == label]
     if len(matching) < count:
         sys.exit(f'{label}: only {len(matching)} of {count} runs finished')
-    for run in matching:
-        if any(run.get(problem) for problem in ('lost', 'errors', 'failures')):
-            sys.exit(f'{label}: a run had errors or lost messages: {json.dumps(run)}')
     return statistics.median(float(run[figure]) for run in matching)
 
 

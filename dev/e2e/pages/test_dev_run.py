@@ -17,7 +17,7 @@ TOOLS = runpy.run_path(RUN)['TOOLS']
 SUPPORTING = {
     'bench': {
         'README.md', 'pom.xml', 'allocations.py', 'cluster_table.py', 'durable_load.py', 'durable_nats.py', 'drift_table.py', 'flags_table.py',
-        'http2-sessions.mjs', 'jmh_table.py', 'local_cluster.py', 'logins.py', 'node.sh',
+        'http2-sessions.mjs', 'jmh_table.py', 'load_result.py', 'local_cluster.py', 'logins.py', 'node.sh',
         'plots.py', 'run.sh', 'sessions_table.py', 'table.py', 'tasks.mjs'},
     'scripts': {
         'AgentLoad.java', 'BrokerAndNodes.java', 'ConsumerTrial.java', 'KafkaTrial.java', 'SteadyLoad.java', 'Strangers.java', 'Tenants.java',
