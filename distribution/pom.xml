@@ -16,7 +16,7 @@
   <properties>
     <!-- The simulation of whole nodes schedules virtual threads itself, and abandons those of killed nodes. -->
     <argLine>${starling.test.jvm-flags} --add-opens=java.base/java.lang=ALL-UNNAMED -Djdk.trackAllThreads=false</argLine>
-    <!-- These tests run last, when no other module is left, and they often wait for their nodes. -->
+    <!-- These tests run when those of the features are over, and they often wait for their nodes. -->
     <starling.test.forks>3</starling.test.forks>
     <starling.tree>${project.build.directory}/starling</starling.tree>
     <!--

@@ -14,6 +14,11 @@
   <name>Starling :: feature contract</name>
   <description>Tests every feature against the feature contract; never shipped</description>
 
+  <properties>
+    <!-- These tests run after all others, and they often wait for their nodes. -->
+    <starling.test.forks>3</starling.test.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.starling</groupId>
