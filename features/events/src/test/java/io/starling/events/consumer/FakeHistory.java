@@ -127,7 +127,9 @@ final class FakeHistory implements Surroundings.Source, AutoCloseable {
 
     private final EventReader reader;
     private int next;
-    private boolean isWanted = true;
+
+    /** False until the read begins, because earlier publications can still be in the queue. */
+    private boolean isWanted;
 
     Reading(EventReader reader) {
       this.reader = reader;
@@ -138,10 +140,10 @@ final class FakeHistory implements Surroundings.Source, AutoCloseable {
       if (!topic.equals(TOPIC)) {
         reader.begins(Place.START);
         reader.caughtUp();
-        isWanted = false;
         return;
       }
       reader.begins(Place.START.with(SEQUENCE, next));
+      isWanted = true;
       goOn();
     }
 
