@@ -97,7 +97,7 @@ final class ConnectorFeature implements Feature, DocumentHandler<Connector> {
                     .at("GET /realms/{realm}/services/connector_status"),
                 AdminProcedure.ofRealm(
                         "connector.reveal_keys", this::revealKeys, Argument.text("name"))
-                    .tells("connector.keys_revealed")
+                    .audited("connector.keys_revealed")
                     .at("POST /realms/{realm}/connectors/{name}/revealed_keys")));
     all.addAll(webhooks.all());
     return all;

@@ -79,7 +79,7 @@ final class WebhookProcedures {
             .showsPayloads()
             .at("GET " + one + "/attempts"),
         ofRealm("webhook.test", this::test, text("name"))
-            .tells("webhook.tested")
+            .audited("webhook.tested")
             .at("POST " + one + "/tests"));
   }
 

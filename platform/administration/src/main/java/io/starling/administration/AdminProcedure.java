@@ -62,6 +62,7 @@ public final class AdminProcedure {
   private final List<HttpPath> paths = new ArrayList<>();
   private final List<String> oldNames = new ArrayList<>();
   private @Nullable String topic;
+  private boolean isReplicated;
   private boolean showsPayloads;
   private boolean actsAsUsers;
 
@@ -115,9 +116,21 @@ public final class AdminProcedure {
         Argument.number("limit"), after, Argument.text("search"), Argument.text("sort"));
   }
 
-  /** Says that it changes something, which is told on a topic, without a prefix. */
+  /**
+   * Says that it changes stored data. Each call is {@linkplain #audited audited}, and its answer
+   * waits until other nodes have the change.
+   */
   public AdminProcedure tells(String changed) {
-    topic = changed;
+    isReplicated = true;
+    return audited(changed);
+  }
+
+  /**
+   * Says that each call is written to the audit log, and announced on a topic, without a prefix.
+   * Use it for a sensitive read, or for an action that stores nothing, such as closing a session.
+   */
+  public AdminProcedure audited(String announced) {
+    topic = announced;
     return this;
   }
 
@@ -213,6 +226,10 @@ public final class AdminProcedure {
 
   boolean changes() {
     return topic != null;
+  }
+
+  boolean isReplicated() {
+    return isReplicated;
   }
 
   /** Returns whether it makes something, rather than takes it away. */

@@ -398,7 +398,7 @@ public final class AdminProcedures implements Services {
     if (procedure.changes()) {
       saveLosses.run();
     }
-    if (procedure.changes() && !awaitHolders.getAsBoolean()) {
+    if (procedure.isReplicated() && !awaitHolders.getAsBoolean()) {
       remarks.put("durability", "local"); // The change is on fewer nodes than it should be.
     }
     if (!call.remarks().isEmpty()) {

@@ -54,7 +54,7 @@ final class BackupProcedures {
   List<AdminProcedure> all() {
     return List.of(
         ofMaster("backup.create", this::create, object("backup").optional())
-            .tells("backup.finished")
+            .audited("backup.finished")
             .at("POST /backups", "filename")
             .at("POST /services/create_backup"),
         ofMaster("backup.list", this::list).inPages().at("GET /backups"),

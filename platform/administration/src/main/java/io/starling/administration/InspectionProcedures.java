@@ -36,7 +36,7 @@ public record InspectionProcedures(MetaApi meta, String node) {
         ofRealm("retained.read", this::readRetained)
             .keywords(text("topic"), text("match"), number("limit"), text("after"), text("search"))
             .showsPayloads()
-            .tells("retained.read")
+            .audited("retained.read")
             .at("GET /realms/{realm}/retained?topic&match&limit&after&search"),
         ofRealm("retained.delete", this::deleteRetained)
             .keywords(text("topic"), text("match"))

@@ -79,22 +79,22 @@ final class MetaApiProcedures {
         ofRealm("session.subscription.list", this::subscriptions, number("id"))
             .at("GET " + sessions + "/{id}/subscriptions"),
         ofOne("session.drain", "starling.nodes.drain")
-            .tells("session.drained")
+            .audited("session.drained")
             .at("POST " + sessions + "/{id}/drain"),
         ofOne("session.kill", SESSION + "kill")
             .keywords(farewell)
-            .tells("session.killed")
+            .audited("session.killed")
             .at("DELETE " + sessions + "/{id}?reason&message"),
         ofRealm(
                 "session.kill_by_authid",
                 call -> ask(call, SESSION + "kill_by_authid", call.text(0)),
                 text("authid"))
             .keywords(farewell)
-            .tells("session.killed")
+            .audited("session.killed")
             .at("DELETE " + sessions + "?reason&message"),
         ofRealm("session.kill_all", call -> ask(call, SESSION + "kill_all"))
             .keywords(farewell)
-            .tells("session.killed"),
+            .audited("session.killed"),
         ofRealm("registration.list", call -> objects(call, "wamp.registration.", "callees"))
             .inPages(number("after"))
             .at("GET /realms/{realm}/registrations" + HttpPath.LIST, "id"),

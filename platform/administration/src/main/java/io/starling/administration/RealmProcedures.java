@@ -97,7 +97,7 @@ final class RealmProcedures {
         ofRealm("realm.export", this::export)
             .keywords(flag("secrets"), text("part"))
             .inPages()
-            .tells("realm.exported")
+            .audited("realm.exported")
             .at("GET /realms/{realm}/export?secrets"),
         ofMaster("realm.apply", this::apply, object("realm"))
             .keywords(flag("prune"), flag("force"), number("uploaded"), number("limit"))

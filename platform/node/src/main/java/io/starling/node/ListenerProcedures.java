@@ -26,11 +26,11 @@ record ListenerProcedures(OpenListeners listeners) {
     return List.of(
         ofMaster("listener.list", _ -> view()).at("GET /listeners"),
         ofMaster("listener.suspend", this::suspend, text("name").optional())
-            .tells("listener.suspended")
+            .audited("listener.suspended")
             .at("PUT /listeners/suspended")
             .at("PUT /listeners/{name}/suspended"),
         ofMaster("listener.resume", this::resume, text("name").optional())
-            .tells("listener.resumed")
+            .audited("listener.resumed")
             .at("DELETE /listeners/suspended")
             .at("DELETE /listeners/{name}/suspended"));
   }

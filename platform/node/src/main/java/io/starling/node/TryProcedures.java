@@ -77,13 +77,13 @@ final class TryProcedures {
     return List.of(
         declare("try.call", "procedure", this::call)
             .keywords(array("args"), object("kwargs"))
-            .tells("try.called"),
+            .audited("try.called"),
         declare("try.publish", "topic", TryProcedures::publish)
             .keywords(array("args"), object("kwargs"), flag("retain"))
-            .tells("try.published"),
+            .audited("try.published"),
         declare("try.subscribe", "topic", this::subscribe)
             .keywords(text("match"), number("seconds"))
-            .tells("try.subscribed"));
+            .audited("try.subscribed"));
   }
 
   private AdminProcedure declare(

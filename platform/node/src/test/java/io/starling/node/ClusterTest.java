@@ -398,6 +398,42 @@ class ClusterTest {
     assertThat(status.toString()).containsPattern("behind=[1-9]");
   }
 
+  @Test
+  void anActionThatStoresNothingIsNotReportedAsAnUnreplicatedChange() {
+    Node survivor = survivorOfTwo();
+    assertThat(durability(survivor, "com.example.one")).contains("local");
+
+    try (WampClient administrator = bootstrap(survivor);
+        WampClient victim = client(survivor)) {
+      long session = victim.session().orElseThrow().id();
+      assertNoDurabilityNote(administrator, "session.kill", "realm1", session);
+      assertNoDurabilityNote(administrator, "session.kill_by_authid", "realm1", "nobody");
+      assertNoDurabilityNote(administrator, "session.kill_all", "com.example.one");
+      assertNoDurabilityNote(administrator, "listener.suspend", "http");
+      assertNoDurabilityNote(administrator, "listener.resume", "http");
+      assertNoDurabilityNote(administrator, "retained.read", "realm1");
+      assertNoDurabilityNote(administrator, "realm.export", "realm1");
+      assertNoDurabilityNote(administrator, "backup.create");
+    }
+  }
+
+  private static void assertNoDurabilityNote(WampClient client, String procedure, Object... args) {
+    assertThat(client.call("starling." + procedure, args).join().kwargs())
+        .as(procedure)
+        .doesNotContainKey("durability");
+  }
+
+  /** Returns the node {@code a} of a cluster whose node {@code b} has stopped. */
+  private Node survivorOfTwo() {
+    Node first = start("a", SECRET);
+    Node second = start("b", SECRET, "cluster.join=" + address(first));
+    await().untilAsserted(() -> assertThat(members(first)).contains("\"b\""));
+    nodes.remove(second);
+    second.drain();
+    await().untilAsserted(() -> assertThat(members(first)).contains("\"down\""));
+    return first;
+  }
+
   /** Makes a realm, and returns what the answer says of where it is. */
   private static Optional<String> durability(Node node, String realm) {
     HttpResponse<String> answer =

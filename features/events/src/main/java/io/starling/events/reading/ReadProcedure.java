@@ -62,7 +62,7 @@ public final class ReadProcedure {
     return AdminProcedure.ofRealm("history.read", this::limited, text("topic"))
         .keywords(text("match"), text("after"), number("last"), number("limit"), flag("wait"))
         .showsPayloads()
-        .tells("history.read")
+        .audited("history.read")
         .at("GET /realms/{realm}/events/{topic}?match&after&last&limit&wait");
   }
 
