@@ -102,7 +102,7 @@ final class TaskAdministration {
     storage.submit(storage.clusterName(realm), request, answered::complete);
     Reply reply = answered.join();
     if (Objects.equals(reply.error(), WampUris.UNAVAILABLE)) {
-      throw new AdminException("unavailable", reply.value().toString());
+      throw AdminException.unavailable(reply.value().toString());
     }
     if (reply.error() != null) {
       String error = reply.error().text();

@@ -25,6 +25,11 @@ public final class AdminException extends RuntimeException {
     return new AdminException(INVALID_ARGUMENT, text);
   }
 
+  /** Returns the error for a part of the cluster that cannot answer now. A retry can succeed. */
+  public static AdminException unavailable(String text) {
+    return new AdminException("unavailable", text);
+  }
+
   /** Returns what the router has refused. */
   static AdminException of(CallOutcome.Failure failure) {
     String error = failure.error().text();

@@ -82,7 +82,10 @@ final class NodeReports implements Reporter {
     if (answers.byNode().get(addressee) instanceof Map<?, ?> report) {
       return report;
     }
-    throw AdminException.invalid(
+    if (!memberNames().contains(addressee)) {
+      throw AdminException.invalid("there is no cluster member \"" + addressee + '"');
+    }
+    throw AdminException.unavailable(
         "node "
             + addressee
             + (answers.outdated().contains(addressee)

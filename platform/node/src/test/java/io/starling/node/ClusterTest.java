@@ -423,6 +423,18 @@ class ClusterTest {
         .doesNotContainKey("durability");
   }
 
+  @Test
+  void theDiagnosticsOfAStoppedNodeAreUnavailable() {
+    HttpAdmin survivor = administrator(survivorOfTwo());
+
+    assertThat(survivor.tells("GET", "/cluster/members/b/diagnostics", null))
+        .startsWith("503")
+        .contains("node b did not answer");
+    assertThat(survivor.tells("GET", "/cluster/members/typo/diagnostics", null))
+        .startsWith("400")
+        .contains("there is no cluster member");
+  }
+
   /** Returns the node {@code a} of a cluster whose node {@code b} has stopped. */
   private Node survivorOfTwo() {
     Node first = start("a", SECRET);
