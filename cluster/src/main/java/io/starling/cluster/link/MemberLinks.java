@@ -150,6 +150,11 @@ final class MemberLinks implements Effects<MemberMessage> {
         : null;
   }
 
+  /** Returns whether the listener has been told that this node cannot be in the cluster. */
+  boolean isExcluded() {
+    return excluded;
+  }
+
   // What happens.
 
   void linked(NodeLink link) {

@@ -85,6 +85,10 @@ final class StartupSync {
    *     wrong
    */
   void begin(Runnable show) {
+    if (members.isExcluded()) {
+      over.complete(false); // The node must stop, so it never becomes ready.
+      return;
+    }
     boolean isLinked = !links.all().isEmpty();
     boolean isSearched = neighbours.isSearched();
     boolean isAlone = !localNode.isRefused() && !isLinked && isSearched && !neighbours.mayExist();

@@ -117,6 +117,7 @@ class MemberLinksTest {
       try (TestNode b = TestNode.named("b").id(id).memory(memory).join(a).start()) {
         await().atMost(PATIENCE).until(() -> b.news.exclusion != null);
         assertThat(b.news.exclusion).contains("start with an empty data directory");
+        assertThat(b.mesh.awaitMembers(news -> {})).isFalse();
       }
       try (TestNode b = TestNode.named("b").id(id).memory(memory).join(a).start()) {
         assertThat(b.mesh.awaitMembers(news -> {})).isFalse();

@@ -5,26 +5,36 @@ import io.starling.node.host.NodeException;
 import io.starling.store.StoreException;
 import io.starling.wamp.text.DurationText;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The wait of a starting node for the data and routes of the other members.
  *
+ * @param exclusion completes with the reason if this node learns that it cannot be a member
  * @param needsTime is run every few seconds during the wait
  */
-record ClusterJoin(ClusterNode cluster, Administration administration, Runnable needsTime) {
+record ClusterJoin(
+    ClusterNode cluster,
+    Administration administration,
+    CompletableFuture<String> exclusion,
+    Runnable needsTime) {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterJoin.class);
 
   /**
    * Receives the other members' data, applies the configured realms to it, and waits for routes.
    *
    * @param limit how long the cluster waits for members, for the log
-   * @throws NodeException if the cluster refuses this node
+   * @throws NodeException if the cluster refuses this node, or has removed it
    */
   void run(Duration limit) {
     try {
-      if (!cluster.awaitMembers(this::stillWaits)) {
+      boolean isComplete = cluster.awaitMembers(this::stillWaits);
+      if (exclusion.isDone()) {
+        throw new NodeException(exclusion.join());
+      }
+      if (!isComplete) {
         String refused = cluster.status().members().getFirst().refused();
         if (refused != null) {
           throw new NodeException(refused);

@@ -358,7 +358,7 @@ public final class Node {
     monitoring.start();
     listeners.open(type -> type == ListenerSettings.Type.ADMIN_HTTP, effective, admin);
     if (cluster != null) {
-      new ClusterJoin(cluster, administration, needsTime)
+      new ClusterJoin(cluster, administration, news.excluded(), needsTime)
           .run(configuration.cluster().waitForOthers());
       news.publishBy(router);
     }

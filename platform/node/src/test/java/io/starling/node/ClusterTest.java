@@ -537,6 +537,18 @@ class ClusterTest {
   }
 
   @Test
+  void aNodeThatWasForgottenWhileStoppedDoesNotStart() {
+    Node survivor = survivorOfTwo();
+    assertThat(administrator(survivor).tells("DELETE", "/cluster/members/b?force=true", null))
+        .startsWith("200");
+    await().untilAsserted(() -> assertThat(members(survivor)).doesNotContain("\"b\""));
+
+    assertThatThrownBy(() -> start("b", SECRET, "cluster.join=" + address(survivor)))
+        .isInstanceOf(NodeException.class)
+        .hasMessageContainingAll("has left the cluster", "node.rejoin=");
+  }
+
+  @Test
   void aMemberLeavesAndCannotComeBackWithItsData() {
     Node first = start("a", SECRET);
     Node second = start("b", SECRET, "cluster.join=" + address(first));
