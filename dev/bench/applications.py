@@ -127,7 +127,7 @@ def measure(server: Server, case: Case, warm_up: float, seconds: float) -> float
     """Returns the server's CPU time per message, in microseconds. Exits unless every message has arrived."""
     load = f'{case.load} {server.options} --url {server.url} --pid {server.pid} --without-jit --payload 256 --warmup {warm_up} --duration {seconds}'
     command = [str(HERE / 'load.sh'), *load.split(), '--logins', str(server.logins), *(['--topic-prefix', STORED] if case.is_stored else [])]
-    result = read_run(subprocess.check_output(command, timeout=RUN_DEADLINE_SECONDS))
+    result = read_run(subprocess.check_output([*command, '--label', f'{case.title}, {server.url}'], timeout=RUN_DEADLINE_SECONDS))
     return float(result['cpu_us_per_msg'])
 
 

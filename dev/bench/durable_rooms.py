@@ -44,6 +44,7 @@ class Case(NamedTuple):
 def cost(hosts: list[Host], case: Case, kind: str, seconds: float) -> float:
     """Publishes on the first host to subscribers on the second."""
     options = {
+        'label': f'{case.rooms} rooms of {case.members}, {kind}',
         'url': hosts[0].node.url, 'url2': hosts[1].node.url, 'pid': ','.join(map(str, pids(hosts))), 'duration': seconds,
         'topics': case.rooms, 'subscribers': case.members, 'window': case.in_flight, 'payload': 256, 'warmup': case.warm_up_seconds}
     command = [str(pathlib.Path(__file__).with_name('load.sh')), 'pubsub', '--acknowledge', '--without-jit', *KINDS[kind]]
