@@ -76,7 +76,7 @@ record ProviderKeys(
             doc =
                 "The tenants of an [Entra application](openid-providers.md#several-entra-tenants).")
         List<String> allowedTenants,
-    @Key(fallback = "5m", min = "10s", max = "400d", doc = "Longest time between two refreshes.")
+    @Key(fallback = "5m", min = "10s", max = "400d", doc = "Time after which a login is refreshed.")
         Duration refreshInterval,
     @Key(
             fallback = "12h",
