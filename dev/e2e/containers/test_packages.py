@@ -11,11 +11,12 @@ import tempfile
 import uuid
 
 import pytest
-from podman import DEADLINE, ROOT, TREE, podman
+from podman import DEADLINE, ROOT, TREE, podman, starling_command
 
 PACKAGES = ROOT / 'distribution/packages'
 CONFIGURATION = '/etc/starling/starling.yaml'
 OPEN_REALM = f'sed -i "s/^realms: .*/realms: [{{uri: com.example, security_enabled: false}}]/" {CONFIGURATION}'
+PUBLISH = shlex.join(starling_command('publish', '--realm', 'com.example', '--acknowledge', 'com.example.topic', '1'))
 # The files of this machine are too many to be copied to /run and /tmp, as podman would.
 SYSTEMD = ('--systemd=always', *(f'--mount=type=tmpfs,destination={folder},notmpcopyup' for folder in ('/run', '/tmp')))
 # Most tests do not let the package create its class caches. With the tree's, and without the optimizing JIT, a node starts with a third of the CPU time.
@@ -97,7 +98,7 @@ def test_the_package_is_installed_started_upgraded_and_purged(machine):
     assert machine('systemctl reload starling', check=False).returncode != 0
     assert "did you mean 'realms'" in machine('systemctl status starling | grep Status:')
     machine(f'cp /tmp/starling.yaml {CONFIGURATION}')
-    machine('starling publish --timeout=10m --realm com.example --acknowledge com.example.topic 1')
+    machine(PUBLISH)
 
     machine('mkdir -p /run/systemd/system/starling.service.d; printf "[Service]\nWatchdogSec=5\n" >/run/systemd/system/starling.service.d/soon.conf')
     upgraded = machine(f'echo "# mine" >>{CONFIGURATION}; dpkg --install /packages/*.deb; tail -n 1 {CONFIGURATION}; systemctl is-active starling')
@@ -135,12 +136,12 @@ def test_a_reload_knows_what_the_node_knows_and_changes_nothing_when_it_fails(ma
     install_with_a_secret(machine)
 
     machine(f'{OPEN_REALM}; systemctl reload starling')
-    machine('starling publish --timeout=10m --realm com.example --acknowledge com.example.topic 1')
+    machine(PUBLISH)
 
     machine(f'cp {CONFIGURATION} /tmp; sed -i "s/^realms: .*/realms: [{{uri: com.other}}, {{url: com.wrong}}]/" {CONFIGURATION}')
     assert machine('systemctl reload starling', check=False).returncode != 0
     assert 'starling.yaml:' in machine('journalctl --unit=starling --lines=20 | grep url')
-    machine('systemctl is-active starling; starling publish --timeout=10m --realm com.example --acknowledge com.example.topic 1')
+    machine(f'systemctl is-active starling; {PUBLISH}')
     machine(f'cp /tmp/starling.yaml {CONFIGURATION}; systemctl reload starling')
     purge(machine)
 
