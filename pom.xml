@@ -112,8 +112,6 @@
 
     <starling.cache>make</starling.cache>
 
-    <!-- Modules that manage Netty's buffers themselves raise it to paranoid. -->
-    <starling.leak-detection>simple</starling.leak-detection>
     <!-- Most tests end before the optimizing JIT pays off. Long runs set it to 4. -->
     <starling.jit-level>1</starling.jit-level>
     <!-- Modules that others wait for raise it, because a module starts only when the tests of its dependencies are over. -->
@@ -127,7 +125,7 @@
     <!-- Modules set it to run the methods of a class that have @Execution(CONCURRENT) at once. Such tests mostly wait for timers. -->
     <starling.concurrent-tests>false</starling.concurrent-tests>
     <starling.test.junit-flags>-Djunit.jupiter.execution.parallel.enabled=${starling.concurrent-tests} -Djunit.jupiter.execution.parallel.config.executor-service=worker_thread_pool -Djunit.jupiter.execution.parallel.config.strategy=fixed -Djunit.jupiter.execution.parallel.config.fixed.parallelism=5</starling.test.junit-flags>
-    <starling.test.jvm-flags>${starling.test.node-flags} ${starling.test.memory-flags} ${starling.test.junit-flags} -XX:TieredStopAtLevel=${starling.jit-level} -Dio.netty.leakDetection.level=${starling.leak-detection} -Dio.netty.leakDetection.targetRecords=0</starling.test.jvm-flags>
+    <starling.test.jvm-flags>${starling.test.node-flags} ${starling.test.memory-flags} ${starling.test.junit-flags} -XX:TieredStopAtLevel=${starling.jit-level} -Dio.netty.customResourceLeakDetector=io.starling.testing.BufferTracker</starling.test.jvm-flags>
     <argLine>${starling.test.jvm-flags}</argLine>
   </properties>
 

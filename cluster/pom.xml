@@ -14,7 +14,6 @@
   <description>Links between nodes, and the routes that they tell each other</description>
 
   <properties>
-    <starling.leak-detection>paranoid</starling.leak-detection>
     <starling.concurrent-tests>true</starling.concurrent-tests>
     <starling.test.forks>2</starling.test.forks>
   </properties>

@@ -14,7 +14,6 @@
   <description>HTTP in front of WAMP: administration</description>
 
   <properties>
-    <starling.leak-detection>paranoid</starling.leak-detection>
     <!-- Only tests use it, but modules that this one is compiled with require it. -->
     <starling.indirect-dependency>io.starling:starling-store</starling.indirect-dependency>
   </properties>

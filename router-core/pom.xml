@@ -14,7 +14,6 @@
   <description>Realms, sessions, dealer, broker and meta API as a pure state machine</description>
 
   <properties>
-    <starling.leak-detection>paranoid</starling.leak-detection>
     <!-- The compiler needs it for the supertypes of buffers. -->
     <starling.indirect-dependency>io.netty:netty-common</starling.indirect-dependency>
     <starling.test.forks>2</starling.test.forks>

@@ -15,7 +15,6 @@
 
 
   <properties>
-    <starling.leak-detection>paranoid</starling.leak-detection>
     <starling.test.forks>2</starling.test.forks>
   </properties>
 

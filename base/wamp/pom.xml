@@ -15,7 +15,6 @@
   <description>WAMP messages, serializers, framing, URIs and ids, without I/O</description>
 
   <properties>
-    <starling.leak-detection>paranoid</starling.leak-detection>
     <!-- Not every user of the client has the newest Java; our tests have. -->
     <maven.compiler.release>21</maven.compiler.release>
     <maven.compiler.testRelease>${java.version}</maven.compiler.testRelease>
