@@ -1,0 +1,15 @@
+package io.starling.testing;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Inherited;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import org.junit.jupiter.api.Tag;
+
+/** Marks a simulation that uses {@link Seeds#sweep}. It runs in its own tier, and again in each later tier, with more seeds. */
+@Tag(TierGuard.SWEEP)
+@Inherited
+@Target({ElementType.TYPE, ElementType.METHOD})
+@Retention(RetentionPolicy.RUNTIME)
+public @interface Sweep {}
