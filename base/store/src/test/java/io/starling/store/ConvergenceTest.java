@@ -3,6 +3,7 @@ package io.starling.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.store.disk.SimulatedDisk;
+import io.starling.testing.Seeds;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -7,6 +7,7 @@ import io.starling.store.DiskSettings.OnDamage;
 import io.starling.store.disk.DamagedException;
 import io.starling.store.disk.DiskFile;
 import io.starling.store.disk.SimulatedDisk;
+import io.starling.testing.Seeds;
 import java.io.IOException;
 import java.util.List;
 import java.util.UUID;

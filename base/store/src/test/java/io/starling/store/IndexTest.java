@@ -2,6 +2,7 @@ package io.starling.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.starling.testing.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.starling.store.disk.InUseException;
+import io.starling.testing.Seeds;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.ByteBuffer;

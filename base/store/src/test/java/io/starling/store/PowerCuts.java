@@ -45,15 +45,11 @@ final class PowerCuts {
             .withSizes(4096 + random.nextInt(8000), 4096 + random.nextInt(20000));
   }
 
-  /** Cuts the power of one store some times; a failure names the seed. */
-  static void run(long seed) {
+  /** Cuts the power of one store several times. */
+  static void run(long seed) throws IOException {
     PowerCuts cuts = new PowerCuts(RandomGeneratorFactory.of("L64X128MixRandom").create(seed));
-    try {
-      for (int i = 0; i < CUTS; i++) {
-        cuts.life();
-      }
-    } catch (IOException | RuntimeException | AssertionError failure) {
-      throw new AssertionError("replay with -Dseed=" + seed + ": " + failure, failure);
+    for (int i = 0; i < CUTS; i++) {
+      cuts.life();
     }
   }
 

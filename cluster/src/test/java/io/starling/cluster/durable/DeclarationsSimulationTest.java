@@ -17,6 +17,7 @@ import io.starling.security.model.Role;
 import io.starling.security.model.Source;
 import io.starling.security.model.User;
 import io.starling.testing.Seeds;
+import io.starling.testing.Sweep;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
@@ -38,7 +39,7 @@ import org.junit.jupiter.api.Test;
  */
 class DeclarationsSimulationTest {
 
-  private static final int RUNS = Seeds.count(20);
+  private static final int SEEDS = 4;
   private static final int NAMES = 4;
   private static final Uri SHOP = Uri.of("com.shop");
   private static final Duration A_WHILE = Duration.ofMinutes(1);
@@ -47,15 +48,9 @@ class DeclarationsSimulationTest {
   private static final Duration LONG = Duration.ofHours(1);
 
   @Test
+  @Sweep
   void aNodeWithAnEmptyDiskUndoesNothing() {
-    Long only = Long.getLong("seed");
-    for (long seed = only == null ? 0 : only; seed < (only == null ? RUNS : only + 1); seed++) {
-      try {
-        run(new Simulation(seed));
-      } catch (RuntimeException | AssertionError failure) {
-        throw new AssertionError("replay with -Dseed=" + seed + ": " + failure, failure);
-      }
-    }
+    Seeds.sweep(SEEDS, seed -> run(new Simulation(seed)));
   }
 
   private static void run(Simulation simulation) {

@@ -17,14 +17,16 @@ import io.starling.security.model.RealmDefinition;
 import io.starling.security.model.Resource;
 import io.starling.security.model.Role;
 import io.starling.security.model.User;
+import io.starling.testing.Seeds;
+import io.starling.testing.Sweep;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
@@ -36,27 +38,27 @@ import org.junit.jupiter.api.Test;
  */
 class DocumentsAfterSplitTest {
 
-  private static final int RUNS = Integer.getInteger("seeds", 30);
+  private static final int SEEDS = 30;
   private static final int NAMES = 3;
   private static final Uri SHOP = Uri.of("com.shop");
   private static final Uri BASE = Uri.of("com.base");
 
   @Test
+  @Sweep
   void whatIsWrittenOfARealmCanBeReadAgain() {
-    Long only = Long.getLong("seed");
-    int unsound = 0;
-    for (long seed = only == null ? 0 : only; seed < (only == null ? RUNS : only + 1); seed++) {
-      try {
-        Simulation simulation = new Simulation(seed);
-        unsound += run(simulation) ? 1 : 0;
-        for (SimulatedNode node : simulation.nodes()) {
-          DirectoryProgram.of(node).close();
-        }
-      } catch (IOException | RuntimeException | AssertionError failure) {
-        throw new AssertionError("replay with -Dseed=" + seed + ": " + failure, failure);
-      }
+    AtomicLong unsound = new AtomicLong();
+    Seeds.sweep(
+        SEEDS,
+        seed -> {
+          Simulation simulation = new Simulation(seed);
+          unsound.addAndGet(run(simulation) ? 1 : 0);
+          for (SimulatedNode node : simulation.nodes()) {
+            DirectoryProgram.of(node).close();
+          }
+        });
+    if (Seeds.isWholeSweep(SEEDS)) {
+      assertThat(unsound).as("runs that left something behind").hasPositiveValue();
     }
-    assertThat(unsound).as("runs that left something behind").isPositive();
   }
 
   /** Returns whether there is something that does not go together. */

@@ -17,13 +17,13 @@ import io.starling.store.StoreCounter;
 import io.starling.store.Transaction;
 import io.starling.store.disk.SimulatedDisk;
 import io.starling.testing.Seeds;
+import io.starling.testing.Sweep;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
-import java.util.function.LongConsumer;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
  */
 class ReplicationSimulationTest {
 
-  private static final int RUNS = Seeds.count(50);
+  private static final int SEEDS = 10;
   private static final int STEPS = 60;
   private static final int NODES_MAX = 7;
   private static final Duration QUIET = Duration.ofMinutes(1);
@@ -46,8 +46,10 @@ class ReplicationSimulationTest {
   private static final List<String> FIELDS = List.of("", "password", "groups");
 
   @Test
+  @Sweep
   void allNodesHoldTheSameWhenTheTroubleIsOver() {
-    withSeeds(
+    Seeds.sweep(
+        SEEDS,
         seed ->
             trouble(
                 new Simulation(seed), STEPS, 2 + (int) (seed % 4), NODES_MAX, DurableProgram::new));
@@ -69,8 +71,9 @@ class ReplicationSimulationTest {
   }
 
   @Test
+  @Sweep
   void whatOthersChangeIsInForceOnNodesWhoseDisksAreFull() {
-    withSeeds(ReplicationSimulationTest::fullDisks);
+    Seeds.sweep(SEEDS, ReplicationSimulationTest::fullDisks);
   }
 
   private static void fullDisks(long seed) {
@@ -197,28 +200,14 @@ class ReplicationSimulationTest {
   }
 
   @Test
+  @Sweep
   void whatIsLostOrChangedInTheMemoryOfANodeIsMendedByTheOthers() {
-    withSeeds(ReplicationSimulationTest::damage);
+    Seeds.sweep(SEEDS, ReplicationSimulationTest::damage);
   }
 
   @Test
   void ofTwoWritesOfOneMomentTheSameHoldsWhenTheyAreMended() {
     damage(1434);
-  }
-
-  private static void withSeeds(LongConsumer run) {
-    Long only = Long.getLong("seed");
-    if (only != null) {
-      run.accept(only);
-      return;
-    }
-    for (long seed = 0; seed < RUNS; seed++) {
-      try {
-        run.accept(seed);
-      } catch (RuntimeException | AssertionError failure) {
-        throw new AssertionError("replay with -Dseed=" + seed + ": " + failure, failure);
-      }
-    }
   }
 
   private static void damage(long seed) {

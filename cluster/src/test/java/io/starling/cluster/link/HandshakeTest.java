@@ -3,7 +3,6 @@ package io.starling.cluster.link;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.starling.cluster.Seeds;
 import io.starling.cluster.link.Greeting.Agreed;
 import io.starling.cluster.link.Greeting.Proven;
 import io.starling.cluster.link.Greeting.Refused;
@@ -15,6 +14,7 @@ import io.starling.cluster.link.Hello.Versions;
 import io.starling.cluster.port.Endpoint;
 import io.starling.cluster.wire.Octets;
 import io.starling.cluster.wire.WireViolation;
+import io.starling.testing.Seeds;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Arrays;

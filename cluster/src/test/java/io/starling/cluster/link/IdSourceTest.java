@@ -2,9 +2,9 @@ package io.starling.cluster.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.starling.cluster.Seeds;
 import io.starling.cluster.wire.ControlMessage.Ids;
 import io.starling.cluster.wire.Octets;
+import io.starling.testing.Seeds;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

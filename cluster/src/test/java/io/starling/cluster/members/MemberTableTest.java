@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.starling.cluster.Seeds;
 import io.starling.cluster.members.Member.Life;
 import io.starling.cluster.wire.FieldReader;
 import io.starling.cluster.wire.FieldWriter;
 import io.starling.cluster.wire.MemberFields;
+import io.starling.testing.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;

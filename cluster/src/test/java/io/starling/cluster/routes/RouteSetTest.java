@@ -2,8 +2,8 @@ package io.starling.cluster.routes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.starling.cluster.Seeds;
 import io.starling.router.port.Route;
+import io.starling.testing.Seeds;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.starling.cluster.Seeds;
 import io.starling.cluster.port.Core;
 import io.starling.cluster.wire.ControlCodec;
 import io.starling.cluster.wire.ControlMessage;
@@ -15,6 +14,7 @@ import io.starling.router.port.NodeListener;
 import io.starling.router.port.NodeMessage;
 import io.starling.router.port.RemoteNode;
 import io.starling.router.port.Route;
+import io.starling.testing.Seeds;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.cluster.members.Detours;
 import io.starling.cluster.members.Detours.Detour;
+import io.starling.testing.Seeds;
+import io.starling.testing.Sweep;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +21,7 @@ import org.junit.jupiter.api.Test;
  */
 class DetoursSimulationTest {
 
-  private static final int RUNS = Integer.getInteger("seeds", 100);
+  private static final int SEEDS = 100;
   private static final int STEPS = 30;
   private static final int NODES_MAX = 7;
   private static final long TICK = Duration.ofMillis(500).toNanos();
@@ -63,19 +65,9 @@ class DetoursSimulationTest {
   }
 
   @Test
+  @Sweep
   void whoHasACommonNeighbourIsLinked() {
-    Long only = Long.getLong("seed");
-    if (only != null) {
-      trouble(only);
-      return;
-    }
-    for (long seed = 0; seed < RUNS; seed++) {
-      try {
-        trouble(seed);
-      } catch (RuntimeException | AssertionError failure) {
-        throw new AssertionError("replay with -Dseed=" + seed + ": " + failure, failure);
-      }
-    }
+    Seeds.sweep(SEEDS, seed -> trouble(seed));
   }
 
   private static void trouble(long seed) {

@@ -6,6 +6,8 @@ import io.starling.cluster.members.Member.Life;
 import io.starling.cluster.members.MemberTable;
 import io.starling.cluster.members.Membership;
 import io.starling.cluster.simulation.SimulatedNode.End;
+import io.starling.testing.Seeds;
+import io.starling.testing.Sweep;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
@@ -18,25 +20,15 @@ import org.junit.jupiter.api.Test;
  */
 class MembersSimulationTest {
 
-  private static final int RUNS = Integer.getInteger("seeds", 100);
+  private static final int SEEDS = 100;
   private static final int STEPS = 60;
   private static final int NODES_MAX = 9;
   private static final Duration QUIET = Duration.ofMinutes(1);
 
   @Test
+  @Sweep
   void allKnowTheSameWhenTheTroubleIsOver() {
-    Long only = Long.getLong("seed");
-    if (only != null) {
-      trouble(only);
-      return;
-    }
-    for (long seed = 0; seed < RUNS; seed++) {
-      try {
-        trouble(seed);
-      } catch (RuntimeException | AssertionError failure) {
-        throw new AssertionError("replay with -Dseed=" + seed + ": " + failure, failure);
-      }
-    }
+    Seeds.sweep(SEEDS, seed -> trouble(seed));
   }
 
   @Test

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.starling.cluster.plane.Effects;
 import io.starling.cluster.plane.Plane;
 import io.starling.cluster.simulation.SimulatedNode.End;
+import io.starling.testing.Seeds;
+import io.starling.testing.Sweep;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -15,7 +17,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.Test;
  */
 class OnDemandSimulationTest {
 
-  private static final int RUNS = Integer.getInteger("seeds", 4);
+  private static final int SEEDS = 4;
   private static final int NODES = 14;
   private static final int THRESHOLD = 6;
   private static final Duration IDLE = Duration.ofSeconds(1);
@@ -83,6 +84,7 @@ class OnDemandSimulationTest {
   private List<SimulatedNode> nodes;
 
   @Test
+  @Sweep
   void linksOpenAndCloseWithoutLossThoughPacketsAreLost() {
     forEachSeed(
         random -> {
@@ -95,6 +97,7 @@ class OnDemandSimulationTest {
   }
 
   @Test
+  @Sweep
   void theFailureOfAForwardingNodeEndsNoOtherLink() {
     forEachSeed(
         random -> {
@@ -113,6 +116,7 @@ class OnDemandSimulationTest {
   }
 
   @Test
+  @Sweep
   void aPartitionEndsOnlyTheLinksThatCrossIt() {
     forEachSeed(
         random -> {
@@ -133,6 +137,7 @@ class OnDemandSimulationTest {
   }
 
   @Test
+  @Sweep
   void aClusterThatShrinksToTheThresholdReturnsToTheFullMesh() {
     forEachSeed(
         random -> {
@@ -149,15 +154,12 @@ class OnDemandSimulationTest {
   }
 
   private void forEachSeed(Consumer<RandomGenerator> scenario) {
-    Long only = Long.getLong("seed");
-    for (long seed : only == null ? LongStream.range(0, RUNS).toArray() : new long[] {only}) {
-      try {
-        start(seed);
-        scenario.accept(simulation.random());
-      } catch (RuntimeException | AssertionError failure) {
-        throw new AssertionError("replay with -Dseed=" + seed + ": " + failure, failure);
-      }
-    }
+    Seeds.sweep(
+        SEEDS,
+        seed -> {
+          start(seed);
+          scenario.accept(simulation.random());
+        });
   }
 
   private void start(long seed) {

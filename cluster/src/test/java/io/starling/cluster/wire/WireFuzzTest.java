@@ -2,7 +2,7 @@ package io.starling.cluster.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.starling.cluster.Seeds;
+import io.starling.testing.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

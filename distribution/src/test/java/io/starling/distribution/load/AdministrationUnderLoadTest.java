@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.starling.distribution.simulation.SimulatingClassLoader;
 import io.starling.distribution.simulation.Simulation;
 import io.starling.testing.Seeds;
+import io.starling.testing.Sweep;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -32,7 +34,7 @@ class AdministrationUnderLoadTest {
 
   private static final Logger LOG = LoggerFactory.getLogger(AdministrationUnderLoadTest.class);
   private static final ClassLoader SIMULATED = new SimulatingClassLoader();
-  private static final int SEEDS = 14;
+  private static final int SEEDS = 3;
 
   /** Seeds that have found a bug. */
   private static final long[] REGRESSIONS = {40, 684, 4972};
@@ -45,32 +47,30 @@ class AdministrationUnderLoadTest {
   @TempDir private static Path folder;
 
   @Test
-  void noAcknowledgedEventIsLostSilently() throws Exception {
-    Long replayed = Long.getLong("seed");
-    long first = replayed == null ? 1 : replayed;
-    int seeds = Seeds.count(SEEDS);
-    List<String> failures = new ArrayList<>();
-    long acknowledged = 0;
-    Outcome ofFirst = run(first);
-    for (long seed = first; seed < first + seeds; seed++) {
-      Outcome outcome = seed == first ? ofFirst : run(seed);
-      acknowledged += outcome.acknowledged;
-      if (seeds == 1) {
-        outcome.log.forEach(LOG::warn);
-      }
-      if (outcome.failure != null) {
-        failures.add("-Dseed=" + seed + ", " + outcome.log.getFirst() + ": " + outcome.failure);
-        LOG.error(failures.getLast(), seeds == 1 ? outcome.failure : null);
-      }
-      long done = seed - first + 1;
-      if (done == seeds || done % SEEDS_PER_REPORT == 0) {
-        LOG.warn(
-            "{} seeds, {} failed, {} acknowledged events", done, failures.size(), acknowledged);
-      }
-    }
-    assertThat(run(first).log).as("replay of the first seed").isEqualTo(ofFirst.log);
-    assertThat(failures).as("seeds to replay").isEmpty();
-    assertThat(acknowledged).as("acknowledged events").isGreaterThan(seeds);
+  @Sweep
+  void noAcknowledgedEventIsLostSilently() {
+    IntSummaryStatistics acknowledged = new IntSummaryStatistics();
+    Seeds.sweep(
+        SEEDS,
+        seed -> {
+          Outcome outcome = run(seed);
+          acknowledged.accept(outcome.acknowledged);
+          if (Seeds.isReplay()) {
+            outcome.log.forEach(LOG::warn);
+          }
+          if (acknowledged.getCount() % SEEDS_PER_REPORT == 0) {
+            LOG.warn(
+                "{} seeds, {} acknowledged events", acknowledged.getCount(), acknowledged.getSum());
+          }
+          if (outcome.failure != null) {
+            throw new AssertionError(
+                outcome.log.getFirst() + ": " + outcome.failure, outcome.failure);
+          }
+          if (seed == Seeds.first()) {
+            assertThat(run(seed).log).as("replay of the first seed").isEqualTo(outcome.log);
+          }
+        });
+    assertThat(acknowledged.getAverage()).as("acknowledged events per seed").isGreaterThan(1);
   }
 
   @ParameterizedTest

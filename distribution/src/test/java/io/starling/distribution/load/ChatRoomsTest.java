@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.distribution.simulation.SimulatingClassLoader;
 import io.starling.distribution.simulation.Simulation;
+import io.starling.testing.Seeds;
+import io.starling.testing.Sweep;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
-import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs {@link ChatRooms} in a {@link Simulation}, for {@code -Dseeds} from {@code -Dseed} on. */
 class ChatRoomsTest {
@@ -18,14 +20,19 @@ class ChatRoomsTest {
 
   @TempDir private static Path folder;
 
-  static LongStream seeds() {
-    return LongStream.iterate(Long.getLong("seed", 15), it -> it + 1)
-        .limit(Long.getLong("seeds", 2));
+  @Test
+  @Sweep
+  void pagesAndLiveEventsHaveNoGapOrDuplicate() {
+    Seeds.sweep(1, ChatRoomsTest::run);
   }
 
-  @ParameterizedTest(name = "-Dseed={0}")
-  @MethodSource("seeds")
-  void pagesAndLiveEventsHaveNoGapOrDuplicate(long seed) throws Exception {
+  @ParameterizedTest
+  @ValueSource(longs = {15, 16})
+  void fixedSeedsPass(long seed) throws Exception {
+    run(seed);
+  }
+
+  private static void run(long seed) throws Exception {
     Callable<?> scenario =
         (Callable<?>)
             SIMULATED

@@ -1,15 +1,11 @@
 package io.starling.distribution.load;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.starling.distribution.simulation.SimulatingClassLoader;
 import io.starling.distribution.simulation.Simulation;
 import io.starling.testing.Seeds;
+import io.starling.testing.Sweep;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.Logger;
@@ -20,6 +16,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>{@code -Dseeds=2000} runs more seeds, and {@code -Dseed=7} replays one with its log.
  */
+@Sweep
 class ReplacementTest {
 
   private static final Logger LOG = LoggerFactory.getLogger(ReplacementTest.class);
@@ -28,124 +25,116 @@ class ReplacementTest {
   @TempDir private static Path folder;
 
   @Test
-  void automationThatWaitsForTheSignalsLosesNothing() throws Exception {
-    run("careful", 2);
+  void automationThatWaitsForTheSignalsLosesNothing() {
+    run("careful");
   }
 
   @Test
-  void automationThatIgnoresTheSignalsIsToldOfEveryLoss() throws Exception {
-    run("reckless", 2);
+  void automationThatIgnoresTheSignalsIsToldOfEveryLoss() {
+    run("reckless");
   }
 
   @Test
-  void everyDiskCanBeEmptiedInTurn() throws Exception {
-    run("every disk", 1);
+  void everyDiskCanBeEmptiedInTurn() {
+    run("every disk");
   }
 
   @Test
-  void everyNodeCanBeReplacedUnderANewName() throws Exception {
-    run("every name", 1);
+  void everyNodeCanBeReplacedUnderANewName() {
+    run("every name");
   }
 
   @Test
-  void twoNodesThatWereSafeToStopRaiseNoFalseAlarm() throws Exception {
-    run("two in a row", 1);
+  void twoNodesThatWereSafeToStopRaiseNoFalseAlarm() {
+    run("two in a row");
   }
 
   @Test
-  void halfOfAClusterRemembersThatItHasRebuiltAllReplicas() throws Exception {
-    run("half", 1);
+  void halfOfAClusterRemembersThatItHasRebuiltAllReplicas() {
+    run("half");
   }
 
   @Test
-  void aHistoryThatStoppedNodesHideHasAnAlarm() throws Exception {
-    run("three of five", 1);
+  void aHistoryThatStoppedNodesHideHasAnAlarm() {
+    run("three of five");
   }
 
   @Test
-  void theReplicasOfAMemberThatStaysDownAreRebuiltAfterFiveMinutes() throws Exception {
-    run("grace", 1);
+  void theReplicasOfAMemberThatStaysDownAreRebuiltAfterFiveMinutes() {
+    run("grace");
   }
 
   @Test
-  void anEmptyNodeThatCannotJoinIsNotReadyAndAcknowledgesNoMqttMessage() throws Exception {
-    run("stranded", 1);
+  void anEmptyNodeThatCannotJoinIsNotReadyAndAcknowledgesNoMqttMessage() {
+    run("stranded");
   }
 
   @Test
-  void aMemberThatStartsWithoutItsClusterSettingsHasAnAlarm() throws Exception {
-    run("alone", 1);
+  void aMemberThatStartsWithoutItsClusterSettingsHasAnAlarm() {
+    run("alone");
   }
 
   @Test
-  void aReplacedDiskCanReturnAndRevivesNoDeletedUserOrSession() throws Exception {
-    run("old disk", 1);
+  void aReplacedDiskCanReturnAndRevivesNoDeletedUserOrSession() {
+    run("old disk");
   }
 
   @Test
-  void aConsumerDoesNotCountTheEventsOfLostDisksAsExpired() throws Exception {
-    run("consumer", 1);
+  void aConsumerDoesNotCountTheEventsOfLostDisksAsExpired() {
+    run("consumer");
   }
 
   @Test
-  void anEmptyNodeThatStartedAloneDeliversItsMqttMessagesWhenItJoins() throws Exception {
-    run("cut off", 1);
+  void anEmptyNodeThatStartedAloneDeliversItsMqttMessagesWhenItJoins() {
+    run("cut off");
   }
 
   @Test
-  void twoEmptyNodesThatListOnlyEachOtherBecomeReady() throws Exception {
-    run("each other", 1);
+  void twoEmptyNodesThatListOnlyEachOtherBecomeReady() {
+    run("each other");
   }
 
   @Test
-  void emptyNodesThatMayNotBootstrapWaitForANodeWithData() throws Exception {
-    run("no bootstrap", 1);
+  void emptyNodesThatMayNotBootstrapWaitForANodeWithData() {
+    run("no bootstrap");
   }
 
   @Test
-  void theLastHolderIsForgottenOnlyByForceAndTheLossCountsOnce() throws Exception {
-    run("forgotten", 1);
+  void theLastHolderIsForgottenOnlyByForceAndTheLossCountsOnce() {
+    run("forgotten");
   }
 
   @Test
-  void aNodeThatRestartsBeforeItJoinsDeliversItsMqttMessages() throws Exception {
-    run("cut off and restarted", 1);
+  void aNodeThatRestartsBeforeItJoinsDeliversItsMqttMessages() {
+    run("cut off and restarted");
   }
 
   @Test
-  void aForgottenNodeBringsBackWhatItAcceptedAlone() throws Exception {
-    run("rejoin", 1);
+  void aForgottenNodeBringsBackWhatItAcceptedAlone() {
+    run("rejoin");
   }
 
   @Test
-  void aFailedHandOverHasAnAlarmUntilItsNodeReturns() throws Exception {
-    run("failed hand-over", 1);
+  void aFailedHandOverHasAnAlarmUntilItsNodeReturns() {
+    run("failed hand-over");
   }
 
   @Test
-  void aNodeThatIsCutOffBeforeItHasTheSessionsKeepsTheirMessages() throws Exception {
-    run("cut off while joining", 1);
+  void aNodeThatIsCutOffBeforeItHasTheSessionsKeepsTheirMessages() {
+    run("cut off while joining");
   }
 
-  private static void run(String scenario, int seedsByDefault) throws Exception {
-    long first = Long.getLong("seed", 1);
-    boolean hasSeed = Long.getLong("seed") != null;
-    int seeds = Seeds.count(seedsByDefault);
-    List<String> failures = new ArrayList<>();
-    for (long seed = first; seed < first + seeds; seed++) {
-      Callable<?> run =
-          (Callable<?>)
-              SIMULATED
-                  .loadClass(Replacement.class.getName())
-                  .getConstructor(Path.class, String.class)
-                  .newInstance(folder.toRealPath(), scenario);
-      try {
-        Simulation.run(seed, hasSeed && seeds == 1 ? LOG::warn : LOG::debug, run);
-      } catch (ExecutionException failed) {
-        failures.add(scenario + ", -Dseed=" + seed + ": " + failed.getCause());
-        LOG.error(failures.getLast(), failed.getCause());
-      }
-    }
-    assertThat(failures).as("seeds to replay").isEmpty();
+  private static void run(String scenario) {
+    Seeds.sweep(
+        1,
+        seed -> {
+          Callable<?> run =
+              (Callable<?>)
+                  SIMULATED
+                      .loadClass(Replacement.class.getName())
+                      .getConstructor(Path.class, String.class)
+                      .newInstance(folder.toRealPath(), scenario);
+          Simulation.run(seed, Seeds.isReplay() ? LOG::warn : LOG::debug, run);
+        });
   }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.starling.router.Seeds;
+import io.starling.testing.Seeds;
 import java.util.ConcurrentModificationException;
 import java.util.HashMap;
 import java.util.Map;

@@ -2,7 +2,7 @@ package io.starling.router.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.starling.router.Seeds;
+import io.starling.testing.Seeds;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;

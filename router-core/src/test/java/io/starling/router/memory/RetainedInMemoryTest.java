@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
 import io.netty.buffer.Unpooled;
-import io.starling.router.Seeds;
 import io.starling.router.loop.Stamps;
 import io.starling.router.memory.RetainedEvents.Change;
 import io.starling.router.memory.RetainedEvents.Part;
@@ -14,6 +13,7 @@ import io.starling.router.port.MemoryHolder;
 import io.starling.router.port.RemoteNode;
 import io.starling.router.port.RemoteRoutes;
 import io.starling.router.port.Route;
+import io.starling.testing.Seeds;
 import io.starling.wamp.message.EncodedPayload;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.Receivers;

@@ -2,8 +2,8 @@ package io.starling.router.quota;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.starling.router.Seeds;
 import io.starling.router.port.Resource;
+import io.starling.testing.Seeds;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 

@@ -2,7 +2,7 @@ package io.starling.router.routing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.starling.router.Seeds;
+import io.starling.testing.Seeds;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package io.starling.router.routing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import io.starling.router.Seeds;
+import io.starling.testing.Seeds;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -3,10 +3,10 @@ package io.starling.router.scenario;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.starling.router.Seeds;
 import io.starling.router.history.api.Place;
 import io.starling.router.port.Limits;
 import io.starling.router.simulation.SimulatedClient;
+import io.starling.testing.Seeds;
 import io.starling.wamp.message.SerializerFormat;
 import java.time.Duration;
 import java.util.ArrayList;

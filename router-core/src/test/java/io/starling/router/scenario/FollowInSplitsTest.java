@@ -2,8 +2,8 @@ package io.starling.router.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.starling.router.Seeds;
 import io.starling.router.port.Limits;
+import io.starling.testing.Seeds;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;

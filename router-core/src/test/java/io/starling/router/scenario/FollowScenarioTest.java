@@ -3,7 +3,6 @@ package io.starling.router.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.router.GoodbyeNotice;
-import io.starling.router.Seeds;
 import io.starling.router.history.api.EventReader;
 import io.starling.router.history.api.Following;
 import io.starling.router.history.api.Place;
@@ -14,6 +13,7 @@ import io.starling.router.port.HistorySettings.MissingCopies;
 import io.starling.router.port.Limits;
 import io.starling.router.port.RealmSettings;
 import io.starling.router.port.ResumeLimits;
+import io.starling.testing.Seeds;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;

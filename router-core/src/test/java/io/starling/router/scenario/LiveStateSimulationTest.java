@@ -15,6 +15,8 @@ import io.starling.router.simulation.Received;
 import io.starling.router.simulation.SimulatedClient;
 import io.starling.router.simulation.SimulatedCluster;
 import io.starling.router.simulation.SimulatedRouter;
+import io.starling.testing.Seeds;
+import io.starling.testing.Sweep;
 import io.starling.wamp.message.Event;
 import io.starling.wamp.message.SerializerFormat;
 import io.starling.wamp.message.Subscribed;
@@ -42,16 +44,9 @@ import org.junit.jupiter.api.Test;
 class LiveStateSimulationTest {
 
   @Test
+  @Sweep
   void everyWatcherShowsWhatTheClusterRetains() {
-    Long only = Long.getLong("seed");
-    long last = only == null ? Long.getLong("seeds", 30) : only;
-    for (long seed = only == null ? 1 : only; seed <= last; seed++) {
-      try {
-        new Run(seed).run();
-      } catch (RuntimeException | AssertionError failure) {
-        throw new AssertionError("replay with -Dseed=" + seed + ": " + failure, failure);
-      }
-    }
+    Seeds.sweep(30, seed -> new Run(seed).run());
   }
 
   private record Target(String uri, MatchPolicy match) {}

@@ -73,7 +73,7 @@ final class CoreSimulation {
   }
 
   /**
-   * Runs the simulation of a seed; a failure tells the seed and the last messages.
+   * Runs the simulation of a seed; a failure shows the last messages.
    *
    * @param clustered whether there are several nodes
    */
@@ -82,9 +82,7 @@ final class CoreSimulation {
       new CoreSimulation(seed, clustered, false).run();
     } catch (RuntimeException | AssertionError failure) {
       throw new AssertionError(
-          "replay with -Dseed=%d: %s%n%s"
-              .formatted(seed, failure.getMessage(), traceOf(seed, clustered)),
-          failure);
+          "%s%n%s".formatted(failure.getMessage(), traceOf(seed, clustered)), failure);
     }
   }
 

@@ -12,6 +12,8 @@ import io.starling.router.port.RealmDirectory;
 import io.starling.router.port.RealmRights;
 import io.starling.router.port.RealmSettings;
 import io.starling.router.port.Services;
+import io.starling.testing.Seeds;
+import io.starling.testing.Sweep;
 import io.starling.wamp.message.Error;
 import io.starling.wamp.message.Hello;
 import io.starling.wamp.message.HelloDetails;
@@ -47,16 +49,9 @@ class DynamicAuthorizationSimulationTest {
   private static final Uri REALM = Uri.of("realm1");
 
   @Test
+  @Sweep
   void repliesComeInOrderAndAreWhatWasDecided() {
-    long given = Long.getLong("seed", 0);
-    long first = given != 0 ? given : System.nanoTime();
-    for (long seed = first; seed < first + (given != 0 ? 1 : 60); seed++) {
-      try {
-        new Run(seed).run();
-      } catch (RuntimeException | AssertionError failure) {
-        throw new AssertionError("replay with -Dseed=" + seed, failure);
-      }
-    }
+    Seeds.sweep(60, seed -> new Run(seed).run());
   }
 
   private static final class Run {

@@ -7,6 +7,8 @@ import io.starling.router.port.Limits;
 import io.starling.router.port.Ports;
 import io.starling.router.port.RealmDirectory;
 import io.starling.router.port.RealmSettings;
+import io.starling.testing.Seeds;
+import io.starling.testing.Sweep;
 import io.starling.wamp.message.Error;
 import io.starling.wamp.message.Goodbye;
 import io.starling.wamp.message.Invocation;
@@ -35,16 +37,9 @@ class HandoverSimulationTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"single", "roundrobin"})
+  @Sweep
   void noCallFails(String invoke) {
-    long given = Long.getLong("seed", 0);
-    long first = given != 0 ? given : System.nanoTime();
-    for (long seed = first; seed < first + (given != 0 ? 1 : Long.getLong("seeds", 20)); seed++) {
-      try {
-        new Run(invoke, seed).play();
-      } catch (RuntimeException | AssertionError failure) {
-        throw new AssertionError("replay with -Dseed=" + seed, failure);
-      }
-    }
+    Seeds.sweep(20, seed -> new Run(invoke, seed).play());
   }
 
   private static final class Run {

@@ -2,12 +2,12 @@ package io.starling.router.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.starling.router.Seeds;
 import io.starling.router.port.HistorySettings;
 import io.starling.router.port.Limits;
 import io.starling.router.port.Ports;
 import io.starling.router.port.RealmDirectory;
 import io.starling.router.port.RealmSettings;
+import io.starling.testing.Seeds;
 import io.starling.wamp.message.Call;
 import io.starling.wamp.message.CallOptions;
 import io.starling.wamp.message.Error;

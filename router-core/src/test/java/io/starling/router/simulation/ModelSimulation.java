@@ -162,7 +162,7 @@ final class ModelSimulation {
   }
 
   /**
-   * Runs the simulation of a seed; a failure tells the seed and the last messages.
+   * Runs the simulation of a seed; a failure shows the last messages.
    *
    * @param clustered whether there are several nodes
    */
@@ -173,9 +173,8 @@ final class ModelSimulation {
     } catch (RuntimeException | AssertionError failure) {
       List<String> trace = simulation.trace;
       throw new AssertionError(
-          "replay with -Dseed=%d: %s%n%s"
+          "%s%n%s"
               .formatted(
-                  seed,
                   failure.getMessage(),
                   String.join("\n", trace.subList(Math.max(0, trace.size() - 60), trace.size()))),
           failure);

@@ -11,6 +11,8 @@ import io.starling.router.policy.Split.Sticky;
 import io.starling.router.simulation.PolicyRig.Attempt;
 import io.starling.router.simulation.PolicyRig.Caller;
 import io.starling.router.simulation.PolicyRig.Service;
+import io.starling.testing.Seeds;
+import io.starling.testing.Sweep;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
@@ -19,8 +21,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -30,25 +32,26 @@ import org.junit.jupiter.api.Test;
  */
 class PolicySimulationTest {
 
+  private static final int SEEDS = 100;
+
   private static final Uri BROKEN = Uri.of("com.shop.error.database");
 
   @Test
+  @Sweep
   void everyCallGetsOneAnswerAndOnlyIdempotentCallsRunTwice() {
-    Long only = Long.getLong("seed");
-    long[] seeds =
-        only == null
-            ? LongStream.rangeClosed(1, Long.getLong("seeds", 100)).toArray()
-            : new long[] {only};
-    long repeated = 0;
-    for (long seed : seeds) {
-      try (PolicyRig rig = new PolicyRig(seed)) {
-        new Run(rig, new SplittableRandom(seed)).play();
-        repeated += rig.attempts.stream().filter(attempt -> attempt.runs.size() > 1).count();
-      } catch (RuntimeException | AssertionError failure) {
-        throw new AssertionError("replay with -Dseed=" + seed + ": " + failure, failure);
-      }
+    AtomicLong repeated = new AtomicLong();
+    Seeds.sweep(
+        SEEDS,
+        seed -> {
+          try (PolicyRig rig = new PolicyRig(seed)) {
+            new Run(rig, new SplittableRandom(seed)).play();
+            repeated.addAndGet(
+                rig.attempts.stream().filter(attempt -> attempt.runs.size() > 1).count());
+          }
+        });
+    if (Seeds.isWholeSweep(SEEDS)) {
+      assertThat(repeated).as("retried calls").hasPositiveValue();
     }
-    assertThat(only != null || repeated > 0).as("some calls were retried").isTrue();
   }
 
   private static final class Run {

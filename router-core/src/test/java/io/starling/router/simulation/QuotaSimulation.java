@@ -88,12 +88,7 @@ final class QuotaSimulation {
   }
 
   static void run(long seed) {
-    try {
-      new QuotaSimulation(seed).run();
-    } catch (RuntimeException | AssertionError failure) {
-      throw new AssertionError(
-          "replay with -Dseed=%d: %s".formatted(seed, failure.getMessage()), failure);
-    }
+    new QuotaSimulation(seed).run();
   }
 
   private static RealmSettings settings(boolean limited) {

@@ -51,11 +51,7 @@ final class ResumptionSimulation {
 
   /** Runs the simulation of a seed; returns how often a session was resumed. */
   static long run(long seed) {
-    try {
-      return new ResumptionSimulation(seed).run();
-    } catch (RuntimeException | AssertionError failure) {
-      throw new AssertionError("replay with -Dseed=" + seed + ": " + failure, failure);
-    }
+    return new ResumptionSimulation(seed).run();
   }
 
   private long run() {

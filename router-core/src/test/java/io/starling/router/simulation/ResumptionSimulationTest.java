@@ -2,6 +2,9 @@ package io.starling.router.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.starling.testing.Seeds;
+import io.starling.testing.Sweep;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -13,17 +16,12 @@ class ResumptionSimulationTest {
   private static final int SEEDS = 100;
 
   @Test
+  @Sweep
   void nothingIsLostAndNothingComesTwice() {
-    Long seed = Long.getLong("seed");
-    if (seed != null) {
-      ResumptionSimulation.run(seed);
-      return;
+    AtomicLong resumed = new AtomicLong();
+    Seeds.sweep(SEEDS, seed -> resumed.addAndGet(ResumptionSimulation.run(seed)));
+    if (Seeds.isWholeSweep(SEEDS)) {
+      assertThat(resumed).as("resumed sessions").hasPositiveValue();
     }
-    long first = Integer.getInteger("seeds") == null ? 1 : System.nanoTime() & 0xFFFF_FFFFL;
-    long resumed = 0;
-    for (int i = 0; i < Integer.getInteger("seeds", SEEDS); i++) {
-      resumed += ResumptionSimulation.run(first + i);
-    }
-    assertThat(resumed).as("resumed sessions").isPositive();
   }
 }

@@ -122,12 +122,7 @@ final class RightsSimulation {
   }
 
   static void run(long seed) {
-    try {
-      new RightsSimulation(seed).run();
-    } catch (RuntimeException | AssertionError failure) {
-      throw new AssertionError(
-          "replay with -Dseed=%d: %s".formatted(seed, failure.getMessage()), failure);
-    }
+    new RightsSimulation(seed).run();
   }
 
   private boolean mayDo(String subject, Action action, String uri, MatchPolicy match) {

@@ -7,6 +7,8 @@ import io.starling.router.port.Limits;
 import io.starling.router.port.Ports;
 import io.starling.router.port.RealmDirectory;
 import io.starling.router.port.RealmSettings;
+import io.starling.testing.Seeds;
+import io.starling.testing.Sweep;
 import io.starling.wamp.message.Error;
 import io.starling.wamp.message.Invocation;
 import io.starling.wamp.message.Result;
@@ -39,16 +41,9 @@ class RollingRestartTest {
   private static final Duration PATIENCE = Duration.ofSeconds(2);
 
   @Test
+  @Sweep
   void everyCallIsCarriedOutOnce() {
-    long given = Long.getLong("seed", 0);
-    long first = given != 0 ? given : System.nanoTime();
-    for (long seed = first; seed < first + (given != 0 ? 1 : 10); seed++) {
-      try {
-        new RollingRestart(seed).run();
-      } catch (RuntimeException | AssertionError failure) {
-        throw new AssertionError("replay with -Dseed=" + seed, failure);
-      }
-    }
+    Seeds.sweep(10, seed -> new RollingRestart(seed).run());
   }
 
   private static final class RollingRestart {

@@ -7,6 +7,8 @@ import io.starling.router.port.Limits;
 import io.starling.router.port.Ports;
 import io.starling.router.port.RealmDirectory;
 import io.starling.router.port.RealmSettings;
+import io.starling.testing.Seeds;
+import io.starling.testing.Sweep;
 import io.starling.wamp.message.Hello;
 import io.starling.wamp.message.HelloDetails;
 import io.starling.wamp.message.Invocation;
@@ -32,16 +34,9 @@ class RouterCallSimulationTest {
   private static final Uri REALM = Uri.of("realm1");
 
   @Test
+  @Sweep
   void everyCallHasOneOutcome() {
-    long given = Long.getLong("seed", 0);
-    long first = given != 0 ? given : System.nanoTime();
-    for (long seed = first; seed < first + (given != 0 ? 1 : 60); seed++) {
-      try {
-        run(seed);
-      } catch (RuntimeException | AssertionError failure) {
-        throw new AssertionError("replay with -Dseed=" + seed, failure);
-      }
-    }
+    Seeds.sweep(60, RouterCallSimulationTest::run);
   }
 
   private static void run(long seed) {

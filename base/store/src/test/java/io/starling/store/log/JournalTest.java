@@ -3,10 +3,10 @@ package io.starling.store.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.starling.store.Seeds;
 import io.starling.store.disk.DamagedException;
 import io.starling.store.disk.SimulatedDisk;
 import io.starling.store.disk.SimulatedDisk.PowerLost;
+import io.starling.testing.Seeds;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -8,9 +8,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.management.ThreadMXBean;
-import io.starling.store.Seeds;
 import io.starling.store.disk.DamagedException;
 import io.starling.store.disk.SimulatedDisk;
+import io.starling.testing.Seeds;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.starling.wamp.Seeds;
+import io.starling.testing.Seeds;
 import io.starling.wamp.message.EncodedPayload;
 import io.starling.wamp.message.EncodedPayload.Transcodings.Part;
 import io.starling.wamp.message.EncodedValue;

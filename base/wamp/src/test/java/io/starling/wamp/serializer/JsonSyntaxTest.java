@@ -6,7 +6,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.netty.buffer.Unpooled;
-import io.starling.wamp.Seeds;
+import io.starling.testing.Seeds;
 import io.starling.wamp.message.ProtocolViolation;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
-import io.starling.wamp.Seeds;
+import io.starling.testing.Seeds;
 import io.starling.wamp.message.EncodedPayload;
 import io.starling.wamp.message.Message;
 import io.starling.wamp.message.Payload;

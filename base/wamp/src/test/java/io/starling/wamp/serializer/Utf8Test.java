@@ -2,7 +2,7 @@ package io.starling.wamp.serializer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.starling.wamp.Seeds;
+import io.starling.testing.Seeds;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CoderResult;

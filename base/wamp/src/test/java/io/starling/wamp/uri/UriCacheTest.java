@@ -2,7 +2,7 @@ package io.starling.wamp.uri;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.starling.wamp.Seeds;
+import io.starling.testing.Seeds;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,14 +2,14 @@ package io.starling.mqtt.persistent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.starling.testing.Seeds;
+import io.starling.testing.Sweep;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -28,19 +28,18 @@ final class ClaimSimulationTest {
   }
 
   @Test
+  @Sweep
   void clientIdHasOneConnectionAndOnlyItsWillCounts() {
-    long first = Long.getLong("seed", 1);
-    long count = Long.getLong("seeds", System.getProperty("seed") == null ? 20 : 1);
-    Map<Long, String> failures = new TreeMap<>();
-    for (long seed = first; seed < first + count && failures.size() < 10; seed++) {
-      Scenario scenario = new Scenario(seed);
-      try {
-        scenario.run();
-      } catch (AssertionError failure) {
-        failures.put(seed, scenario.faults + failure.getMessage());
-      }
-    }
-    assertThat(failures).as("failed seeds").isEmpty();
+    Seeds.sweep(
+        20,
+        seed -> {
+          Scenario scenario = new Scenario(seed);
+          try {
+            scenario.run();
+          } catch (AssertionError failure) {
+            throw new AssertionError(scenario.faults + failure.getMessage(), failure);
+          }
+        });
   }
 
   private static final class Scenario {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.mqtt.persistent.replica.Replica;
 import io.starling.testing.Seeds;
+import io.starling.testing.Sweep;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -13,7 +14,6 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongToIntFunction;
 import java.util.stream.Stream;
@@ -44,44 +44,46 @@ final class SessionSimulationTest {
   }
 
   @Test
+  @Sweep
   void losesNothingAcknowledgedAndRepeatsQos2OnlyAfterAPartition() {
-    runSeeds(40, false, _ -> 3);
+    runSeeds(8, false, _ -> 3);
   }
 
   /** Before each fault, the cluster is stable for long enough that connections ask stewards. */
   @Test
+  @Sweep
   void keepsTheSameGuaranteesWithClaimsThatGoToStewards() {
-    runSeeds(15, true, _ -> 3);
+    runSeeds(3, true, _ -> 3);
   }
 
   /** In these clusters, most nodes hold only the index entry of a message. */
   @Test
+  @Sweep
   void keepsTheSameGuaranteesWithMoreNodesThanReplicas() {
-    runSeeds(10, false, SessionSimulationTest::largerSize);
+    runSeeds(2, false, SessionSimulationTest::largerSize);
   }
 
   @Test
+  @Sweep
   void keepsTheSameGuaranteesWithMoreNodesThanReplicasAndStewards() {
-    runSeeds(5, true, SessionSimulationTest::largerSize);
+    runSeeds(1, true, SessionSimulationTest::largerSize);
   }
 
   private static int largerSize(long seed) {
     return 4 + (int) (seed % 5);
   }
 
-  private static void runSeeds(int defaultCount, boolean rests, LongToIntFunction size) {
-    long first = Long.getLong("seed", 1);
-    long count = Seeds.count(defaultCount);
-    Map<Long, String> failures = new TreeMap<>();
-    for (long seed = first; seed < first + count && failures.size() < 10; seed++) {
-      Scenario scenario = new Scenario(seed, rests, size.applyAsInt(seed));
-      try {
-        scenario.run();
-      } catch (AssertionError failure) {
-        failures.put(seed, scenario.faults + failure.getMessage());
-      }
-    }
-    assertThat(failures).as("failed seeds").isEmpty();
+  private static void runSeeds(int inFullTier, boolean rests, LongToIntFunction size) {
+    Seeds.sweep(
+        inFullTier,
+        seed -> {
+          Scenario scenario = new Scenario(seed, rests, size.applyAsInt(seed));
+          try {
+            scenario.run();
+          } catch (AssertionError failure) {
+            throw new AssertionError(scenario.faults + failure.getMessage(), failure);
+          }
+        });
   }
 
   /** In this seed, a node with a damaged journal sends a receipt long before its message. */

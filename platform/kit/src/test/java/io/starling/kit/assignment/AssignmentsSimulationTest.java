@@ -4,24 +4,20 @@ import static io.starling.kit.assignment.SimulatedOwners.KEYS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.kit.assignment.SimulatedOwners.Node;
+import io.starling.testing.Seeds;
+import io.starling.testing.Sweep;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /** {@code -Dseed=} sets the first seed, and {@code -Dseeds=} their number. */
+@Sweep
 class AssignmentsSimulationTest {
 
   private static final List<String> NAMES = List.of("a", "b", "c", "d", "e");
 
   private static void simulate(Consumer<SimulatedOwners> scenario) {
-    long first = Long.getLong("seed", 1);
-    for (long seed = first; seed < first + Long.getLong("seeds", 30); seed++) {
-      try {
-        scenario.accept(new SimulatedOwners(seed));
-      } catch (AssertionError | RuntimeException failure) {
-        throw new AssertionError("replay with -Dseed=" + seed + ": " + failure, failure);
-      }
-    }
+    Seeds.sweep(30, seed -> scenario.accept(new SimulatedOwners(seed)));
   }
 
   private static String anyName(SimulatedOwners cluster) {

@@ -3,9 +3,9 @@ package io.starling.kit.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.testing.Seeds;
+import io.starling.testing.Sweep;
 import java.io.IOException;
 import java.util.List;
-import java.util.function.LongFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -14,29 +14,18 @@ import org.junit.jupiter.params.provider.EnumSource;
 class LogSimulationTest {
 
   @Test
+  @Sweep
   void confirmedEntriesSurviveAndKeepTheirNumbers() {
-    runSeeds(40, LogSimulation::new);
+    Seeds.sweep(8, seed -> new LogSimulation(seed).run());
   }
 
   @ParameterizedTest
   @EnumSource
+  @Sweep
   void confirmedEntriesSurviveInZones(ZoneRule rule) {
     List<String> zones = List.of("a", "b", "a", "c");
 
-    runSeeds(8, seed -> new LogSimulation(seed, rule, zones));
-  }
-
-  private static void runSeeds(int byDefault, LongFunction<LogSimulation> simulation) {
-    long first = Long.getLong("seed", 1);
-    long seeds = Seeds.count(byDefault);
-
-    for (long seed = first; seed < first + seeds; seed++) {
-      try {
-        simulation.apply(seed).run();
-      } catch (IOException | RuntimeException | AssertionError failure) {
-        throw new AssertionError("replay with -Dseed=" + seed + ": " + failure, failure);
-      }
-    }
+    Seeds.sweep(2, seed -> new LogSimulation(seed, rule, zones).run());
   }
 
   @Test

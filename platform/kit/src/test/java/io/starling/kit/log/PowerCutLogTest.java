@@ -8,11 +8,14 @@ import io.starling.store.disk.SimulatedFolder;
 import io.starling.store.log.JournalEntry;
 import io.starling.store.log.JournalKeys;
 import io.starling.store.log.LogFailedException;
+import io.starling.testing.Seeds;
+import io.starling.testing.Sweep;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
@@ -29,30 +32,21 @@ class PowerCutLogTest {
   private static final int CUTS_OF_SEED = 10;
 
   @Test
+  @Sweep
   void whatPublishersWereToldIsOnBothNodesInItsOrder() {
-    Long seed = Long.getLong("seed");
-    if (seed != null) {
-      run(seed);
-      return;
+    AtomicLong replicasAhead = new AtomicLong();
+    Seeds.sweep(SEEDS, seed -> replicasAhead.addAndGet(run(seed)));
+    if (Seeds.isWholeSweep(SEEDS)) {
+      assertThat(replicasAhead).as("cuts that left the replica ahead").hasPositiveValue();
     }
-    long first = Integer.getInteger("seeds") == null ? 1 : System.nanoTime() & 0xFFFF_FFFFL;
-    int replicasAhead = 0;
-    for (int i = 0; i < Integer.getInteger("seeds", SEEDS); i++) {
-      replicasAhead += run(first + i);
-    }
-    assertThat(replicasAhead).as("cuts that left the replica ahead").isPositive();
   }
 
-  private static int run(long seed) {
-    try {
-      Nodes nodes = new Nodes(new Random(seed));
-      for (int i = 0; i < CUTS_OF_SEED; i++) {
-        nodes.liveUntilCut();
-      }
-      return nodes.replicasAhead;
-    } catch (IOException | RuntimeException | AssertionError failure) {
-      throw new AssertionError("replay with -Dseed=" + seed + ": " + failure, failure);
+  private static int run(long seed) throws IOException {
+    Nodes nodes = new Nodes(new Random(seed));
+    for (int i = 0; i < CUTS_OF_SEED; i++) {
+      nodes.liveUntilCut();
     }
+    return nodes.replicasAhead;
   }
 
   /** The ids of events are their numbers, so that each can be told wherever it is. */

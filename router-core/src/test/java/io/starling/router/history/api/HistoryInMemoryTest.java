@@ -2,13 +2,13 @@ package io.starling.router.history.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.starling.router.Seeds;
 import io.starling.router.history.api.EventHistory.Added;
 import io.starling.router.history.api.EventHistory.Entry;
 import io.starling.router.loop.Stamps;
 import io.starling.router.memory.KeptEvent;
 import io.starling.router.port.HistorySettings;
 import io.starling.router.port.RemoteRoutes;
+import io.starling.testing.Seeds;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.Receivers;
 import io.starling.wamp.uri.MatchPolicy;
