@@ -43,7 +43,6 @@ class CallTimesScenarioTest extends ScenarioTest {
     assertThat(calls(Outcome.ERROR)).isZero();
   }
 
-  @Test
   @PerNode("a node knows the rounds of its own loops")
   void theTimeUntilTheInvocationIsWrittenIsTheRouters() {
     play(OPEN_CALL);
@@ -60,7 +59,6 @@ class CallTimesScenarioTest extends ScenarioTest {
     assertThat(millis(Outcome.ERROR, Part.ROUTER)).isEqualTo(20);
   }
 
-  @Test
   @PerNode("a node knows the rounds of its own loops")
   void theTimeUntilALateCalleeIsAskedIsNotTheCallees() {
     play(

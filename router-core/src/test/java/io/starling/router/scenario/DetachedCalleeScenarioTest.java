@@ -1,6 +1,5 @@
 package io.starling.router.scenario;
 
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -109,9 +108,8 @@ class DetachedCalleeScenarioTest extends ScenarioTest {
         """);
   }
 
-  @Test
+  @PlayedIn(Topology.THREE_NODES_ENCODED)
   void aCalleeThatResumesBeforeAPartitionHealsStays() {
-    assumeThat(topology.nodes).isEqualTo(3);
     registerAlone();
     play(
         """
@@ -135,9 +133,8 @@ class DetachedCalleeScenarioTest extends ScenarioTest {
         """);
   }
 
-  @Test
+  @PlayedIn(Topology.THREE_NODES_ENCODED)
   void aCalleeThatIsStillDetachedWhenAPartitionHealsGivesWay() {
-    assumeThat(topology.nodes).isEqualTo(3);
     registerAlone();
     play(
         """

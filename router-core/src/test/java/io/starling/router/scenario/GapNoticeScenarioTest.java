@@ -1,6 +1,5 @@
 package io.starling.router.scenario;
 
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.starling.router.port.Counter;
 import io.starling.router.port.Limits;
@@ -72,18 +71,16 @@ class GapNoticeScenarioTest extends ScenarioTest {
         """);
   }
 
-  @Test
+  @PlayedEncoded
   void anOversizedEventLeavesAGap() {
-    assumeThat(topology.encoding).isTrue();
     subscribe(Limits.DEFAULT);
     scenario().client("A").messageBytesMax(512);
     play("P -> [16, 1, {}, 'com.topic', ['%s']]".formatted("x".repeat(600)));
     awaitGap("'reason': 'undeliverable', 'missed': 1");
   }
 
-  @Test
+  @PlayedIn(Topology.TWO_LOOPS)
   void aFullMailboxLeavesAGap() {
-    assumeThat(topology).isEqualTo(Topology.TWO_LOOPS);
     Limits usual = Limits.DEFAULT;
     subscribe(
         new Limits(
@@ -107,9 +104,8 @@ class GapNoticeScenarioTest extends ScenarioTest {
     awaitGap("'reason': 'overflow'");
   }
 
-  @Test
+  @PlayedIn(Topology.THREE_NODES_ENCODED)
   void aFullLinkLeavesAGap() {
-    assumeThat(topology).isEqualTo(Topology.THREE_NODES_ENCODED);
     subscribe(Limits.DEFAULT);
     scenario().cluster().network().setLaneBytes(1000);
     play(
@@ -124,9 +120,8 @@ class GapNoticeScenarioTest extends ScenarioTest {
     awaitGap("'reason': 'overflow'");
   }
 
-  @Test
+  @PlayedInClusters
   void aPartitionLeavesAGap() {
-    assumeThat(topology.isCluster()).isTrue();
     subscribe(Limits.DEFAULT);
     play(
         """
@@ -137,9 +132,8 @@ class GapNoticeScenarioTest extends ScenarioTest {
     awaitGap("'reason': 'disconnected'");
   }
 
-  @Test
+  @PlayedInClusters
   void aFailedNodeLeavesAGap() {
-    assumeThat(topology.isCluster()).isTrue();
     subscribe(Limits.DEFAULT);
     play("node 1 dies");
     play("node 1 is dead");

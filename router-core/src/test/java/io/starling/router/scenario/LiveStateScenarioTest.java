@@ -1,7 +1,6 @@
 package io.starling.router.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.starling.router.port.EventLimits;
 import io.starling.router.port.Limits;
@@ -174,9 +173,8 @@ class LiveStateScenarioTest extends ScenarioTest {
         """);
   }
 
-  @Test
+  @PlayedEncoded
   void aValueThatIsTooLargeIsReportedBeforeTheSnapshotEnds() {
-    assumeTrue(topology.encoding);
     watch();
     scenario().client("A").messageBytesMax(512);
     play("B -> [16, 1, {'retain': true}, 'com.a', ['" + "x".repeat(600) + "']]");
@@ -191,9 +189,8 @@ class LiveStateScenarioTest extends ScenarioTest {
         """);
   }
 
-  @Test
+  @PlayedIn(Topology.TWO_LOOPS)
   void tooManyChangesAtOnceStartANewSnapshot() {
-    assumeTrue(topology == Topology.TWO_LOOPS);
     watch();
     for (int i = 1; i <= 20; i++) {
       scenario()
@@ -270,9 +267,8 @@ class LiveStateScenarioTest extends ScenarioTest {
         """);
   }
 
-  @Test
+  @PlayedInClusters
   void theHigherRevisionWinsAfterAPartition() {
-    assumeTrue(topology.isCluster());
     watch();
     play(
         """
@@ -290,9 +286,8 @@ class LiveStateScenarioTest extends ScenarioTest {
         """);
   }
 
-  @Test
+  @PlayedInClusters
   void anExpiredValueReplacesAnotherNodesValueOfTheSameMillisecond() {
-    assumeTrue(topology.isCluster());
     watch();
     play(
         """
@@ -307,9 +302,8 @@ class LiveStateScenarioTest extends ScenarioTest {
         """);
   }
 
-  @Test
+  @PlayedInClusters
   void aWatcherIsIncompleteDuringAPartition() {
-    assumeTrue(topology.isCluster());
     watch();
     play(
         """
@@ -357,9 +351,8 @@ class LiveStateScenarioTest extends ScenarioTest {
         """);
   }
 
-  @Test
+  @PlayedIn(Topology.TWO_NODES)
   void storedWritesThatRaceForTheLastRoomAreBothKept() {
-    assumeTrue(topology == Topology.TWO_NODES);
     beginWithRoomForOne();
     watch();
     play(
@@ -375,9 +368,8 @@ class LiveStateScenarioTest extends ScenarioTest {
         """);
   }
 
-  @Test
+  @PlayedIn(Topology.TWO_NODES)
   void aStoredWriteAndItsRetryNeedASecondNode() {
-    assumeTrue(topology == Topology.TWO_NODES);
     watch();
     play(
         """

@@ -1,7 +1,6 @@
 package io.starling.router.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.starling.router.port.CallOutcome;
 import io.starling.router.port.Quota;
@@ -103,17 +102,15 @@ class LostMessagesScenarioTest extends ScenarioTest {
         """);
   }
 
-  @Test
+  @PlayedEncoded
   void theEventIsLongerThanTheSubscriberTakes() {
-    assumeThat(topology.encoding).isTrue();
     play(SUBSCRIBED);
     scenario().client("A").messageBytesMax(512);
     assertLost("too_long", "EVENT", "ann", "", "B -> [16, 1, {}, 'com.x', [%s]]".formatted(LONG));
   }
 
-  @Test
+  @PlayedEncoded
   void theSubscribersSerializerHasNoSuchValue() {
-    assumeThat(topology.encoding).isTrue();
     play(
         """
         B joins realm1 as bob/user
@@ -129,9 +126,8 @@ class LostMessagesScenarioTest extends ScenarioTest {
         "B -> [16, 1, {}, 'com.x', [1%s]]".formatted("0".repeat(400)));
   }
 
-  @Test
+  @PlayedInClusters
   void theLinkToTheSubscribersNodeIsFull() {
-    assumeThat(topology.isCluster()).isTrue();
     play(SUBSCRIBED);
     scenario().cluster().network().setLaneBytes(1000);
     play("node 1 ignores node 2");
@@ -184,9 +180,8 @@ class LostMessagesScenarioTest extends ScenarioTest {
         """);
   }
 
-  @Test
+  @PlayedEncoded
   void thePayloadIsLargerThanTheLimit() {
-    assumeThat(topology.encoding).isTrue();
     limited(Quota.PAYLOAD_SIZE, 100);
     play("B joins realm1 as bob/user");
     assertLost(
@@ -383,9 +378,8 @@ class LostMessagesScenarioTest extends ScenarioTest {
         """);
   }
 
-  @Test
+  @PlayedInClusters
   void theLinkToTheCalleesNodeIsLost() {
-    assumeThat(topology.isCluster()).isTrue();
     play(REGISTERED);
     play(
         """
@@ -399,9 +393,8 @@ class LostMessagesScenarioTest extends ScenarioTest {
     assertRemembered("network_failure", "ERROR", "bob", "is no longer reachable");
   }
 
-  @Test
+  @PlayedEncoded
   void theResultIsLongerThanTheCallerTakes() {
-    assumeThat(topology.encoding).isTrue();
     play(REGISTERED);
     scenario().client("B").messageBytesMax(512);
     assertLost(

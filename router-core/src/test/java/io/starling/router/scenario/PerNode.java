@@ -5,14 +5,17 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/**
- * Scripts that are not played over several nodes, since what they are about belongs to each node
- * alone.
- */
-@Target({ElementType.TYPE, ElementType.METHOD})
+/** A test that is played only on a single node, because nodes do not share its subject. */
+@PlayedIn({
+  Topology.ONE_LOOP,
+  Topology.TWO_LOOPS,
+  Topology.ONE_LOOP_ENCODED,
+  Topology.THREE_LOOPS_ENCODED
+})
+@Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)
 @interface PerNode {
 
-  /** What that is. */
+  /** The subject. */
   String value();
 }

@@ -1,7 +1,6 @@
 package io.starling.router.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.starling.router.port.Counter;
 import io.starling.router.port.Limits;
@@ -126,7 +125,6 @@ class QuotaScenarioTest extends ScenarioTest {
     assertThat(reached(Quota.MESSAGE_RATE_PER_SESSION)).isEqualTo(1);
   }
 
-  @Test
   @PerNode("limits of a user and of a realm")
   void sessionsOfAUserShareHisRate() {
     realmHas(quotas(Quota.MESSAGE_RATE_PER_USER, 2));
@@ -148,7 +146,6 @@ class QuotaScenarioTest extends ScenarioTest {
         """);
   }
 
-  @Test
   @PerNode("limits of a user and of a realm")
   void whoComesBackAtOnceFindsNoNewRate() {
     realmHas(quotas(Quota.MESSAGE_RATE_PER_USER, 2));
@@ -173,7 +170,6 @@ class QuotaScenarioTest extends ScenarioTest {
         """);
   }
 
-  @Test
   @PerNode("limits of a user and of a realm")
   void sessionsOfARealmShareItsRate() {
     realmHas(quotas(Quota.MESSAGE_RATE_PER_REALM, 2));
@@ -194,7 +190,6 @@ class QuotaScenarioTest extends ScenarioTest {
         """);
   }
 
-  @Test
   @PerNode("limits of an address")
   void sessionsOfAnAddressShareItsRateInAllRealms() {
     begin(Limits.DEFAULT.with(quotas(Quota.MESSAGE_RATE_PER_ADDRESS, 2)));
@@ -348,9 +343,8 @@ class QuotaScenarioTest extends ScenarioTest {
     assertThat(reached(Quota.MESSAGE_RATE_PER_SESSION)).isEqualTo(2);
   }
 
-  @Test
+  @PlayedEncoded
   void bytesOfPayloadHaveARate() {
-    assumeTrue(topology.encoding);
     realmHas(quotas(Quota.BYTE_RATE_PER_SESSION, 100));
     String long200 = "x".repeat(200);
     play("A joins");
@@ -368,9 +362,8 @@ class QuotaScenarioTest extends ScenarioTest {
         """);
   }
 
-  @Test
+  @PlayedEncoded
   void payloadsAreBounded() {
-    assumeTrue(topology.encoding);
     realmHas(quotas(Quota.PAYLOAD_SIZE, 50));
     String large = "'" + "x".repeat(60) + "'";
     play(
@@ -398,7 +391,6 @@ class QuotaScenarioTest extends ScenarioTest {
 
   // -------------------------------------------------------------------------------- numbers
 
-  @Test
   @PerNode("limits of a user and of a realm")
   void sessionsOfAUserAreBounded() {
     realmHas(quotas(Quota.SESSIONS_PER_USER, 2));
@@ -417,7 +409,6 @@ class QuotaScenarioTest extends ScenarioTest {
     assertThat(reached(Quota.SESSIONS_PER_USER)).isEqualTo(1);
   }
 
-  @Test
   @PerNode("limits of a user and of a realm")
   void sessionsOfARealmAreBounded() {
     realmHas(quotas(Quota.SESSIONS_PER_REALM, 1));
@@ -434,7 +425,6 @@ class QuotaScenarioTest extends ScenarioTest {
         """);
   }
 
-  @Test
   @PerNode("limits of a user and of a realm")
   void registrationsOfAUserAndARealmAreBounded() {
     realmHas(quotas(Quota.REGISTRATIONS_PER_USER, 2, Quota.REGISTRATIONS_PER_REALM, 3));
@@ -465,7 +455,6 @@ class QuotaScenarioTest extends ScenarioTest {
         """);
   }
 
-  @Test
   @PerNode("limits of a user and of a realm")
   void subscriptionsOfAUserAndARealmAreBounded() {
     realmHas(quotas(Quota.SUBSCRIPTIONS_PER_USER, 2, Quota.SUBSCRIPTIONS_PER_REALM, 3));
@@ -493,7 +482,6 @@ class QuotaScenarioTest extends ScenarioTest {
         """);
   }
 
-  @Test
   @PerNode("limits of a user and of a realm")
   void openCallsOfAUserAndARealmAreBounded() {
     realmHas(quotas(Quota.PENDING_CALLS_PER_USER, 1, Quota.PENDING_CALLS_PER_REALM, 2));
@@ -529,7 +517,6 @@ class QuotaScenarioTest extends ScenarioTest {
         """);
   }
 
-  @Test
   @PerNode("limits of an address")
   void whatAnAddressHasInAllRealmsIsBounded() {
     begin(

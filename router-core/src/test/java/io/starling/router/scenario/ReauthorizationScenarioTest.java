@@ -1,7 +1,6 @@
 package io.starling.router.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.starling.router.port.Authorizer.Action;
 import io.starling.router.port.Counter;
@@ -100,9 +99,8 @@ class ReauthorizationScenarioTest extends ScenarioTest {
         """);
   }
 
-  @Test
+  @PlayedIn(Topology.THREE_NODES_ENCODED)
   void anUnreachableNodeIsNamed() {
-    assumeThat(topology.nodes).isEqualTo(3);
     play(
         """
         node 3 loses node 2

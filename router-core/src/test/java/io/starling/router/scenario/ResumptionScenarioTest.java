@@ -274,7 +274,6 @@ class ResumptionScenarioTest extends ScenarioTest {
         """);
   }
 
-  @Test
   @PerNode("how many sessions wait for their clients")
   void aRealmKeepsOnlySoManySessions() {
     playAll(

@@ -529,7 +529,6 @@ class RetentionScenarioTest extends ScenarioTest {
   }
 
   /** P's events lie in the mailbox of a loop that has a member already, when another one joins. */
-  @Test
   @PerNode("mail between loops")
   void nothingOlderFollowsARetainedEvent() {
     play(

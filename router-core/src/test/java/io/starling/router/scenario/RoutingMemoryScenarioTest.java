@@ -9,7 +9,6 @@ import io.starling.router.port.Quotas;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
 import java.util.Map;
-import org.junit.jupiter.api.Test;
 
 /** What all sessions of a node share: the memory for subscriptions, registrations and calls. */
 class RoutingMemoryScenarioTest extends ScenarioTest {
@@ -32,7 +31,6 @@ class RoutingMemoryScenarioTest extends ScenarioTest {
   }
 
   /** A subscription to a topic of six octets takes 396 bytes; an eighth of all is for calls. */
-  @Test
   @PerNode("the memory of a node")
   void subscriptionsOfASessionTakeHalfOfWhatOthersLeave() {
     beginSmall();
@@ -64,7 +62,6 @@ class RoutingMemoryScenarioTest extends ScenarioTest {
         """);
   }
 
-  @Test
   @PerNode("the memory of a node")
   void openCallsTakeHalfOfWhatOthersLeaveAndGiveItBack() {
     beginSmall();
@@ -88,7 +85,6 @@ class RoutingMemoryScenarioTest extends ScenarioTest {
         """);
   }
 
-  @Test
   @PerNode("the memory of a node")
   void theOptionsOfARegistrationTakeMemoryUntilItEnds() {
     beginSmall();
@@ -99,7 +95,6 @@ class RoutingMemoryScenarioTest extends ScenarioTest {
     play(register.formatted(4) + "A <- [65, 4, *]");
   }
 
-  @Test
   @PerNode("the memory of a node")
   void aMessageThatWaitsForTheAuthorizerTakesMemoryUntilItIsHandled() {
     beginSmall();
@@ -120,7 +115,6 @@ class RoutingMemoryScenarioTest extends ScenarioTest {
     assertThat(reached()).isEqualTo(1);
   }
 
-  @Test
   @PerNode("the memory of a node")
   void aLargeIdentityTakesMemoryUntilItsSessionEnds() {
     beginSmall();
@@ -136,7 +130,6 @@ class RoutingMemoryScenarioTest extends ScenarioTest {
   }
 
   /** Each of these calls takes more than half of what the session can have. */
-  @Test
   @PerNode("the memory of a node")
   void theOptionsOfAnOpenCallTakeMemoryUntilItEnds() {
     beginSmall();
@@ -154,7 +147,6 @@ class RoutingMemoryScenarioTest extends ScenarioTest {
     }
   }
 
-  @Test
   @PerNode("the memory of a node")
   void manySessionsOfOneRealmLeaveMemoryToAnotherRealm() {
     beginSmall();
@@ -183,7 +175,6 @@ class RoutingMemoryScenarioTest extends ScenarioTest {
         """);
   }
 
-  @Test
   @PerNode("the memory of a node")
   void whatASessionHadIsThereForOthersWhenItHasLeft() {
     beginSmall();
@@ -197,7 +188,6 @@ class RoutingMemoryScenarioTest extends ScenarioTest {
     assertThat(reached()).isZero();
   }
 
-  @Test
   @PerNode("the memory of a node")
   void testamentsAreChargedUntilTheyAreFlushed() {
     beginSmall();
@@ -209,7 +199,6 @@ class RoutingMemoryScenarioTest extends ScenarioTest {
     play(add.formatted(4, large) + "A <- [50, 4, {}]");
   }
 
-  @Test
   @PerNode("the memory of a node")
   void theArgumentsOfAHistoryQueryTakeMemory() {
     beginSmall();

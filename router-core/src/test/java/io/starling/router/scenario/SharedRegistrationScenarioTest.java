@@ -1,7 +1,6 @@
 package io.starling.router.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.starling.router.port.Counter;
 import io.starling.router.port.Limits;
@@ -408,9 +407,8 @@ class SharedRegistrationScenarioTest extends ScenarioTest {
     assertThat(scenario().cluster().count(Counter.CALLS_REROUTED)).isEqualTo(1);
   }
 
-  @Test
+  @PlayedEncoded
   void callWhoseArgumentsAreNotKeptGetsTheCalleesError() {
-    assumeThat(topology.encoding).as("the bytes of arguments are known").isTrue();
     Limits d = Limits.DEFAULT;
     begin(
         new Limits(

@@ -65,7 +65,6 @@ class ShortageScenarioTest extends ScenarioTest {
     assertThat(scenario().cluster().count(Counter.MEMORY_PUBLISHERS_SLOWED)).isEqualTo(2);
   }
 
-  @Test
   @PerNode("the memory of a node")
   void aUserWithManySmallSessionsIsClosedBeforeALargerSessionOfAnotherUser() {
     play("A joins\nA -> [32, 1, {}, 'com.topic']\nA <- [33, 1, *]");
@@ -83,7 +82,6 @@ class ShortageScenarioTest extends ScenarioTest {
     crowd.forEach(name -> scenario().actor(name).unexpected().clear());
   }
 
-  @Test
   @PerNode("the memory of a node")
   void aRealmWithManySmallSessionsIsClosedBeforeALargerSessionOfAnotherRealm() {
     play("A joins lenient\nA -> [32, 1, {}, 'com.topic']\nA <- [33, 1, *]");
@@ -99,7 +97,6 @@ class ShortageScenarioTest extends ScenarioTest {
     crowd.forEach(name -> scenario().actor(name).unexpected().clear());
   }
 
-  @Test
   @PerNode("which sessions share a loop")
   void thenThoseWhoTakeMostAreClosed() {
     play("A joins\nB joins\nC joins\nD joins\nE joins lenient");

@@ -65,7 +65,6 @@ class SlowReceiverScenarioTest extends ScenarioTest {
     assertThat(scenario().cluster().count(Counter.SLOW_RECEIVERS_CLOSED)).isEqualTo(1);
   }
 
-  @Test
   @PerNode("the policy pause, which drops events for other nodes")
   void pauseDoesNotReadFromThePublisherUntilTheReceiverReads() {
     joinWithSlowSubscriber(SlowReceiverPolicy.PAUSE);
@@ -90,7 +89,6 @@ class SlowReceiverScenarioTest extends ScenarioTest {
     assertThat(scenario().cluster().count(Counter.PUBLISHERS_PAUSED)).isEqualTo(1);
   }
 
-  @Test
   @PerNode("the policy pause, which drops events for other nodes")
   void pauseLastsOneSecondAtMost() {
     joinWithSlowSubscriber(SlowReceiverPolicy.PAUSE);
@@ -108,7 +106,6 @@ class SlowReceiverScenarioTest extends ScenarioTest {
         """);
   }
 
-  @Test
   @PerNode("the policy pause, which drops events for other nodes")
   void publisherIsPausedUntilTheLastOfItsSlowReceiversReads() {
     joinWithSlowSubscriber(SlowReceiverPolicy.PAUSE);
@@ -135,7 +132,6 @@ class SlowReceiverScenarioTest extends ScenarioTest {
         """);
   }
 
-  @Test
   @PerNode("the policy pause, which drops events for other nodes")
   void pausedPublisherThatIsKilledIsReadFromAgain() {
     joinWithSlowSubscriber(SlowReceiverPolicy.PAUSE);
@@ -155,7 +151,6 @@ class SlowReceiverScenarioTest extends ScenarioTest {
         """);
   }
 
-  @Test
   @PerNode("the policy pause, which drops events for other nodes")
   void pauseEndsWhenTheSlowReceiverLeaves() {
     joinWithSlowSubscriber(SlowReceiverPolicy.PAUSE);

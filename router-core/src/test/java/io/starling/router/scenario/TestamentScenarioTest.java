@@ -134,7 +134,6 @@ class TestamentScenarioTest extends ScenarioTest {
             """);
   }
 
-  @Test
   @PerNode("the bounds of mailboxes")
   void testamentsOfAMailboxThatIsFullAreDropped() {
     Limits d = Limits.DEFAULT;

@@ -195,7 +195,6 @@ class WaitingCallScenarioTest extends ScenarioTest {
         """);
   }
 
-  @Test
   @PerNode("the number of waiting calls")
   void aUserWhoFillsThePolicyLeavesRoomForTheCallsOfOthers() {
     for (int request = 1; request <= 4; request++) {
