@@ -3,7 +3,6 @@ package io.starling.contract;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.starling.client.WampClient;
 import io.starling.contract.Member.Reply;
@@ -56,6 +55,17 @@ enum DocumentRule {
     this.check = check;
   }
 
+  /** Returns whether the example has anything that this rule can examine. */
+  boolean appliesTo(Example example) {
+    return switch (this) {
+      case NAMES_MISSPELT_KEYS -> TOP_KEY.matcher(example.text()).find();
+      case REFUSES_STARS -> URI.matcher(example.text()).find();
+      case KEEPS_PAUSE, REPORTS_STATE -> example.kind().isPausable();
+      case HIDES_SECRETS -> example.hasUrl();
+      default -> true;
+    };
+  }
+
   void check(Example example, Duration patience) {
     ScopedValue.where(PATIENCE, patience).run(() -> check.accept(example));
   }
@@ -104,7 +114,6 @@ enum DocumentRule {
 
   private static void namesMisspeltKeys(Example example) {
     List<MatchResult> keys = TOP_KEY.matcher(example.text()).results().toList();
-    assumeTrue(!keys.isEmpty(), "the example has a syntax of its own");
     for (MatchResult key : keys) {
       String before = example.text().substring(0, key.start());
       String misspelt = before + key.group(1).charAt(0) + example.text().substring(key.start());
@@ -119,7 +128,6 @@ enum DocumentRule {
 
   private static void refusesStars(Example example) {
     List<MatchResult> uris = URI.matcher(example.text()).results().toList();
-    assumeTrue(!uris.isEmpty(), "the example has no URI");
     for (MatchResult uri : uris) {
       String starred = new StringBuilder(example.text()).insert(uri.end(), "*.").toString();
       assertThat(example.call(example.site().a, "check", STRICT, starred).error())
@@ -129,7 +137,6 @@ enum DocumentRule {
   }
 
   private static void keepsPause(Example example) {
-    assumeTrue(example.kind().isPausable(), "it cannot be paused");
     example.load();
     example.call("pause", example.name()).orFail();
     example.call("load", example.text()).orFail();
@@ -189,7 +196,6 @@ enum DocumentRule {
 
   /** Puts a password into each part of a URL. A kind can refuse some parts, but not all. */
   private static void hidesSecrets(Example example) {
-    assumeTrue(example.hasUrl(), "the example has no URL");
     int accepted = 0;
     for (String url : List.of("://ann:%s@$1", "://$1/%s", "://$1?token=%s")) {
       String text = URL.matcher(example.text()).replaceAll(url.formatted(PASSWORD));
@@ -300,7 +306,6 @@ enum DocumentRule {
   }
 
   private static void reportsState(Example example) {
-    assumeTrue(example.kind().isPausable(), "it runs no work of its own");
     example.load();
     eventually(() -> assertThat(example.states()).as("Feature.statuses()").isNotEmpty());
     if (example.hasUrl()) {

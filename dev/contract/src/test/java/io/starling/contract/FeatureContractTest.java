@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Named.named;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
@@ -38,7 +37,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -65,16 +63,12 @@ class FeatureContractTest {
 
   @BeforeAll
   static void start(@TempDir Path directory) throws IOException {
-    Awaitility.setDefaultPollDelay(Duration.ZERO);
-    Awaitility.setDefaultPollInterval(Duration.ofMillis(10));
-    Awaitility.setDefaultTimeout(PATIENCE);
     site = new Site(directory);
   }
 
   @AfterAll
   static void stop() throws IOException {
     site.close();
-    Awaitility.reset();
   }
 
   private static Stream<FeatureProvider<?>> features() {
@@ -86,51 +80,63 @@ class FeatureContractTest {
     return Site.PROVIDERS.stream().filter(FaultyProvider.class::isInstance).findAny().orElseThrow();
   }
 
-  static Stream<Arguments> featureRules() {
-    return features()
-        .flatMap(
-            provider ->
-                Stream.of(FeatureRule.values())
-                    .map(rule -> arguments(named(provider.name(), provider), rule)));
-  }
-
-  static List<Arguments> documentRules() {
+  static List<Arguments> featureRules() throws IOException {
     List<Arguments> all = new ArrayList<>();
     for (FeatureProvider<?> provider : features().toList()) {
-      for (DocumentKind<?> kind : provider.kinds()) {
-        for (DocumentRule rule : DocumentRule.values()) {
-          all.add(arguments(named(kind.name(), kind), rule, named(provider.name(), provider)));
+      for (FeatureRule rule : FeatureRule.values()) {
+        if (!isExempt(provider, rule) && rule.appliesTo(provider)) {
+          all.add(arguments(named(provider.name(), provider), rule));
         }
       }
     }
     return all;
   }
 
+  static List<Arguments> documentRules() {
+    List<Arguments> all = new ArrayList<>();
+    for (Example example : features().flatMap(FeatureContractTest::examples).toList()) {
+      for (DocumentRule rule : DocumentRule.values()) {
+        if (!isExempt(example.provider(), rule) && rule.appliesTo(example)) {
+          all.add(arguments(named(example.kind().name(), example), rule));
+        }
+      }
+    }
+    return all;
+  }
+
+  private static Stream<Example> examples(FeatureProvider<?> provider) {
+    return provider.kinds().stream()
+        .flatMap(
+            kind -> {
+              assertThat(kind.examples()).as(kind.name()).isNotEmpty();
+              return kind.examples().stream().map(text -> new Example(site, provider, kind, text));
+            });
+  }
+
   @ParameterizedTest(name = "{0} {1}")
   @MethodSource("featureRules")
   void feature(FeatureProvider<?> provider, FeatureRule rule) throws IOException {
-    skipIfExempt(provider, rule);
     rule.check(site, provider);
   }
 
-  @ParameterizedTest(name = "{0} {1}")
+  @ParameterizedTest(name = "{0} {1}", autoCloseArguments = false)
   @MethodSource("documentRules")
-  void document(DocumentKind<?> kind, DocumentRule rule, FeatureProvider<?> provider)
-      throws IOException {
-    skipIfExempt(provider, rule);
-    assertThat(kind.examples()).isNotEmpty();
-    for (String text : kind.examples()) {
-      try (Example example = new Example(site, provider, kind, text)) {
-        rule.check(example, PATIENCE);
-      }
+  void document(Example example, DocumentRule rule) {
+    try (example) {
+      rule.check(example, PATIENCE);
     }
   }
 
-  private static void skipIfExempt(FeatureProvider<?> provider, Enum<?> rule) throws IOException {
-    List<String> gaps = Files.readAllLines(Path.of("known-gaps.txt"));
-    assumeFalse(gaps.contains(provider.name() + " " + name(rule)), "a known gap");
-    String reason = provider.exemptions().get(name(rule));
-    assumeFalse(reason != null, reason);
+  @Test
+  void everyRuleAppliesToSomething() throws IOException {
+    assertThat(
+            Stream.concat(featureRules().stream(), documentRules().stream())
+                .map(cell -> name((Enum<?>) cell.get()[1])))
+        .containsAll(ruleNames());
+  }
+
+  private static boolean isExempt(FeatureProvider<?> provider, Enum<?> rule) {
+    return provider.exemptions().containsKey(name(rule));
   }
 
   private static String name(Enum<?> rule) {

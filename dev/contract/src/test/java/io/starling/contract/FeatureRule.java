@@ -2,7 +2,6 @@ package io.starling.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.starling.kit.Feature;
 import io.starling.kit.FeatureProvider;
@@ -27,14 +26,14 @@ import java.util.stream.Stream;
 enum FeatureRule {
   CHECKS_FILES {
     @Override
+    boolean appliesTo(FeatureProvider<?> provider) {
+      return !fileLists(provider).isEmpty();
+    }
+
+    @Override
     void check(Site site, FeatureProvider<?> provider) throws IOException {
-      List<KeySpec> lists =
-          Schema.of(provider.settings()).keys().stream()
-              .filter(key -> key.type().getTypeName().equals("java.util.List<java.nio.file.Path>"))
-              .toList();
-      assumeTrue(!lists.isEmpty(), "its settings name no documents");
       Path broken = Files.writeString(site.directory.resolve("broken.yaml"), "{not: [closed");
-      for (KeySpec list : lists) {
+      for (KeySpec list : fileLists(provider)) {
         String key = provider.name() + "." + list.name();
         ConfigurationSources sources =
             ConfigurationSources.none()
@@ -46,6 +45,12 @@ enum FeatureRule {
             .isInstanceOf(ConfigException.class)
             .hasMessageContaining("broken.yaml");
       }
+    }
+
+    private static List<KeySpec> fileLists(FeatureProvider<?> provider) {
+      return Schema.of(provider.settings()).keys().stream()
+          .filter(key -> key.type().getTypeName().equals("java.util.List<java.nio.file.Path>"))
+          .toList();
     }
   },
 
@@ -108,11 +113,14 @@ enum FeatureRule {
 
   BACKS_OFF {
     @Override
+    boolean appliesTo(FeatureProvider<?> provider) throws IOException {
+      return Code.calls(provider).stream()
+          .anyMatch(CONNECTS.asPredicate().or(POLICY.asPredicate()));
+    }
+
+    @Override
     void check(Site site, FeatureProvider<?> provider) throws IOException {
       Set<String> calls = Code.calls(provider);
-      assumeTrue(
-          calls.stream().anyMatch(CONNECTS.asPredicate().or(POLICY.asPredicate())),
-          "it opens no connections");
       assertThat(calls.stream().filter(RETRIES.asPredicate()))
           .as("uses of Backoff or a circuit breaker")
           .isNotEmpty();
@@ -150,6 +158,11 @@ enum FeatureRule {
   private static final Pattern RETRIES =
       Pattern.compile(
           "/wamp/retry/(Backoff|CircuitBreaker)|/kit/http/(Breakers|Upstreams|BlockingClient)\\.");
+
+  /** Returns whether the feature has anything that this rule can examine. */
+  boolean appliesTo(FeatureProvider<?> provider) throws IOException {
+    return true;
+  }
 
   abstract void check(Site site, FeatureProvider<?> provider) throws IOException;
 }

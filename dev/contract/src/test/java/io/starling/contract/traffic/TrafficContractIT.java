@@ -1,14 +1,10 @@
 package io.starling.contract.traffic;
 
-import static org.junit.jupiter.api.Assumptions.abort;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Named.named;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.starling.contract.driver.Driver;
 import io.starling.contract.driver.WithDrivers;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -40,15 +36,17 @@ class TrafficContractIT extends WithDrivers {
     List<Arguments> trials = new ArrayList<>();
     for (TrafficRule rule : TrafficRule.values()) {
       for (Driver driver : drivers.all()) {
-        String name = name(driver, rule);
-        if (ONLY == null
-            ? !rule.isHeavy() || HEAVY_IN_THE_BUILD.contains(name)
-            : name.matches(ONLY)) {
+        if (rule.exemption(driver).isEmpty() && isSelected(driver, rule)) {
           trials.add(arguments(named(driver.name(), driver), rule));
         }
       }
     }
     return trials;
+  }
+
+  private static boolean isSelected(Driver driver, TrafficRule rule) {
+    String name = name(driver, rule);
+    return ONLY == null ? !rule.isHeavy() || HEAVY_IN_THE_BUILD.contains(name) : name.matches(ONLY);
   }
 
   private static String name(Driver driver, TrafficRule rule) {
@@ -58,9 +56,6 @@ class TrafficContractIT extends WithDrivers {
   @ParameterizedTest(name = "{0} {1}", autoCloseArguments = false)
   @MethodSource("trials")
   void traffic(Driver driver, TrafficRule rule) throws Exception {
-    rule.exemption(driver).ifPresent(reason -> abort(reason));
-    assumeFalse(
-        Files.readAllLines(Path.of("known-gaps.txt")).contains(name(driver, rule)), "a known gap");
     testbed.run(tenant -> rule.check(driver, tenant));
   }
 }
