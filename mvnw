@@ -151,15 +151,8 @@ MAVEN_HOME="${MAVEN_USER_HOME}/wrapper/dists/${distributionUrlNameMain-}/$(hash_
 
 exec_maven() {
   unset MVNW_VERBOSE MVNW_USERNAME MVNW_PASSWORD MVNW_REPOURL || :
-  # Starling's addition: end a whole build with a list of its results. A plugin could only print it before Maven's long summary.
-  case " $* " in
-  *" -q "* | *" -pl "* | *" -f "*) ;;
-  *" package "*)
-    "$MAVEN_HOME/bin/$MVN_CMD" "$@"
-    exec sh "$(dirname "$0")/.mvn/summary.sh"
-    ;;
-  esac
-  exec "$MAVEN_HOME/bin/$MVN_CMD" "$@" || die "cannot exec $MAVEN_HOME/bin/$MVN_CMD"
+  # Starling's addition: end the build with a summary. A plugin could only print it before Maven's long one.
+  exec sh "$(dirname "$0")/.mvn/with-summary.sh" "$MAVEN_HOME/bin/$MVN_CMD" "$@"
 }
 
 if [ -d "$MAVEN_HOME" ]; then
