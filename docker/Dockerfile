@@ -10,7 +10,7 @@ RUN apt-get update && apt-get install --yes --no-install-recommends binutils unz
 COPY --from=node:22-bookworm-slim /usr/local /usr/local
 COPY . /source
 WORKDIR /source
-RUN CI=true ./mvnw -B -ntp -Dquick -DskipTests -P-minimal package && docker/make-root /image
+RUN STARLING_REQUIRE_NPM=true ./mvnw -B -ntp -Dstarling.class-caches=false -DskipTests -P-minimal package && docker/make-root /image
 
 FROM scratch
 COPY --from=root /image /

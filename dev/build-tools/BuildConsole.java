@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 /**
  * Makes the console, a web page that is packaged with the node: {@code BuildConsole CONSOLE}. That
  * takes Node.js with npm. Without them, or without the packages that npm fetches, it says that the
- * console is left out, which fails the build only in CI.
+ * console is left out, which fails the build only with {@code STARLING_REQUIRE_NPM=true}.
  *
  * <p>A console that is newer than all that it was made from is kept.
  */
@@ -36,7 +36,7 @@ final class BuildConsole {
       build.make();
     } catch (IOException failed) {
       System.err.println("The console is left out: " + failed.getMessage());
-      if ("true".equals(System.getenv("CI"))) {
+      if ("true".equals(System.getenv("STARLING_REQUIRE_NPM"))) {
         System.exit(1);
       }
     }
